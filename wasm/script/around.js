@@ -1,13 +1,13 @@
 // What the code of a node finds around it. The host calls begin for each node, with the
-// code as a function, and then the methods of what begin returns.
+// code as a function, and then the methods of what begin returns. What is done for each
+// message is the host's (messages.go): Go does it several times faster.
 (function (host, world) {
   "use strict";
   const { parse, stringify } = JSON;
   const { getOwnPropertyDescriptor, getPrototypeOf, defineProperty, keys } = Object;
   const { isArray } = Array;
   const { apply } = Reflect;
-  const Later = Promise;
-  const plain = Object.prototype;
+  const { settle } = host;
   const { forEach: eachOfMap } = Map.prototype;
   const { forEach: eachOfSet } = Set.prototype;
 
@@ -43,73 +43,35 @@
 
   const sizeOf = (value) => (value instanceof Map || value instanceof Set ? value.size : isArray(value) ? value.length : keys(value).length);
 
-  // new Later(keep) leaves here what ends it: so no function has to be made for each.
-  let resolving;
-  let rejecting;
-  const keep = (resolve, reject) => {
-    resolving = resolve;
-    rejecting = reject;
-  };
-
-  /** A body with one field more, as text. Most bodies need not be copied for that. */
-  const withField = (body, name, value) => {
-    if (getPrototypeOf(body) !== plain || name in body || "toJSON" in body) return stringify({ ...body, [name]: value });
-    const text = stringify(body);
-    return `${text.slice(0, -1)}${text === "{}" ? "" : ","}"${name}":${stringify(value)}}`;
-  };
-
-  return function begin(code, me, nodes) {
-    const handlers = new Map();
-    const waits = new Map();
-    const state = {};
-    let asked = 0;
-
-    const on = (type, handler) => void handlers.set(type, handler);
-    const send = (to, body) => host.send(to, stringify(body));
-    const after = (ms, f) => void host.after(ms, f);
-    const every = (ms, f) => {
-      const again = () => {
-        host.after(ms, again);
-        f();
-      };
+  const send = (to, body) => host.send(to, body);
+  // Two calls deep: that decides how many questions an endless recursion asks, and so the digest of its link.
+  const ask = (to, body, within) => host.ask(to, body, within);
+  const rpc = (to, body, within = 1000) => ask(to, body, within);
+  const after = (ms, f) => void host.after(ms, f);
+  const every = (ms, f) => {
+    const again = () => {
       host.after(ms, again);
+      f();
     };
-    const rpc = (to, body, within = 1000) => {
-      const promise = new Later(keep);
-      const wait = { id: ++asked, to, within, resolve: resolving, reject: rejecting, timer: 0 };
-      waits.set(asked, wait);
-      try {
-        host.send(to, withField(body ?? {}, "msg_id", wait.id));
-        wait.timer = host.ask(within, wait);
-      } catch (error) {
-        wait.reject(error);
-      }
-      return promise;
-    };
+    host.after(ms, again);
+  };
 
-    // What a handler returns or throws goes to whoever asked, if somebody waits for it.
-    const settle = (from, id, value) => {
-      if (id === undefined) return;
-      if (value === undefined) {
-        host.quiet(from, id);
-        return;
-      }
-      if (value === null || typeof value !== "object") throw new TypeError(`a handler has to return an object, such as { type: "read_ok" }, got ${brief(value, 1)}`);
-      for (const name of keys(value)) if (value[name] instanceof Later) throw new TypeError(`${name} in the answer is a promise: it needs await before it`);
-      host.send(from, withField(value, "in_reply_to", id));
-    };
-    const fail = (from, id, error) => {
-      if (error !== null && typeof error === "object" && typeof error.code === "number") {
-        settle(from, id, { type: "error", code: error.code, text: String(error.text ?? "") });
-        return;
-      }
-      host.threw(String(error), String(error?.stack ?? ""));
-      settle(from, id, { type: "error", code: 13, text: String(error) });
-    };
-    const end = (from, id, value) => {
-      if (value instanceof Later) value.then((v) => settle(from, id, v)).catch((e) => fail(from, id, e));
-      else settle(from, id, value);
-    };
+  const fail = (from, id, error) => {
+    if (error !== null && typeof error === "object" && typeof error.code === "number") {
+      settle(from, id, { type: "error", code: error.code, text: String(error.text ?? "") });
+      return;
+    }
+    host.threw(String(error), String(error?.stack ?? ""));
+    settle(from, id, { type: "error", code: 13, text: String(error) });
+  };
+  const end = (from, id, value) => {
+    if (!settle(from, id, value)) value.then((v) => settle(from, id, v)).catch((e) => fail(from, id, e));
+  };
+
+  const begin = (code, me, nodes) => {
+    const handlers = new Map();
+    const state = {};
+    const on = (type, handler) => void handlers.set(type, handler);
 
     try {
       end("", undefined, code(host.tick, me, nodes, state, on, send, rpc, after, every, host.now, (...all) => host.log(all.map((v) => brief(v)).join(" "))));
@@ -121,14 +83,7 @@
       receive(from, body) {
         if (typeof body === "string") body = parse(body);
         const { type, msg_id: id, in_reply_to: answered } = body;
-        const wait = answered === undefined ? undefined : waits.get(answered);
-        if (wait) {
-          waits.delete(answered);
-          host.forget(wait.timer);
-          if (type === "error") wait.reject(body);
-          else wait.resolve(body);
-          return;
-        }
+        if (answered !== undefined && host.answered(answered, type, body)) return;
         const handler = handlers.get(type);
         if (handler === undefined && !handlers.has(type)) {
           if (answered === undefined) fail(from, id, { code: 10, text: `there is no on("${type}", ...)` });
@@ -149,16 +104,20 @@
       },
       /** A promise has failed, and nobody waited for it. */
       missed: (error) => fail("", undefined, error),
-      /** A question has waited for long enough. */
-      late({ id, to, within, reject }) {
-        waits.delete(id);
-        reject({ code: 0, text: `no answer from ${to} within ${within} ms` });
-      },
       look: () => stringify(keys(state).map((name) => {
         const value = own(state, name);
         const many = value !== null && typeof value === "object";
         return { name, size: many ? sizeOf(value) : 1, cells: many ? cells(value, 1) : [brief(value)] };
       })),
     };
+  };
+
+  return {
+    begin,
+    brief,
+    stringify,
+    withField: (body, name, value) => ({ ...body, [name]: value }),
+    /** Why a question fails that has waited for long enough. */
+    silence: (to, within) => ({ code: 0, text: `no answer from ${to} within ${within} ms` }),
   };
 });

@@ -16,5 +16,8 @@
 // loop and each function, and a realm counts them. (goja can only be interrupted by the
 // clock or from another goroutine, and neither would be alike everywhere.)
 //
+// What happens for each message is written in Go, because the interpreter is slow: messages.go
+// asks and answers, parse.go and stringify.go do what JSON's own functions would.
+//
 // Left out: modules, Date, Proxy, weak references, and code that is made of strings.
 package script

@@ -1,8 +1,7 @@
 package script
 
 import (
-	"bytes"
-	"strconv"
+	"strings"
 
 	"github.com/dop251/goja"
 )
@@ -11,9 +10,13 @@ import (
 // faster than JSON.parse. What it does not know it leaves to that.
 type reader struct {
 	vm   *goja.Runtime
-	text []byte
+	text string
 	at   int
+	head head
 }
+
+// head is what tells an answer from other messages; nil: the body has no such field.
+type head struct{ kind, inReplyTo goja.Value }
 
 const (
 	maxReadDepth  = 20
@@ -21,15 +24,14 @@ const (
 )
 
 // read is the object that the text stands for; nil: JSON.parse has to say.
-func read(vm *goja.Runtime, text []byte) goja.Value {
-	r := reader{vm: vm, text: text}
-	if bytes.IndexByte(text, '\\') >= 0 || r.next() != '{' {
-		return nil
+func read(vm *goja.Runtime, text []byte) (goja.Value, head) {
+	r := reader{vm: vm, text: string(text)}
+	if r.next() == '{' {
+		if v := r.value(0); v != nil && r.next() == 0 {
+			return v, r.head
+		}
 	}
-	if v := r.value(0); v != nil && r.next() == 0 {
-		return v
-	}
-	return nil
+	return nil, head{}
 }
 
 // next is the next letter that is no space; 0: there is none.
@@ -76,7 +78,7 @@ func (r *reader) value(depth int) goja.Value {
 }
 
 func (r *reader) word(word string) bool {
-	if !bytes.HasPrefix(r.text[r.at:], []byte(word)) {
+	if !strings.HasPrefix(r.text[r.at:], word) {
 		return false
 	}
 	r.at += len(word)
@@ -85,41 +87,44 @@ func (r *reader) word(word string) bool {
 
 // string is one of plain letters.
 func (r *reader) string() (string, bool) {
-	for i := r.at + 1; i < len(r.text); i++ {
-		switch c := r.text[i]; {
-		case c == '"':
-			text := string(r.text[r.at+1 : i])
-			r.at = i + 1
-			return text, true
-		case c < ' ' || c > '~':
-			return "", false
-		}
+	from := r.at + 1
+	end := from + plainLetters(r.text[from:])
+	if end == len(r.text) || r.text[end] != '"' {
+		return "", false
 	}
-	return "", false
+	r.at = end + 1
+	return r.text[from:end], true
 }
 
+// plainLetters is how many letters a text begins with that JSON has as they are.
+func plainLetters(text string) int {
+	for i := range len(text) {
+		if c := text[i]; c < ' ' || c > '~' || c == '"' || c == '\\' {
+			return i
+		}
+	}
+	return len(text)
+}
+
+// number is a whole one. Of another, the rest is left, and nobody knows it.
 func (r *reader) number() goja.Value {
-	from := r.at
-	if r.text[r.at] == '-' {
-		r.at++
+	negative := r.takes('-')
+	from, n := r.at, int64(0)
+	for ; r.at < len(r.text) && r.text[r.at] >= '0' && r.text[r.at] <= '9'; r.at++ {
+		n = n*10 + int64(r.text[r.at]-'0')
 	}
-	digits := r.at
-	for r.at < len(r.text) && r.text[r.at] >= '0' && r.text[r.at] <= '9' {
-		r.at++
-	}
-	n, err := strconv.ParseInt(string(r.text[from:r.at]), 10, 64)
-	if size := r.at - digits; err != nil || size > maxReadDigits || size > 1 && r.text[digits] == '0' || n == 0 && digits > from {
+	if size := r.at - from; size == 0 || size > maxReadDigits || r.text[from] == '0' && (size > 1 || negative) {
 		return nil
 	}
-	if r.at < len(r.text) && bytes.IndexByte([]byte(".eE"), r.text[r.at]) >= 0 {
-		return nil
+	if negative {
+		n = -n
 	}
 	return r.vm.ToValue(n)
 }
 
 func (r *reader) array(depth int) goja.Value {
 	r.at++
-	var items []any
+	items := make([]any, 0, 16) // on the stack
 	for !r.takes(']') {
 		if len(items) > 0 && !r.takes(',') {
 			return nil
@@ -147,6 +152,11 @@ func (r *reader) object(depth int) goja.Value {
 		v := r.value(depth)
 		if v == nil || object.DefineDataProperty(name, v, goja.FLAG_TRUE, goja.FLAG_TRUE, goja.FLAG_TRUE) != nil {
 			return nil
+		}
+		if depth == 1 && name == "type" {
+			r.head.kind = v
+		} else if depth == 1 && name == "in_reply_to" {
+			r.head.inReplyTo = v
 		}
 	}
 	return object

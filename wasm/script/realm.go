@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 
 	"github.com/dop251/goja"
 )
@@ -38,10 +37,13 @@ var aroundProgram = goja.MustCompile("around.js", around, false)
 // Realm is the JavaScript of one run. Each node's code is a function of its own in it.
 type Realm struct {
 	vm    *goja.Runtime
-	begin goja.Callable
 	at    *Node // whose code runs
 	ticks int
 	alone []*goja.Promise // have failed, and nobody has heard of it yet
+
+	begin, brief, stringify, withField, silence goja.Callable // see around.js
+
+	plain, promise *goja.Object // the prototypes of {} and of promises
 }
 
 // Node is one life of a node's code.
@@ -49,17 +51,19 @@ type Node struct {
 	realm *Realm
 	host  Host
 
-	receive, wake, late, look, missed goja.Callable
+	receive, wake, look, missed goja.Callable
 
-	set    int           // how many timers
-	timers map[int]timer // that are not due yet; only looked up
-	over   bool          // it went on for too long
+	set       int                 // how many timers
+	timers    map[int]timer       // that are not due yet; only looked up
+	asked     int64               // how many questions
+	questions map[int64]*question // that wait, by their msg_id; only looked up
+	over      bool                // it went on for too long
 }
 
 // timer is what is to be called, or a question that then has waited for long enough.
 type timer struct {
-	what     goja.Value
-	question bool
+	call     goja.Value
+	question *question
 }
 
 // ErrEndless is why a call was ended.
@@ -68,6 +72,7 @@ var ErrEndless = &Mistake{Text: "the code does not come to an end: after 200,000
 // NewRealm makes one.
 func NewRealm() *Realm {
 	r := &Realm{vm: goja.New()}
+	r.plain, r.promise = r.vm.NewObject().Prototype(), r.vm.Get("Promise").(*goja.Object).Get("prototype").(*goja.Object)
 	r.vm.SetMaxCallStackSize(maxCallDepth)
 	r.vm.SetRandSource(func() float64 { return float64(r.at.host.Rand()>>11) / (1 << 53) })
 	r.vm.SetPromiseRejectionTracker(func(p *goja.Promise, what goja.PromiseRejectionOperation) {
@@ -83,17 +88,14 @@ func NewRealm() *Realm {
 	}
 	host := r.vm.NewObject()
 	for name, f := range map[string]func(goja.FunctionCall) goja.Value{
-		"tick": r.tick,
-		"now":  func(goja.FunctionCall) goja.Value { return r.vm.ToValue(r.at.host.Now() / 1000) },
-		"send": r.send,
-		"quiet": func(c goja.FunctionCall) goja.Value {
-			r.at.host.Quiet(c.Argument(0).String(), int(c.Argument(1).ToInteger()))
-			return nil
-		},
-		"after": func(c goja.FunctionCall) goja.Value { return r.after(c, false) },
-		"ask":   func(c goja.FunctionCall) goja.Value { return r.after(c, true) },
-		"forget": func(c goja.FunctionCall) goja.Value {
-			delete(r.at.timers, int(c.Argument(0).ToInteger()))
+		"tick":     r.tick,
+		"now":      func(goja.FunctionCall) goja.Value { return r.vm.ToValue(r.at.host.Now() / 1000) },
+		"send":     r.send,
+		"ask":      r.ask,
+		"answered": r.answered,
+		"settle":   r.settle,
+		"after": func(c goja.FunctionCall) goja.Value {
+			r.after(c.Argument(0), timer{call: c.Argument(1)})
 			return nil
 		},
 		"threw": func(c goja.FunctionCall) goja.Value {
@@ -109,12 +111,33 @@ func NewRealm() *Realm {
 		_ = host.Set(name, f)
 	}
 	around, _ := goja.AssertFunction(made)
-	begin, err := around(goja.Undefined(), host, r.vm.GlobalObject())
+	made, err = around(goja.Undefined(), host, r.vm.GlobalObject())
 	if err != nil {
 		panic("script: " + err.Error())
 	}
-	r.begin, _ = goja.AssertFunction(begin)
+	r.begin, r.brief, r.silence = method(made, "begin"), method(made, "brief"), method(made, "silence")
+	r.stringify, r.withField = method(made, "stringify"), method(made, "withField")
 	return r
+}
+
+// method is a function of an object that around.js has made.
+func method(object goja.Value, name string) goja.Callable {
+	f, _ := goja.AssertFunction(object.(*goja.Object).Get(name))
+	return f
+}
+
+// mustCall calls a function while code runs: what it throws, the code gets.
+func mustCall(f goja.Callable, args ...goja.Value) goja.Value {
+	value, err := f(goja.Undefined(), args...)
+	must(err)
+	return value
+}
+
+// must throws on what has come of such a call.
+func must(err error) {
+	if err != nil {
+		panic(err)
+	}
 }
 
 // tick ends what goes on for too long. No code can catch that.
@@ -135,64 +158,59 @@ func (r *Realm) Line() int {
 	return 0
 }
 
-func (r *Realm) send(c goja.FunctionCall) goja.Value {
-	if body := c.Argument(1); goja.IsUndefined(body) {
-		panic(r.vm.NewTypeError("send(to, body): expected an object as body"))
-	}
-	r.at.host.Send(c.Argument(0).String(), []byte(c.Argument(1).String()))
-	return nil
-}
-
-func (r *Realm) after(c goja.FunctionCall, question bool) goja.Value {
+// after sets a timer, and returns its number.
+func (r *Realm) after(millis goja.Value, t timer) int {
 	n := r.at
 	n.set++
-	ms := c.Argument(0).ToFloat()
+	ms := millis.ToFloat()
 	if !(ms >= 0 && ms <= 1e9) {
-		panic(r.vm.NewTypeError("expected milliseconds from 0 to 1,000,000,000, got %s", c.Argument(0).String()))
+		panic(r.vm.NewTypeError("expected milliseconds from 0 to 1,000,000,000, got %s", millis.String()))
 	}
-	n.timers[n.set] = timer{c.Argument(1), question}
+	n.timers[n.set] = t
 	n.host.After(int64(math.Round(ms*1000)), n.set)
-	return r.vm.ToValue(n.set)
+	return n.set
 }
 
 // enter lets a node's code run.
-func (r *Realm) enter(n *Node, f goja.Callable, args ...goja.Value) (goja.Value, error) {
+func (r *Realm) enter(n *Node, run func() error) error {
 	before, ticks := r.at, r.ticks
 	r.at, r.ticks = n, 0
-	value, err := f(goja.Undefined(), args...)
+	err := run()
 	r.at, r.ticks = before, ticks
+	if err == nil {
+		return nil
+	}
 	if stopped := (*goja.InterruptedError)(nil); errors.As(err, &stopped) {
 		r.vm.ClearInterrupt()
-		return nil, stopped.Value().(*Mistake)
+		return stopped.Value().(*Mistake)
 	}
 	if deep := (*goja.StackOverflowError)(nil); errors.As(err, &deep) {
-		return nil, &Mistake{lineOf(deep.Error()), fmt.Sprintf("functions call one another more than %d deep", maxCallDepth)}
+		return &Mistake{lineOf(deep.Error()), fmt.Sprintf("functions call one another more than %d deep", maxCallDepth)}
 	}
-	return value, err
+	return err
 }
 
 // Begin begins a node's life: its code runs once, and says what it listens to.
 func (r *Realm) Begin(code *Code, host Host, me string, nodes []string) *Node {
-	n := &Node{realm: r, host: host, timers: map[int]timer{}}
+	n := &Node{realm: r, host: host, timers: map[int]timer{}, questions: map[int64]*question{}}
+	var methods goja.Value
 	function, err := r.vm.RunProgram(code.program)
 	if err == nil {
-		list := r.vm.NewArray()
+		names := make([]any, len(nodes))
 		for i, name := range nodes {
-			_ = list.Set(strconv.Itoa(i), name)
+			names[i] = name
 		}
-		function, err = r.enter(n, r.begin, function, r.vm.ToValue(me), list)
+		err = r.enter(n, func() (err error) {
+			methods, err = r.begin(goja.Undefined(), function, r.vm.ToValue(me), r.vm.NewArray(names...))
+			return err
+		})
 	}
 	if err != nil {
 		r.alone = nil
 		n.end(err)
 		return n
 	}
-	methods := function.(*goja.Object)
-	n.receive, _ = goja.AssertFunction(methods.Get("receive"))
-	n.wake, _ = goja.AssertFunction(methods.Get("wake"))
-	n.late, _ = goja.AssertFunction(methods.Get("late"))
-	n.look, _ = goja.AssertFunction(methods.Get("look"))
-	n.missed, _ = goja.AssertFunction(methods.Get("missed"))
+	n.receive, n.wake, n.look, n.missed = method(methods, "receive"), method(methods, "wake"), method(methods, "look"), method(methods, "missed")
 	n.tellMissed()
 	return n
 }
@@ -216,11 +234,14 @@ func (n *Node) Receive(from string, body []byte) {
 		return
 	}
 	vm := n.realm.vm
-	value := read(vm, body)
+	value, h := read(vm, body)
 	if value == nil {
 		value = vm.ToValue(string(body))
+	} else if q := n.takeQuestion(h.inReplyTo); q != nil {
+		n.do(func() error { return q.answer(h.kind, value) })
+		return
 	}
-	n.do(n.receive, vm.ToValue(from), value)
+	n.call(n.receive, vm.ToValue(from), value)
 }
 
 // Wake tells it that a timer is due.
@@ -230,18 +251,33 @@ func (n *Node) Wake(timer int) {
 		return
 	}
 	delete(n.timers, timer)
-	if t.question {
-		n.do(n.late, t.what)
-	} else {
-		n.do(n.wake, t.what)
+	q := t.question
+	if q == nil {
+		n.call(n.wake, t.call)
+		return
 	}
+	delete(n.questions, q.id)
+	n.do(func() error {
+		why, err := n.realm.silence(goja.Undefined(), q.to, q.within)
+		if err != nil {
+			return err
+		}
+		return q.reject(why)
+	})
 }
 
-func (n *Node) do(f goja.Callable, args ...goja.Value) {
+func (n *Node) call(f goja.Callable, args ...goja.Value) {
+	n.do(func() error {
+		_, err := f(goja.Undefined(), args...)
+		return err
+	})
+}
+
+func (n *Node) do(run func() error) {
 	if n.over {
 		return
 	}
-	if _, err := n.realm.enter(n, f, args...); err != nil {
+	if err := n.realm.enter(n, run); err != nil {
 		n.end(err)
 	}
 	n.tellMissed()
@@ -252,7 +288,7 @@ func (n *Node) tellMissed() {
 	alone := n.realm.alone
 	n.realm.alone = nil
 	for _, p := range alone {
-		n.do(n.missed, p.Result())
+		n.call(n.missed, p.Result())
 	}
 }
 
@@ -268,7 +304,11 @@ func (n *Node) State() (rows []Row) {
 	if n.over {
 		return nil
 	}
-	text, err := n.realm.enter(n, n.look)
+	var text goja.Value
+	err := n.realm.enter(n, func() (err error) {
+		text, err = n.look(goja.Undefined())
+		return err
+	})
 	if err != nil {
 		return nil
 	}

@@ -60,6 +60,12 @@ func TestCode(t *testing.T) {
 		{"nothing from outside", `on("x", () => log(typeof Date, typeof globalThis, typeof eval, typeof Function, typeof Proxy, typeof (() => 1).constructor, typeof this))`, `{"type":"x"}`,
 			`log undefined undefined undefined undefined undefined undefined undefined`},
 		{"a number for an answer", `on("x", () => 3)`, `{"type":"x","msg_id":7}`, `threw TypeError: a handler has to return an object, such as { type: "read_ok" }, got 3|to c1 {"type":"error","code":13,"text":"TypeError: a handler has to return an object, such as { type: \"read_ok\" }, got 3","in_reply_to":7}`},
+		{"numbers its question itself", `on("x", () => { rpc("kv", { msg_id: 9, a: 1 }) })`, `{"type":"x"}`, `to kv {"msg_id":1,"a":1}|after 1000000: 1`},
+		{"answers with an instance", `on("x", () => new (class { a = 1; toJSON() {} })())`, `{"type":"x","msg_id":"é"}`, `to c1 {"a":1,"in_reply_to":"é"}`},
+		{"asks what cannot be sent", `on("x", () => { rpc("kv", { n: 1n }).catch((e) => log(e.message)) })`, `{"type":"x"}`, `log Do not know how to serialize a BigInt`},
+		{"sends nothing", `on("x", () => send("n0"))`, `{"type":"x"}`, `threw line 1: TypeError: send(to, body): expected an object as body`},
+		{"endless while it is written", `on("x", () => { rpc("kv", { a: { toJSON() { for (;;); } } }); log("on") })`, `{"type":"x"}`, `threw line 1: ` + ErrEndless.Text},
+		{"all objects have a toJSON", `Object.prototype.toJSON = () => 5; on("x", () => send("n0", {}))`, `{"type":"x"}`, `to n0 5`},
 		{"no global by accident", `on("x", () => { count = 1 })`, `{"type":"x"}`, `threw line 1: ReferenceError: count is not defined`},
 	} {
 		node, h := begin(t, c.source)
@@ -81,6 +87,27 @@ func TestRPC(t *testing.T) {
 	want := `to kv {"msg_id":1}|after 1000000: 1|log [3]|to kv {"msg_id":2}|after 1000000: 2|log no answer from kv within 1000 ms`
 	if got := strings.Join(h.said, "|"); got != want {
 		t.Errorf("got %s\nexpected %s", got, want)
+	}
+}
+
+// Only the number of a question answers it, in whatever letters the answer comes.
+func TestAnswers(t *testing.T) {
+	for answer, want := range map[string]string{
+		`{"in_reply_to":1,"v":{"type":"error"}}`:    `log yes {in_reply_to: 1, v: {type: "error"}}`,
+		`{"in_reply_to":1.0,"v":"é"}`:               `log yes {in_reply_to: 1, v: "é"}`,
+		`{"type":"error","in_reply_to":1}`:          `log no {type: "error", in_reply_to: 1}`,
+		`{"type":"error","in_reply_to":1,"v":"\n"}`: `log no {type: "error", in_reply_to: 1, v: "\n"}`,
+		`{"in_reply_to":"1"}`:                       ``,
+		`{"in_reply_to":1.5}`:                       ``,
+		`{"type":"x_ok","in_reply_to":2}`:           `log handled`,
+		`{"type":"x_ok","v":{"in_reply_to":1}}`:     `log handled`,
+	} {
+		node, h := begin(t, `on("x_ok", () => log("handled")); rpc("kv").then((b) => log("yes", b), (b) => log("no", b))`)
+		h.said = nil
+		node.Receive("kv", []byte(answer))
+		if got := strings.Join(h.said, "|"); got != want {
+			t.Errorf("%s: got %s, expected %s", answer, got, want)
+		}
 	}
 }
 

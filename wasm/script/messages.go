@@ -1,0 +1,122 @@
+package script
+
+import (
+	"slices"
+
+	"github.com/dop251/goja"
+)
+
+// What around.js has the host do with messages.
+
+// question is an rpc that waits for its answer.
+type question struct {
+	id              int64
+	to, within      goja.Value
+	timer           int
+	resolve, reject func(any) error
+}
+
+// send is send(to, body).
+func (r *Realm) send(c goja.FunctionCall) goja.Value {
+	r.post(c.Argument(0), r.write(c.Argument(1)))
+	return nil
+}
+
+// post hands the host a body; nil: JSON has no words for it.
+func (r *Realm) post(to goja.Value, body []byte) {
+	if body == nil {
+		panic(r.vm.NewTypeError("send(to, body): expected an object as body"))
+	}
+	r.at.host.Send(to.String(), body)
+}
+
+// ask is rpc(to, body, within). What is wrong with these, its promise says.
+func (r *Realm) ask(c goja.FunctionCall) goja.Value {
+	n, body := r.at, c.Argument(1)
+	n.asked++
+	q := &question{id: n.asked, to: c.Argument(0), within: c.Argument(2)}
+	var promise *goja.Promise
+	promise, q.resolve, q.reject = r.vm.NewPromise()
+	n.questions[q.id] = q
+	if thrown := r.vm.Try(func() {
+		r.post(q.to, r.writeWith(body, r.plainKeys(body), "msg_id", r.vm.ToValue(q.id)))
+		q.timer = r.after(q.within, timer{question: q})
+	}); thrown != nil {
+		must(q.reject(thrown.Value()))
+	}
+	return r.vm.ToValue(promise)
+}
+
+// takeQuestion is the one that an answer is for, which waits no longer; nil: there is none.
+func (n *Node) takeQuestion(inReplyTo goja.Value) *question {
+	if !goja.IsNumber(inReplyTo) {
+		return nil
+	}
+	q := n.questions[inReplyTo.ToInteger()]
+	if q == nil || float64(q.id) != inReplyTo.ToFloat() {
+		return nil
+	}
+	delete(n.questions, q.id)
+	delete(n.timers, q.timer)
+	return q
+}
+
+// answer ends the question's promise with a body of that type.
+func (q *question) answer(kind, body goja.Value) error {
+	if goja.IsString(kind) && kind.String() == "error" {
+		return q.reject(body)
+	}
+	return q.resolve(body)
+}
+
+// answered is answered(inReplyTo, type, body), for a body that JSON.parse has read. It says
+// whether a question has waited for it.
+func (r *Realm) answered(c goja.FunctionCall) goja.Value {
+	q := r.at.takeQuestion(c.Argument(0))
+	if q != nil {
+		must(q.answer(c.Argument(1), c.Argument(2)))
+	}
+	return r.vm.ToValue(q != nil)
+}
+
+// settle is settle(from, id, value): what a handler returns goes to whoever asked, if somebody
+// waits for it. It says false of a promise, and does nothing.
+func (r *Realm) settle(c goja.FunctionCall) goja.Value {
+	from, id, value := c.Argument(0), c.Argument(1), c.Argument(2)
+	switch {
+	case r.isPromise(value):
+		return r.vm.ToValue(false)
+	case goja.IsUndefined(id):
+	case goja.IsUndefined(value):
+		r.at.host.Quiet(from.String(), int(id.ToInteger()))
+	default:
+		r.reply(from, id, value)
+	}
+	return r.vm.ToValue(true)
+}
+
+func (r *Realm) reply(to, id, value goja.Value) {
+	plain := r.plainKeys(value)
+	keys := plain
+	if plain == nil {
+		object, is := value.(*goja.Object)
+		if _, function := goja.AssertFunction(value); !is || function {
+			panic(r.vm.NewTypeError(`a handler has to return an object, such as { type: "read_ok" }, got %s`, mustCall(r.brief, value, r.vm.ToValue(1))))
+		}
+		keys = object.Keys()
+	}
+	if i := slices.IndexFunc(keys, func(name string) bool { return r.isPromise(value.(*goja.Object).Get(name)) }); i >= 0 {
+		panic(r.vm.NewTypeError("%s in the answer is a promise: it needs await before it", keys[i]))
+	}
+	r.post(to, r.writeWith(value, plain, "in_reply_to", id))
+}
+
+// isPromise is "instanceof Promise".
+func (r *Realm) isPromise(v goja.Value) bool {
+	for object, _ := v.(*goja.Object); object != nil; {
+		if object = object.Prototype(); object == r.promise {
+			return true
+		}
+	}
+	return false
+}
