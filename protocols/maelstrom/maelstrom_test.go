@@ -1,6 +1,7 @@
 package maelstrom
 
 import (
+	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
@@ -118,6 +119,17 @@ func TestFields(t *testing.T) {
 		Fields([]byte(body), func(name, value []byte) { got = append(got, fmt.Sprintf("%s=%s", name, value)) })
 		if got := strings.Join(got, " "); got != want {
 			t.Errorf("%s: got %s, expected %s", body, got, want)
+		}
+	}
+}
+
+func TestItems(t *testing.T) {
+	for _, list := range []string{`[]`, `[ ]`, `[1]`, `[1, "a,]\\\"" , [2,[3]],{"b":[4,5]},null]`, `{"a":[1]}`, `"[1]"`, `3`, ``} {
+		var got, want []json.RawMessage
+		Items([]byte(list), func(value []byte) { got = append(got, value) })
+		_ = json.Unmarshal([]byte(list), &want) // what is no list has none
+		if fmt.Sprintf("%q", got) != fmt.Sprintf("%q", want) {
+			t.Errorf("%s: got %q, expected %q", list, got, want)
 		}
 	}
 }

@@ -61,11 +61,7 @@ func Fields(body []byte, visit func(name, value []byte)) {
 	for i := 0; i < len(body); i++ {
 		switch body[i] {
 		case '"':
-			for i++; i < len(body) && body[i] != '"'; i++ {
-				if body[i] == '\\' {
-					i++
-				}
-			}
+			i = endOfString(body, i)
 		case '{', '[':
 			if depth++; depth == 1 {
 				from = i + 1
@@ -87,6 +83,42 @@ func Fields(body []byte, visit func(name, value []byte)) {
 			}
 		}
 	}
+}
+
+// Items does the same for the values in a list. What is no list has none.
+func Items(list []byte, visit func(value []byte)) {
+	if len(list) == 0 || list[0] != '[' {
+		return
+	}
+	depth, from := 0, 1
+	for i := 0; i < len(list); i++ {
+		switch list[i] {
+		case '"':
+			i = endOfString(list, i)
+		case '{', '[':
+			depth++
+		case ',', '}', ']':
+			if depth == 1 {
+				if value := bytes.TrimSpace(list[from:i]); len(value) > 0 {
+					visit(value)
+				}
+				from = i + 1
+			}
+			if list[i] != ',' {
+				depth--
+			}
+		}
+	}
+}
+
+// endOfString is where the quote stands that closes the one at i.
+func endOfString(text []byte, i int) int {
+	for i++; i < len(text) && text[i] != '"'; i++ {
+		if text[i] == '\\' {
+			i++
+		}
+	}
+	return i
 }
 
 // ID is a body's msg_id as it is written; 0: it has none.

@@ -2,7 +2,6 @@ package own
 
 import (
 	"bytes"
-	"encoding/json"
 	"strconv"
 	"strings"
 
@@ -57,10 +56,7 @@ func (r *nodes) begin(ctx *sim.Ctx) {
 	r.begun++
 	l := &life{w: r.w, member: ctx.Member(), number: r.begun % (1 << 11), ctx: ctx, stale: true}
 	r.lives[l.member] = l
-	names := make([]string, r.w.plan.nodes)
-	for i := range names {
-		names[i] = r.w.idOf(r.w.nodeID(i))
-	}
+	names := r.w.ids[r.w.nodeID(0):r.w.nodeID(r.w.plan.nodes)]
 	l.code = r.w.realm.Begin(r.w.code, l, names[l.member], names)
 	l.ctx = nil
 }
@@ -178,23 +174,25 @@ func (w *world) hears(ctx *sim.Ctx, node int, body []byte) {
 	if w.plan.links == nil {
 		return
 	}
-	for _, m := range messagesIn(body) {
-		w.hearsOf(ctx, node, m)
-	}
+	messagesIn(body, func(message []byte) { w.hearsOf(ctx, node, message) })
 }
 
-// messagesIn are the messages of clients that one among nodes passes on.
-func messagesIn(body []byte) []json.RawMessage {
-	var one []byte
-	var all []json.RawMessage
+// messagesIn visits the messages of clients that one among nodes passes on. Who writes them
+// otherwise has no such notes.
+func messagesIn(body []byte, visit func(message []byte)) {
+	var one, many []byte
 	maelstrom.Fields(body, func(name, value []byte) {
-		if bytes.EqualFold(name, []byte("message")) {
+		switch {
+		case bytes.EqualFold(name, []byte("message")):
 			one = value
-		} else if bytes.EqualFold(name, []byte("messages")) {
-			_ = json.Unmarshal(value, &all) // who writes them otherwise has no such notes
+		case bytes.EqualFold(name, []byte("messages")) && bytes.HasPrefix(value, []byte("[")):
+			many = value
 		}
 	})
-	return append(all, one)
+	maelstrom.Items(many, visit)
+	if one != nil {
+		visit(one)
+	}
 }
 
 // hearsOf notes one, if it is a number.

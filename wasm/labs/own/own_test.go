@@ -102,7 +102,7 @@ func TestExport(t *testing.T) {
 // BenchmarkBroadcast is a whole run with 25 nodes, as a search for a failing one plays.
 func BenchmarkBroadcast(b *testing.B) {
 	for i := 0; b.Loop(); i++ {
-		p, _, err := lab.Open(lab.Run{Lab: &broadcastLab.Lab, Seed: uint64(i + 1), Settings: lab.Settings("nodes", "25")})
+		p, _, err := lab.Open(lab.Run{Lab: &broadcastLab.Lab, Seed: uint64(i + 1), Once: true, Settings: lab.Settings("nodes", "25", "program", "answer")})
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -53,10 +53,7 @@ func (s *story) tell(e *sim.Event) lab.Text {
 func (s *story) isIn(packet sim.EventID) bool {
 	line, _ := s.w.net.Journal.Payload(packet)
 	_, body := maelstrom.Cut(line)
-	for _, m := range messagesIn(body) {
-		if string(m) == strconv.Itoa(s.number) {
-			return true
-		}
-	}
-	return false
+	found, number := false, strconv.Itoa(s.number)
+	messagesIn(body, func(m []byte) { found = found || string(m) == number })
+	return found
 }

@@ -32,6 +32,7 @@ type plan struct {
 type world struct {
 	plan     plan
 	task     task
+	ids      []string // by node
 	net      *sim.Network
 	realm    *script.Realm
 	code     *script.Code
@@ -54,7 +55,7 @@ func newWorld(p plan, t task, seed uint64) (*world, error) {
 	if err != nil {
 		return nil, err // it is one of ours
 	}
-	w := &world{plan: p, task: t, net: sim.New(seed), realm: script.NewRealm(), code: code}
+	w := &world{plan: p, task: t, ids: p.ids(), net: sim.New(seed), realm: script.NewRealm(), code: code}
 	w.heard, w.crashes = heard{by: make([]map[int]bool, p.nodes)}, make([]int, p.nodes)
 	w.nodes = &nodes{w: w, lives: make([]*life, p.nodes)}
 	w.clients = &clients{w: w, each: make([]client, p.clients)}
@@ -100,15 +101,17 @@ func (w *world) lifeOf(node int) int {
 func (w *world) nodeID(node int) sim.NodeID { return sim.NodeID(w.plan.clients + node) }
 
 // idOf is what Maelstrom calls a node: "n0".
-func (w *world) idOf(node sim.NodeID) string {
-	switch i := int(node); {
-	case i < w.plan.clients:
-		return fmt.Sprint("c", i)
-	case i < w.plan.clients+w.plan.nodes:
-		return fmt.Sprint("n", i-w.plan.clients)
-	default:
-		return w.plan.services[i-w.plan.clients-w.plan.nodes]
+func (w *world) idOf(node sim.NodeID) string { return w.ids[node] }
+
+// ids are those names, by node.
+func (p *plan) ids() (all []string) {
+	for i := range p.clients {
+		all = append(all, "c"+strconv.Itoa(i))
 	}
+	for i := range p.nodes {
+		all = append(all, "n"+strconv.Itoa(i))
+	}
+	return append(all, p.services...)
 }
 
 var errNobody = errors.New("there is no such node")
@@ -128,7 +131,7 @@ func (w *world) find(id string) (sim.NodeID, error) {
 		return sim.Nobody, errNobody
 	}
 	i, err := strconv.Atoi(id[1:])
-	if err != nil || i < 0 || i >= count || id[1:] != strconv.Itoa(i) {
+	if err != nil || i < 0 || i >= count || id != w.idOf(first+sim.NodeID(i)) {
 		return sim.Nobody, errNobody
 	}
 	return first + sim.NodeID(i), nil
