@@ -10,6 +10,10 @@
 // the engine in the tab both drive a Play and nothing else, so they cannot
 // disagree.
 //
+// A Past answers "why?" of an event, a node's state, a message or a check, as Causes in
+// plain words. The journal knows which packet or timer led to an event; what a node
+// waited for in vain, or which setting made it do something, a lab adds by its Reasons.
+//
 // # Duties of a lab
 //
 //  1. Everything that changes while a run goes on can be reached from the nodes,

@@ -200,6 +200,8 @@ type World struct {
 	// TraceTo, if set, tells of it what one node had to do with it: for messages that go
 	// to many.
 	TraceTo func(number int, node sim.NodeID) Trace
+	// Why is what the lab adds to the journal's causes when a visitor asks "why?".
+	Why Reasons
 	// Adds is a sentence more for the caption of a moment, about what has just
 	// become true; empty if nothing has.
 	Adds func(e *sim.Event) Text

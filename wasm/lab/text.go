@@ -22,15 +22,19 @@ func (t Text) Error() string { return t.En }
 
 // Say fills both languages in with the same values, as fmt.Sprintf does. Where
 // the order of the words differs, the Chinese names values by number: %[2]d.
-// Times are written as Brief writes them.
+// Times are written as Brief writes them, and a Text in the language at hand.
 func Say(en, zh string, args ...any) Text {
-	args = slices.Clone(args)
+	inEn, inZh := slices.Clone(args), slices.Clone(args)
 	for i, arg := range args {
-		if t, ok := arg.(sim.Time); ok {
-			args[i] = Brief(t)
+		switch arg := arg.(type) {
+		case sim.Time:
+			inEn[i] = Brief(arg)
+			inZh[i] = inEn[i]
+		case Text:
+			inEn[i], inZh[i] = arg.En, arg.Zh
 		}
 	}
-	return Text{fmt.Sprintf(en, args...), fmt.Sprintf(zh, args...)}
+	return Text{fmt.Sprintf(en, inEn...), fmt.Sprintf(zh, inZh...)}
 }
 
 // Brief writes a span of time for people, with three digits: "82.5 ms", "2.48 s".

@@ -42,6 +42,12 @@ func (n *Network) ParseAction(at Time, text string) (Action, error) {
 	return a, fmt.Errorf("%q: expected %s", text, verbs())
 }
 
+// Named returns the node of a name, "broker/2".
+func (n *Network) Named(name string) (NodeID, bool) {
+	span, err := n.parseSpan(name)
+	return span.First, err == nil && n.Name(span.First) == name
+}
+
 // parseSpan reads "role", "role/3" or "role/3-7".
 func (n *Network) parseSpan(s string) (Span, error) {
 	name, members, some := strings.Cut(s, "/")

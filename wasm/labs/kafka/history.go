@@ -19,6 +19,9 @@ type history struct {
 	elections   int   // of partitions' leaders, beyond the first
 	rebalances  int
 
+	writes []write // in their order
+	looked int     // records of the logs, to find those
+
 	generations []int32 // of the groups
 	members     int32   // of the group that began one last
 
@@ -41,6 +44,13 @@ type partitionPast struct {
 	terms     int   // how often somebody became its leader
 	searched  int   // of them, the last one whose log was looked through for lost records
 	lost      []int // that were found missing then
+	inSync    []inSync
+}
+
+// inSync are a partition's in-sync replicas from a leader's note on, which has only their count.
+type inSync struct {
+	note     sim.EventID
+	replicas []int32
 }
 
 func newHistory(producers int) history {

@@ -75,6 +75,9 @@ func (w *cluster) told(h *sim.Host, member int, e *broker.Event) {
 		say(noteFollows, 0)
 	case broker.Appended:
 		say(noteAppended, e.To)
+		if e.Leading {
+			w.written(member, topic, e)
+		}
 	case broker.Watermark:
 		if e.Leading {
 			w.history.watermark(topic, e.Part, e.To)
@@ -85,6 +88,8 @@ func (w *cluster) told(h *sim.Host, member int, e *broker.Event) {
 	case broker.InSync:
 		if !alone {
 			say(noteInSync, int64(len(e.Replicas)))
+			p := w.history.partition(topic, e.Part)
+			p.inSync = append(p.inSync, inSync{sim.EventID(w.net.Journal.Total()), slices.Clone(e.Replicas)})
 		}
 	case broker.Truncated:
 		w.history.truncated += e.To - e.From
@@ -96,6 +101,7 @@ func (w *cluster) told(h *sim.Host, member int, e *broker.Event) {
 	case broker.Repeated:
 		w.history.repeated += e.To - e.From + 1
 		say(noteRepeated, e.To)
+		w.written(member, topic, e)
 	case broker.Commits:
 		say(noteCommits, e.From)
 	case broker.Aborts:

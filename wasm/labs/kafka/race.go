@@ -64,6 +64,7 @@ func (r *race) world() *lab.World {
 	round := 2*w.plan.link.Delay + 100
 	world.CurveMax = int64(w.plan.window) * int64(r.length/round)
 	world.Metrics, world.State = r.metrics, r.state
+	world.Why.Check, world.Why.Node = r.whyCheck, r.whyNode
 	return world
 }
 

@@ -21,17 +21,28 @@ func (w *cluster) trace(number int) lab.Trace {
 	if lost {
 		t.Fate = lab.Text{En: "lost: it was acknowledged, and its partition's leader does not have it", Zh: "丢了：曾经确认过，但现在的主副本没有它"}
 	}
-	m := &w.history.All[number]
-	if m.Fate == messages.Waiting || m.Offset < 0 {
+	var copies []*logsWith
+	for _, at := range w.writesOf(number) {
+		t.Place += fmt.Sprintf("%d/%d/%d ", at.topic, at.partition, at.offset)
+		copies = append(copies, &logsWith{w: w, write: at, ends: map[sim.NodeID]int64{}})
+	}
+	if copies == nil {
 		return t
 	}
-	t.Place = fmt.Sprintf("%d/%d/%d", m.Topic, m.Partition, m.Offset)
-	logs := logsWith{w: w, number: number, topic: int(m.Topic), partition: m.Partition, offset: m.Offset, ends: map[sim.NodeID]int64{}}
 	if lost {
-		t.Place += " lost" // what kept the others from copying it belongs to the story now
-		logs.behind = w.behind(m)
+		t.Place += "lost" // what kept the others from copying it belongs to the story now
+		copies[0].behind = w.behind(&w.history.All[number])
 	}
-	t.Has, t.Words = logs.about, logs.words
+	telling := copies[0]
+	t.Has = func(e *sim.Event) (has bool) {
+		for _, logs := range copies { // each has to see all events
+			if logs.about(e) {
+				has, telling = true, logs
+			}
+		}
+		return has
+	}
+	t.Words = func(e *sim.Event) lab.Text { return telling.words(e) }
 	return t
 }
 
@@ -60,26 +71,24 @@ func (w *cluster) behind(m *messages.Message) (found lab.Action) {
 // logsWith follows the copies of one partition's log, to tell what happens to the
 // record at one offset of them.
 type logsWith struct {
-	w         *cluster
-	number    int
-	behind    lab.Action // why the others did not have a lost record in time; none: ""
-	topic     int
-	partition int32
-	offset    int64
-	ends      map[sim.NodeID]int64 // of each broker's copy; only looked up
-	kept      bool                 // some copy has had it
-	seen      bool                 // consumers may read it
-	gone      bool                 // it was deleted as too old, or the leader's copy goes on without it
+	write
+	w      *cluster
+	behind lab.Action           // why the others did not have a lost record in time; none: ""
+	ends   map[sim.NodeID]int64 // of each broker's copy; only looked up
+	kept   bool                 // some copy has had it
+	seen   bool                 // consumers may read it
+	gone   bool                 // it was deleted as too old, or the leader's copy goes on without it
 }
 
 func (l *logsWith) about(e *sim.Event) bool {
 	end := l.ends[e.Node]
 	has := end > l.offset
-	switch e.Kind {
-	case sim.KindRule:
+	switch {
+	case e.Kind == sim.KindRule:
 		return l.behind.Do != "" && e.At == l.behind.At && int(e.Size) == len(l.behind.Do)
-	case sim.KindNote:
-	default:
+	case l.repeated || e.ID < l.note:
+		return e.ID == l.note
+	case e.Kind != sim.KindNote:
 		return has
 	}
 	topic, partition, offset := unpack(e.Value)
@@ -123,6 +132,8 @@ func (l *logsWith) words(e *sim.Event) lab.Text {
 	case e.Kind != sim.KindNote:
 	case e.Code == noteAppended:
 		return lab.Say("has #%d in its log of partition %s now", "把 #%d 写进了分区 %s 的日志", l.number, where)
+	case e.Code == noteRepeated:
+		return lab.Say("gets #%d once more, and knows it: writes nothing, and acknowledges again", "又收到 #%d，认出已经有了：不再写，只重新确认", l.number)
 	case e.Code == noteWatermark:
 		return lab.Say("moves the high watermark of partition %[2]s past #%[1]d: consumers may read it", "把分区 %[2]s 的高水位移过 #%[1]d：消费者可以读它了", l.number, where)
 	case e.Code == noteTruncated:

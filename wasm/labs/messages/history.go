@@ -211,6 +211,13 @@ func (h *History) overtaken(number int, t trail) bool {
 	return false
 }
 
+// FirstDisordered is the first message that was read after a later one of its lane, and
+// FirstScattered after one of its key, where Disordered and Scattered count any.
+func (h *History) FirstDisordered() int { return h.firstDisordered }
+
+// FirstScattered: see FirstDisordered.
+func (h *History) FirstScattered() int { return h.firstScattered }
+
 // Abort writes down that a message's transaction was taken back.
 func (h *History) Abort(now sim.Time, number int) {
 	h.Changed = now

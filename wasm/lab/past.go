@@ -1,0 +1,242 @@
+package lab
+
+import (
+	"strconv"
+	"strings"
+
+	"grapevine/wasm/sim"
+)
+
+// Past answers "why?" of a run. It plays the run once more, up to where it is asked, and
+// keeps what the visitor's own play has no time for: the journal, and by which event each
+// node came into its state.
+type Past struct {
+	play  *Play
+	until sim.Time
+	steps uint64 // of the network, until then
+
+	states  []uint8
+	since   []sim.EventID // by node: the event with which its state began
+	broken  []sim.EventID // by check: the event with which it failed
+	touched []sim.Event   // of the step under way: for each of its nodes, the event that says most
+	depth   int           // of the causes being looked for
+}
+
+// Recall begins to play the run again, as far as it has come but not beyond an instant.
+// Call Advance until it is there.
+func (p *Play) Recall(until sim.Time) *Past {
+	script, _ := p.Script()
+	again, _, err := Open(Run{Lab: p.Lab, Settings: p.Values.Settings(true), Seed: p.seed, Script: script, Scripted: true, Once: true})
+	if err != nil {
+		panic("lab: a run that was built before cannot be built again: " + err.Error())
+	}
+	net := again.World.Net
+	past := &Past{play: again, until: min(until, p.Now()), steps: p.World.Net.Steps(),
+		states: make([]uint8, net.Nodes()), since: make([]sim.EventID, net.Nodes()), broken: make([]sim.EventID, len(again.checks))}
+	if p.finished {
+		past.steps++ // to find that nothing is left
+	}
+	net.Journal.Keep(sim.All)
+	net.Journal.OnEvent, net.AfterEvent = past.see, past.afterStep
+	net.Advance(0, 0)
+	past.afterStep()
+	return past
+}
+
+// Advance plays on for so many steps at most, and reports whether it has arrived.
+func (p *Past) Advance(budget int) bool {
+	left := int(p.steps - p.play.World.Net.Steps())
+	if left == 0 && p.Now() < p.until {
+		left = 1 // nothing happens until then: the clock alone moves
+	}
+	return left == 0 || p.play.Advance(p.until, min(budget, left)) != sim.Budget
+}
+
+// Now is the instant at which it is asked.
+func (p *Past) Now() sim.Time { return p.play.Now() }
+
+// World is that of the run as it was played again.
+func (p *Past) World() *World { return p.play.World }
+
+// see keeps of each node's events in a step the first, or else the last note.
+func (p *Past) see(e *sim.Event) {
+	switch last := len(p.touched) - 1; {
+	case int(e.Node) >= len(p.states):
+	case last < 0 || p.touched[last].Node != e.Node:
+		p.touched = append(p.touched, *e)
+	case e.Kind == sim.KindNote:
+		p.touched[last] = *e
+	}
+}
+
+func (p *Past) afterStep() {
+	w := p.play.World
+	for i := range p.touched {
+		e := &p.touched[i]
+		if w.State == nil || !w.Net.Up(e.Node) {
+			p.since[e.Node] = 0
+		} else if state := w.State(e.Node); state != p.states[e.Node] || p.since[e.Node] == 0 {
+			p.states[e.Node], p.since[e.Node] = state, e.ID
+		}
+	}
+	if len(p.touched) > 0 && w.Net.Steps() > 0 {
+		p.play.askChecks()
+		for i := range p.broken {
+			if p.broken[i] == 0 && p.play.checks[i].State == Failed {
+				p.broken[i] = p.touched[0].ID
+			}
+		}
+	}
+	p.touched = p.touched[:0]
+}
+
+// Find is the event with this ID; nil if the journal does not reach there.
+func (p *Past) Find(id sim.EventID) *sim.Event {
+	if e, ok := p.play.World.Net.Journal.Find(id); ok {
+		return &e
+	}
+	return nil
+}
+
+// Last is the latest event before one, or of all if that is nil, of which is says yes;
+// nil if there is none.
+func (p *Past) Last(before *sim.Event, is func(*sim.Event) bool) (found *sim.Event) {
+	p.play.World.Net.Journal.Walk(func(e *sim.Event) bool {
+		if (before == nil || e.ID < before.ID) && is(e) {
+			found = e
+		}
+		return found == nil
+	})
+	return found
+}
+
+// First is the earliest event after one, or of all if that is nil, of which is says yes;
+// nil if there is none.
+func (p *Past) First(after *sim.Event, is func(*sim.Event) bool) (found *sim.Event) {
+	p.play.World.Net.Journal.Walk(func(e *sim.Event) bool {
+		if after != nil && e.ID <= after.ID {
+			return false
+		}
+		if is(e) {
+			found = e
+		}
+		return true
+	})
+	return found
+}
+
+// Noted tells the notes with one of these codes, of a node or of any if it is sim.Nobody:
+// for Last and First.
+func Noted(node sim.NodeID, codes ...uint16) func(*sim.Event) bool {
+	return func(e *sim.Event) bool {
+		if e.Kind != sim.KindNote || node != sim.Nobody && e.Node != node {
+			return false
+		}
+		for _, code := range codes {
+			if e.Code == code {
+				return true
+			}
+		}
+		return false
+	}
+}
+
+// WhyNode is why a node is in its present state.
+func (p *Past) WhyNode(node sim.NodeID) Causes {
+	w := p.play.World
+	if !w.Net.Up(node) || w.Net.Paused(node) {
+		return p.Stopped(node, p.Now(), p.Now())
+	}
+	since := p.Find(p.since[node])
+	if since == nil {
+		return forgotten
+	}
+	if w.Why.Node != nil {
+		if causes := p.deeper(func() Causes { return w.Why.Node(p, node, since) }); causes != nil {
+			return causes
+		}
+	}
+	if w.State(node) != p.states[node] {
+		return nil // by the clock or by another node's event: only the lab can know
+	}
+	if step := p.Find(since.Cause); since.At == 0 && (since.Kind == sim.KindStart || step != nil && step.Kind == sim.KindStart) {
+		return At(0, "%s begins so, and nothing has changed that", "%s 一开始就是这样，之后没有变过", w.Net.Name(node))
+	}
+	return p.Event(since)
+}
+
+// Node is a node's present state, with its causes.
+func (p *Past) Node(node sim.NodeID) Causes {
+	w := p.play.World
+	since := p.Find(p.since[node])
+	if since == nil || w.Net.Paused(node) {
+		return p.WhyNode(node)
+	}
+	return At(since.At, "%s is in the state “%s”", "%s 处于“%s”状态", w.Net.Name(node), p.play.Lab.States[p.states[node]].Label).Because(p.WhyNode(node))
+}
+
+// WhyMessage is why a message has its fate: unless the lab knows better, by the last that
+// was said of it.
+func (p *Past) WhyMessage(number int) Causes {
+	w := p.play.World
+	if w.Why.Message != nil {
+		if causes := p.deeper(func() Causes { return w.Why.Message(p, number) }); causes != nil {
+			return causes
+		}
+	}
+	return p.Event(p.Last(nil, func(e *sim.Event) bool {
+		return e.Kind == sim.KindNote && w.Say != nil && Names(w.Say(e).En, number)
+	}))
+}
+
+// WhyCheck is why the lab's check at this place has failed, or does not hold yet: unless
+// the lab knows better, by the first message that it names, the event with which it failed,
+// or the first node that it names.
+func (p *Past) WhyCheck(place int) Causes {
+	w, s := p.play.World, &p.play.Checks()[place]
+	found := s.Detail
+	switch {
+	case s.State == Held:
+		return nil
+	case s.State == Failed:
+	case s.Check.Holds():
+		return At(0, "it holds now, but the run is not over: it could still be broken", "此刻是成立的，但运行还没结束，之后仍可能不成立")
+	case s.Check.Detail != nil:
+		found = s.Check.Detail()
+	}
+	if w.Why.Check != nil {
+		if causes := w.Why.Check(p, s.Check.Name); causes != nil {
+			return causes
+		}
+	}
+	words := strings.FieldsFunc(found.En, func(r rune) bool { return strings.ContainsRune(" ,:;().'", r) })
+	for _, word := range words {
+		if number, err := strconv.Atoi(word[1:]); err == nil && word[0] == '#' && w.Trace != nil {
+			return p.WhyMessage(number)
+		}
+	}
+	if p.broken[place] != 0 {
+		return p.Event(p.Find(p.broken[place]))
+	}
+	for _, word := range words {
+		if node, ok := w.Net.Named(word); ok {
+			return p.Node(node)
+		}
+	}
+	return nil
+}
+
+// maxDepth is how many causes may follow one another: nobody reads further, and causes
+// that lead in a circle end there.
+const maxDepth = 10
+
+func (p *Past) deeper(find func() Causes) Causes {
+	if p.depth == maxDepth {
+		return nil
+	}
+	p.depth++
+	defer func() { p.depth-- }()
+	return find()
+}
+
+var forgotten = Causes{{Text: Text{En: "of something that lies further back than the journal reaches", Zh: "更早的事，日志里已经查不到了"}}}

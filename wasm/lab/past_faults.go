@@ -1,0 +1,199 @@
+package lab
+
+import (
+	"slices"
+	"sort"
+	"strings"
+
+	"grapevine/wasm/sim"
+)
+
+// Where answers end: at what the script did, how the lab is set, and luck.
+
+// Setting says how a parameter is set, in the words of the form; nil if the lab has none
+// of that name.
+func (p *Past) Setting(name string) Causes {
+	v := &p.play.Values
+	for i := range v.params {
+		param := &v.params[i]
+		if param.Name != name {
+			continue
+		}
+		value := Plain(param.Format(v.values[i]))
+		switch {
+		case param.Kind == Choice:
+			value = param.Choices[v.values[i]].Label
+		case param.Kind == Bool && v.values[i] != 0:
+			return At(0, "“%s” is switched on", "“%s”是开着的", param.Label)
+		case param.Kind == Bool:
+			return At(0, "“%s” is switched off", "“%s”是关着的", param.Label)
+		}
+		return At(0, "“%s” is set to “%s”", "“%s”设成了“%s”", param.Label, value)
+	}
+	return nil
+}
+
+// Stopped are the crashes and pauses that kept a node from running at any instant from one
+// until another.
+func (p *Past) Stopped(node sim.NodeID, from, until sim.Time) Causes {
+	return p.suffered(node, from, until, "crash", "pause")
+}
+
+// SlowDisk is what made a node's disk slow at any instant from one until another.
+func (p *Past) SlowDisk(node sim.NodeID, from, until sim.Time) Causes {
+	return p.suffered(node, from, until, "slow disk")
+}
+
+func (p *Past) suffered(node sim.NodeID, from, until sim.Time, verbs ...string) (causes Causes) {
+	net := p.play.World.Net
+	if from > until {
+		return nil
+	}
+	for _, a := range net.FaultsOf(node, from, until) {
+		if slices.Contains(verbs, a.Verb()) {
+			causes = All(causes, done(&a, net.Name(node)))
+		}
+	}
+	return latest(causes)
+}
+
+// Between is what kept two nodes from hearing each other in time, at any instant from one
+// until another: crashes and pauses of either, cuts, slow links, and lost packets.
+func (p *Past) Between(a, b sim.NodeID, from, until sim.Time) Causes {
+	hindrances := []string{"cut", "cut udp", "slow"}
+	causes := All(p.Stopped(a, from, until), p.Stopped(b, from, until),
+		latest(All(p.rules(a, b, from, until, hindrances...), p.rules(b, a, from, until, hindrances...))), p.losses(a, b, from, until))
+	sort.SliceStable(causes, func(i, j int) bool { return causes[i].At < causes[j].At })
+	return causes
+}
+
+// Silence says since when a node had heard nothing from another at an instant, and why; nil
+// if nothing stood between them.
+func (p *Past) Silence(hearer, speaker sim.NodeID, at sim.Time) Causes {
+	net := p.play.World.Net
+	last := p.Last(nil, func(e *sim.Event) bool {
+		return e.At < at && e.Kind == sim.KindDeliver && e.Node == hearer && e.Peer == speaker
+	})
+	said := At(0, "%s has heard nothing from %s so far", "%s 一直没有收到 %s 的消息", net.Name(hearer), net.Name(speaker))
+	if last != nil {
+		said = At(last.At, "%s hears nothing more from %s", "%s 此后再没收到 %s 的消息", net.Name(hearer), net.Name(speaker))
+	}
+	return said.OnlyBecause(p.Between(hearer, speaker, said[0].At, at))
+}
+
+// losses counts the packets between two nodes that bad luck took.
+func (p *Past) losses(a, b sim.NodeID, from, until sim.Time) Causes {
+	net := p.play.World.Net
+	lost, first := 0, sim.Time(0)
+	net.Journal.Walk(func(e *sim.Event) bool {
+		if e.Kind == sim.KindDrop && e.Why == sim.WhyLoss && e.At >= from && e.At <= until && (e.Node == a && e.Peer == b || e.Node == b && e.Peer == a) {
+			lost, first = lost+1, e.At
+		}
+		return e.At >= from
+	})
+	said := At(first, "the network loses %d packets between %s and %s, by chance", "网络碰巧丢了 %[2]s 与 %[3]s 之间的 %[1]d 个数据包", lost, net.Name(a), net.Name(b))
+	switch lost {
+	case 0:
+		return nil
+	case 1:
+		said[0].Text.En = strings.Replace(said[0].Text.En, "1 packets", "a packet", 1)
+	}
+	return said.Because(p.chance("lose", a, b, from, until), p.chance("lose", b, a, from, until))
+}
+
+// chance is what lets the network "lose" or "duplicate" some of a sender's packets: the
+// script, or the parameter of LinkParams.
+func (p *Past) chance(verb string, sender, receiver sim.NodeID, from, until sim.Time) Causes {
+	causes, name := p.rules(sender, receiver, from, until, verb), verb
+	if verb == "lose" {
+		name = "loss"
+	}
+	if set := p.Setting(name); set != nil && p.play.Values.Ratio(name) > 0 {
+		return All(causes, set)
+	}
+	return causes
+}
+
+// rules are the script's actions of these verbs that had their say on a sender's packets.
+func (p *Past) rules(sender, receiver sim.NodeID, from, until sim.Time, verbs ...string) (causes Causes) {
+	for _, a := range p.play.World.Net.FaultsBetween(sender, receiver, from, until) {
+		if slices.Contains(verbs, a.Verb()) {
+			causes = All(causes, done(&a, ""))
+		}
+	}
+	return causes
+}
+
+// latest are the last few of a script that has many faults.
+func latest(causes Causes) Causes {
+	const most = 2
+	return causes[max(len(causes)-most, 0):]
+}
+
+// action is the script's action that an event records: the journal has only its length.
+func (p *Past) action(e *sim.Event) Causes {
+	for _, a := range p.play.World.Net.Script() {
+		if a.At == e.At && len(a.Text) == int(e.Size) {
+			return done(&a, "")
+		}
+	}
+	return nil
+}
+
+// doneTo puts into words what has befallen a node.
+func doneTo(verb, node string, at sim.Time) Causes {
+	switch verb {
+	case "crash":
+		return At(at, "%s crashes", "%s 崩溃", node)
+	case "restart":
+		return At(at, "%s is started again", "%s 重启", node)
+	case "pause":
+		return At(at, "%s is paused", "%s 被暂停", node)
+	}
+	return At(at, "%s goes on after its pause", "%s 从暂停中恢复", node)
+}
+
+// done puts an action into words; those at nodes, as one of them sees it.
+func done(a *sim.Action, node string) Causes {
+	args := a.Args()
+	amount := func() (last string) {
+		args, last = args[:len(args)-1], args[len(args)-1]
+		return last
+	}
+	switch a.Verb() {
+	case "crash", "pause":
+		return doneTo(a.Verb(), node, a.At)
+	case "cut":
+		return At(a.At, "the link %s is cut", "%s的链路被切断", places(args))
+	case "cut udp":
+		return At(a.At, "UDP is blocked %s", "%s的 UDP 被拦截", places(args))
+	case "slow":
+		by := amount()
+		return At(a.At, "the link %s is slowed by %s", "%s的链路被减慢 %s", places(args), by)
+	case "lose":
+		share := amount()
+		return At(a.At, "the link %s begins to lose %s of its packets", "%s的链路开始丢 %s 的包", places(args), share)
+	case "duplicate":
+		share := amount()
+		return At(a.At, "the link %s begins to deliver %s of its packets twice", "%s的链路开始把 %s 的包送两次", places(args), share)
+	case "slow disk":
+		return At(a.At, "the disk of %s is slowed down, %s", "%s 的磁盘被减慢（%s）", args[0], args[1])
+	}
+	const mostWords = 6 // an order may carry a whole program
+	words := strings.Fields(a.Text)
+	if len(words) > mostWords || len(a.Text) > 20*mostWords {
+		words = append(words[:3], "…")
+	}
+	return At(a.At, "the script says “%s”", "执行了操作“%s”", strings.Join(words, " "))
+}
+
+// places puts "A", "A B" or "A to B" into words.
+func places(args []string) Text {
+	switch len(args) {
+	case 1:
+		return Say("between %s and all others", "%s 与其他节点之间", args[0])
+	case 2:
+		return Say("between %s and %s", "%s 与 %s 之间", args[0], args[1])
+	}
+	return Say("from %s to %s", "从 %s 到 %s ", args[0], args[2])
+}

@@ -1,0 +1,227 @@
+package kafka
+
+import (
+	"slices"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// Why brokers do what they do: who leads, and who is in sync. The causes of what happens
+// to records are in why_records.go, those of what groups do in why_groups.go.
+
+// whyEvent knows the causes of the notes that follow from a rule of Kafka's, and not simply
+// from the packet before them.
+func (w *cluster) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
+	if e.Kind != sim.KindNote {
+		return nil
+	}
+	topic, partition, _ := unpack(e.Value)
+	at := partitionID{uint8(topic), partition}
+	switch e.Code {
+	case noteSent, noteAcked, noteFailed, noteTaken, noteRead:
+		return w.whyRecordNote(past, e)
+	case noteJoined, noteAssigned, noteIdle, noteRevoked, noteLost, noteRebalanced:
+		return w.whyGroupNote(past, e)
+	case noteLeads:
+		return w.whyLeads(past, e, at)
+	case noteFollows, noteTruncated:
+		return past.Event(past.Last(e, at.noted(sim.Nobody, noteLeads)))
+	case noteInSync:
+		return w.whyInSync(past, e, at)
+	case noteWatermark:
+		if shrinks := past.Last(e, at.noted(e.Node, noteInSync)); shrinks != nil && shrinks.Cause == e.Cause {
+			return past.Event(shrinks)
+		}
+		return lab.At(e.At, "all in-sync replicas have the records up to there", "所有同步副本都有了这之前的记录").
+			Because(past.Told(past.Last(e, at.noted(sim.Nobody, noteAppended))))
+	case noteRefused:
+		return lab.All(w.outOfSync(past, e, at), past.Setting("min-insync"))
+	case noteRepeated:
+		if i := slices.IndexFunc(w.history.writes, func(at write) bool { return at.note == e.ID }); i >= 0 {
+			return lab.All(w.sentAgain(past, w.history.writes[i]), past.Setting("idempotent"))
+		}
+	case noteStarted:
+		return lab.At(e.At, "its oldest segment is older than records are kept", "最旧的日志段已超过保留时间").Because(past.Setting("retention"))
+	case noteController:
+		if before := past.Last(e, knowsController(e.Node)); before != nil && before.Value != e.Value {
+			former := w.brokerID(int(before.Value))
+			return lab.At(e.At, "the controllers vote anew: they miss %s, which was the active one", "控制器们联系不上原来的活动控制器 %s，重新选举", w.net.Name(former)).OnlyBecause(w.unheard(past, former, before.At, e.At))
+		}
+	case noteFenced:
+		if before := past.Last(e, lab.Noted(e.Node, noteUnfenced)); before != nil {
+			return lab.At(e.At, "the controller has missed its heartbeats", "控制器没有按时收到它的心跳").OnlyBecause(w.unheard(past, e.Node, before.At, e.At))
+		}
+	}
+	return nil
+}
+
+// noted tells a node's notes about a partition, or anybody's.
+func (p partitionID) noted(node sim.NodeID, codes ...uint16) func(*sim.Event) bool {
+	is := lab.Noted(node, codes...)
+	return func(e *sim.Event) bool {
+		topic, partition, _ := unpack(e.Value)
+		return is(e) && topic == int(p.topic) && partition == int32(uint8(p.partition))
+	}
+}
+
+func knowsController(node sim.NodeID) func(*sim.Event) bool {
+	is := lab.Noted(node, noteController)
+	return func(e *sim.Event) bool { return is(e) && e.Value >= 0 }
+}
+
+// unheard is what has kept the controllers from hearing a broker, of late.
+func (w *cluster) unheard(past *lab.Past, node sim.NodeID, from, until sim.Time) (causes lab.Causes) {
+	if causes = past.Stopped(node, from, until); causes != nil {
+		return causes
+	}
+	from = max(from, until-2*sim.Time(w.plan.settings.SessionMicros))
+	for i := range min(w.plan.brokers, maxVoters) {
+		if voter := w.brokerID(i); voter != node {
+			causes = lab.All(causes, past.Between(node, voter, from, until))
+		}
+	}
+	return causes
+}
+
+// whyLeads is why a broker has become a partition's leader.
+func (w *cluster) whyLeads(past *lab.Past, e *sim.Event, at partitionID) lab.Causes {
+	before := past.Last(e, at.noted(sim.Nobody, noteLeads))
+	switch {
+	case before == nil:
+		return lab.At(e.At, "the controller chooses it when the topic is made", "创建主题时，控制器选了它")
+	case before.Node == e.Node:
+		return lab.At(e.At, "it led before, and is back", "它原来就是主副本，现在回来了").OnlyBecause(w.unheard(past, e.Node, before.At, e.At))
+	}
+	causes := lab.At(e.At, "the controller takes the lead from %s, which it no longer hears", "控制器联系不上 %s，不再让它做主副本", w.net.Name(before.Node)).OnlyBecause(w.unheard(past, before.Node, before.At, e.At))
+	if left := w.leftSync(past, e, at, e.Node); left != nil && w.plan.settings.UncleanElection {
+		return lab.All(causes, lab.At(e.At, "%s may lead though it is not in sync", "%s 虽然不同步，也可以当选", w.net.Name(e.Node)).Because(past.Setting("unclean")))
+	}
+	return causes
+}
+
+// syncBefore are a partition's in-sync sets until an event, or until now if that is nil.
+func (w *cluster) syncBefore(e *sim.Event, at partitionID) []inSync {
+	sets := w.history.partition(int(at.topic), at.partition).inSync
+	for e != nil && len(sets) > 0 && sets[len(sets)-1].note >= e.ID {
+		sets = sets[:len(sets)-1]
+	}
+	return sets
+}
+
+// leftSync is the note since which a broker was not in sync, before an event; nil if it was.
+func (w *cluster) leftSync(past *lab.Past, before *sim.Event, at partitionID, node sim.NodeID) (note *sim.Event) {
+	_, member := w.split(node)
+	for _, set := range slices.Backward(w.syncBefore(before, at)) {
+		if slices.Contains(set.replicas, int32(member)) {
+			return note
+		}
+		note = past.Find(set.note)
+	}
+	return nil // it never had a replica
+}
+
+// outOfSync are the replicas that were not in sync before an event, or are not now.
+func (w *cluster) outOfSync(past *lab.Past, before *sim.Event, at partitionID) (causes lab.Causes) {
+	for i := range w.plan.brokers {
+		node := w.brokerID(i)
+		if left := w.leftSync(past, before, at, node); left != nil {
+			causes = lab.All(causes, lab.At(left.At, "%s is no longer in sync", "%s 不再是同步副本", w.net.Name(node)).Because(w.lags(past, node, left.Node, left.At)))
+		}
+	}
+	return causes
+}
+
+// lags is what had kept a follower from keeping up with its leader at an instant.
+func (w *cluster) lags(past *lab.Past, follower, leader sim.NodeID, at sim.Time) lab.Causes {
+	from := at - 2*sim.Time(w.plan.settings.ReplicaLagMicros)
+	if causes := lab.All(past.Between(follower, leader, from, at), past.SlowDisk(follower, from, at)); causes != nil {
+		return causes
+	}
+	return w.unheard(past, follower, from, at)
+}
+
+// whyInSync is why a leader's in-sync set is another now.
+func (w *cluster) whyInSync(past *lab.Past, e *sim.Event, at partitionID) (causes lab.Causes) {
+	all, n := w.syncBefore(nil, at), len(w.syncBefore(e, at))
+	if n == 0 {
+		return lab.At(e.At, "all replicas begin empty, and so in sync", "所有副本一开始都是空的，因此都是同步的")
+	}
+	for i := range w.plan.brokers {
+		node := w.brokerID(i)
+		switch was, is := slices.Contains(all[n-1].replicas, int32(i)), n < len(all) && slices.Contains(all[n].replicas, int32(i)); {
+		case was && !is:
+			causes = lab.All(causes, lab.At(e.At, "%s has not kept up with the leader", "%s 没有跟上主副本", w.net.Name(node)).Because(w.lags(past, node, e.Node, e.At)))
+		case is && !was && node != e.Node:
+			causes = lab.All(causes, lab.At(e.At, "%s has caught up with the leader", "%s 追上了主副本", w.net.Name(node)).Because(past.Told(past.Last(e, at.noted(node, noteAppended)))))
+		}
+	}
+	return causes
+}
+
+// leaderless is why a partition has no leader now.
+func (w *cluster) leaderless(past *lab.Past, at partitionID) lab.Causes {
+	where, now := w.where(int(at.topic), at.partition), past.Now()
+	last := past.Last(nil, at.noted(sim.Nobody, noteLeads))
+	if last == nil {
+		return lab.At(0, "partition %s has had no leader yet: the cluster is still coming up", "分区 %s 还没有过主副本：集群还在启动", where)
+	}
+	causes := lab.At(0, "%s, which led it, cannot go on", "原来的主副本 %s 不能继续工作", w.net.Name(last.Node)).OnlyBecause(w.unheard(past, last.Node, last.At, now))
+	voters, down := min(w.plan.brokers, maxVoters), lab.Causes(nil)
+	for i := range voters {
+		down = lab.All(down, past.Stopped(w.brokerID(i), now, now))
+	}
+	switch sets := w.syncBefore(nil, at); {
+	case len(sets) == 0: // a lone broker
+	case 2*len(down) >= voters:
+		causes = lab.All(causes, lab.At(0, "too few controllers run to elect another", "运行中的控制器不过半，选不出新的主副本").Because(down))
+	case len(sets[len(sets)-1].replicas) > 1 || w.plan.settings.UncleanElection:
+		causes = lab.All(causes, lab.At(0, "the controller waits %v for a broker before it elects another", "控制器要等 %v 才认定代理已停机，另选主副本", sim.Time(w.plan.settings.SessionMicros)))
+	default:
+		causes = lab.All(causes, lab.At(0, "no other replica is in sync", "没有别的同步副本").Because(w.outOfSync(past, nil, at)), past.Setting("unclean"))
+	}
+	return lab.At(0, "partition %s has no leader", "分区 %s 没有主副本", where).Because(causes)
+}
+
+// whyNode is why a node is in its state, where its last change does not say.
+func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.Causes {
+	role, member := w.split(node)
+	switch state := w.state(node); {
+	case state == stateLeads:
+		for _, p := range w.brokers.Member(member).broker.Partitions() {
+			if topic := w.topic(p.Topic); p.Leads && topic >= 0 {
+				return past.Event(past.Last(nil, partitionID{uint8(topic), p.Part}.noted(node, noteLeads)))
+			}
+		}
+	case state == stateFollows:
+		return past.Event(past.Last(nil, lab.Noted(node, noteFollows)))
+	case role == 'b' && state == stateApart:
+		return lab.At(since.At, "it is fenced until the controller has its registration and its heartbeats", "控制器收到它的注册和心跳之前，它是被隔离的").Because(w.unheard(past, node, since.At, past.Now()))
+	case role == 'p' && state == stateBusy:
+		if waiting := w.history.Unsettled(member); waiting != nil {
+			return lab.At(w.history.All[waiting[0]].Sent, "it waits for the acknowledgement of #%d", "它在等 #%d 的确认", waiting[0]).Because(past.WhyMessage(waiting[0]))
+		}
+	case role == 'c' && state == stateBusy:
+		return past.Event(past.Last(nil, lab.Noted(node, noteTaken)))
+	}
+	return nil
+}
+
+// whyCheck is for the checks that are about no one record, or about two.
+func (w *cluster) whyCheck(past *lab.Past, name string) lab.Causes {
+	switch name {
+	case "led":
+		for topic, name := range w.plan.topics {
+			for part := range w.plan.settings.Partitions {
+				if b, _ := w.leader(name, part); b == nil {
+					return w.leaderless(past, partitionID{uint8(topic), part})
+				}
+			}
+		}
+	case "key-order":
+		return w.overtaken(past, w.history.FirstScattered(), true)
+	case "in-order":
+		return w.overtaken(past, w.history.FirstDisordered(), false)
+	}
+	return nil
+}

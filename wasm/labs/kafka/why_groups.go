@@ -1,0 +1,207 @@
+package kafka
+
+import (
+	"slices"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// Why groups share their partitions out anew, and why they read a record twice, not yet, or never.
+
+// members are the consumers of a group.
+func (w *cluster) members(group int) (nodes []sim.NodeID) {
+	for i := range w.plan.consumers {
+		if w.history.Group(w.groupName(i)) == group {
+			nodes = append(nodes, w.consumerID(i))
+		}
+	}
+	return nodes
+}
+
+func (w *cluster) groupOf(consumer sim.NodeID) int {
+	_, member := w.split(consumer)
+	return w.history.Group(w.groupName(member))
+}
+
+// apart is what has kept a consumer from the brokers for some time.
+func (w *cluster) apart(past *lab.Past, consumer sim.NodeID, from, until sim.Time) (causes lab.Causes) {
+	for i := range w.plan.brokers {
+		causes = lab.All(causes, past.Between(consumer, w.brokerID(i), from, until))
+	}
+	return causes
+}
+
+// whyGroupNote is why a coordinator begins a generation, or a member gets or gives up partitions.
+func (w *cluster) whyGroupNote(past *lab.Past, e *sim.Event) lab.Causes {
+	switch e.Code {
+	case noteRebalanced:
+		return w.whyRebalanced(past, e, int(e.Value>>32))
+	case noteRevoked:
+		if step := past.Find(e.Cause); step != nil && step.Kind == sim.KindOrder {
+			return nil
+		}
+		return lab.At(e.At, "its group shares the partitions out anew", "消费者组要重新分配分区").Because(past.Setting("assignor"))
+	case noteLost:
+		joined := past.Last(e, lab.Noted(e.Node, noteJoined))
+		if joined == nil {
+			return nil
+		}
+		return lab.At(e.At, "its session with the coordinator has run out", "它与协调者的会话已超时").OnlyBecause(w.apart(past, e.Node, joined.At, e.At))
+	}
+	causes := past.Event(past.Last(e, ofRecord(w.groupOf(e.Node), noteRebalanced)))
+	if e.Code == noteIdle {
+		return lab.All(lab.At(0, "a partition has one owner in a group, and none is left", "一个分区在组里只归一个消费者，已经没有剩下的了").Because(past.Setting("partitions")), causes)
+	}
+	return causes
+}
+
+// whyRebalanced is who has come or gone since a group's last generation.
+func (w *cluster) whyRebalanced(past *lab.Past, e *sim.Event, group int) (causes lab.Causes) {
+	before := past.Last(e, ofRecord(group, noteRebalanced))
+	if before == nil {
+		return lab.At(e.At, "the group's first members have joined", "组里的第一批成员加入了")
+	}
+	for _, node := range w.members(group) {
+		name, last := w.net.Name(node), past.Last(e, lab.Noted(node, noteJoined, noteLeft))
+		next := past.First(e, lab.Noted(node, noteJoined))
+		was := last != nil && last.Code == noteJoined && last.Value == before.Value&unknownOffset
+		is := next != nil && next.Value == e.Value&unknownOffset
+		switch {
+		case last != nil && last.Code == noteLeft && last.ID > before.ID:
+			causes = lab.All(causes, past.Event(last))
+		case was:
+			causes = lab.All(causes, lab.At(e.At, "the coordinator has missed the heartbeats of %s", "协调者收不到 %s 的心跳", name).OnlyBecause(w.apart(past, node, last.At, e.At)))
+		case is:
+			causes = lab.All(causes, lab.At(e.At, "%s joins the group", "%s 加入消费者组", name))
+		}
+	}
+	return causes
+}
+
+// whyAgain is why a consumer takes a record that its group has worked on before; nil if it has not.
+func (w *cluster) whyAgain(past *lab.Past, e *sim.Event) lab.Causes {
+	if e == nil {
+		return nil
+	}
+	number, _, _ := unpack(e.Value)
+	read := ofRecord(number, noteRead)
+	first := past.Last(e, func(b *sim.Event) bool {
+		return read(b) && b.Value == e.Value && w.groupOf(b.Node) == w.groupOf(e.Node)
+	})
+	if first == nil {
+		return nil
+	}
+	name := w.net.Name(first.Node)
+	return lab.All(
+		lab.At(first.At, "%s has worked on #%d, but no commit of that reaches the broker", "%s 处理完了 #%d，但这个进度没有提交到代理", name, number).
+			Because(w.apart(past, first.Node, first.At, e.At), past.Setting("commit")),
+		w.resumes(past, e, "%s goes on from the last offset that was committed", "%s 从最后提交的偏移量接着读"))
+}
+
+// resumes says how the consumer of a note has begun with the record's partition, and why it had to.
+func (w *cluster) resumes(past *lab.Past, e *sim.Event, en, zh string) lab.Causes {
+	number, partition, _ := unpack(e.Value)
+	assigned := past.Last(e, partitionID{w.history.All[number].Topic, partition}.noted(e.Node, noteAssigned))
+	if assigned == nil {
+		return nil
+	}
+	return lab.At(assigned.At, en, zh, w.net.Name(e.Node)).Because(past.WhyEvent(assigned))
+}
+
+// whyUnread is why a group has not worked on a record that was written.
+func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
+	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
+	switch {
+	case leader == nil:
+		return w.leaderless(past, at.where())
+	case at.offset < state.Start:
+		started := at.where().noted(sim.Nobody, noteStarted)
+		deleted := past.First(nil, func(e *sim.Event) bool { return started(e) && e.Value&unknownOffset > at.offset })
+		if deleted == nil {
+			return nil
+		}
+		return lab.All(lab.At(deleted.At, "%s deletes #%d", "%s 删除了 #%d", w.net.Name(deleted.Node), at.number).Because(past.WhyEvent(deleted)),
+			lab.At(0, "no consumer has come so far by then", "那时还没有消费者读到这里").Because(past.Setting("late")))
+	case state.HighWatermark <= at.offset:
+		return lab.At(0, "consumers get only what is committed", "消费者只能读到已提交的记录").Because(w.uncommitted(past, at, leader, &state))
+	case w.plan.consume.ReadCommitted && state.LastStable <= at.offset:
+		return lab.At(0, "a transaction is still open at or before #%d, and consumers wait for its end", "#%d 或它之前还有没结束的事务，消费者要等它结束", at.number).Because(past.Setting("isolation"))
+	}
+	held := false
+	leader.look(&state, at.offset, at.offset+1, func(logRecord) { held = true })
+	if !held && w.compacts() {
+		return lab.At(0, "compaction has taken #%d away: a later record has its key", "#%d 在压实时被删掉了：后来的记录有同样的键", at.number).Because(past.Setting("cleanup"))
+	}
+	if never := lab.All(w.whySkipped(past, at, group), w.whyMissed(past, at, w.members(group)[0])); never != nil {
+		return never
+	}
+	return w.whyBehind(past, at, group, w.brokerID(leader.member))
+}
+
+// whySkipped is why a group reads on behind a record that it has not worked on; nil if it does not.
+func (w *cluster) whySkipped(past *lab.Past, at write, group int) lab.Causes {
+	members := w.members(group)
+	reads := lab.Noted(sim.Nobody, noteTaken, noteRead)
+	beyond := past.First(past.Find(at.note), func(e *sim.Event) bool {
+		number, partition, offset := unpack(e.Value)
+		return reads(e) && slices.Contains(members, e.Node) && partition == at.partition && offset > at.offset && int(w.history.All[number].Topic) == at.topic
+	})
+	taken := ofRecord(at.number, noteTaken)
+	begun := past.Last(nil, func(e *sim.Event) bool { return taken(e) && slices.Contains(members, e.Node) })
+	if begun != nil && w.plan.commit != commitAfter {
+		stopped := past.Stopped(begun.Node, begun.At, begun.At+w.plan.work(int(begun.Node-w.consumerID(0))))
+		if causes := lab.At(begun.At, "%s takes #%d, and does not finish its work", "%s 取走了 #%d，却没有处理完", w.net.Name(begun.Node), at.number).OnlyBecause(stopped); causes != nil && (beyond != nil || w.plan.commit == commitBefore) {
+			return lab.All(causes, lab.At(begun.At, "the offset behind #%d is committed all the same, so nobody gets it again", "#%d 之后的偏移量却已经提交，别人不会再读到它", at.number).Because(past.Setting("commit")))
+		}
+	}
+	return nil
+}
+
+// whyMissed is why a subscriber that keeps no offset never gets a record; nil if it may yet.
+func (w *cluster) whyMissed(past *lab.Past, at write, subscriber sim.NodeID) lab.Causes {
+	note := past.Find(at.note)
+	if note == nil || w.plan.fresh == nil || !w.plan.fresh(int(subscriber-w.consumerID(0))) {
+		return nil
+	}
+	back := past.First(note, func(e *sim.Event) bool {
+		return e.Node == subscriber && (e.Kind == sim.KindStart || e.Kind == sim.KindOrder)
+	})
+	if back == nil {
+		return nil
+	}
+	name := w.net.Name(subscriber)
+	return lab.All(
+		lab.At(note.At, "#%d is written, and %s is not there to read it", "#%d 写入了，%s 却不在", at.number, name).
+			Because(past.Stopped(subscriber, note.At, back.At), past.Event(past.Last(back, lab.Noted(subscriber, noteLeft)))),
+		lab.At(back.At, "%s keeps no offset, and begins anew with what comes from now on", "%s 不保存偏移量，回来后只读新来的记录", name).Because(past.Setting("durable")))
+}
+
+// whyBehind is why a group has not come to a record yet that it may read.
+func (w *cluster) whyBehind(past *lab.Past, at write, group int, leader sim.NodeID) lab.Causes {
+	members, now, where := w.members(group), past.Now(), w.where(at.topic, at.partition)
+	changes := at.where().noted(sim.Nobody, noteAssigned, noteRevoked, noteLost)
+	owner := members[0]
+	if w.plan.group(int(owner-w.consumerID(0))) != "" {
+		last := past.Last(nil, func(e *sim.Event) bool { return changes(e) && slices.Contains(members, e.Node) })
+		switch {
+		case last == nil:
+			return lab.At(0, "no consumer of the group %s has been given partition %s yet", "消费者组 %s 里还没有人分到分区 %s", w.history.Groups[group], where).Because(w.apart(past, owner, now, now))
+		case last.Code != noteAssigned:
+			return lab.At(last.At, "partition %s has no owner in the group", "分区 %s 在组里暂时没有人负责", where).Because(past.Event(last))
+		}
+		owner = last.Node
+	}
+	name := w.net.Name(owner)
+	if causes := lab.At(0, "%s, which reads partition %s, gets nothing from its leader", "负责分区 %[2]s 的 %[1]s 从主副本那里读不到东西", name, where).
+		OnlyBecause(past.Between(owner, leader, now, now)); causes != nil {
+		return causes
+	}
+	if work := past.Last(nil, lab.Noted(owner, noteTaken, noteRead)); work != nil && work.Code == noteTaken {
+		if number, _, _ := unpack(work.Value); number != at.number {
+			return lab.At(work.At, "%s, which reads partition %s, is still at work on #%d", "负责分区 %[2]s 的 %[1]s 还在处理 #%[3]d", name, where, number)
+		}
+		return past.Told(work)
+	}
+	return lab.At(0, "%s, which reads partition %s, has not fetched it yet", "负责分区 %[2]s 的 %[1]s 还没有拉取到它", name, where).Because(past.Between(owner, leader, w.instant(past, at), now))
+}

@@ -1,0 +1,53 @@
+package kafka
+
+import (
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// whyCheck is why the log is not ten times as fast as the table, or why records are gone.
+func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
+	w, now := r.w, past.Now()
+	if name == "on-disk" {
+		stopped := past.Stopped(w.first, 0, now)
+		for i := range w.plan.brokers {
+			stopped = lab.All(stopped, past.Stopped(w.brokerID(i), 0, now))
+		}
+		return lab.All(lab.At(0, "records are acknowledged that are only in the page cache", "记录还只在页缓存里就得到了确认").Because(past.Setting("sync"), past.Setting("cache")), stopped)
+	}
+	inLog, inTable := int64(r.acked(0)), int64(r.acked(1))
+	if inLog == 0 || inTable == 0 {
+		return lab.At(0, "not both have begun to write yet", "双方还没有都开始写")
+	}
+	log, table := r.logStats(), w.tableDisks.Member(0).Stats()
+	var causes lab.Causes
+	if 10*int64(log.Seeks) > inLog {
+		causes = lab.At(0, "the log's disk has to seek, too: %d times for %d records", "日志的磁盘也得寻道：%[2]d 条记录寻道 %[1]d 次", log.Seeks, inLog)
+		if w.plan.settings.Partitions > 1 {
+			causes = causes.Because(lab.At(0, "each partition's log has an end of its own", "每个分区的日志各有一个末尾").Because(past.Setting("partitions")))
+		}
+		if log.ReadBytes > 0 {
+			causes = causes.Because(lab.At(0, "consumers read from the disk between the writes", "两次写之间，消费者要从磁盘上读").Because(past.Setting("consumers"), past.Setting("cache")))
+		}
+	}
+	if each := table.Busy / sim.Time(inTable); each < sim.Millisecond {
+		causes = lab.All(causes, lab.At(0, "writing all over costs the table little: its disk works %v for a record", "随机写没让表吃什么亏：每条记录磁盘只忙 %v", each).Because(past.Setting("disk"), past.Setting("cache")))
+	}
+	if causes == nil {
+		return lab.At(0, "the log waits for the network and its brokers more than for its disk, which has worked %v of %v", "日志等网络和代理比等磁盘多：%[2]v 里磁盘只忙了 %[1]v", log.Busy, now).Because(past.Setting("delay"), past.Setting("batch"))
+	}
+	return causes
+}
+
+// whyNode is why a server is at its disk, or is not. That ends by the clock, without an event.
+func (r *race) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
+	switch role, _ := r.w.split(node); {
+	case role == 'p':
+		return lab.At(0, "it keeps as many records under way as it may", "它总让尽可能多的记录在途").Because(past.Setting("batch"))
+	case role == 'c':
+		return lab.At(0, "reading takes it no time", "它读记录不花时间")
+	case r.state(node) == stateIdle:
+		return lab.At(0, "its disk has done all that it was given", "交给磁盘的事都做完了")
+	}
+	return past.Event(past.Last(nil, func(e *sim.Event) bool { return e.Node == node && e.Kind == sim.KindDevice }))
+}

@@ -1,0 +1,306 @@
+package kafka
+
+import (
+	"slices"
+
+	"grapevine/protocols/kafka/broker"
+	"grapevine/protocols/kafka/client"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/sim"
+)
+
+// Why a record is lost, is there twice, or has not come further on its way into the logs.
+
+// whyRecord is why a record has its fate.
+func (w *cluster) whyRecord(past *lab.Past, number int) lab.Causes {
+	if number < 0 || number >= len(w.history.All) {
+		return nil
+	}
+	m, writes := &w.history.All[number], w.writesOf(number)
+	if m.Fate == messages.Aborted {
+		return w.whyAborted(past, number)
+	}
+	if m.Fate == messages.Failed && m.Done == 0 {
+		return w.whyGivenUp(past, number)
+	}
+	if writes == nil {
+		return w.whyUnwritten(past, number)
+	}
+	writes = slices.DeleteFunc(writes, func(at write) bool { return at.repeated })
+	at := writes[len(writes)-1]
+	if lost := w.whyLost(past, at); lost != nil && m.Fate != messages.Waiting {
+		return lab.All(lost, lab.At(m.Settled, "its producer does not send #%d again: it counts as written", "生产者认为 #%d 已经写好，不会重发", number).OnlyBecause(w.whyAcked(past, number)))
+	} else if lost != nil {
+		return lab.At(0, "its producer has to send #%d again, to the new leader", "生产者要把 #%d 重发给新的主副本", number).Because(lost)
+	}
+	switch {
+	case len(writes) > 1 && w.whyLost(past, writes[len(writes)-2]) == nil:
+		return lab.At(w.instant(past, at), "#%d is written a second time, at offset %d", "#%d 又写了一次，在偏移量 %d", number, at.offset).
+			Because(w.sentAgain(past, at), lab.At(0, "the broker cannot tell that it has it already", "代理看不出自己已经有它了").Because(past.Setting("idempotent"), past.Setting("acks")))
+	case m.Again:
+		return w.whyAgain(past, past.Last(nil, ofRecord(number, noteRead)))
+	case m.Fate == messages.Waiting && m.Done == 0:
+		return w.whyUnacked(past, at)
+	}
+	for group := range w.history.Groups {
+		if m.ReadBy[group] == 0 {
+			return w.whyUnread(past, at, group)
+		}
+	}
+	return nil
+}
+
+// ofRecord tells anybody's notes about a record.
+func ofRecord(number int, codes ...uint16) func(*sim.Event) bool {
+	is := lab.Noted(sim.Nobody, codes...)
+	return func(e *sim.Event) bool { return is(e) && int(e.Value>>32) == number }
+}
+
+func (at *write) where() partitionID { return partitionID{uint8(at.topic), at.partition} }
+
+// instant is when a record was written; 0 if that is not known.
+func (w *cluster) instant(past *lab.Past, at write) sim.Time {
+	if note := past.Find(at.note); note != nil {
+		return note.At
+	}
+	return 0
+}
+
+func (w *cluster) producerOf(number int) sim.NodeID {
+	return w.producerID(int(w.history.All[number].Producer))
+}
+
+// whyRecordNote is why a client says something of a record.
+func (w *cluster) whyRecordNote(past *lab.Past, e *sim.Event) lab.Causes {
+	number, partition, offset := unpack(e.Value)
+	switch e.Code {
+	case noteSent:
+		if step := past.Find(e.Cause); step != nil && step.Kind == sim.KindOrder {
+			return nil
+		}
+		return lab.At(e.At, "its program writes one record after the other", "它的程序一条接一条地写记录").Because(past.Setting("every"))
+	case noteAcked:
+		return w.whyAcked(past, number)
+	case noteFailed:
+		return w.whyGivenUp(past, number)
+	}
+	if again := w.whyAgain(past, e); again != nil {
+		return again
+	}
+	if begins := past.Last(e, ofRecord(number, noteTaken)); e.Code == noteRead && begins != nil && begins.Node == e.Node {
+		return past.Event(begins)
+	}
+	for _, at := range w.writesOf(number) {
+		if note := past.Find(at.note); note != nil && !at.repeated && at.partition == partition && at.offset == offset && note.ID < e.ID {
+			return lab.At(e.At, "#%d is the next record of a partition that it reads", "在它读的分区里，下一条就是 #%d", number).Because(w.wrote(past, at))
+		}
+	}
+	return nil
+}
+
+// wrote says that a leader has written a record, and who had sent it.
+func (w *cluster) wrote(past *lab.Past, at write) lab.Causes {
+	note := past.Find(at.note)
+	if note == nil {
+		return nil
+	}
+	return lab.At(note.At, "%s writes #%d into partition %s", "%s 把 #%d 写进分区 %s", w.net.Name(note.Node), at.number, w.where(at.topic, at.partition)).
+		Because(past.Told(past.Last(note, ofRecord(at.number, noteSent))))
+}
+
+// whyAcked is why a producer takes a record for written; nil if it does not.
+func (w *cluster) whyAcked(past *lab.Past, number int) lab.Causes {
+	m := &w.history.All[number]
+	if m.Fate != messages.Acked && m.Fate != messages.Aborted {
+		return nil
+	}
+	if w.plan.produce.Acks == client.AcksNone {
+		return lab.At(m.Settled, "it waits for no acknowledgement", "它不等确认").Because(past.Setting("acks"))
+	}
+	writes := w.writesOf(number)
+	if writes == nil {
+		return nil
+	}
+	at := writes[len(writes)-1]
+	if w.plan.brokers == 1 {
+		return w.wrote(past, at)
+	}
+	if w.plan.produce.Acks != client.AcksAll {
+		return lab.At(w.instant(past, at), "the leader acknowledges #%d without waiting for copies", "主副本不等别人复制就确认了 #%d", number).Because(past.Setting("acks"))
+	}
+	acked := past.Last(nil, ofRecord(number, noteAcked))
+	if sets := w.syncBefore(acked, at.where()); len(sets) > 0 && len(sets[len(sets)-1].replicas) == 1 {
+		return lab.At(m.Settled, "the leader is the only replica in sync, and so waits for nobody", "同步副本只剩主副本自己，它不用等别人").Because(past.Setting("min-insync"))
+	}
+	return lab.At(m.Settled, "the leader has acknowledged #%d, when all in-sync replicas had it", "所有同步副本都有了 #%d 之后，主副本确认了它", number)
+}
+
+// whyLost is why a partition goes on without a record that was written to it; nil if it does not.
+func (w *cluster) whyLost(past *lab.Past, at write) lab.Causes {
+	note := past.Find(at.note)
+	if note == nil {
+		return nil
+	}
+	leads := at.where().noted(sim.Nobody, noteLeads)
+	without := past.First(note, func(e *sim.Event) bool { return leads(e) && e.Value&unknownOffset <= at.offset })
+	if without == nil {
+		return nil
+	}
+	name := w.net.Name(without.Node)
+	effect := lab.At(without.At, "%s leads partition %s now, and does not have #%d", "%s 成了分区 %s 的主副本，但它没有 #%d", name, w.where(at.topic, at.partition), at.number)
+	appended := at.where().noted(without.Node, noteAppended)
+	if had := past.Last(without, func(e *sim.Event) bool { return e.ID >= note.ID && appended(e) && e.Value&unknownOffset >= at.offset }); had != nil {
+		return effect.Because(lab.At(had.At, "%s has #%d in its memory, but not safe on its disk", "#%[2]d 只在 %[1]s 的内存里，还没有落盘", name, at.number).Because(past.Setting("sync")),
+			past.Stopped(without.Node, had.At, without.At))
+	}
+	return effect.Because(
+		lab.At(note.At, "%s writes #%d, and %s does not copy it in time", "%s 写下了 #%d，%s 却没来得及复制", w.net.Name(note.Node), at.number, name).
+			Because(past.Between(note.Node, without.Node, note.At, without.At)),
+		past.WhyEvent(without))
+}
+
+// sentAgain is why a record came to a leader once more.
+func (w *cluster) sentAgain(past *lab.Past, again write) lab.Causes {
+	first, second := past.Find(w.writesOf(again.number)[0].note), past.Find(again.note)
+	if first == nil || second == nil {
+		return nil
+	}
+	producer := w.producerOf(again.number)
+	return lab.At(second.At, "%s has sent #%d again", "%s 重发了 #%d", w.net.Name(producer), again.number).Because(
+		lab.At(first.At, "%s writes it, but no acknowledgement reaches the producer in time", "%s 写下了它，确认却没有按时到达生产者", w.net.Name(first.Node)).
+			Because(past.Between(first.Node, producer, first.At, second.At)))
+}
+
+// whyUnwritten is why no leader has a record.
+func (w *cluster) whyUnwritten(past *lab.Past, number int) lab.Causes {
+	m := &w.history.All[number]
+	hindered := w.hindered(past, number, past.Now())
+	switch {
+	case m.Fate == messages.Acked:
+		return lab.All(lab.At(m.Sent, "#%d has reached no broker", "#%d 没有到达任何代理", number).Because(hindered), w.whyAcked(past, number))
+	case hindered != nil:
+		return hindered
+	}
+	return lab.At(m.Sent, "#%d has not reached its leader yet, and nothing stands in its way", "#%d 还没到主副本那里，路上没有障碍", number)
+}
+
+// whyGivenUp is why a producer no longer tries to have a record written.
+func (w *cluster) whyGivenUp(past *lab.Past, number int) lab.Causes {
+	m := &w.history.All[number]
+	if past.Last(nil, ofRecord(number, noteFailed)) == nil {
+		return lab.At(0, "its producer has forgotten #%d", "生产者忘掉了 #%d", number).OnlyBecause(past.Stopped(w.producerOf(number), m.Sent, m.Settled))
+	}
+	return lab.At(m.Settled, "#%d has not been acknowledged in time", "#%d 一直没有得到确认", number).OnlyBecause(w.hindered(past, number, m.Settled))
+}
+
+// hindered is what has kept a producer from having a record written until an instant. Which
+// partition it chose nobody else knows, so all of the topic's count.
+func (w *cluster) hindered(past *lab.Past, number int, until sim.Time) (causes lab.Causes) {
+	m, producer := &w.history.All[number], w.producerOf(number)
+	if causes = past.Stopped(producer, m.Sent, until); causes != nil {
+		return causes
+	}
+	for part := range w.plan.settings.Partitions {
+		at := partitionID{m.Topic, part}
+		during := func(codes ...uint16) *sim.Event {
+			is := at.noted(sim.Nobody, codes...)
+			return past.Last(nil, func(e *sim.Event) bool { return e.At <= until && is(e) })
+		}
+		leader, _ := w.leader(w.plan.topics[m.Topic], part)
+		switch refused, leads := during(noteRefused, noteAppended), during(noteLeads); {
+		case leader == nil && until == past.Now():
+			return w.leaderless(past, at)
+		case refused != nil && refused.Code == noteRefused:
+			return past.Event(refused)
+		case leads != nil && causes == nil:
+			causes = lab.At(m.Sent, "%s does not get through to %s, the leader of partition %s", "%[1]s 联系不上分区 %[3]s 的主副本 %[2]s", w.net.Name(producer), w.net.Name(leads.Node), w.where(int(m.Topic), part)).
+				OnlyBecause(past.Between(producer, leads.Node, m.Sent, until))
+		}
+	}
+	return causes
+}
+
+// whyUnacked is why a producer has heard nothing of a record that was written.
+func (w *cluster) whyUnacked(past *lab.Past, at write) lab.Causes {
+	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
+	if leader == nil {
+		return w.leaderless(past, at.where())
+	}
+	if causes := w.uncommitted(past, at, leader, &state); causes != nil && w.plan.produce.Acks == client.AcksAll {
+		return lab.All(causes, past.Setting("acks"))
+	}
+	node, since := w.brokerID(leader.member), w.instant(past, at)
+	return lab.At(since, "%s has written #%d, and its acknowledgement has not arrived yet", "%s 已经写下 #%d，确认还没有送到", w.net.Name(node), at.number).
+		Because(past.Between(node, w.producerOf(at.number), since, past.Now()))
+}
+
+// uncommitted is why the high watermark has not passed a record; nil if it has.
+func (w *cluster) uncommitted(past *lab.Past, at write, leader *brokerNode, state *broker.PartitionState) (causes lab.Causes) {
+	if state.HighWatermark > at.offset {
+		return nil
+	}
+	node, since, now := w.brokerID(leader.member), w.instant(past, at), past.Now()
+	for _, f := range state.Followers {
+		if follower := w.brokerID(int(f.ID)); f.End <= at.offset && slices.Contains(state.InSync, f.ID) {
+			causes = lab.All(causes, lab.At(0, "%s still counts as in sync, and has not said that it has #%d", "%s 仍算同步副本，却还没报告它有 #%d", w.net.Name(follower), at.number).
+				Because(past.Between(follower, node, since, now), past.SlowDisk(follower, since, now)))
+		}
+	}
+	switch {
+	case causes != nil:
+	case state.Durable <= at.offset:
+		causes = lab.At(since, "its disk has not written it yet", "它的磁盘还没写完").Because(past.SlowDisk(node, since, now))
+	case len(state.InSync) < int(w.plan.settings.MinInsync):
+		causes = lab.All(w.outOfSync(past, nil, at.where()), past.Setting("min-insync"))
+	}
+	return lab.At(since, "%s has #%d in its log, but it is not committed", "#%[2]d 已在 %[1]s 的日志里，但还没有提交", w.net.Name(node), at.number).Because(causes)
+}
+
+// whyAborted is why a record was taken back, and why it was read all the same.
+func (w *cluster) whyAborted(past *lab.Past, number int) lab.Causes {
+	m, producer := &w.history.All[number], w.producerOf(number)
+	causes := past.Stopped(producer, m.Sent, m.Settled)
+	if order := past.Last(nil, func(e *sim.Event) bool {
+		return e.Kind == sim.KindOrder && e.Node == producer && e.At >= m.Sent && e.At <= m.Settled
+	}); causes == nil && order != nil {
+		causes = past.Told(order)
+	} else if causes == nil && w.plan.aborts > 0 {
+		causes = past.Setting("aborts")
+	}
+	causes = lab.At(m.Settled, "the transaction of #%d is taken back", "#%d 所在的事务被中止", number).Because(causes)
+	if read := past.First(nil, ofRecord(number, noteRead)); read != nil {
+		return lab.All(lab.At(read.At, "%s reads #%d without asking how its transaction ends", "%s 不管事务结果如何就读了 #%d", w.net.Name(read.Node), number).Because(past.Setting("isolation")), causes)
+	}
+	return causes
+}
+
+// overtaken is why a record was read after a later one of its producer's: of the same key, or else
+// of the same partition.
+func (w *cluster) overtaken(past *lab.Past, number int, ofKey bool) lab.Causes {
+	m, read := &w.history.All[number], past.First(nil, ofRecord(number, noteRead))
+	if read == nil {
+		return nil
+	}
+	_, partition, _ := unpack(read.Value)
+	is := lab.Noted(sim.Nobody, noteRead)
+	later := past.First(nil, func(e *sim.Event) bool {
+		other, in, _ := unpack(e.Value)
+		return is(e) && e.ID < read.ID && other > number && w.history.All[other].Producer == m.Producer && (ofKey && w.history.All[other].Key == m.Key || !ofKey && in == partition)
+	})
+	if later == nil {
+		return nil
+	}
+	other, in, _ := unpack(later.Value)
+	effect := lab.At(later.At, "%s is done with #%d before anybody is done with #%d", "%s 处理完 #%d 时，#%d 还没处理完", w.net.Name(later.Node), other, number)
+	if in != partition {
+		return effect.Because(lab.At(0, "the two are in different partitions, %d and %d, and only a partition has an order", "两条记录在不同的分区（%d 和 %d），而顺序只在分区之内才有", in, partition).Because(past.Setting("partitioner")))
+	}
+	writes := w.writesOf(number)
+	if writes == nil {
+		return effect
+	}
+	at := writes[len(writes)-1]
+	return effect.Because(lab.At(w.instant(past, at), "#%d comes into the log late, behind it", "#%d 很晚才写进日志，排在了后面", number).
+		Because(w.hindered(past, number, w.instant(past, at)), past.Setting("in-flight"), past.Setting("idempotent")))
+}

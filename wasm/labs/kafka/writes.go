@@ -1,0 +1,48 @@
+package kafka
+
+import (
+	"grapevine/protocols/kafka/broker"
+	"grapevine/wasm/sim"
+)
+
+// write is where a leader has put a record. Its producer hears of that later or never, and
+// the leader's note has offsets alone.
+type write struct {
+	number    int
+	note      sim.EventID // the leader's; 0: not known
+	topic     int
+	partition int32
+	offset    int64
+	repeated  bool // it had the record there already, and wrote nothing
+}
+
+// maxLooked is of how many records a run writes that down. Of later ones it knows what
+// their producers are told.
+const maxLooked = 20_000
+
+// written writes down which records a leader has just made a note of.
+func (w *cluster) written(member, topic int, e *broker.Event) {
+	l := &w.history
+	if l.looked >= maxLooked {
+		return
+	}
+	l.looked += int(e.To - e.From + 1)
+	w.brokers.Member(member).look(&broker.PartitionState{Topic: e.Topic, Part: e.Part}, e.From, e.To+1, func(r logRecord) {
+		if r.number >= 0 {
+			l.writes = append(l.writes, write{r.number, sim.EventID(w.net.Journal.Total()), topic, e.Part, r.offset, e.Kind == broker.Repeated})
+		}
+	})
+}
+
+// writesOf are those of one record, in their order.
+func (w *cluster) writesOf(number int) (writes []write) {
+	for _, at := range w.history.writes {
+		if at.number == number {
+			writes = append(writes, at)
+		}
+	}
+	if m := &w.history.All[number]; writes == nil && m.Offset >= 0 {
+		return []write{{number: number, topic: int(m.Topic), partition: m.Partition, offset: m.Offset}}
+	}
+	return writes
+}
