@@ -4,6 +4,7 @@
 import { say } from "./draw/theme.js";
 import { make } from "./element.js";
 import { headline, remedy } from "./moments.js";
+import { words } from "./why.js";
 
 const visit = { en: "Go to the moment that tells of it", zh: "回到说起它的那一刻" };
 
@@ -20,11 +21,13 @@ export class Caption {
   /**
    * @param {HTMLElement} host @param {boolean} locked whether another run is out of reach
    * @param {(at: number) => void} seek goes to an instant
+   * @param {(check: number) => void} ask why the check at this place has failed
    */
-  constructor(host, locked, seek) {
+  constructor(host, locked, seek, ask) {
     this.host = host;
     this.locked = locked;
     this.seek = seek;
+    this.ask = ask;
     this.told = "";
   }
 
@@ -39,7 +42,16 @@ export class Caption {
     const text = [first, more, better?.name].join(" ");
     if (text === this.told) return; // a screen reader would say it again
     this.told = text;
-    this.host.replaceChildren(make("strong", "", ...(status.finished ? this.linked(first, moments) : [first])), " ", ...(better ? [`${better.before} `, this.locked ? better.name : way(better), better.after] : [more]));
+    this.host.replaceChildren(make("strong", "", ...(status.finished ? this.linked(first, moments) : [first])), " ", ...(urgent ? [] : this.why(status)), ...(better ? [`${better.before} `, this.locked ? better.name : way(better), better.after] : [more]));
+  }
+
+  /** The question that a verdict leaves. @param {import("./moments.js").Status} status */
+  why({ finished, checks }) {
+    const failed = checks?.findIndex((check) => check.state === "failed") ?? -1;
+    if (!finished || failed < 0) return [];
+    const button = make("button", "number why", say(words.why));
+    button.onclick = () => this.ask(failed);
+    return [button, " "];
   }
 
   /** A verdict names a message, "#12": that leads to the last moment which told of it. @param {string} text @param {import("./moments.js").Moment[]} moments */

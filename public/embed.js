@@ -5,6 +5,7 @@
 // The address: embed.html?lang=zh&theme=dark&show=stage&locked&autoplay#gossip/rumor?n=200&seed=7
 
 import { alone, link, locked, setTheme, stands, starts, still } from "./asked.js";
+import { Bar } from "./bar.js";
 import { addressOf, Caption } from "./caption.js";
 import { encodeCommand } from "./draw/commands.js";
 import { decode, decodeBulk, frameName } from "./draw/frames.js";
@@ -15,33 +16,22 @@ import { fitFrame } from "./fit.js";
 import { hearHost, Report, tellHost } from "./host.js";
 import { keepIfWatched } from "./keep.js";
 import { Legend } from "./legend.js";
-import { opening, seconds } from "./moments.js";
+import { opening } from "./moments.js";
 import { beginWait, hideNotice, showFailure, showProgress, showStarting } from "./notice.js";
 import { Poster } from "./poster.js";
 import { programOf } from "./program.js";
 import { Recording, recordingOf } from "./recording.js";
 import { Rest } from "./rest.js";
-import { speedsAround } from "./speeds.js";
 import { leadTo, offer } from "./wayout.js";
+import { Why } from "./why.js";
 
-const words = {
-  play: { en: "Play", zh: "播放" },
-  pause: { en: "Pause", zh: "暂停" },
-  restart: { en: "From the beginning", zh: "从头播放" },
-  time: { en: "Time", zh: "时间" },
-  speed: { en: "Speed", zh: "速度" },
-  whole: { en: "Full screen", zh: "全屏" },
-  failed: { en: "Something in this lab failed. Reload to try again.", zh: "实验出错。请重新载入再试。" },
-};
+const failed = { en: "Something in this lab failed. Reload to try again.", zh: "实验出错。请重新载入再试。" };
 
 const root = document.documentElement;
 const recorded = stands ? Promise.resolve(null) : recordingOf(link);
 
 /** @param {string} id @returns {any} */
 const el = (id) => document.getElementById(id);
-const play = el("play");
-const time = el("time");
-const speed = el("speed");
 
 const stage = new Stage(el("stage"), {
   onpick: (kind, id) => !alone && stage.select(kind === "node" ? { node: id } : kind === "packet" ? { packet: id } : {}),
@@ -49,7 +39,13 @@ const stage = new Stage(el("stage"), {
   onpainted: () => engine?.post(encodeCommand({ verb: "painted" })),
 });
 const legend = new Legend(el("legend"));
-const caption = new Caption(el("claim"), locked, (at) => post({ verb: "seek", at }));
+const seek = (/** @type {number} */ at) => post({ verb: "seek", at });
+const why = new Why(el("why"), seek, el("play"));
+const bar = new Bar({ toggle, seek, restart: () => playFrom(opening(moments, run.start_speed)), speed: (speed) => post({ verb: "speed", speed }) });
+const caption = new Caption(el("claim"), locked, seek, (number) => {
+  why.open();
+  post({ verb: "why", question: { about: "check", number } });
+});
 const report = new Report();
 const recording = new Recording({
   now: () => stage.picture?.now ?? 0,
@@ -67,7 +63,6 @@ let run = null;
 /** @type {import("./moments.js").Moment[]} */
 let moments = [];
 let urgent = "";
-let dragging = false;
 /** @type {Poster | null} */
 let poster = null;
 let started = false;
@@ -84,7 +79,7 @@ const onframe = {
     run = frame;
     document.title = `${say(labs.get(run.lab)?.title)} - Grapevine`;
     legend.show(run);
-    speed.replaceChildren(...speedsAround(run.start_speed));
+    bar.open(run);
     root.dataset.state = "open";
     status.end = run.end;
     report.begin(run.link, run.end, run.notices);
@@ -101,7 +96,9 @@ const onframe = {
   moments(frame) {
     moments = frame.moments ?? [];
   },
+  answer: (frame) => why.show(frame),
   problem(frame) {
+    el("why").hidden = true;
     tellFirst(say(frame.text));
     tellHost("error", { message: urgent });
   },
@@ -123,7 +120,7 @@ function route(bytes) {
   }
 }
 
-/** What the visitor does is meant for the instant on the stage. @param {Record<string, string | number>} command */
+/** What the visitor does is meant for the instant on the stage. @param {Parameters<typeof encodeCommand>[0]} command */
 function post(command) {
   urgent = "";
   recording.ended.then(() => engine?.post(encodeCommand(command)));
@@ -141,25 +138,8 @@ function tellFirst(text) {
 }
 
 function show() {
-  const word = status.playing ? words.pause : words.play;
-  root.toggleAttribute("data-playing", status.playing);
-  play.title = say(word);
-  play.setAttribute("aria-label", say(word));
-  play.querySelector("i").className = `icon ${status.playing ? "pause" : "play"}`;
-  play.querySelector("span").textContent = started || starts ? "" : say(word);
-  if (!dragging && status.end > 0) time.value = String(Math.round((1000 * status.now) / status.end));
-  el("clock").textContent = seconds(status.now);
-  time.setAttribute("aria-valuetext", seconds(status.now));
+  bar.show(status, !started && !starts);
   tell();
-}
-
-function dress() {
-  for (const id of /** @type {const} */ (["restart", "time", "speed", "whole"])) {
-    el(id).title = say(words[id]);
-    el(id).setAttribute("aria-label", say(words[id]));
-  }
-  leadTo(link);
-  show();
 }
 
 /** @param {number} at */
@@ -180,25 +160,9 @@ function toggle() {
 }
 
 function listen() {
-  play.onclick = toggle;
   el("poster").onclick = toggle;
   if (alone) el("stage").onclick = toggle;
-  // As on the full page: buttons have Enter, the space bar plays.
-  addEventListener("keydown", (event) => {
-    if (event.key !== " " || event.target === speed) return;
-    event.preventDefault();
-    toggle();
-  });
-  el("restart").onclick = () => playFrom(opening(moments, run.start_speed));
-  time.oninput = () => {
-    dragging = true;
-    post({ verb: "seek", at: Math.round((Number(time.value) / 1000) * status.end) });
-  };
-  time.onchange = () => (dragging = false);
-  speed.onchange = () => post({ verb: "speed", speed: Number(speed.value) });
   offer(tellFirst);
-  el("whole").hidden = !document.fullscreenEnabled; // a page may not allow it, a phone may not have it
-  el("whole").onclick = () => (document.fullscreenElement ? document.exitFullscreen() : root.requestFullscreen()).catch(() => {});
   // The run is in the fragment, and a new fragment alone does not load a page.
   addEventListener("hashchange", () => location.reload());
 }
@@ -243,7 +207,7 @@ const controls = {
 /** @param {unknown} error */
 function fail(error) {
   console.error(error);
-  const { text, detail } = error instanceof StartError ? error : { text: words.failed, detail: String(error) };
+  const { text, detail } = error instanceof StartError ? error : { text: failed, detail: String(error) };
   showFailure(text, detail);
   tellHost("error", { message: [say(text), detail].join(" ").trim() });
 }
@@ -289,7 +253,8 @@ async function wait() {
   poster.name(labs.get(link.split("?")[0]), link);
 }
 
-dress();
+leadTo(link);
+show();
 listen();
 hearHost(controls);
 fitFrame(alone ? "stage" : "playback");

@@ -16,7 +16,7 @@ const changing = ["open", "act", "import"]; // the commands that do
 
 /** The parameters can still be read, and other runs are not offered. */
 const lockedStyle = `
-  .answer, #left :is(.choices, .heading:has(#all-labs), [type="button"]:not(.plain), section:has(> p.quiet)) { display: none; }
+  .answer, .without, #left :is(.choices, .heading:has(#all-labs), [type="button"]:not(.plain), section:has(> p.quiet)) { display: none; }
   #left .field { pointer-events: none; opacity: 0.75; }
   #panel a[href^="#"] { pointer-events: none; padding: 0; border: 0; color: inherit; }`;
 

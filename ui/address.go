@@ -39,7 +39,11 @@ func openAddress(m Model, address string) (Model, []Effect) {
 		link = api.Link{Run: defaultRun(m.Labs[0].ID)}
 	}
 	at, wait := link.At, link.Wait
-	if undone, ok := lastUndone(m.Opened.Run, m.Status.Script, link.Run); ok && !wait {
+	next := link.Run
+	if address == m.Latest {
+		next.Script = m.LatestScript // a link leaves the lab's own script out
+	}
+	if undone, ok := firstUndone(m.Opened.Run, m.Status.Script, next); ok && !wait {
 		at = undone
 	}
 	m.Opening, m.Push = true, false
@@ -69,15 +73,38 @@ func badLink(err error) api.Text {
 // the same seed.
 func defaultRun(lab string) api.Run { return api.Run{Lab: lab, Seed: 1} }
 
-// lastUndone tells Back from a mere change of run: if next is the run being
-// shown without its last actions, it is the instant of the first action taken back,
+// firstUndone tells Back from a mere change of run: if next is the run being
+// shown without some of its actions, it is the instant of the first action taken back,
 // where the visitor will want to go on.
-func lastUndone(shown api.Run, script []api.Action, next api.Run) (at int64, ok bool) {
-	if shown.Lab != next.Lab || shown.Seed != next.Seed || !slices.Equal(shown.Params, next.Params) ||
-		len(next.Script) >= len(script) || !slices.Equal(script[:len(next.Script)], next.Script) {
+func firstUndone(shown api.Run, script []api.Action, next api.Run) (at int64, ok bool) {
+	if shown.Lab != next.Lab || shown.Seed != next.Seed || !slices.Equal(shown.Params, next.Params) {
 		return 0, false
 	}
-	return script[len(next.Script)].At, true
+	left := next.Script
+	for _, a := range script {
+		if len(left) > 0 && left[0] == a {
+			left = left[1:]
+		} else if !ok {
+			at, ok = a.At, true
+		}
+	}
+	return at, ok && len(left) == 0
+}
+
+// takeBack plays the run without one action of its script, from where that was.
+func takeBack(m Model, action int) (Model, []Effect) {
+	script := m.Status.Script
+	if action >= len(script) || m.Opening {
+		return m, nil // the second click of two
+	}
+	run := m.run()
+	run.Script, run.Scripted = slices.Delete(slices.Clone(script), action, action+1), true
+	m.Opening, m.Push, m.Notices = true, true, nil
+	m.Narration = m.say(wTakenBack, doing(script[action]))
+	if m.Panel == Labs { // on a phone it would lie where the picture is
+		m.Panel = Folded
+	}
+	return m, append(m.start(run, script[action].At, true), Focus{"play"})
 }
 
 // plainLink is an address' run without the instant to wait at.

@@ -22,6 +22,9 @@ func toggleBoth(m Model) (Model, []Effect) {
 	effects := []Effect{Focus{"play"}}
 	m.Both = !m.Both && m.canShowBoth()
 	if !m.Both {
+		if m.Before != m.Latest {
+			m.Before, m.BeforeScript, m.Compared = m.Latest, m.LatestScript, nil
+		}
 		return m, effects
 	}
 	m.Panel = Folded // both need the room

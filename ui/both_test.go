@@ -42,6 +42,12 @@ func TestBothRuns(t *testing.T) {
 	if got := shown(); got.Link != before || got.Now != "now: Mode: pull; 1.500 s crash gossiper/1; 1.600 s crash gossiper/2" {
 		t.Errorf("after two actions shown is %+v", got)
 	}
+	b.send(ToggleBoth{})
+	if !strings.Contains(b.m.Before, "gossiper/1") || strings.Contains(b.m.Before, "gossiper/2") {
+		t.Errorf("alone again, the run before is %s: expected the one before the last action", b.m.Before)
+	}
+	before = b.m.Before
+	b.send(ToggleBoth{})
 	now := b.m.Status.Link
 	b.send(GoTo{before})
 	if got := shown(); got.Link != now {

@@ -98,6 +98,8 @@ func updateInspect(m Model, msg Msg) (Model, []Effect) {
 			return update(m, ShowCatalogue{})
 		case m.Pairing:
 			m.Pairing = false
+		case m.Question.About != "":
+			return closeWhy(m)
 		case m.Node >= 0 || m.Packet != 0 || m.Message >= 0:
 			return unpick(m)
 		case m.Both && (m.Present || m.Panel == Folded):
@@ -121,6 +123,7 @@ func pickNode(m Model, node int) (Model, []Effect) {
 	}
 	m.Node, m.Second, m.Pairing = node, -1, false
 	m.NodeView = nil
+	m.forgetWhy()
 	m.Narration = m.say(wPickedNode, m.nodeName(node))
 	return m, []Effect{command(api.Command{Verb: api.Inspect, Node: node}), m.selection()}
 }
@@ -130,6 +133,7 @@ func trace(m Model, number int) (Model, []Effect) {
 	if number >= 0 {
 		m.Panel = Inspect
 	}
+	m.forgetWhy()
 	m.Message, m.Story = number, nil
 	return m, []Effect{command(api.Command{Verb: api.Trace, Message: number}), m.selection()}
 }
@@ -139,6 +143,7 @@ func follow(m Model, packet uint64) (Model, []Effect) {
 	if m.Panel != Sequence {
 		m.Panel = Inspect
 	}
+	m.forgetWhy()
 	m.Packet, m.PacketView, m.Mark = packet, nil, span{}
 	return m, []Effect{command(api.Command{Verb: api.Follow, Packet: packet}), m.selection()}
 }
@@ -146,6 +151,7 @@ func follow(m Model, packet uint64) (Model, []Effect) {
 func unpick(m Model) (Model, []Effect) {
 	m.Node, m.Second, m.Packet, m.Message = -1, -1, 0, -1
 	m.NodeView, m.PacketView, m.Story = nil, nil, nil
+	m.forgetWhy()
 	return m, []Effect{
 		command(api.Command{Verb: api.Inspect, Node: -1}),
 		command(api.Command{Verb: api.Follow}),
@@ -220,7 +226,7 @@ func carryOut(m Model, form string) (Model, []Effect) {
 	if after, changes := healthAfter[form]; changes && m.NodeView != nil {
 		// Shown at once; the next Inspection confirms it.
 		view := *m.NodeView
-		view.Health = after
+		view.Health, view.State = after, healthWords[after]
 		m.NodeView = &view
 	}
 	m.GoesOn = m.Status.Finished
@@ -229,6 +235,8 @@ func carryOut(m Model, form string) (Model, []Effect) {
 
 // healthAfter is what an action makes of the chosen node.
 var healthAfter = map[string]string{"crash {a}": "crashed", "restart {a}": "up", "pause {a}": "paused", "resume {a}": "up"}
+
+var healthWords = map[string]api.Text{"crashed": wCrashed, "paused": wPaused, "up": wUp}
 
 func (m *Model) selection() Effect {
 	return SelectOnStage{m.Node, m.Second, m.Packet, m.Message, m.way()}

@@ -58,7 +58,10 @@ type (
 	FileRead  struct{ Bytes []byte }
 	AskFile   struct{} // for what the run has, as a file
 	Follow    struct{ Packet uint64 }
-	Trace     struct{ Number int } // a message that the lab has numbered; -1 for none
+	Trace     struct{ Number int }            // a message that the lab has numbered; -1 for none
+	AskWhy    struct{ Question api.Question } // once more closes its answer
+	CloseWhy  struct{}
+	TakeBack  struct{ Action int } // of the script: the run goes on from there without it
 	AskOdds   struct{}             // when did it become bound to fail?
 	StopOdds  struct{}
 	AskHunt   struct{ Check string } // for a run in which it fails; "": no more

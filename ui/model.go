@@ -58,14 +58,18 @@ type Model struct {
 	SpeedKept   float64
 	SpeedChosen bool
 
-	Node         int           // the picked node, -1 for none
-	Second       int           // the node at the other end, -1 for none
-	Pairing      bool          // the next node picked becomes Second
-	Reselect     bool          // the stage has a new scene coming and must be told what is picked
-	Packet       uint64        // the followed packet, 0 for none
-	Message      int           // the message whose story is told, -1 for none
-	Before       string        // the link of the run that was shown before, "" if it was of another lab
-	BeforeScript []api.Action  // what was done in it
+	Node         int          // the picked node, -1 for none
+	Second       int          // the node at the other end, -1 for none
+	Pairing      bool         // the next node picked becomes Second
+	Reselect     bool         // the stage has a new scene coming and must be told what is picked
+	Packet       uint64       // the followed packet, 0 for none
+	Message      int          // the message whose story is told, -1 for none
+	Before       string       // the link of the run that was shown before, "" if it was of another lab
+	BeforeScript []api.Action // what was done in it
+	Latest       string       // the same, also while another one stays beside this one
+	LatestScript []api.Action
+	Question     api.Question  // About is "" while nobody asks why
+	Answer       *api.Answer   // nil until it has come
 	Both         bool          // it is shown beside this one, and stays the one before
 	Beside       ShowBoth      // as JavaScript was told last
 	Compared     *api.Compared // with that run

@@ -20,7 +20,7 @@ func TestStory(t *testing.T) {
 		return api.EventReport{ID: uint64(at), At: at, Node: "broker/0", Kind: "note", Text: api.Text{En: text}}
 	}
 	b.send(api.Inspection{Message: &api.MessageReport{Number: 32, Fate: api.Text{En: "lost"}, Events: []api.EventReport{event(5_000_000, "appends it"), event(6_000_000, "cuts it off")}}})
-	for _, want := range []string{"What became of #32", `<p class="fate">lost</p>`, "appends it", "cuts it off"} {
+	for _, want := range []string{"What became of #32", `<span class="fate">lost</span>`, "appends it", "cuts it off"} {
 		if !strings.Contains(b.html(), want) {
 			t.Errorf("the story does not say %q", want)
 		}

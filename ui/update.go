@@ -28,7 +28,7 @@ func Update(m Model, msg Msg) (Model, []Effect) {
 
 func update(m Model, msg Msg) (Model, []Effect) {
 	switch msg := msg.(type) {
-	case api.Hello, api.Opened, api.Status, api.Moments, api.Inspection, api.Odds, api.Hunt, api.Compared, api.File, api.Problem:
+	case api.Hello, api.Opened, api.Status, api.Moments, api.Inspection, api.Answer, api.Odds, api.Hunt, api.Compared, api.File, api.Problem:
 		return updateFrame(m, msg)
 	case AddressChanged:
 		if link, _ := api.ReadLink(msg.Link); m.Marks != "" && m.Opened.Lab != "" && link.Run.Lab != m.Opened.Lab && !m.Given {
@@ -45,6 +45,13 @@ func update(m Model, msg Msg) (Model, []Effect) {
 		return updateTransport(m, msg)
 	case Picked, TypeNode, PickText, PairUp, Unpair, Act, Fill, ActFilled, Follow, Trace, Visit, AskOdds, StopOdds, AskHunt, AskCompare, ToggleBoth, MarkSpan, Escape:
 		return updateInspect(m, msg)
+
+	case AskWhy:
+		return updateWhy(m, msg.Question)
+	case CloseWhy:
+		return closeWhy(m)
+	case TakeBack:
+		return takeBack(m, msg.Action)
 
 	case PickFile:
 		return m, []Effect{ChooseFile{}}
@@ -228,6 +235,10 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 				return m, []Effect{m.selection()}
 			}
 		}
+	case api.Answer:
+		if frame.Question == m.Question {
+			m.Answer = &frame
+		}
 	case api.Odds:
 		if m.Odds != nil {
 			m.Odds = &frame
@@ -246,6 +257,9 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Odds != nil && len(m.Odds.Chances) == 0 {
 			m.Odds = nil
 		}
+		if m.Answer == nil {
+			m.forgetWhy()
+		}
 		m.Notices = append(m.Notices[:len(m.Notices):len(m.Notices)], frame.Text)
 		m.Opening, m.GoesOn = false, false
 	}
@@ -261,7 +275,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 			m.Answers = ""
 		}
 		m.SpeedChosen = false
-		m.Status.Link, m.Before, m.Compared, m.Both = "", "", nil, false
+		m.Status.Link, m.Before, m.Latest, m.Compared, m.Both = "", "", "", nil, false
 		m.Node, m.Second, m.Message = -1, -1, -1
 		m.NodeText, m.Filling = "", ""
 		m.Hidden = 0
@@ -273,6 +287,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 		m.Second = -1
 	}
 	m.Packet, m.Story, m.Odds, m.Hunt = 0, nil, nil, api.Hunt{}
+	m.forgetWhy()
 	m.NodeView, m.PacketView, m.Mark, m.Pairing = nil, nil, span{}, false
 	m.passed(frame.Link)
 	m.Status = api.Status{Playing: true, Speed: frame.StartSpeed, End: frame.EndMicros, Link: frame.Link, Script: frame.Run.Script}

@@ -141,9 +141,9 @@ func viewCaption(m *Model) []*Node {
 			return []*Node{el("p", el("strong", m.say(how, formatMicros(m.Status.Now))), " ", m.say(next))}
 		case broken != nil:
 			if remedy := m.remedy(); remedy != nil {
-				return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", m.say(wWith), " ", remedy, m.say(wWouldHold, m.say(*broken)), " ", askOdds(m), " ", askAnswer(m))}
+				return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", askWhyFailed(m), " ", m.say(wWith), " ", remedy, m.say(wWouldHold, m.say(*broken)), " ", askOdds(m), " ", askAnswer(m))}
 			}
-			return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", m.say(wBroken, m.say(*broken)), " ", askOdds(m), " ", askAnswer(m))}
+			return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", askWhyFailed(m), " ", m.say(wBroken, m.say(*broken)), " ", askOdds(m), " ", askAnswer(m))}
 		}
 		if m.Present && m.canShowBoth() { // which has no panels
 			return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", el("button.number", Attr{"type", "button"}, on("click", ToggleBoth{}), m.say(map[bool]api.Text{true: wShowOne, false: wShowBoth}[m.Both])))}
@@ -157,7 +157,7 @@ func viewCaption(m *Model) []*Node {
 		return []*Node{el("p", el("strong", linked(m.Lang, m.say(moment.Text))))}
 	}
 	if found, broken := m.verdict(); broken != nil {
-		return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", askAnswer(m))}
+		return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", askWhyFailed(m), " ", askAnswer(m))}
 	}
 	return []*Node{el("p", m.say(lab.Claim))}
 }

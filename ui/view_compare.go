@@ -94,6 +94,8 @@ func (m *Model) passed(link string) {
 		return
 	}
 	m.Compared = nil
+	m.forgetWhy()
+	m.Latest, m.LatestScript = before, m.Status.Script
 	if !m.Both || link == m.Before {
 		m.Before, m.BeforeScript = before, m.Status.Script
 	}

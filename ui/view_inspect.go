@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -12,6 +13,9 @@ import (
 // packet. Without any it says how to pick.
 func viewInspect(m *Model) []*Node {
 	var nodes []*Node
+	if answer := viewWhyCheck(m); answer != nil {
+		nodes = append(nodes, answer)
+	}
 	if m.Packet != 0 {
 		nodes = append(nodes, viewPacket(m))
 	}
@@ -137,14 +141,10 @@ func viewNode(m *Model) *Node {
 	// from under a quick hand.
 	health, said := "", "\u00a0"
 	if view != nil && view.Node == m.Node {
-		words := map[string]api.Text{"crashed": wCrashed, "paused": wPaused}
-		word, odd := words[view.Health]
-		if !odd {
-			word = wUp
-		}
-		health, said = view.Health, m.say(word)
+		health, said = view.Health, m.say(view.State)
 	}
-	section.add(el("p.health", attr("data-health", health), said))
+	section.add(el("p.state", el("span.health", attr("data-health", health), attr("title", said), said), askWhy(m, api.Question{About: api.AboutNode, Number: uint64(m.Node)}, wWhy)),
+		viewWhy(m, api.AboutNode, uint64(m.Node)))
 	section.add(el("div.actions", Attr{"role", "group"}, attr("aria-label", m.say(wActions)), m.actions("node"), viewFill(m)), viewPair(m))
 	if m.Message >= 0 {
 		section.add(viewMessage(m))
@@ -208,14 +208,14 @@ func viewState(m *Model, facts []api.Fact) *Node {
 	return list
 }
 
-// viewEvents lists events; one that is about a packet leads to it.
+// viewEvents lists events; each leads to itself, or to the packet that it is about.
 func viewEvents(m *Model, events []api.EventReport) *Node {
 	list := el("ol.events")
 	for _, e := range events {
 		parts := []*Node{el("span.time", formatMicros(e.At)), el("span.kind", eventName(m.Lang, e.Kind)), el("span.text", m.say(e.Text))}
 		entry := el("li", attr("key", strconv.FormatUint(e.ID, 10)))
-		if e.Packet != 0 && e.Packet != m.Packet {
-			entry.Children = []*Node{el("button.plain", Attr{"type", "button"}, attr("title", m.say(wFollow)), on("click", Follow{e.Packet}), parts)}
+		if id := cmp.Or(e.Packet, e.ID); id != m.Packet {
+			entry.Children = []*Node{el("button.plain", Attr{"type", "button"}, attr("title", m.say(wFollow)), on("click", Follow{id}), parts)}
 		} else {
 			entry.Children = []*Node{el("span.line", parts)}
 		}
@@ -248,17 +248,20 @@ func viewPacket(m *Model) *Node {
 	kind, way := m.say(view.Kind), view.From+" → "+view.To
 	isEvent := view.State == "event" // of a node, picked in the sequence view
 	if isEvent {
-		kind, way, title = view.From, kind, ""
+		kind, way, title = view.From, kind, formatMicros(view.Sent)
+		if way == "" && len(view.Causes) > 0 {
+			way = eventName(m.Lang, view.Causes[0].Kind)
+		}
 	}
 	section.add(el("div.heading", el("h3", kind, " ", el("span.quiet", title)),
 		el("button.plain", Attr{"type", "button"}, on("click", Follow{0}), m.say(wUnpick))),
-		el("p", way))
+		el("p", way, " ", askWhy(m, api.Question{About: api.AboutEvent, Number: m.Packet, At: max(view.Sent, view.Due)}, wWhy)), viewWhy(m, api.AboutEvent, m.Packet))
 	if !isEvent {
 		section.add(el("dl.memory", el("dt", m.say(wSent)), el("dd", formatMicros(view.Sent)),
 			el("dt", m.say(arrival)), el("dd", formatMicros(view.Due)+" · "+fate)),
 			viewBytes(m, view))
 	}
-	section.add(el("section", Attr{"key", "causes"}, el("h4", m.say(wWhy)), el("p.quiet", m.say(wWhyHelp)), viewEvents(m, view.Causes)))
+	section.add(el("section", Attr{"key", "causes"}, el("h4", m.say(wChain)), el("p.quiet", m.say(wChainHelp)), viewEvents(m, view.Causes)))
 	return section
 }
 

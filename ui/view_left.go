@@ -167,7 +167,7 @@ func viewSeed(m *Model) *Node {
 		el("p.help", Attr{"id", "seed-help"}, m.say(wSeedHelp)))
 }
 
-// viewScript lists what was done to the run; each line leads to its instant.
+// viewScript lists what was done to the run; each line leads to its instant, and can be taken back.
 func viewScript(m *Model) *Node {
 	section := el("section.section", Attr{"key", "script"}, el("h2", m.say(wScript)))
 	if len(m.Status.Script) == 0 {
@@ -175,11 +175,13 @@ func viewScript(m *Model) *Node {
 		return section
 	}
 	list := el("ol.script")
-	for _, a := range m.Status.Script {
-		at := formatMicros(a.At)
+	for i, a := range m.Status.Script {
+		at, without := formatMicros(a.At), m.say(wTakeBack, doing(a))
 		list.add(el("li",
 			el("button.plain", Attr{"type", "button"}, attr("title", m.say(wGoTo, at)), on("click", ScrubTo{a.At}),
-				el("span.time", at), el("span", doing(a)))))
+				el("span.time", at), el("span", doing(a))),
+			when(doing(a) == a.Do, // code is changed in the editor
+				el("button.plain.without", Attr{"type", "button"}, attr("title", without), attr("aria-label", without), on("click", TakeBack{i}), icon("close")))))
 	}
 	section.add(list)
 	return section

@@ -3,6 +3,8 @@ package ui
 import (
 	"strconv"
 	"strings"
+
+	"grapevine/wasm/api"
 )
 
 // viewMessage tells the story of a message: what is known of it, event by event.
@@ -24,7 +26,10 @@ func viewMessage(m *Model) *Node {
 		section.add(el("p.quiet", m.say(wNoStory, m.Message)))
 		return section
 	}
-	section.add(optional("p.fate", m.say(story.Fate)))
+	if fate := m.say(story.Fate); fate != "" {
+		section.add(el("p", Attr{"key", "fate"}, el("span.fate", fate), " ", askWhy(m, api.Question{About: api.AboutMessage, Number: uint64(m.Message)}, wWhy)))
+	}
+	section.add(viewWhy(m, api.AboutMessage, uint64(m.Message)))
 	list, ahead := el("ol.events"), false
 	for _, e := range story.Events {
 		if e.At > m.now() && !ahead {
@@ -37,7 +42,8 @@ func viewMessage(m *Model) *Node {
 		}
 		list.add(el("li", attr("key", strconv.FormatUint(e.ID, 10)), when(ahead, Attr{"class", "ahead"}),
 			el("button.plain", Attr{"type", "button"}, attr("title", m.say(wVisit)), on("click", Visit{e.At}),
-				el("span.time", formatMicros(e.At)), el("span.kind", e.Node), el("span.text", said))))
+				el("span.time", formatMicros(e.At)), el("span.kind", e.Node), el("span.text", said)),
+			when(!ahead && e.ID != m.Packet, []*Node{askWhy(m, api.Question{About: api.AboutEvent, Number: e.ID, At: e.At}, wWhy), viewWhy(m, api.AboutEvent, e.ID)})))
 	}
 	section.add(list)
 	return section

@@ -69,7 +69,7 @@ func viewMeasures(m *Model) []*Node {
 	if len(m.Status.Metrics) == 0 && len(m.Status.Checks) == 0 {
 		return []*Node{el("p.quiet", m.say(wNoMetrics))}
 	}
-	nodes := []*Node{viewOdds(m), viewCompared(m), el("section", Attr{"key", "metrics"}, el("h3", m.say(wMetrics)), viewMetrics(m))}
+	nodes := []*Node{viewWhyCheck(m), viewOdds(m), viewCompared(m), el("section", Attr{"key", "metrics"}, el("h3", m.say(wMetrics)), viewMetrics(m))}
 	if len(m.Status.Checks) > 0 {
 		nodes = append(nodes, viewChecks(m))
 	}
@@ -79,7 +79,7 @@ func viewMeasures(m *Model) []*Node {
 
 // viewMetrics has a row for each figure.
 func viewMetrics(m *Model) *Node {
-	if m.Status.Metrics[0].Of != nil {
+	if len(m.Status.Metrics) > 0 && m.Status.Metrics[0].Of != nil {
 		return viewColumns(m)
 	}
 	rows := el("tbody")
@@ -125,22 +125,30 @@ var checkKinds = map[string]api.Text{"always": wAlways, "finally": wFinally, "so
 
 func viewChecks(m *Model) *Node {
 	list := el("ul.checks")
-	for _, c := range m.Status.Checks {
+	for i, c := range m.Status.Checks {
 		state, ok := checkStates[c.State]
 		if !ok {
 			state = checkStates["open"]
 		}
 		detail := m.say(c.Detail)
-		if c.State == "open" && detail != "" {
-			detail = m.say(wSoFar, detail)
-		}
-		if c.State == "failed" {
-			detail = m.say(wFailedAt, formatMicros(c.At), detail)
+		question, why := api.Question{About: api.AboutCheck, Number: uint64(i)}, (*Node)(nil)
+		switch {
+		case c.State == "failed":
+			detail, why = m.say(wFailedAt, formatMicros(c.At), detail), askWhy(m, question, wWhy)
+		case c.State != "open":
+		case c.Kind == "always":
+			detail = m.say(wUnbroken)
+		case detail != "":
+			detail, why = m.say(wSoFar, detail), askWhy(m, question, wWhyNotYet)
+		case c.Kind == "finally":
+			detail, why = m.say(wAtTheEnd), askWhy(m, question, wWhyNotYet)
+		default:
+			detail, why = m.say(wNotSeen), askWhy(m, question, wWhyNotYet)
 		}
 		list.add(el("li", attr("key", c.Name), attr("data-state", c.State),
 			el("b.mark", Attr{"aria-hidden", "true"}, state.mark),
 			el("div", el("p", m.say(c.Claim)),
-				el("p.quiet", m.say(checkKinds[c.Kind])+" · "+m.say(state.name)), when(detail != "", el("p.quiet", linked(m.Lang, detail))), viewNext(m, &c))))
+				el("p.quiet", m.say(checkKinds[c.Kind])+" · "+m.say(state.name)), when(detail != "", el("p.quiet", linked(m.Lang, detail), " ", why)), viewNext(m, &c))))
 	}
 	return el("section", Attr{"key", "checks"}, el("h3", m.say(wChecks)), list)
 }

@@ -65,6 +65,8 @@ var (
 	wRange       = api.Text{En: "from %s to %s", Zh: "%s 到 %s"}
 	wScript      = api.Text{En: "What was done", Zh: "操作记录"}
 	wScriptEmpty = api.Text{En: "Nothing yet. Click a node on the stage to crash it or cut it off.", Zh: "还没有操作。点击画面中的节点，可以让它崩溃或与别人断开。"}
+	wTakeBack    = api.Text{En: "Play it without “%s”", Zh: "去掉“%s”再运行"}
+	wTakenBack   = api.Text{En: "Now without “%s”.", Zh: "已去掉“%s”。"}
 	wGoTo        = api.Text{En: "Go to %s", Zh: "跳到 %s"}
 
 	// The sequence view.
@@ -167,6 +169,9 @@ var (
 	wShowAnswer   = api.Text{En: "Show a right answer beside it", Zh: "并排看参考答案"}
 	wYourCode     = api.Text{En: "your code", Zh: "你的代码"}
 	wAnswer       = api.Text{En: "a right answer", Zh: "参考答案"}
+	wUnbroken     = api.Text{En: "Nothing has broken it so far.", Zh: "到现在为止一直成立。"}
+	wAtTheEnd     = api.Text{En: "It is decided when the run ends.", Zh: "运行结束时才有结论。"}
+	wNotSeen      = api.Text{En: "It has not happened yet.", Zh: "还没有出现过。"}
 	wSoFar        = api.Text{En: "Not yet: %s", Zh: "还没做到：%s"}
 	wHunt         = api.Text{En: "Find a run that breaks it", Zh: "找一次做不到的运行"}
 	wHunting      = api.Text{En: "Other seeds, then faults: %d runs tried.", Zh: "换种子、加故障，已试 %d 次。"}
@@ -193,7 +198,7 @@ var (
 	wNoStory      = api.Text{En: "Until now nobody speaks of #%d.", Zh: "到这一刻为止，还没有 #%d 的记录。"}
 	wVisit        = api.Text{En: "Go to this instant", Zh: "跳到这一刻"}
 	wTrace        = api.Text{En: "What became of it", Zh: "看它的经历"}
-	wFollow       = api.Text{En: "Follow this packet", Zh: "追踪这个数据包"}
+	wFollow       = api.Text{En: "Look at it, and ask why", Zh: "查看它，问问为什么"}
 	wPacket       = api.Text{En: "Packet %d", Zh: "数据包 %d"}
 	wSent         = api.Text{En: "Sent", Zh: "发出"}
 	wDue          = api.Text{En: "Due", Zh: "到达"}
@@ -207,7 +212,12 @@ var (
 	wMoreBytes    = api.Text{En: "Only the first %s of %s bytes are shown.", Zh: "只显示前 %s 个字节，共 %s 个。"}
 	wFields       = api.Text{En: "Fields", Zh: "字段"}
 	wWhy          = api.Text{En: "Why?", Zh: "为什么？"}
-	wWhyHelp      = api.Text{En: "What led to it, latest first.", Zh: "它的起因，由近及远。"}
+	wWhyNotYet    = api.Text{En: "Why not yet?", Zh: "为什么还没有？"}
+	wBecause      = api.Text{En: "because", Zh: "因为"}
+	wAndBecause   = api.Text{En: "and", Zh: "而且"}
+	wNoCause      = api.Text{En: "Nothing in the run led to it: it was so from the beginning, or was done from outside.", Zh: "运行里没有它的起因：要么一开始就是这样，要么是人为的操作。"}
+	wChain        = api.Text{En: "Event by event", Zh: "逐个事件回溯"}
+	wChainHelp    = api.Text{En: "The packets and timers before it, latest first.", Zh: "它之前的数据包和定时器，由近及远。"}
 	wUnpick       = api.Text{En: "Let go", Zh: "取消选择"}
 	wWaiting      = api.Text{En: "Asking the simulator …", Zh: "正在查询……"}
 	wPickedNode   = api.Text{En: "%s chosen.", Zh: "已选择 %s。"}

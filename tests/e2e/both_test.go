@@ -12,7 +12,7 @@ import (
 // at the same instant, whatever is done to the clock.
 func TestBothRuns(t *testing.T) {
 	t.Parallel()
-	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#queue/kafka-replicas?seed=3&v=2&do=6s+crash+broker/0")
+	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#queue/kafka-replicas?seed=3&v=2&do=6s+crash+broker/0;12s+restart+broker/0")
 	run := live.Attach(t, tab)
 	run.Send(api.Command{Verb: api.Pause})
 	run.Send(api.Command{Verb: api.Seek, At: 4_000_000})
@@ -27,7 +27,7 @@ func TestBothRuns(t *testing.T) {
 	const together = there + " === grapevine.stage.picture.now && !heard.status.finished && "
 	tab.Wait(together + "grapevine.stage.picture.now === 4_000_001") // where they part
 	titles := tab.Script(`document.querySelector("#both-now").textContent + " | " + document.querySelector("#beside").getAttribute("aria-labelledby") + " | " + document.querySelector("#both-before").textContent`)
-	if want := "now: 4.000 s crash broker/1 | both-before | before: 6.000 s crash broker/0"; titles != want {
+	if want := "now: 4.000 s crash broker/1 | both-before | before"; titles != want { // what was to come has stayed
 		t.Errorf("the titles are %q, want %q", titles, want)
 	}
 	run.Send(api.Command{Verb: api.Speed, Speed: 0.5})

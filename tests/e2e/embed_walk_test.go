@@ -66,6 +66,15 @@ func TestWhyARecordVanishedInAFrame(t *testing.T) {
 	}
 	tab.Script(`order("play")`)
 	end("false")
+	touch("#claim .why")
+	touch("#why li:nth-child(4) .time") // the crash
+	tab.Wait(`last("progress").time === 6`)
+	if said := tab.Script(`find("#why").then(({ text }) => text)`); !strings.Contains(said, "主副本不等别人复制就确认了 #32") {
+		t.Errorf("asked why, the lab says %q", said)
+	}
+	touch("#why .heading button")
+	tab.Script(`order("play")`)
+	end("false")
 	touch("#claim .try")
 	tab.Wait(`last("ready") && !last("ready").link.includes("acks=1")`) // all in-sync replicas are the lab's own setting
 	run := tab.Script(`last("ready").link`)

@@ -24,11 +24,14 @@ func TestWhyARecordVanished(t *testing.T) {
 	tab.Click("#caption .number")
 	tab.Wait(`document.querySelector(".story .fate")?.textContent.startsWith("丢了")`)
 	tab.Click("#tab-inspect") // the question stands in the words below the sheet
-	tab.Click("#caption p > .number")
+	tab.Click("#caption .why")
+	tab.Wait(`document.querySelector(".because")?.textContent.includes("而且 生产者认为 #32 已经写好，不会重发")`)
+	tab.Click("#tab-inspect")
+	tab.Click("#caption p > .number:not(.why)")
 	tab.Wait(`document.querySelector(".odds strong")?.textContent.includes("6.000 s")`)
 
 	tab.Click("#tab-inspect")
-	tab.ClickOn(`[...document.querySelectorAll(".story li")].find((li) => li.textContent.includes("broker/0") && li.textContent.includes("崩溃"))?.querySelector("button")`)
+	tab.ClickOn(`[...document.querySelectorAll(".story .events > li")].find((li) => li.textContent.includes("broker/0") && li.textContent.includes("崩溃"))?.querySelector("button")`)
 	run.Until("went back to the crash, and rests there", func(s api.Status) bool { return s.Now == 6_000_000 && !s.Playing && !s.Seeking })
 
 	tab.Click("#tab-inspect")

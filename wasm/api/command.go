@@ -11,10 +11,11 @@ const (
 	Speed   Verb = "speed"   // Speed
 	Step    Verb = "step"    // pause, then process exactly one event
 	Seek    Verb = "seek"    // At: go to this instant, backwards too; playing or pausing stays as it is
-	Act     Verb = "act"     // Do: act now. Later actions of the script are forgotten: the run forks here
+	Act     Verb = "act"     // Do: act now. The run forks here, and what else its script has to come stays
 	Inspect Verb = "inspect" // Node: report this node with every Status until told otherwise; -1 for none
 	Follow  Verb = "follow"  // Packet: report this packet; 0 for none
 	Trace   Verb = "trace"   // Message: report what became of the message with this number; -1 for none
+	Why     Verb = "why"     // Question: answered by an Answer, once; none: the last one needs none any more
 	AskOdds Verb = "odds"    // Play: find out when the check that fails became bound to fail; or stop that
 	AskHunt Verb = "hunt"    // Do: find a run in which the check of this name fails; "": stop that
 	Compare Verb = "compare" // Run: say how that run differs from this one
@@ -29,20 +30,21 @@ const (
 
 // Command is one request of the page to the engine.
 type Command struct {
-	Verb    Verb    `cbor:"verb"`
-	Run     *Run    `cbor:"run,omitempty"`
-	At      int64   `cbor:"at,omitempty"`    // microseconds of virtual time
-	Ahead   bool    `cbor:"ahead,omitempty"` // Seek does not go back
-	Play    bool    `cbor:"play,omitempty"`
-	Speed   float64 `cbor:"speed,omitempty"` // virtual seconds per real second; 0 means as fast as it goes
-	Do      string  `cbor:"do,omitempty"`
-	Node    int     `cbor:"node,omitempty"`
-	Packet  uint64  `cbor:"packet,omitempty"`
-	Message int     `cbor:"message,omitempty"`
-	Span    int64   `cbor:"span,omitempty"` // microseconds of virtual time
-	Hide    uint64  `cbor:"hide,omitempty"` // a bit for each kind of packet that is not to be shown
-	File    *File   `cbor:"file,omitempty"`
-	Trial   *Trial  `cbor:"trial,omitempty"`
+	Verb     Verb      `cbor:"verb"`
+	Run      *Run      `cbor:"run,omitempty"`
+	At       int64     `cbor:"at,omitempty"`    // microseconds of virtual time
+	Ahead    bool      `cbor:"ahead,omitempty"` // Seek does not go back
+	Play     bool      `cbor:"play,omitempty"`
+	Speed    float64   `cbor:"speed,omitempty"` // virtual seconds per real second; 0 means as fast as it goes
+	Do       string    `cbor:"do,omitempty"`
+	Node     int       `cbor:"node,omitempty"`
+	Packet   uint64    `cbor:"packet,omitempty"`
+	Message  int       `cbor:"message,omitempty"`
+	Span     int64     `cbor:"span,omitempty"` // microseconds of virtual time
+	Hide     uint64    `cbor:"hide,omitempty"` // a bit for each kind of packet that is not to be shown
+	File     *File     `cbor:"file,omitempty"`
+	Trial    *Trial    `cbor:"trial,omitempty"`
+	Question *Question `cbor:"question,omitempty"`
 }
 
 // Trial is a run that one engine plays for another, to see whether a check fails in it.

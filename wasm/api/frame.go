@@ -205,6 +205,7 @@ type NodeReport struct {
 	Node   int    `cbor:"node"`
 	Name   string `cbor:"name"`
 	Health string `cbor:"health"` // "up", "crashed", "paused"
+	State  Text   `cbor:"state"`  // as the legend has it, or its Health where that is not "up"
 	Facts  []Fact `cbor:"facts"`  // what it holds in its memory; none when it has crashed
 	// Recent are the node's latest events, newest first.
 	Recent []EventReport `cbor:"recent"`
@@ -294,7 +295,7 @@ type PacketReport struct {
 	Why    Text        `cbor:"why"`   // why it was dropped
 	Bytes  []byte      `cbor:"bytes"`
 	Field  field.Field `cbor:"field"`
-	// Causes is the chain that led to it, newest first: the answer to "why?".
+	// Causes is the chain that led to it, newest first, event by event.
 	Causes []EventReport `cbor:"causes"`
 }
 

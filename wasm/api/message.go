@@ -22,7 +22,7 @@ func UnmarshalCommand(message []byte) (Command, error) {
 func MarshalFrame(frame any) []byte { return smallcbor.Append(nil, frame) }
 
 // UnmarshalFrame reads one of the small frames and returns it: a Hello, Opened,
-// Status, Moments, Inspection, Odds, Hunt, Compared, File or Problem. A bulk frame is
+// Status, Moments, Inspection, Answer, Odds, Hunt, Compared, File or Problem. A bulk frame is
 // an error: those are for the renderer alone.
 func UnmarshalFrame(message []byte) (any, error) {
 	var head struct {
@@ -42,6 +42,8 @@ func UnmarshalFrame(message []byte) (any, error) {
 		return unmarshalAs[Moments](message)
 	case "inspection":
 		return unmarshalAs[Inspection](message)
+	case "answer":
+		return unmarshalAs[Answer](message)
 	case "odds":
 		return unmarshalAs[Odds](message)
 	case "hunt":
@@ -53,7 +55,7 @@ func UnmarshalFrame(message []byte) (any, error) {
 	case "problem":
 		return unmarshalAs[Problem](message)
 	}
-	return nil, fmt.Errorf("api: got the frame %q, expected hello, opened, status, moments, inspection, odds, hunt, compared, file or problem", head.Frame)
+	return nil, fmt.Errorf("api: got the frame %q, expected hello, opened, status, moments, inspection, answer, odds, hunt, compared, file or problem", head.Frame)
 }
 
 // FrameName is what kind of frame a message is, "" if it is none.

@@ -160,12 +160,17 @@ func (p *Play) Step() sim.Halt { return p.Advance(sim.Forever, 1) }
 
 // Act carries out an action now and forgets what the script still had to come:
 // the run forks here.
-func (p *Play) Act(do string) error {
+func (p *Play) Act(do string) error { return p.fork(do, p.World.Net.Act) }
+
+// Insert is Act, but what the script still had to come stays: nothing else is changed.
+func (p *Play) Insert(do string) error { return p.fork(do, p.World.Net.Insert) }
+
+func (p *Play) fork(do string, act func(string) (sim.Action, error)) error {
 	now := p.Now()
 	if now >= p.World.End {
 		return Say("%q: the run ends at %v, go back in time to act", "“%s”：运行在 %v 已结束，把时间拖回去才能再操作", do, p.World.End)
 	}
-	if _, err := p.World.Net.Act(do); err != nil {
+	if _, err := act(do); err != nil {
 		return p.refusal(err)
 	}
 	p.finished = false

@@ -144,6 +144,15 @@ func (n *Network) Act(text string) (Action, error) {
 	return a, n.Schedule(a)
 }
 
+// Insert is Act, but what the script still had to come stays: nothing else is changed.
+func (n *Network) Insert(text string) (Action, error) {
+	a, err := n.ParseAction(n.now+1, text)
+	if err != nil {
+		return a, err
+	}
+	return a, n.Schedule(a)
+}
+
 // Script returns the actions of the run, done and to come. The caller must
 // not change them.
 func (n *Network) Script() []Action { return n.script }

@@ -21,7 +21,7 @@ func ShiViz(p *lab.Play) []byte {
 		words := ""
 		switch e.Kind {
 		case sim.KindSend:
-			words = "sends " + kindName(p.Lab, e.Code) + " to " + w.Net.Name(e.Peer)
+			words = "sends " + p.Lab.KindName(uint8(e.Code)).En + " to " + w.Net.Name(e.Peer)
 		case sim.KindCopy:
 			sent[e.ID] = sent[e.Cause]
 			return
@@ -29,7 +29,7 @@ func ShiViz(p *lab.Play) []byte {
 			delete(sent, e.Cause)
 			return
 		case sim.KindDeliver:
-			words = "receives " + kindName(p.Lab, e.Code) + " from " + w.Net.Name(e.Peer)
+			words = "receives " + p.Lab.KindName(uint8(e.Code)).En + " from " + w.Net.Name(e.Peer)
 		case sim.KindNote:
 			if w.Say != nil {
 				words = w.Say(e).En
@@ -74,11 +74,4 @@ func ShiViz(p *lab.Play) []byte {
 		out = append(out, "}\n"...)
 	})
 	return out
-}
-
-func kindName(l *lab.Lab, kind uint16) string {
-	if int(kind) < len(l.Kinds) {
-		return l.Kinds[kind].Name.En
-	}
-	return "a packet"
 }

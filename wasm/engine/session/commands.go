@@ -26,6 +26,7 @@ var verbs = map[api.Verb]func(*Session, api.Command) error{
 	api.Inspect: (*Session).doInspect,
 	api.Follow:  (*Session).doFollow,
 	api.Trace:   (*Session).doTrace,
+	api.Why:     (*Session).doWhy,
 	api.AskOdds: (*Session).doOdds,
 	api.AskHunt: (*Session).doHunt,
 	api.Compare: (*Session).doCompare,
@@ -152,7 +153,7 @@ func (s *Session) doAct(c api.Command) error {
 	if s.seeking {
 		return lab.Say("%q: wait until the run has arrived at %v", "%q：请等运行到达 %v 再操作", c.Do, s.target)
 	}
-	if err := s.play.Act(c.Do); err != nil {
+	if err := s.play.Insert(c.Do); err != nil {
 		return err
 	}
 	if !s.playing {
@@ -163,6 +164,7 @@ func (s *Session) doAct(c api.Command) error {
 	}
 	s.sentSamples, s.sentMoments = 0, -1
 	s.odds, s.hunt, s.comparison, s.history, s.lineage = nil, nil, nil, nil, nil
+	s.inquiry = nil
 	if s.story != nil {
 		s.story = tell(s.story.number)
 	}
@@ -352,7 +354,7 @@ func (s *Session) openRun(r api.Run, at int64, play bool, notices []api.Text) er
 	}
 	notices = append(notices, leftOutOf(faults)...)
 	notices = append(notices, tooLate(p, sim.Time(at))...)
-	s.play, s.cards = p, nil
+	s.play, s.cards, s.inquiry = p, nil, nil
 	s.allow(s.config.MaxBytes)
 	s.node, s.packet, s.story, s.watch, s.sentSamples, s.sentMoments = -1, 0, nil, 0, 0, -1
 	s.speed, s.paced, s.slower = float64(l.SpeedPermille)/1000, true, 1

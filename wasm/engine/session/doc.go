@@ -20,6 +20,7 @@
 //	               cards.go with board.go, inspect.go, sequence.go, moments.go, catalogue.go
 //	history.go     the journal as the sequence view needs it, lineage.go what led to an event
 //	story.go       what became of one message
+//	why.go         the answer to "why?"
 //	scout.go       plays the run ahead, for its end and its moments
 //	search.go      plays other runs like it, to answer a visitor's question: when a check was bound
 //	               to fail (odds.go), or how it could fail (hunt.go). A trial (trial.go) is one such

@@ -33,7 +33,7 @@ func (s *Session) inspection() api.Inspection {
 
 func (s *Session) nodeReport(node sim.NodeID) *api.NodeReport {
 	w := s.play.World
-	r := &api.NodeReport{Node: int(node), Name: w.Net.Name(node), Health: "up"}
+	r := &api.NodeReport{Node: int(node), Name: w.Net.Name(node), Health: "up", State: text(stateOf(s.play, node))}
 	switch {
 	case !w.Net.Up(node):
 		r.Health = "crashed"
@@ -98,7 +98,7 @@ func eventReport(p *lab.Play, e *sim.Event) api.EventReport {
 
 // packetText is a packet's kind, the other end, and something about it.
 func packetText(p *lab.Play, e *sim.Event, arrow string, about api.Text) api.Text {
-	kind, peer := kindName(p.Lab, uint8(e.Code)), p.World.Net.Name(e.Peer)
+	kind, peer := p.Lab.KindName(uint8(e.Code)), p.World.Net.Name(e.Peer)
 	return api.Text{
 		En: kind.En + " " + arrow + " " + peer + ", " + about.En,
 		Zh: kind.Zh + " " + arrow + " " + peer + "，" + about.Zh,
@@ -107,13 +107,6 @@ func packetText(p *lab.Play, e *sim.Event, arrow string, about api.Text) api.Tex
 
 func byteCount(n uint32) api.Text {
 	return api.Text{En: fmt.Sprintf("%d bytes", n), Zh: fmt.Sprintf("%d 字节", n)}
-}
-
-func kindName(l *lab.Lab, kind uint8) api.Text {
-	if int(kind) < len(l.Kinds) {
-		return text(l.Kinds[kind].Name)
-	}
-	return api.Text{En: fmt.Sprintf("kind %d", kind), Zh: fmt.Sprintf("第 %d 类", kind)}
 }
 
 // packetReport says what became of a packet. It knows those still in flight,
@@ -149,9 +142,9 @@ func (s *Session) packetReport(id sim.EventID) *api.PacketReport {
 	if !known {
 		return r
 	}
-	r.Kind = kindName(s.play.Lab, kind)
-	if sent.Kind == sim.KindNote || sent.Kind == sim.KindCrash || sent.Kind == sim.KindStart {
-		r.State, r.Kind, r.To = "event", s.eventReport(&sent).Text, ""
+	r.Kind = text(s.play.Lab.KindName(kind))
+	if sent.ID != 0 && sent.Kind != sim.KindSend && sent.Kind != sim.KindCopy {
+		r.State, r.Kind, r.To, r.Due = "event", s.eventReport(&sent).Text, "", r.Sent
 	}
 	if r.Bytes != nil {
 		r.Field = s.dissected.of(w, sent, kind, r.Bytes)

@@ -78,9 +78,10 @@ type Session struct {
 
 	node       int     // inspected, -1 for none
 	packet     uint64  // followed, 0 for none
-	odds       *search // nil: nobody asks, as with the next two
+	odds       *search // nil: nobody asks, as with the next three
 	hunt       *search
 	comparison *comparison
+	inquiry    *inquiry
 	hurries    bool     // garbage waits, for trials are played
 	story      *story   // of the message that is asked about, nil for none
 	watch      sim.Time // the sequence view's window, 0 for none

@@ -163,7 +163,7 @@ func TestDigestIsTheLinks(t *testing.T) {
 		t.Fatalf("at %d µs: finished %v, playing %v, the end at %d", st.Now, st.Finished, st.Playing, st.End)
 	}
 	link, err := api.ParseLink(st.Link)
-	if err != nil || len(st.Script) != 1 || st.Script[0].Do != "slow node/4 5ms" {
+	if err != nil || len(st.Script) != 2 || st.Script[0].Do != "slow node/4 5ms" || st.Script[1].Do != "crash node/3" { // an action in the past changes nothing else
 		t.Fatalf("%s: %v, script %v", st.Link, err, st.Script)
 	}
 	straight, faults, err := lab.Open(runOf(&ring, link.Run))

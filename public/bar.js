@@ -1,0 +1,73 @@
+// The small transport bar of an embedded lab: play, time, speed and the full screen.
+
+import { say } from "./draw/theme.js";
+import { seconds } from "./moments.js";
+import { speedsAround } from "./speeds.js";
+
+const words = {
+  play: { en: "Play", zh: "播放" },
+  pause: { en: "Pause", zh: "暂停" },
+  restart: { en: "From the beginning", zh: "从头播放" },
+  time: { en: "Time", zh: "时间" },
+  speed: { en: "Speed", zh: "速度" },
+  whole: { en: "Full screen", zh: "全屏" },
+};
+
+/** @param {string} id @returns {any} */
+const el = (id) => document.getElementById(id);
+
+/** @param {HTMLElement} control @param {{en: string, zh: string}} word */
+function name(control, word) {
+  control.title = say(word);
+  control.setAttribute("aria-label", say(word));
+}
+
+export class Bar {
+  /**
+   * @param {object} does
+   * @param {() => void} does.toggle plays or pauses
+   * @param {() => void} does.restart
+   * @param {(at: number) => void} does.seek
+   * @param {(speed: number) => void} does.speed
+   */
+  constructor({ toggle, restart, seek, speed }) {
+    this.end = 0;
+    this.dragging = false;
+    for (const id of /** @type {const} */ (["restart", "time", "speed", "whole"])) name(el(id), words[id]);
+    el("play").onclick = toggle;
+    // As on the full page: buttons have Enter, the space bar plays.
+    addEventListener("keydown", (event) => {
+      if (event.key !== " " || event.target === el("speed")) return;
+      event.preventDefault();
+      toggle();
+    });
+    el("restart").onclick = restart;
+    el("time").oninput = () => {
+      this.dragging = true;
+      seek(Math.round((Number(el("time").value) / 1000) * this.end));
+    };
+    el("time").onchange = () => (this.dragging = false);
+    el("speed").onchange = () => speed(Number(el("speed").value));
+    el("whole").hidden = !document.fullscreenEnabled; // a page may not allow it, a phone may not have it
+    el("whole").onclick = () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()).catch(() => {});
+  }
+
+  /** @param {{end: number, start_speed: number}} opened the engine's frame */
+  open({ end, start_speed }) {
+    this.end = end;
+    el("speed").replaceChildren(...speedsAround(start_speed));
+  }
+
+  /** @param {{now: number, end: number, playing: boolean}} status @param {boolean} waits nobody has started the lab yet */
+  show({ now, end, playing }, waits) {
+    const word = playing ? words.pause : words.play;
+    this.end = end;
+    document.documentElement.toggleAttribute("data-playing", playing);
+    name(el("play"), word);
+    el("play").querySelector("i").className = `icon ${playing ? "pause" : "play"}`;
+    el("play").querySelector("span").textContent = waits ? say(word) : "";
+    if (!this.dragging && end > 0) el("time").value = String(Math.round((1000 * now) / end));
+    el("clock").textContent = seconds(now);
+    el("time").setAttribute("aria-valuetext", seconds(now));
+  }
+}

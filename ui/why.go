@@ -1,0 +1,96 @@
+package ui
+
+import (
+	"strconv"
+
+	"grapevine/wasm/api"
+)
+
+// "Why?" is asked of one thing at a time, and answered for the instant at which it was
+// asked: the answer stays while its clauses lead back and forth in time.
+
+// updateWhy asks a question; the one that is open, it closes.
+func updateWhy(m Model, q api.Question) (Model, []Effect) {
+	if m.asks(q) {
+		return closeWhy(m)
+	}
+	m.Question, m.Answer = q, nil
+	m.Present, m.Status.Playing = false, false
+	if m.Panel != Measures { // which has the checks
+		m.Panel = Inspect
+	}
+	return m, []Effect{command(api.Command{Verb: api.Pause}), command(api.Command{Verb: api.Why, Question: &q}), Focus{"why"}}
+}
+
+func closeWhy(m Model) (Model, []Effect) {
+	button := whyID(m.Question)
+	m.forgetWhy()
+	return m, []Effect{command(api.Command{Verb: api.Why}), Focus{"play"}, Focus{button}} // the verdict's button may be gone
+}
+
+// forgetWhy is for when the run is another, or something else is looked at.
+func (m *Model) forgetWhy() { m.Question, m.Answer = api.Question{}, nil }
+
+// asks reports whether a question is open as it would be asked now, and in sight.
+func (m *Model) asks(q api.Question) bool {
+	current := m.Answer == nil || m.Answer.At == m.Status.Now || q.About == api.AboutEvent
+	return m.Question == q && current && (m.Panel == Measures || m.Panel == Inspect)
+}
+
+func whyID(q api.Question) string { return "why-" + string(q.About) + strconv.FormatUint(q.Number, 10) }
+
+// askWhy is the button that asks, beside what is asked about.
+func askWhy(m *Model, q api.Question, label api.Text) *Node {
+	return el("button.number.why", attr("id", whyID(q)), Attr{"type", "button"}, truth("aria-expanded", m.asks(q)), on("click", AskWhy{q}), m.say(label))
+}
+
+// askWhyFailed asks it of the check that the verdict tells of.
+func askWhyFailed(m *Model) *Node {
+	for i, c := range m.Status.Checks {
+		if c.State == "failed" {
+			return el("button.number.why", Attr{"type", "button"}, on("click", AskWhy{api.Question{About: api.AboutCheck, Number: uint64(i)}}), m.say(wWhy))
+		}
+	}
+	return nil
+}
+
+// viewWhyCheck is the answer about a check, which begins a panel: the verdict asks from outside.
+func viewWhyCheck(m *Model) *Node { return viewWhy(m, api.AboutCheck, m.Question.Number) }
+
+// viewWhy is the answer, if this is what was asked about. Each cause leads to its instant.
+func viewWhy(m *Model, about api.Subject, number uint64) *Node {
+	if m.Question.About != about || m.Question.Number != number {
+		return nil
+	}
+	block := el("div.because", Attr{"key", "why"}, Attr{"id", "why"}, Attr{"tabindex", "-1"}, Attr{"role", "group"}, attr("aria-label", m.say(wWhy)), Attr{"aria-live", "polite"})
+	a := m.Answer
+	if a == nil {
+		block.add(el("p.quiet", Attr{"key", "waiting"}, m.say(wWaiting)))
+		return block
+	}
+	subject := el("p.subject", Attr{"key", "subject"})
+	if a.At != m.Status.Now && about != api.AboutEvent {
+		subject.add(m.say(wAtTime, formatMicros(a.At)))
+	}
+	subject.add(linked(m.Lang, m.say(a.Subject)))
+	block.add(el("div.heading", Attr{"key", "head"}, subject,
+		el("button.plain", Attr{"type", "button"}, attr("aria-label", m.say(wClose)), on("click", CloseWhy{}), icon("close"))))
+	if len(a.Clauses) == 0 {
+		block.add(el("p.quiet", Attr{"key", "none"}, m.say(wNoCause)))
+		return block
+	}
+	list := el("ol", Attr{"key", "clauses"})
+	for _, c := range a.Clauses {
+		join := wBecause
+		if c.And {
+			join = wAndBecause
+		}
+		entry := el("li", attr("class", "depth-"+strconv.Itoa(min(c.Depth, 3))), el("b", m.say(join)), " ", linked(m.Lang, m.say(c.Text)))
+		if c.At > 0 {
+			entry.add(" ", el("button.number.time", Attr{"type", "button"}, attr("title", m.say(wVisit)), on("click", Visit{c.At}), formatMicros(c.At)))
+		}
+		list.add(entry)
+	}
+	block.add(list)
+	return block
+}

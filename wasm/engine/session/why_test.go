@@ -1,0 +1,78 @@
+package session_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"grapevine/wasm/api"
+)
+
+// Each subject is answered for the instant at which the visitor stands, and asking leaves the
+// run as it is.
+func TestWhy(t *testing.T) {
+	s, latest := visit(t, lossy)
+	ask := func(q api.Question, want ...string) {
+		t.Helper()
+		delete(latest, "answer")
+		s.Command(api.Command{Verb: api.Why, Question: &q})
+		rest(s)
+		a, _ := latest["answer"].(api.Answer)
+		said := a.Subject.En
+		for _, c := range a.Clauses {
+			said += "; " + c.Text.En
+		}
+		if a.Question != q || slices.ContainsFunc(want, func(words string) bool { return !strings.Contains(said, words) }) {
+			t.Errorf("%+v is answered by %q, expected %q", q, said, want)
+		}
+	}
+	before := latest["status"].(api.Status).Digest
+	ask(api.Question{About: api.AboutCheck}, "3 of 80 acknowledged records are lost", "broker/0 crashes", "“Acknowledgement” is set to “the leader”")
+	if s.Command(api.Command{Verb: api.Pause}); latest["status"].(api.Status).Digest != before {
+		t.Error("asking has changed the run")
+	}
+
+	s.Command(api.Command{Verb: api.Seek, At: 7_000_000}) // not there yet when it is asked
+	ask(api.Question{About: api.AboutNode, Number: 1}, "broker/0: crashed; broker/0 crashes")
+	ask(api.Question{About: api.AboutMessage, Number: 40}, "#40: on its way", "partition 0 has no leader")
+	ask(api.Question{About: api.AboutCheck, Number: 5}, "partitions without a leader: 1", "broker/0, which led it, cannot go on")
+
+	s.Command(api.Command{Verb: api.Inspect, Node: 1})
+	recent := latest["inspection"].(api.Inspection).Node.Recent
+	lost := recent[slices.IndexFunc(recent, func(e api.EventReport) bool { return e.Kind == "drop" })]
+	ask(api.Question{About: api.AboutEvent, Number: lost.Packet, At: lost.At}, "does not reach broker/0; broker/0 crashes")
+
+	for _, q := range []api.Question{{About: api.AboutNode, Number: 5}, {About: api.AboutCheck, Number: 6}, {About: "luck"}} {
+		delete(latest, "problem")
+		if s.Command(api.Command{Verb: api.Why, Question: &q}); latest["problem"] == nil {
+			t.Errorf("%+v is not refused", q)
+		}
+	}
+}
+
+// A record's story has the logs before its producer hears of them, and each time that it was written.
+func TestStoryBeforeTheAcknowledgement(t *testing.T) {
+	for _, c := range []struct {
+		link   string
+		at     int64
+		number int
+		want   []string
+	}{
+		{"queue/kafka-replicas?partitions=1&seed=1&do=5s+cut+broker/2", 6_500_000, 8, []string{"broker/0 has #8 in its log", "broker/1 has #8 in its log"}},
+		{"queue/idempotence?idempotent=false&seed=1", 7_001_000, 12, []string{"broker/0 has #12 in its log", "broker/0 has #12 in its log"}},
+	} {
+		s, latest := visit(t, c.link)
+		s.Command(api.Command{Verb: api.Seek, At: c.at})
+		rest(s)
+		s.Command(api.Command{Verb: api.Trace, Message: c.number})
+		story, want := latest["inspection"].(api.Inspection).Message, c.want
+		for _, e := range story.Events {
+			if len(want) > 0 && strings.HasPrefix(e.Node+" "+e.Text.En, want[0]) {
+				want = want[1:]
+			}
+		}
+		if len(want) > 0 {
+			t.Errorf("%s: the story of #%d lacks %q: %+v", c.link, c.number, want, story.Events)
+		}
+	}
+}
