@@ -10,4 +10,7 @@
 //	book.Send(n)                      // a call with it went out: the first, or another
 //	book.Execute(n)                   // a server has executed it
 //	book.End(now, n, orders.Placed)   // the program has its answer
+//
+// Call and Way answer "why is there no answer?" for all labs about calls, also those without
+// a Book.
 package orders

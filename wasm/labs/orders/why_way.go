@@ -1,0 +1,156 @@
+package orders
+
+import (
+	"slices"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// Way is the network between clients and servers, for those who ask what has kept a message.
+type Way struct {
+	Past      *lab.Past
+	Link      sim.Link
+	Datagrams bool   // or else streams
+	Port      uint16 // of the client, where it has several connections to one server; else 0
+}
+
+func (w Way) name(node sim.NodeID) string { return w.Past.World().Net.Name(node) }
+
+// longest is how long a packet takes if nothing is wrong.
+func (w Way) longest() sim.Time { return w.Link.Delay + w.Link.Jitter }
+
+// Held is what has kept a message that was sent at one instant from being taken until
+// another. Unlike Past.Between it leaves out faults that the message has not met.
+func (w Way) Held(from, to sim.NodeID, sent, until sim.Time) (causes lab.Causes) {
+	past := w.Past
+	causes = lab.All(w.rules(from, to, sent, "cut"), w.rules(from, to, sent, "slow"))
+	if first, last := w.Lost(from, to, sent, until); first != nil {
+		if causes = lab.All(causes, w.death(first)); last.Why != first.Why {
+			causes = lab.All(causes, w.death(last))
+		}
+		if !w.Datagrams { // it is the sender who repeats what is lost
+			causes = lab.All(causes, past.Stopped(from, first.At, until))
+		}
+	}
+	return lab.All(causes, past.Stopped(to, min(sent+w.Link.Delay, until), until))
+}
+
+// rules are the script's actions of a verb that stand on one direction of a link at an instant.
+func (w Way) rules(from, to sim.NodeID, at sim.Time, verb string) (causes lab.Causes) {
+	for _, a := range w.Past.World().Net.FaultsBetween(from, to, at, at) {
+		if a.Verb() == verb || a.Verb() == verb+" udp" && w.Datagrams {
+			// Only Between has the words for it.
+			causes = lab.All(causes, slices.DeleteFunc(w.Past.Between(from, to, a.At, a.At), func(c lab.Cause) bool { return c.At != a.At }))
+		}
+	}
+	return causes
+}
+
+// death is why a packet has died, in words that stand by themselves.
+func (w Way) death(drop *sim.Event) lab.Causes {
+	causes := w.Past.WhyEvent(drop)
+	if drop.Why == sim.WhyLoss && causes != nil {
+		return lab.At(drop.At, "the network loses a packet from %s to %s, by chance", "网络碰巧丢了 %s 发给 %s 的一个数据包", w.name(drop.Peer), w.name(drop.Node)).Because(causes[0].Causes)
+	}
+	return causes
+}
+
+// Lost are the first and the last packet whose death concerns a message: its own datagram,
+// or data of its stream that was still missing when it was sent, or since.
+func (w Way) Lost(from, to sim.NodeID, sent, until sim.Time) (first, last *sim.Event) {
+	var come []sim.Segment // before the message was sent
+	w.Past.World().Net.Journal.Walk(func(e *sim.Event) bool {
+		if e.At > until || e.Node != to || e.Peer != from || e.Kind != sim.KindDrop && e.Kind != sim.KindDeliver {
+			return e.At >= sent || !w.Datagrams
+		}
+		packet := Step(w.Past, e)
+		g, _ := segment(w.Past, packet)
+		has := func(h sim.Segment) bool { return g.SequenceNumber-h.SequenceNumber < uint32(len(h.Data)) }
+		switch syn := !w.Datagrams && g.Flags.Has(sim.SYN); {
+		case w.Port != 0 && g.SourcePort != w.Port && g.DestinationPort != w.Port:
+		case w.Datagrams && packet.At != sent, !w.Datagrams && !syn && len(g.Data) == 0:
+		case e.Kind == sim.KindDeliver && packet.At < sent:
+			come = append(come, g)
+			return !syn // what lies before is of another connection
+		case e.Kind == sim.KindDrop && !slices.ContainsFunc(come, has):
+			if first = e; last == nil {
+				last = e
+			}
+		}
+		return true
+	})
+	return first, last
+}
+
+func segment(past *lab.Past, packet *sim.Event) (sim.Segment, bool) {
+	payload, _ := past.World().Net.Journal.Payload(packet.ID)
+	return sim.ParseSegment(payload)
+}
+
+// dialled is the client's last attempt to connect before an event, or of all.
+func dialled(past *lab.Past, client, server sim.NodeID, before *sim.Event) *sim.Event {
+	return past.Last(before, func(e *sim.Event) bool {
+		if e.Kind != sim.KindSend || e.Node != client || e.Peer != server {
+			return false
+		}
+		g, ok := segment(past, e)
+		return ok && g.Flags.Has(sim.SYN)
+	})
+}
+
+// Crashes are those of a node that had it down at any instant from one until another.
+func Crashes(past *lab.Past, node sim.NodeID, from, until sim.Time) (causes lab.Causes) {
+	net := past.World().Net
+	for _, a := range net.FaultsOf(node, from, until) {
+		if a.Verb() == "crash" {
+			causes = lab.All(causes, lab.At(a.At, "%s crashes", "%s 崩溃", net.Name(node)))
+		}
+	}
+	return causes
+}
+
+// Broken is the fault by which a client's connection has ended, at an event.
+func Broken(past *lab.Past, client, server sim.NodeID, e *sim.Event) lab.Causes {
+	dial := dialled(past, client, server, e)
+	if dial == nil {
+		return nil
+	}
+	if crashed := Crashes(past, server, dial.At, e.At); crashed != nil {
+		return lab.At(crashed[0].At, "%s loses its connections", "%s 上的连接都没有了", past.World().Net.Name(server)).Because(crashed[:1])
+	}
+	// A packet or two that were lost just before end no connection.
+	const patience = 3 * sim.Second
+	if silence := past.Silence(client, server, e.At); silence != nil && (silence[0].At == 0 || e.At-silence[0].At >= patience) {
+		return silence
+	}
+	return nil
+}
+
+// Dialling is why a client has no connection though it has asked for one since an event;
+// nil if it has not.
+func Dialling(past *lab.Past, client, server sim.NodeID, since *sim.Event) lab.Causes {
+	dial, net := dialled(past, client, server, nil), past.World().Net
+	if dial == nil || dial.ID < since.ID {
+		return nil
+	}
+	causes := past.Between(client, server, dial.At, past.Now())
+	if causes == nil {
+		causes = lab.At(0, "a handshake has to go there and back", "握手要一去一回").Because(past.Setting("delay"))
+	}
+	return lab.At(dial.At, "%s dials %s, and is not connected yet", "%s 正在连接 %s，还没有连上", net.Name(client), net.Name(server)).Because(causes)
+}
+
+// Unconnected is why a client has no connection since an event.
+func Unconnected(past *lab.Past, client, server sim.NodeID, since *sim.Event) lab.Causes {
+	dialling := Dialling(past, client, server, since)
+	switch {
+	case since.Kind == sim.KindNote:
+		return lab.All(past.Event(since), dialling)
+	case since.Kind != sim.KindStart:
+		return lab.All(lab.At(since.At, "its connection ends", "它的连接断了").Because(Broken(past, client, server, since)), dialling)
+	case dialling == nil:
+		return lab.At(since.At, "it has only just started, and has not dialled yet", "它刚启动，还没有发起连接")
+	}
+	return dialling
+}
