@@ -46,6 +46,7 @@ type openCall struct {
 	id       uint64 // the connection's
 	order    int
 	attempt  int
+	sent     sim.Time
 }
 
 // Timers of a consumer.
@@ -258,6 +259,7 @@ func (c *consumer) try(h *sim.Host, e cluster.Event) {
 	}
 	l := c.links[i]
 	if l == nil || !l.ready {
+		w.misses = append(w.misses, miss{openCall{provider: i, order: n}, h.Ctx().Cause(), dubbo.OK})
 		c.cluster.Outcome(int64(h.Now()), e.Call, e.Attempt, errNotConnected)
 		return
 	}
@@ -276,7 +278,7 @@ func (c *consumer) try(h *sim.Host, e cluster.Event) {
 	}
 	l.calls++
 	w.book.Send(n)
-	c.open = append(c.open, openCall{provider: i, id: id, order: n, attempt: e.Attempt})
+	c.open = append(c.open, openCall{provider: i, id: id, order: n, attempt: e.Attempt, sent: h.Now()})
 	l.Flush(h)
 	l.kind = kindHeartbeat
 }
@@ -308,6 +310,7 @@ func (c *consumer) answers(h *sim.Host, provider int, l *link) {
 		var err error
 		if l.failed = e.Status != dubbo.OK; l.failed {
 			err = &failure{e.Status, e.Text}
+			c.w.misses = append(c.w.misses, miss{o, h.Ctx().Cause(), e.Status})
 			if e.Status == dubbo.ClientTimeout {
 				c.w.tally.timeouts++
 			}

@@ -77,7 +77,7 @@ func (w *world) trace(number int) lab.Trace {
 
 func (w *world) world() *lab.World {
 	world := &lab.World{
-		Net: w.net, End: w.length(),
+		Net: w.net, End: w.length(), Why: w.reasons(),
 		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Say: w.say, Trace: w.trace, Metrics: w.metrics, Checks: w.checks(),
 		Curves: []lab.Curve{
 			{ID: "orders", Label: lab.Text{En: "orders", Zh: "订单"}, Color: lab.Grey, Measure: func() int64 { return int64(len(w.book.All)) }},

@@ -88,6 +88,7 @@ type world struct {
 	extra     []int      // orders that a visitor asked for, likewise
 	lives     []int      // of providers
 	left      []sim.Time // since when a provider is off the list by its own wish; -1: it is not
+	misses    []miss
 	tally     tally
 }
 

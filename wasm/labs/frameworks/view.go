@@ -40,7 +40,7 @@ var states = orders.States(lab.Text{En: "works on an order", Zh: "正在处理�
 
 func (w *world) world() *lab.World {
 	world := &lab.World{
-		Net: w.net, End: w.length(),
+		Net: w.net, End: w.length(), Why: w.reasons(),
 		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Doing: doing, Say: w.say, Trace: w.trace, Metrics: w.metrics, Checks: w.checks(),
 		CurveMax: int64(w.plan.calls) * 3,
 	}

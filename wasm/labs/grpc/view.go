@@ -52,7 +52,7 @@ var kinds = []lab.Kind{
 
 func (w *world) world() *lab.World {
 	world := &lab.World{
-		Net: w.net, End: w.length(),
+		Net: w.net, End: w.length(), Why: w.reasons(),
 		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Doing: doing, Say: w.say, Trace: w.trace,
 		Metrics: w.metrics,
 		Curves: []lab.Curve{

@@ -53,7 +53,7 @@ var states = orders.States(lab.Text{En: "works on a call", Zh: "正在处理调�
 
 func (w *world) world() *lab.World {
 	world := &lab.World{
-		Net: w.net, End: w.length(),
+		Net: w.net, End: w.length(), Why: w.reasons(),
 		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Doing: doing, Say: w.say, Trace: w.book.Trace, Metrics: w.metrics,
 		Checks: w.checks(),
 	}

@@ -1,0 +1,273 @@
+package dubbo
+
+import (
+	"slices"
+
+	"grapevine/protocols/dubbo"
+	"grapevine/protocols/dubbo/cluster"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
+	"grapevine/wasm/sim"
+)
+
+// miss is a call that has failed: no note says whom it had asked, or how it ended.
+type miss struct {
+	openCall
+	step   sim.EventID  // in which its consumer found out
+	status dubbo.Status // OK: it was not sent, for want of a connection
+}
+
+func (w *world) reasons() lab.Reasons {
+	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+}
+
+// call is one that a consumer has made, as it stands at an instant.
+func (w *world) call(past *lab.Past, o openCall, until sim.Time) *orders.Call {
+	c := &orders.Call{Way: orders.Way{Past: past, Link: w.plan.link}, Order: o.order, Client: sim.NodeID(w.book.All[o.order].Client), Server: w.provider(o.provider),
+		Sent: o.sent, Until: until}
+	c.Work = w.work(past, c.Server)
+	c.Follow(noteStarts, noteExecutes, noteTwice)
+	if refused := c.First(orders.About(c.Server, o.order, noteRefuses)); refused != nil && c.Began == nil {
+		c.Began, c.Done = refused, refused
+	}
+	if w.plan.queue > 0 && w.working(past, c.Server, min(o.sent+w.plan.link.Delay, until)) >= w.plan.threads {
+		c.Queued = lab.At(0, "%s waits in the queue of %s, whose threads are all busy", "%s 在 %s 的等待队列里：线程都在忙", orders.Name(o.order), w.net.Name(c.Server)).
+			Because(past.Setting("threads"), c.Work)
+		if came := o.sent + w.plan.link.Delay; came <= until && c.Held(c.Client, c.Server, o.sent, came) == nil {
+			c.Kept = lab.All(c.Queued, past.Stopped(c.Server, came, until))
+		}
+	}
+	return c
+}
+
+// working is how many threads of a provider were at work at an instant.
+func (w *world) working(past *lab.Past, provider sim.NodeID, at sim.Time) (n int) {
+	past.Last(nil, func(e *sim.Event) bool {
+		switch {
+		case e.Node != provider || e.At > at:
+		case e.Kind == sim.KindNote && e.Code == noteStarts:
+			n++
+		case e.Kind == sim.KindNote && e.Code != noteRefuses:
+			n--
+		case e.Kind == sim.KindStart:
+			return true
+		}
+		return false
+	})
+	return n
+}
+
+func (w *world) work(past *lab.Past, provider sim.NodeID) lab.Causes {
+	if provider < w.provider(w.plan.slow) {
+		return past.Setting("slowly")
+	}
+	return past.Setting("work")
+}
+
+// missed is why an order's last call has failed by a step, or by now if that is 0.
+func (w *world) missed(past *lab.Past, order int, by sim.EventID) (causes lab.Causes) {
+	var m miss
+	for _, one := range w.misses {
+		if one.order == order && (by == 0 || one.step <= by) {
+			m = one
+		}
+	}
+	step := past.Find(m.step)
+	if step == nil {
+		return nil
+	}
+	provider := w.provider(m.provider)
+	switch m.status {
+	case dubbo.ClientTimeout:
+		return w.call(past, m.openCall, step.At).TimedOut("timeout")
+	case dubbo.ThreadPoolExhausted:
+		return past.Event(past.Last(step, orders.About(provider, order, noteRefuses)))
+	case dubbo.OK:
+		causes = lab.At(step.At, "it has no connection to %s", "它与 %s 之间没有连接", w.net.Name(provider))
+	default:
+		causes = lab.At(step.At, "its call to %s ends with the status %s", "对 %s 的调用以状态 %s 结束", w.net.Name(provider), m.status)
+	}
+	return causes.Because(orders.Broken(past, step.Node, provider, step))
+}
+
+// strategy is what decides how a consumer goes on after a failure.
+func (w *world) strategy(past *lab.Past) lab.Causes {
+	switch c := &w.plan.cluster; {
+	case c.Strategy != cluster.Failover:
+		return past.Setting("cluster")
+	case c.Retries == 0: // see build
+		return lab.At(0, "the consumer retries twice, as by default: what providers say of retries does not count", "服务消费者按默认值重试两次：服务提供者那边设的重试次数不起作用").Because(past.Setting("set-at"))
+	}
+	return past.Setting("retries")
+}
+
+func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
+	n := orders.Noted(e)
+	if e.Kind != sim.KindNote || n < 0 {
+		return nil
+	}
+	switch e.Code {
+	case noteOrders:
+		return orders.Next(past, e)
+	case noteElsewhere, noteRefused, noteFailed, noteIgnored:
+		if causes := w.missed(past, n, e.Cause); causes != nil {
+			return lab.All(causes, w.strategy(past))
+		}
+		if knows := w.knows(past, e.Node, e); knows == nil || knows.Value == 0 {
+			return lab.At(e.At, "it has no provider to ask", "它没有服务提供者可以调用").Because(w.alone(past, e.Node, e, e.At))
+		}
+	case noteNobody:
+		return w.alone(past, e.Node, e, e.At)
+	case noteStray:
+		return w.stray(past, e, int(e.Value>>32))
+	case noteKnows:
+		if before := w.knows(past, e.Node, e); before != nil && before.Value > e.Value {
+			return w.shrunk(past, e)
+		}
+		return past.Event(past.Last(e, lab.Noted(sim.Nobody, noteListed)))
+	case noteUnlisted:
+		if step := orders.Step(past, e); step.Kind != sim.KindDeliver || step.Peer != w.provider(n) {
+			return lab.At(e.At, "its lease of %v ends without a heartbeat", "%v 的租约到期，一直没有心跳", lease).Because(past.Silence(e.Node, w.provider(n), e.At))
+		}
+	case noteStarts:
+		if orders.Step(past, e).Kind == sim.KindWake {
+			return lab.At(e.At, "%s has waited in the queue, and a thread is free now", "%s 一直在排队，现在有线程空出来了", orders.Name(n)).Because(past.Setting("threads"))
+		}
+	case noteExecutes:
+		return orders.Worked(past, e, orders.Begun(past, e).At, n, w.work(past, e.Node))
+	case noteTwice:
+		if s := w.plan.cluster.Strategy; s == cluster.Forking || s == cluster.Broadcast {
+			return lab.At(0, "the consumer sends each order to several providers, and none knows of the others", "服务消费者把每份订单发给多个服务提供者，而它们互不知情").Because(past.Setting("cluster"))
+		}
+		asks := orders.About(sim.Nobody, n, noteElsewhere)
+		again := past.Last(orders.Begun(past, e), asks)
+		if again == nil { // the first attempt is the last to end
+			again = past.Last(e, asks)
+		}
+		return orders.Twice(past.Event(again))
+	case noteRefuses:
+		return lab.All(lab.At(e.At, "orders come faster than its threads finish them", "订单来得太快，线程做不完").Because(past.Setting("threads"), w.work(past, e.Node)),
+			lab.At(e.At, "there is no room to wait", "没有位置可以排队").Because(past.Setting("queue")))
+	}
+	return nil
+}
+
+// knows is a consumer's last note about its list before an event, in that life.
+func (w *world) knows(past *lab.Past, consumer sim.NodeID, before *sim.Event) *sim.Event {
+	is := lab.Noted(consumer, noteKnows)
+	if e := past.Last(before, func(e *sim.Event) bool { return is(e) || e.Kind == sim.KindStart && e.Node == consumer }); e != nil && is(e) {
+		return e
+	}
+	return nil
+}
+
+// alone is why a consumer's list is empty.
+func (w *world) alone(past *lab.Past, consumer sim.NodeID, before *sim.Event, at sim.Time) lab.Causes {
+	if knows := w.knows(past, consumer, before); knows != nil {
+		return lab.All(past.Event(knows), lab.At(knows.At, "it believes an empty list", "它相信了空列表").Because(past.Setting("protect")))
+	}
+	causes := past.Silence(consumer, w.registryID(), at)
+	if causes == nil && past.Last(before, lab.Noted(sim.Nobody, noteListed)) == nil {
+		causes = past.Between(w.provider(0), w.registryID(), 0, at)
+	}
+	return lab.At(0, "the registry has not told it of any provider yet", "注册中心还没有告诉它任何服务提供者").Because(causes)
+}
+
+// shrunk is why the registry has told a consumer of fewer providers.
+func (w *world) shrunk(past *lab.Past, e *sim.Event) lab.Causes {
+	off := past.Last(e, lab.Noted(sim.Nobody, noteUnlisted))
+	forgot := orders.Forgot(past, w.registryID(), off, e)
+	if forgot == nil {
+		return past.Event(off)
+	}
+	for i := range w.plan.providers {
+		if listed := past.Last(e, orders.About(sim.Nobody, i, noteListed)); listed == nil || listed.At < forgot[0].At {
+			return lab.All(forgot, lab.At(0, "%s has not registered again yet", "%s 还没有重新注册", providerName(i)).
+				Because(past.Between(w.provider(i), w.registryID(), forgot[0].At, e.At)))
+		}
+	}
+	return forgot
+}
+
+// stray is why a consumer calls a provider that has left.
+func (w *world) stray(past *lab.Past, e *sim.Event, provider int) lab.Causes {
+	left := lastOrder(past, w.provider(provider), e)
+	if left == nil {
+		return nil
+	}
+	off := past.Last(e, orders.About(sim.Nobody, provider, noteUnlisted))
+	if off == nil || off.ID < left.ID {
+		return lab.All(past.Told(left), lab.At(0, "the registry has not heard of it", "注册中心还不知道这件事").OnlyBecause(past.Between(w.provider(provider), w.registryID(), left.At, e.At)))
+	}
+	causes := past.Between(e.Node, w.registryID(), off.At, e.At)
+	if knows := w.knows(past, e.Node, e); w.plan.cluster.KeepWhenEmpty && knows != nil && knows.Value == 1 {
+		causes = lab.All(causes, past.Setting("protect"))
+	} else if !w.plan.watch {
+		causes = lab.All(causes, lab.At(0, "it learns of changes only when it asks", "它只有去查询时才得知变化").Because(past.Setting("follow"), past.Setting("refresh")))
+	}
+	return lab.All(past.Told(off).Because(past.Told(left)), lab.At(0, "%s still goes by its old list", "%s 用的还是旧列表", w.net.Name(e.Node)).Because(causes))
+}
+
+// lastOrder is the script's last order to a provider before an event, or of all.
+func lastOrder(past *lab.Past, provider sim.NodeID, before *sim.Event) *sim.Event {
+	return past.Last(before, func(e *sim.Event) bool { return e.Kind == sim.KindOrder && e.Node == provider })
+}
+
+func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
+	n := w.book.Find(int64(number))
+	if n < 0 {
+		return nil
+	}
+	o := &w.book.All[n]
+	said := func(codes ...uint16) *sim.Event { return past.First(nil, orders.About(sim.Nobody, n, codes...)) }
+	switch ended := said(noteReceipt, noteFailed, noteIgnored); {
+	case o.Executed > 1:
+		return past.Event(said(noteTwice))
+	case ended != nil && ended.Code != noteReceipt:
+		return lab.All(past.Event(ended), past.Told(said(noteExecutes)))
+	case ended != nil:
+		return past.Event(ended)
+	}
+	if crashed := orders.Crashes(past, sim.NodeID(o.Client), o.Begun, past.Now()); crashed != nil {
+		return crashed[:1]
+	}
+	open := w.consumers.Member(o.Client).open
+	if i := slices.IndexFunc(open, func(c openCall) bool { return c.order == n }); i >= 0 {
+		return lab.All(w.call(past, open[i], past.Now()).Unanswered(), past.Event(past.Last(nil, orders.About(sim.Nobody, n, noteElsewhere, noteRefused))))
+	}
+	causes := w.missed(past, n, 0)
+	return lab.At(0, "it is put aside, to be tried again later", "它被先放在一边，稍后再试").Because(causes, past.Setting("cluster"))
+}
+
+func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.Causes {
+	c, _, p := w.split(node)
+	switch state, now := w.state(node), past.Now(); {
+	case state == orders.Waits:
+		return orders.Awaits(c.open[0].order, c.open[0].sent, w.call(past, c.open[0], now).Unanswered())
+	case state == orders.Works:
+		return past.Event(past.Last(nil, lab.Noted(node, noteStarts)))
+	case state == orders.Apart && c != nil:
+		return w.alone(past, node, nil, now)
+	case state == orders.Apart && w.left[p.member] >= 0:
+		return past.Told(lastOrder(past, node, nil))
+	case state == orders.Apart:
+		return lab.At(0, "the registry has not confirmed its registration", "注册中心还没有确认它的注册").Because(past.Silence(node, w.registryID(), now))
+	case c != nil:
+		return orders.Rests(past, w.made[c.member] >= w.plan.calls+w.extra[c.member])
+	case p != nil:
+		return orders.Unasked()
+	}
+	return lab.At(0, "the registry only keeps the list: calls do not pass through it", "注册中心只管列表，调用并不经过它")
+}
+
+func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
+	switch name {
+	case "room":
+		return past.Event(past.First(nil, lab.Noted(sim.Nobody, noteRefuses)))
+	case "found":
+		return past.Event(past.First(nil, lab.Noted(sim.Nobody, noteNobody)))
+	case "gone":
+		return past.Event(past.Last(nil, orders.About(sim.Nobody, w.tally.strayWho, noteStray)))
+	}
+	return nil
+}

@@ -1,0 +1,234 @@
+package grpc
+
+import (
+	"grapevine/protocols/grpc"
+	"grapevine/wasm/driver"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
+	"grapevine/wasm/sim"
+)
+
+func (w *world) reasons() lab.Reasons {
+	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+}
+
+// call is the one at a place of the history, as it stands at an instant.
+func (w *world) call(past *lab.Past, place int, until sim.Time) *orders.Call {
+	r := &w.history[place]
+	c := &orders.Call{Way: orders.Way{Past: past, Link: w.plan.link}, Order: place, Client: sim.NodeID(r.client), Server: w.server(r.server),
+		Sent: r.begun, Until: until, Work: past.Setting("work")}
+	c.Began, c.Done = c.First(orders.About(c.Server, place, noteStarts)), c.First(orders.About(c.Server, place, noteServed, noteStops))
+	if w.plan.read > 0 {
+		c.Unread = w.reads(past, c.Client, place)
+	}
+	if r.kind == unary || c.Began == nil {
+		return c
+	}
+	if r.kind != serverStream {
+		c.Work = lab.All(past.Setting("messages"), c.Work)
+	}
+	if r.kind == clientStream && w.plan.gap > w.plan.work {
+		c.Work = lab.All(c.Work, past.Setting("gap"))
+	}
+	// A stream's end waits for messages and windows from both sides.
+	end := until
+	if c.Done != nil {
+		end = c.Done.At
+	}
+	c.Work = lab.All(past.Between(c.Client, c.Server, c.Began.At, end), past.Event(c.First(orders.About(sim.Nobody, place, noteStalls))), c.Work)
+	return c
+}
+
+func (w *world) reads(past *lab.Past, client sim.NodeID, place int) lab.Causes {
+	return lab.At(0, "%s is still reading what has come of %s", "%s 还在读 %s 已收到的消息", w.net.Name(client), orders.Name(place)).Because(past.Setting("read"))
+}
+
+// whyEvent: the notes about connections have a server's number where the others have a call's place.
+func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
+	n := orders.Noted(e)
+	if e.Kind != sim.KindNote || n < 0 {
+		return nil
+	}
+	switch e.Code {
+	case noteCalls:
+		return orders.Next(past, e)
+	case noteEnds:
+		return w.whyEnds(past, e, n)
+	case noteClosed:
+		return w.whyClosed(past, e, n)
+	case noteLeft:
+		if shuts := w.closing(past, w.server(n), e); shuts != nil {
+			return past.Event(shuts)
+		}
+		if w.plan.config.HTTP2.MinPingMicros > w.plan.clientConfig.HTTP2.KeepaliveMicros && w.plan.clientConfig.HTTP2.KeepaliveMicros > 0 {
+			return lab.At(0, "its PINGs come more often than the server allows", "它的 PING 比服务器允许的更频繁").Because(past.Setting("keepalive"), past.Setting("pings"))
+		}
+	case noteOpens:
+		return lab.At(e.At, "its last connection has been over for %v", "它的最后一条连接已经结束了 %v", reopenAfter).Because(past.Event(past.Last(e, lab.Noted(e.Node, noteShuts))))
+	case noteStalls:
+		return lab.At(e.At, "it may be only a window ahead of what the other end has read", "它最多只能比对方读走的多发一个窗口").Because(past.Setting("window"))
+	case noteServed:
+		if w.history[n].mistake != noMistake {
+			return lab.At(0, "%s asks for what the shop does not have, or cannot do", "%s 要的东西店里没有，或者办不到", orders.Name(n))
+		}
+		if c := w.call(past, n, e.At); c.Began != nil {
+			return orders.Worked(past, e, c.Began.At, n, c.Work)
+		}
+	case noteStops:
+		r := &w.history[n]
+		if ended := past.Last(e, orders.About(sim.Nobody, n, noteEnds)); ended != nil {
+			return past.Event(ended)
+		}
+		if grpc.Code(e.Value>>48) == grpc.DeadlineExceeded {
+			return lab.At(e.At, "the deadline has passed, which came with the call", "随调用一起传来的截止时间已过").Because(past.Setting("deadline"))
+		}
+		return past.Between(sim.NodeID(r.client), e.Node, r.begun, e.At)
+	}
+	return nil
+}
+
+// whyEnds is why a client's call has its status.
+func (w *world) whyEnds(past *lab.Past, e *sim.Event, place int) lab.Causes {
+	switch r := &w.history[place]; r.code {
+	case grpc.DeadlineExceeded:
+		return w.call(past, place, e.At).TimedOut("deadline")
+	case grpc.Canceled:
+		return past.Event(past.Last(e, orders.About(e.Node, place, noteCancels)))
+	case grpc.Unavailable:
+		// The connection's end may be noted after that of its calls.
+		ends := orders.About(e.Node, r.server, noteClosed, noteLeft)
+		if end := past.First(nil, func(f *sim.Event) bool { return ends(f) && f.Cause == e.Cause }); end != nil {
+			return past.Event(end)
+		}
+		return past.Event(past.Last(e, func(f *sim.Event) bool { return ends(f) && f.At >= r.begun }))
+	}
+	return past.Event(past.Last(e, orders.About(sim.Nobody, place, noteServed)))
+}
+
+func (w *world) whyClosed(past *lab.Past, e *sim.Event, member int) lab.Causes {
+	server := w.server(member)
+	if step := orders.Step(past, e); step.Kind == sim.KindWake && step.Value == int64(driver.TimerMachine) && w.plan.clientConfig.HTTP2.KeepaliveMicros > 0 {
+		causes := past.Silence(e.Node, server, e.At)
+		if causes == nil {
+			causes = lab.All(past.Between(e.Node, server, e.At-2*sim.Time(w.plan.clientConfig.HTTP2.KeepaliveMicros), e.At), past.Setting("delay"))
+		}
+		return lab.At(e.At, "%s has not answered in time, not even a PING", "%s 没有及时应答，连 PING 也没有回音", w.net.Name(server)).Because(causes, past.Setting("keepalive"))
+	}
+	if last := past.Last(e, orders.About(e.Node, member, noteClosed, noteLeft)); last != nil && last.Code == noteLeft {
+		return past.Event(last)
+	}
+	if shuts := w.closing(past, server, e); shuts != nil {
+		return past.Event(shuts)
+	}
+	return orders.Broken(past, e.Node, server, e)
+}
+
+// closing is the note since which a server takes no connections, before an event or now.
+func (w *world) closing(past *lab.Past, server sim.NodeID, before *sim.Event) *sim.Event {
+	is := lab.Noted(server, noteShuts, noteOpens)
+	if e := past.Last(before, func(e *sim.Event) bool { return is(e) || e.Kind == sim.KindStart && e.Node == server }); e != nil && is(e) && e.Code == noteShuts {
+		return e
+	}
+	return nil
+}
+
+func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
+	if number < 1 || number > len(w.history) {
+		return nil
+	}
+	r, ended := &w.history[number-1], past.Last(nil, orders.About(sim.Nobody, number-1, noteEnds))
+	switch c := w.call(past, number-1, past.Now()); {
+	case ended == nil:
+		return c.Unanswered()
+	case r.ruled && r.ruling == grpc.OK && r.code != grpc.OK:
+		return lab.All(past.Told(c.Done), past.Event(ended))
+	}
+	return past.Event(ended)
+}
+
+func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
+	client, server := w.split(node)
+	state := w.state(node)
+	switch {
+	case client != nil:
+		return w.whyClient(past, client, state)
+	case server == nil:
+		return nil
+	case state == stateApart:
+		return past.Event(w.closing(past, node, nil))
+	}
+	for _, j := range server.jobs {
+		switch {
+		case j.call == nil || j.place < 0:
+		case state == stateStalled && j.call.Queued() > 0:
+			return w.stalled(past, node, j.conn.Stream.Peer(), j.place)
+		case state == stateBusy && j.working:
+			return lab.At(j.due-w.plan.work, "a message of %s has come, and takes its time", "%s 来了一条消息，处理它需要时间", orders.Name(j.place)).Because(past.Setting("work"))
+		case state == stateWaits:
+			return lab.At(0, "%s is open, and its client's next message has not come yet", "%s 还没结束，客户端的下一条消息还没到", orders.Name(j.place)).
+				Because(past.Silence(node, j.conn.Stream.Peer(), past.Now()))
+		}
+	}
+	if state == stateIdle {
+		return orders.Unasked()
+	}
+	return nil
+}
+
+func (w *world) whyClient(past *lab.Past, c *clientNode, state uint8) lab.Causes {
+	node := sim.NodeID(c.member)
+	for _, t := range c.tasks {
+		switch {
+		case t.step != taskCalling:
+		case state == stateStalled && t.call.Queued() > 0:
+			return w.stalled(past, node, t.conn.Stream.Peer(), t.place)
+		case state == stateBusy && t.due[hasRead] != never:
+			return w.reads(past, node, t.place)
+		case state == stateWaits:
+			return orders.Awaits(t.place, w.history[t.place].begun, w.call(past, t.place, past.Now()).Unanswered())
+		}
+	}
+	if state != stateApart {
+		return orders.Rests(past, w.begun[c.member] >= w.plan.each)
+	}
+	var causes lab.Causes
+	if end := past.Last(nil, lab.Noted(node, noteClosed, noteLeft)); end != nil && orders.Crashes(past, node, end.At, past.Now()) == nil {
+		causes = past.Event(end)
+	}
+	if c.conn != nil {
+		causes = lab.All(causes, orders.Dialling(past, node, c.conn.Stream.Peer(), new(sim.Event)))
+	}
+	return causes
+}
+
+// stalled is why a sender's window stays empty.
+func (w *world) stalled(past *lab.Past, sender, reader sim.NodeID, place int) lab.Causes {
+	return lab.All(past.Event(past.Last(nil, orders.About(sender, place, noteStalls))),
+		lab.At(0, "%s has not reported yet that it has read on", "%s 还没有通知它已经读走了更多", w.net.Name(reader)).Because(past.Silence(sender, reader, past.Now()), w.pace(past, place)))
+}
+
+// pace is how fast the reader of a call's stream reads.
+func (w *world) pace(past *lab.Past, place int) lab.Causes {
+	if w.history[place].kind == clientStream {
+		return past.Setting("work")
+	}
+	return past.Setting("read")
+}
+
+// whyCheck leaves the others to the call that they name.
+func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
+	switch {
+	case name == "nobody-hangs" && w.hangs() > 0:
+		place := w.hangs() - 1
+		c := w.call(past, place, w.history[place].begun+maxWait)
+		waits := past.Setting("deadline")
+		if past.Silence(c.Client, c.Server, c.Until) != nil {
+			waits = lab.All(waits, past.Setting("keepalive"))
+		}
+		return lab.All(c.Overdue(), lab.At(0, "nothing makes its client give up within ten seconds", "没有哪种机制让客户端在十秒之内放弃").Because(waits))
+	case name == "not-flooded" && w.tally.unreadAt > 0:
+		return lab.All(lab.At(0, "the messages of #%d come faster than they are read", "#%d 的消息来得比读得快", w.tally.unreadAt).Because(w.pace(past, w.tally.unreadAt-1)),
+			lab.At(0, "the window lets their sender be so far ahead", "窗口允许发送方领先这么多").Because(past.Setting("window")))
+	}
+	return nil
+}

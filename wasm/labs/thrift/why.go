@@ -1,0 +1,204 @@
+package thrift
+
+import (
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
+	"grapevine/wasm/sim"
+)
+
+func (w *world) reasons() lab.Reasons {
+	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+}
+
+func (w *world) serverFor(client sim.NodeID) sim.NodeID {
+	return w.server(w.plan.serverOf(int(client)))
+}
+
+// call is an order's call as it stands at an instant.
+func (w *world) call(past *lab.Past, n int, until sim.Time) *orders.Call {
+	o := &w.book.All[n]
+	client := sim.NodeID(o.Client)
+	c := &orders.Call{Way: orders.Way{Past: past, Link: w.plan.link}, Order: n, Client: client, Server: w.serverFor(client),
+		Sent: o.Begun, Until: until, Work: w.work(past, n)}
+	c.Follow(noteStarts, noteExecutes, noteSoldOut, noteBug)
+	if unread := c.First(w.unread(past, client)); unread != nil {
+		c.Kept = past.Event(unread)
+	} else if w.plan.reuse || w.plan.rate { // else each call has the connection's thread to itself
+		c.Queued = w.busy(past, c)
+	}
+	return c
+}
+
+// busy is the earlier call on which a connection's thread works when another comes.
+func (w *world) busy(past *lab.Past, c *orders.Call) lab.Causes {
+	worked := lab.Noted(c.Server, noteStarts, noteExecutes, noteSoldOut, noteBug)
+	last := past.Last(c.Began, func(e *sim.Event) bool {
+		return worked(e) && e.At <= min(c.Sent+w.plan.link.Delay, c.Until) && w.ordered(c.Client, e)
+	})
+	if last == nil || last.Code != noteStarts || orders.Crashes(past, c.Server, last.At, c.Until) != nil {
+		return nil
+	}
+	return lab.At(last.At, "the connection's one thread is still at %s", "这条连接只有一个线程，它还在处理 %s", orders.Name(orders.Noted(last))).Because(w.work(past, orders.Noted(last)))
+}
+
+// ordered reports whether a server's note is about an order of this client.
+func (w *world) ordered(client sim.NodeID, e *sim.Event) bool {
+	return orders.Noted(e) >= 0 && w.book.All[orders.Noted(e)].Client == int(client)
+}
+
+// unread tells the notes in which a server cannot read what a client has sent.
+func (w *world) unread(past *lab.Past, client sim.NodeID) func(*sim.Event) bool {
+	is := lab.Noted(w.serverFor(client), noteRejected, notePuzzled)
+	return func(e *sim.Event) bool { return is(e) && orders.Step(past, e).Peer == client }
+}
+
+func (w *world) work(past *lab.Past, n int) lab.Causes {
+	if w.plan.slow > 0 && w.became[n].nth == 3 {
+		return past.Setting("slow")
+	}
+	return past.Setting("work")
+}
+
+func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
+	n := orders.Noted(e)
+	if e.Kind != sim.KindNote || n < 0 {
+		return nil
+	}
+	switch e.Code {
+	case noteCalls:
+		return orders.Next(past, e)
+	case noteTimeout:
+		return w.call(past, n, e.At).TimedOut("timeout")
+	case noteWrong:
+		return lab.At(0, "the connection is used again though an answer is still to come: from then on the answers are behind", "还有应答没到，连接就被继续使用：从此应答和调用错了位").
+			OnlyBecause(past.Event(past.Last(e, lab.Noted(e.Node, noteTimeout))), past.Setting("after"))
+	case noteReceipt, noteToldSoldOut, noteFailed:
+		if wrong := past.Last(e, orders.About(e.Node, n, noteWrong)); wrong != nil {
+			return lab.All(past.Event(wrong), past.Setting("match"))
+		}
+		if e.Code == noteFailed {
+			return w.failure(past, e, w.book.All[n].Begun)
+		}
+	case noteLost:
+		if called := past.Last(e, lab.Noted(e.Node, noteCalls)); called != nil && !w.plan.rate {
+			return w.failure(past, e, called.At)
+		}
+		return w.failure(past, e, 0)
+	case noteStarts:
+		if orders.Step(past, e).Kind == sim.KindWake {
+			return lab.At(e.At, "the connection's one thread is done with the call before", "这条连接唯一的线程刚做完前一次调用")
+		}
+	case noteExecutes:
+		return orders.Worked(past, e, orders.Begun(past, e).At, n, w.work(past, n))
+	case noteBug:
+		return lab.At(0, "its program has a bug that shows at one call in %d", "它的程序有错，每 %d 次调用出错一次", w.plan.bugs).Because(past.Setting("bugs"))
+	case noteSoldOut:
+		return lab.At(0, "%s asks for what the shop does not have", "%s 要的东西店里没有", orders.Name(n)).Because(past.Setting("sold-out"))
+	case noteRejected, notePuzzled:
+		return w.misread(past, e)
+	}
+	return nil
+}
+
+// failure is what has gone wrong at a client's server or with its connection, since an instant.
+func (w *world) failure(past *lab.Past, e *sim.Event, since sim.Time) lab.Causes {
+	server := w.serverFor(e.Node)
+	unread, bug := w.unread(past, e.Node), lab.Noted(server, noteBug)
+	fault := past.Last(e, func(f *sim.Event) bool { return f.At >= since && (unread(f) || bug(f) && w.ordered(e.Node, f)) })
+	switch {
+	case fault == nil || orders.Crashes(past, server, fault.At, e.At-w.plan.link.Delay) != nil:
+		return lab.At(e.At, "the connection is broken", "连接已经断了").OnlyBecause(orders.Broken(past, e.Node, server, e))
+	case fault.Code == noteBug:
+		return lab.All(past.Event(fault), past.Setting("undeclared"))
+	}
+	return past.Event(fault)
+}
+
+// misread is why a server cannot read what has come.
+func (w *world) misread(past *lab.Past, e *sim.Event) lab.Causes {
+	p := &w.plan
+	// A server that answers with an exception has found the message, if not all its fields.
+	answers := past.First(e, func(s *sim.Event) bool {
+		return s.Cause == e.Cause && s.Kind == sim.KindSend && uint8(s.Code) == kindError
+	})
+	switch {
+	case e.Code == noteRejected && p.newer && !p.rate && (p.heard == p.transport || answers != nil):
+		return lab.At(0, "its Order requires a customer, and the client's Order has none any more", "它的 Order 要求必须有 customer，客户端的 Order 却已经没有这个字段").Because(past.Setting("schema"))
+	case p.heard != p.transport:
+		return lab.At(0, "the two ends use different transports, and nothing in the bytes says so", "两端的传输层不一样，而数据里并不说明用的是哪一种").Because(past.Setting("transport"), past.Setting("server"))
+	}
+	return nil
+}
+
+func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
+	n := w.book.Find(int64(number))
+	if n < 0 {
+		return nil
+	}
+	c, o := w.call(past, n, past.Now()), &w.book.All[n]
+	switch {
+	case w.plan.rate && o.Fate == orders.Placed:
+		there := past.Event(c.Done)
+		if there == nil {
+			there = c.Unanswered()
+		}
+		return lab.All(lab.At(o.Begun, "a oneway call gets no answer: %s takes %s for done once it is sent", "单向调用没有应答：%s 一发出 %s，就当它办成了", w.net.Name(c.Client), orders.Name(n)).
+			Because(past.Setting("function")), there)
+	case w.plan.rate:
+		return lab.At(o.Begun, "the connection has ended when it is to be sent", "要发出它的时候，连接已经断了")
+	case o.Fate == orders.Open || o.Fate == orders.Gone:
+		return c.Unanswered()
+	}
+	told := past.Event(past.Last(nil, orders.About(c.Client, n, noteReceipt, noteToldSoldOut, noteFailed, noteTimeout)))
+	if o.Fate == orders.Failed && o.Executed > 0 {
+		return lab.All(told, past.Told(c.Done))
+	}
+	return told
+}
+
+func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.Causes {
+	client, server := w.split(node)
+	switch state := w.state(node); {
+	case state == orders.Waits:
+		return orders.Awaits(client.order, w.book.All[client.order].Begun, w.call(past, client.order, past.Now()).Unanswered())
+	case state == orders.Apart:
+		causes := orders.Unconnected(past, node, w.serverFor(node), since)
+		if since.Kind == sim.KindDeliver && w.plan.heard != w.plan.transport && causes[0].Causes == nil {
+			causes[0].Causes = past.Event(past.Last(since, w.unread(past, node)))
+		}
+		return causes
+	case client != nil:
+		return orders.Rests(past, w.made[client.member] >= w.plan.calls+w.extra[client.member])
+	case server == nil:
+		return nil
+	}
+	for _, t := range server.threads {
+		if t.works {
+			return past.Event(past.Last(nil, orders.About(node, t.order, noteStarts)))
+		}
+	}
+	for _, t := range server.threads {
+		if t.puzzled && !t.gone {
+			return past.Event(past.Last(nil, lab.Noted(node, notePuzzled)))
+		}
+	}
+	return orders.Unasked()
+}
+
+// whyCheck leaves "known" to the order that it names.
+func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
+	switch name {
+	case "own-answer":
+		return past.Event(past.First(nil, lab.Noted(sim.Nobody, noteWrong)))
+	case "understood":
+		return past.Event(past.First(nil, lab.Noted(sim.Nobody, noteRejected)))
+	case "connected":
+		return past.Event(past.First(nil, lab.Noted(sim.Nobody, noteLost)))
+	case "answered":
+		if wait, n := w.book.Longest(past.Now()); wait > orders.MaxWait {
+			return lab.All(w.call(past, n, w.book.All[n].Begun+orders.MaxWait).Overdue(),
+				lab.At(0, "the client does not give up within ten seconds", "客户端等了十秒也不放弃").Because(past.Setting("timeout")))
+		}
+	}
+	return nil
+}
