@@ -106,7 +106,7 @@ func (w *world) build(seed uint64) *lab.World {
 	round := p.think + 2*(p.link.Delay+p.link.Jitter)
 	world := &lab.World{
 		Net: w.net, End: sim.Time(p.calls)*(round+p.patience()) + 30*sim.Second,
-		State: w.state, Inspect: w.inspect, Card: w.card, Say: w.say, Trace: w.trace, TraceTo: w.traceTo, Talk: w.talk, Metrics: w.metrics,
+		State: w.state, Inspect: w.inspect, Card: w.card, Say: w.say, Trace: w.trace, TraceTo: w.traceTo, Talk: w.talk, Why: w.reasons(), Metrics: w.metrics,
 		Checks: []lab.Check{w.checkRead(), w.checkNothingLost(), w.checkNothingWrong()},
 	}
 	for i, f := range p.formats {

@@ -165,6 +165,7 @@ func (c *callee) events(h *sim.Host) {
 			if e.Err.Code == rpc.Restarted && c.w.plan.server.Semantics == rpc.AtMostOnce && e.Attempt == 0 {
 				note = noteTells
 			}
+			c.w.refusals.next(int(e.Err.Code))
 			h.Note(note, c.w.place(e.Call))
 		}
 	}

@@ -25,6 +25,8 @@ type calls struct {
 	// lives are what callees keep over a crash, by member.
 	lives []life
 	tally tally
+	// refusals have, as their numbers, the codes of the notes in which servers refuse.
+	refusals sayings
 }
 
 // plan is what one run of such a lab is made of.
@@ -105,12 +107,15 @@ type tally struct {
 	held                    int      // messages that came later than the link explains
 	heldWorst               sim.Time // by how much at most
 	heldWho                 int      // the call of that one
+	heldSince               sim.Time // when that was sent
+	heldReply               bool     // it was the reply
 }
 
 // build makes the network of a plan.
 func (w *calls) build(seed uint64, end sim.Time) *lab.World {
 	p := &w.plan
 	w.net = sim.New(seed)
+	w.refusals.net = w.net
 	w.lives = make([]life, p.callees)
 	w.progress = make([]progress, p.callers)
 	for i := range w.progress {
@@ -188,6 +193,7 @@ func (w *calls) arrived(now, sent sim.Time, place int) {
 	t.held++
 	if late > t.heldWorst {
 		t.heldWorst, t.heldWho = late, place+1
+		t.heldSince, t.heldReply = sent, sent != w.history[place].asked
 	}
 }
 

@@ -87,6 +87,7 @@ func (w *calls) world(end sim.Time) *lab.World {
 		Doing:   doing,
 		Say:     w.say,
 		Trace:   w.trace,
+		Why:     w.reasons(),
 		Kinds:   w.kinds(),
 		Metrics: w.metrics,
 		Curves: []lab.Curve{

@@ -20,6 +20,7 @@ type ioEnd struct {
 type ioRequest struct {
 	server int // among those of the run
 	bytes  int
+	port   uint16 // of its client
 	steps  []ioStep
 	fate   ioFate
 	ended  sim.EventID
@@ -73,7 +74,7 @@ func (b *ioBook) ask(s *sim.Stream, node sim.NodeID, server, bytes int) int {
 	if b == nil {
 		return 0
 	}
-	number := b.requests.add(ioRequest{server: server, bytes: bytes, fate: ioIsHalf})
+	number := b.requests.add(ioRequest{server: server, bytes: bytes, port: s.LocalPort(), fate: ioIsHalf})
 	b.open[ioEnd{node, s.LocalPort()}] = number
 	return number
 }

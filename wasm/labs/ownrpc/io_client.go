@@ -209,7 +209,7 @@ func (r ioReplies) Read(_ pipeline.Context, m pipeline.Message) {
 	}
 	t, took := c.tallies[a.server], h.Now()-a.sent
 	if took > c.plan.limit {
-		t.overdue(a.request)
+		t.overdue(h.Now(), a.request)
 		c.close(h, a, ioStep{what: ioAnswered, took: took}, ioIsLate)
 	} else {
 		c.close(h, a, ioStep{what: ioAnswered, took: took}, ioIsAnswered)
@@ -251,7 +251,7 @@ func (c *ioClient) lost(h *sim.Host, i int) {
 	tally := c.tallies[a.server]
 	if a.state == ioAwaiting && !a.late {
 		tally.late++ // it will never be answered
-		tally.overdue(a.request)
+		tally.overdue(h.Now(), a.request)
 	}
 	if a.request > 0 {
 		c.close(h, a, ioStep{what: ioBroken}, ioIsLost)
@@ -281,7 +281,7 @@ func (c *ioClient) sweep(h *sim.Host) {
 			a.late = true
 			t := c.tallies[a.server]
 			t.late++
-			t.overdue(a.request)
+			t.overdue(h.Now(), a.request)
 			t.book.step(h, a.request, ioStep{what: ioOverdue})
 		}
 		switch {

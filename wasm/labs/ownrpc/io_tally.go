@@ -19,6 +19,8 @@ type ioTally struct {
 	lateFirst       int // the request of the first, as far as it has a number
 	refused         int // connections turned away
 
+	whenLate, whenFull ioCrowd // at the first late answer, and the first connection turned away
+
 	threadsMax, waitingMax int
 	memoryMax              int64
 
@@ -37,7 +39,10 @@ type ioCosts struct {
 }
 
 // overdue remembers the first request whose answer is late.
-func (t *ioTally) overdue(request int) {
+func (t *ioTally) overdue(now sim.Time, request int) {
+	if t.whenLate.at == 0 && t.server != nil {
+		t.whenLate = t.server.crowd(now)
+	}
 	if t.lateFirst == 0 {
 		t.lateFirst = request
 	}

@@ -138,7 +138,9 @@ func (s *ioServer) accept(h *sim.Host, t int) {
 	if c.over || s.full() {
 		if !c.over {
 			c.stream.Abort()
-			s.tally.refused++
+			if s.tally.refused++; s.tally.refused == 1 {
+				s.tally.whenFull = s.crowd(h.Now())
+			}
 			s.say(h, noteIORefuses, c, ioStep{what: ioTurnedAway})
 		}
 		c.over, c.gone, s.workers[t].conn = true, true, nil
@@ -166,11 +168,15 @@ func (s *ioServer) accept(h *sim.Host, t int) {
 
 // full reports whether there is no room for one more connection.
 func (s *ioServer) full() bool {
+	return s.outOfMemory() || s.model == ioPool && s.queue.len() >= s.plan.backlog
+}
+
+func (s *ioServer) outOfMemory() bool {
 	more := int64(ioConnBytes)
 	if s.model == ioThreads {
 		more += s.plan.stack
 	}
-	return s.memory+more > s.plan.memory || s.model == ioPool && s.queue.len() >= s.plan.backlog
+	return s.memory+more > s.plan.memory
 }
 
 // forget is the end of a connection.

@@ -101,6 +101,7 @@ func (w *ioWorld) world() *lab.World {
 		Talk:     talkIO,
 		Doing:    doingIO,
 		Say:      w.say,
+		Why:      w.reasons(),
 		Metrics:  w.metrics,
 		Curves:   w.curves(),
 		CurveMax: ioCurveMax,

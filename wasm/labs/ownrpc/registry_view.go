@@ -79,7 +79,7 @@ func (w *registryWorld) world() *lab.World {
 	}
 	return &lab.World{
 		Net: w.net, End: p.length + sim.Time(p.servers+1)*p.timeout + 30*sim.Second,
-		State: w.state, Inspect: w.inspect, Card: w.card, Say: w.say, Trace: w.trace, Kinds: kinds,
+		State: w.state, Inspect: w.inspect, Card: w.card, Say: w.say, Trace: w.trace, Why: w.reasons(), Kinds: kinds,
 		Talk: func(t lab.Talk) lab.Dissect {
 			switch t.Port {
 			case registryPort:

@@ -1,0 +1,149 @@
+package codec
+
+import (
+	"slices"
+
+	"grapevine/protocols/rpc/codec"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
+	"grapevine/wasm/sim"
+)
+
+func (w *world) reasons() lab.Reasons {
+	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+}
+
+// call is a pair's order as it stands at an instant; nil if the journal does not reach there.
+func (w *world) call(past *lab.Past, pair, number int, until sim.Time) *orders.Call {
+	sent := past.Find(w.order(pair, number).packet)
+	if sent == nil {
+		return nil
+	}
+	c := &orders.Call{Way: orders.Way{Past: past, Link: w.plan.link, Datagrams: true}, Order: number - 1, Client: sent.Node, Server: sent.Peer, Sent: sent.At, Until: until}
+	c.Began = c.First(func(e *sim.Event) bool { return e.Kind == sim.KindDeliver && e.Cause == sent.ID })
+	c.Done = c.Began
+	return c
+}
+
+func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
+	if e.Kind != sim.KindNote {
+		return nil
+	}
+	switch e.Code {
+	case noteWrites:
+		if past.Last(e, lab.Noted(e.Node, noteWrites)) == nil {
+			return orders.Next(past, e)
+		}
+		return past.Event(past.Last(e, lab.Noted(e.Node, noteUpdated)))
+	case noteReads:
+		return w.reading(past, orders.Step(past, e))
+	case noteUnanswered:
+		if c := w.call(past, int(e.Node), w.about(e), e.At); c != nil {
+			return c.TimedOut("")
+		}
+	}
+	return nil
+}
+
+// keys are how the formats tell fields apart.
+var keys = [...]lab.Text{
+	codec.ByNumber: {En: "number", Zh: "编号"}, codec.ByPosition: {En: "position", Zh: "位置"}, codec.ByName: {En: "name", Zh: "名字"},
+}
+
+// reading is why a server makes of an order what it does, when that arrives.
+func (w *world) reading(past *lab.Past, came *sim.Event) lab.Causes {
+	p, pair := &w.plan, int(came.Node)%len(w.pairs)
+	payload, _ := w.net.Journal.Payload(came.Cause)
+	d, ok := sim.ParseDatagram(payload)
+	if !ok {
+		return nil
+	}
+	updated, newWriter := past.Last(came, lab.Noted(came.Node, noteUpdated)), d.DestinationPort%2 == 1
+	format, schema, written := p.formats[pair], p.schema(updated != nil), p.schema(newWriter)
+	reading, outcomes := p.read(pair, schema, written, d.Data)
+	worst := codec.Worst(outcomes)
+	if worst != codec.Worst(codec.Compare(written, p.order(written), schema, format.Read(schema, d.Data))) {
+		return lab.At(came.At, "%s takes every number for a double, which has no room for all digits beyond 2^53", "%s 把数字都当成双精度浮点数，超过 2^53 就存不下所有位数", w.net.Name(came.Node)).
+			Because(past.Setting("doubles"), past.Setting("id"))
+	}
+	var versions lab.Causes
+	switch writer, reader := w.net.Name(came.Peer), w.net.Name(came.Node); {
+	case newWriter == (updated != nil) || p.change.ID == "none":
+		return lab.At(came.At, "%s and %s go by the same structure", "%s 和 %s 用的结构定义相同", writer, reader)
+	case newWriter:
+		versions = lab.At(came.At, "%s writes by the new structure, and %s reads by the old one", "%s 按新版结构定义写，%s 却按旧版读", writer, reader)
+		updated = past.Last(came, lab.Noted(came.Peer, noteUpdated))
+	default:
+		versions = lab.At(came.At, "%s writes by the old structure, and %s reads by the new one", "%s 按旧版结构定义写，%s 却按新版读", writer, reader)
+	}
+	causes := lab.All(versions.Because(past.Journalled(updated), past.Setting("change")),
+		lab.At(0, "in the format “%s” a field is known by its %s, and only the reader's structure says what it means", "“%s”格式只凭%s来认字段，字段的含义全看读的一方的结构定义", nameOf(format), keys[format.By]))
+	if worst == codec.Kept {
+		return lab.At(came.At, "it finds all its fields, though the versions differ", "虽然版本不同，它要的字段都找得到").Because(causes[1:], past.Setting("change"))
+	}
+	o := outcomes[slices.IndexFunc(outcomes, func(o codec.Outcome) bool { return o.Result == worst })]
+	switch worst {
+	case codec.Denied:
+		return lab.At(came.At, "the bytes do not fit its structure: %v", "这些字节与它的结构定义对不上：%v", reading.Err).Because(causes)
+	case codec.Wrong:
+		return lab.At(came.At, "it takes %s for the value of %s", "它把 %s 当成了 %s 的值", short(o.Got.String()), o.Def.Name).Because(causes)
+	}
+	return lab.At(came.At, "it finds no value for %s", "它找不到 %s 的值", o.Def.Name).Because(causes)
+}
+
+// whyMessage is about the format in which the order has fared worst, or has not arrived.
+func (w *world) whyMessage(past *lab.Past, number int) (causes lab.Causes) {
+	worst := len(fates)
+	for pair := range w.pairs {
+		o := w.order(pair, number)
+		if o == nil || o.read && o.fate() >= worst {
+			continue
+		}
+		switch c := w.call(past, pair, number, past.Now()); {
+		case c == nil:
+		case c.Began != nil:
+			worst, causes = o.fate(), w.reading(past, c.Began)
+		default:
+			c.Until = max(c.Sent, min(c.Until, c.Sent+w.plan.patience())) // what comes later has no bearing on it
+			return c.Unanswered()
+		}
+	}
+	return causes
+}
+
+func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
+	switch c, r := w.split(node); {
+	case c != nil && c.waits:
+		if call := w.call(past, c.member, len(w.pairs[c.member].orders), past.Now()); call != nil {
+			return orders.Awaits(call.Order, call.Sent, call.Unanswered())
+		}
+	case c != nil:
+		return orders.Rests(past, w.pairs[c.member].finished)
+	case r != nil && r.knows:
+		if came := past.Last(nil, func(e *sim.Event) bool { return e.Kind == sim.KindDeliver && e.Node == node }); came != nil {
+			return w.reading(past, came)
+		}
+	case r != nil:
+		return lab.At(0, "no order has come since it started", "它启动以来还没有收到订单").Because(past.Silence(node, sim.NodeID(r.member), past.Now()))
+	}
+	return nil
+}
+
+// whyCheck is about the first reading that has broken it.
+func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
+	result := codec.Denied
+	switch name {
+	case "nothing-lost":
+		result = codec.Defaulted
+	case "nothing-wrong":
+		result = codec.Wrong
+	}
+	var first *sim.Event
+	past.Last(nil, func(e *sim.Event) bool {
+		if lab.Noted(sim.Nobody, noteReads)(e) && codec.Result(e.Value) == result && (first == nil || e.At < first.At || e.Node < first.Node) {
+			first = e
+		}
+		return false
+	})
+	return past.Event(first)
+}
