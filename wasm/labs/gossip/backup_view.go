@@ -81,6 +81,7 @@ func (b *backed) world(net *sim.Network) *lab.World {
 		Inspect: func(node sim.NodeID) []lab.Fact { return b.inspect(net, int(node)) },
 		Dissect: func(_ uint8, payload []byte) field.Field { return gossip.DissectExchange(payload) },
 		Say:     b.say,
+		Why:     b.reasons(),
 		Kinds:   []uint8{kindRumor, kindVerdict, kindCompare, kindAsk, kindAnswer},
 		Metrics: func() []lab.Metric { return b.metrics(net) },
 		Curves: []lab.Curve{

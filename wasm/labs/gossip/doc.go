@@ -12,6 +12,7 @@
 //	metrics.go     those counts as the metrics all gossip labs have in common
 //	params.go      the parameters they have in common
 //	theory.go      what the papers expect, drawn beside what is measured
+//	why.go         by whom news came to a node, and where it got stuck; why_*.go for each role
 //
 // Every lab here reports, in this order: residue (the share of living nodes
 // that have not heard), traffic (updates sent for each node), t_avg and t_last

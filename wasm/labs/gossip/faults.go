@@ -135,6 +135,9 @@ func buildFaults(v lab.Values, seed uint64) (*lab.World, error) {
 	}
 	p := newPopulation(cfg, l, seed)
 	p.net.Finished = p.everyone
+	if v.Time("heal") <= v.Time("cut") {
+		p.cutForGood = v.Time("cut")
+	}
 	w := p.world()
 	lastFault := sim.Time(0)
 	for _, step := range scriptFaults(v, seed) {

@@ -28,6 +28,7 @@ func (m *multicast) world(net *sim.Network) *lab.World {
 		Dissect: func(_ uint8, payload []byte) field.Field { return gossip.DissectParcel(payload) },
 		Say:     sayMulticast,
 		Trace:   m.trace,
+		Why:     m.reasons(),
 		Metrics: func() []lab.Metric { return m.metrics(net) },
 		Curves: []lab.Curve{{ID: "latest", Label: lab.Text{En: "have the latest message", Zh: "已收到最新一条的成员"}, Color: lab.Orange,
 			Measure: func() int64 { return int64(m.latest) }}},

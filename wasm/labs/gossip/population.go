@@ -26,6 +26,8 @@ type population struct {
 	net     *sim.Network
 	sites   []gossip.Site
 	tellers [][]sim.NodeID // by site: all who have told it; nil unless remembered
+	// cutForGood is when the lab's own script cuts the network, if it never heals it; else 0.
+	cutForGood sim.Time
 	count
 }
 
@@ -178,6 +180,7 @@ func (p *population) world() *lab.World {
 		Say:      p.say,
 		Trace:    p.trace,
 		TraceTo:  p.traceTo,
+		Why:      p.reasons(),
 		Kinds:    rumorKindsOf(&p.config),
 		Metrics:  func() []lab.Metric { return p.metrics(p.net) },
 		CurveMax: int64(len(p.sites)),

@@ -60,6 +60,7 @@ func (r *replicas) world(net *sim.Network, finishFrom sim.Time) *lab.World {
 		Inspect: func(node sim.NodeID) []lab.Fact { return r.inspect(int(node)) },
 		Dissect: func(_ uint8, payload []byte) field.Field { return gossip.DissectExchange(payload) },
 		Say:     r.say,
+		Why:     r.reasons(),
 		Kinds:   r.config.kinds(),
 		Metrics: func() []lab.Metric { return r.metrics(net) },
 		Checks:  []lab.Check{r.checkEqual(net)},
