@@ -15,6 +15,7 @@ type group struct {
 	net        *sim.Network
 	config     swim.Config // what all have in common
 	lag        sim.Time    // how late an overloaded node reads
+	trip       sim.Time    // how long there and back takes at most
 	n          int         // members at the beginning; behind them comes the newcomer
 	hosts      [2]*sim.Hosts[*member]
 	names      []string    // by node: under which it is, or was last, a member
@@ -41,6 +42,7 @@ type memberTally struct {
 	suspicions, refuted, refused int
 	wrong                        int      // declared faulty, and well
 	wrongOne                     int      // the number of the suspicion that led to the latest of these
+	wrongAt                      sim.Time // the first of these
 	fellAt                       sim.Time // the latest crash of a member
 	fell                         sim.NodeID
 	suspected, declared, known   sim.Time // how long after it
@@ -366,7 +368,9 @@ func (g *group) opinion(h *sim.Host, e *swim.Event, own bool) {
 		}
 		g.current(node).declared, g.current(node).judge = true, h.Self()
 		if g.well(node) {
-			t.wrong++
+			if t.wrong++; t.wrong == 1 {
+				t.wrongAt = h.Now()
+			}
 			t.wrongOne = g.latest[node]
 		}
 		h.Note(noteDeclares, int64(node))

@@ -146,6 +146,7 @@ func newGroup(v lab.Values, seed uint64, guest sim.Role) *group {
 		addrs[i] = swim.Addr{IP: swim.Bytes(binary.BigEndian.AppendUint32(nil, 10<<24+uint32(i)+1)), Port: swimPort}
 	}
 	g := &group{net: sim.New(seed), n: n, lag: v.Time("lag"), names: names, addrs: addrs, seen: make([]seen, n+1), latest: make([]int, n+1), joined: make([]bool, n+1)}
+	g.trip = 2 * (lab.Physics(v).Delay + lab.Physics(v).Jitter)
 	g.config = swim.Config{Roster: swim.NewRoster(names[:n:n], addrs[:n]), PeriodMicros: int64(v.Time("period")), TimeoutMicros: int64(v.Time("timeout")),
 		Helpers: v.Int("helpers"), Random: v.Choice("order") == "random", SuspicionMult: v.Int("suspicion"), RepeatMult: 4,
 		Lifeguard: v.Bool("lifeguard"), ReconnectMicros: int64(v.Time("reconnect")), ReclaimMicros: int64(v.Time("reclaim")),

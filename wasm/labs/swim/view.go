@@ -55,7 +55,7 @@ func (g *group) world() *lab.World {
 		}
 	}
 	w := &lab.World{
-		Net: g.net, State: g.state, Inspect: g.inspect, Say: g.say, Trace: g.trace, Metrics: g.metrics, Kinds: kinds,
+		Net: g.net, State: g.state, Inspect: g.inspect, Say: g.say, Trace: g.trace, Why: g.reasons(), Metrics: g.metrics, Kinds: kinds,
 		Talk: func(t lab.Talk) lab.Dissect {
 			if t.Port != swimPort {
 				return nil

@@ -1,0 +1,324 @@
+package swim
+
+import (
+	"slices"
+	"strings"
+
+	"grapevine/protocols/swim"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// Why members suspect one another, declare one another faulty, and have different lists.
+
+func (g *group) reasons() lab.Reasons {
+	return lab.Reasons{Event: g.whyEvent, Node: g.whyNode, Message: g.whySuspicion, Check: g.whyCheck}
+}
+
+// about tells the notes of a member, or of anybody, about a node.
+func about(by, node sim.NodeID, codes ...uint16) func(*sim.Event) bool {
+	is := lab.Noted(by, codes...)
+	return func(e *sim.Event) bool { return is(e) && e.Value == int64(node) }
+}
+
+// noteIn is the first note of a suspicion with one of these codes; nil if there is none.
+func (g *group) noteIn(past *lab.Past, number int, codes ...uint16) *sim.Event {
+	if number == 0 {
+		return nil
+	}
+	node, is := g.suspicions[number-1].node, lab.Noted(sim.Nobody, codes...)
+	return past.First(nil, func(e *sim.Event) bool {
+		return is(e) && (e.Code == noteRefutes && e.Node == node || e.Code != noteRefutes && e.Value == int64(node)) && g.suspicionAt(node, e.At) == number
+	})
+}
+
+// overloaded is that a node was, at any instant from one until another.
+func overloaded(past *lab.Past, node sim.NodeID, from, until sim.Time) lab.Causes {
+	is := lab.Noted(node, noteBusy, noteCalm)
+	last := past.Last(nil, func(e *sim.Event) bool {
+		if e.Kind == sim.KindCrash && e.Node == node || is(e) && e.Code == noteCalm {
+			return e.At < from
+		}
+		return is(e) && e.At <= until
+	})
+	if last == nil || last.Code != noteBusy {
+		return nil
+	}
+	return past.Told(last)
+}
+
+// between is what kept two members from hearing each other in time.
+func between(past *lab.Past, a, b sim.NodeID, from, until sim.Time) lab.Causes {
+	return lab.All(past.Between(a, b, from, until), overloaded(past, a, from, until), overloaded(past, b, from, until))
+}
+
+// unanswered is why a probe has had no ack until a note: directly, and by helpers once they
+// have been asked.
+func (g *group) unanswered(past *lab.Past, e *sim.Event) lab.Causes {
+	node, asks := sim.NodeID(e.Value), e
+	if e.Code != noteAsks {
+		asks = past.Last(e, lab.Noted(e.Node, noteAsks))
+	}
+	if asks == nil || asks.Value != e.Value || e.Value >= int64(len(g.names)) {
+		return nil
+	}
+	timeout := sim.Time(g.config.TimeoutMicros)
+	direct := between(past, e.Node, node, max(asks.At-timeout, 0), e.At)
+	if gone := past.Last(e, lab.Noted(node, noteGone, noteJoined)); gone != nil && gone.Code == noteGone {
+		direct = lab.All(direct, past.Told(gone))
+	}
+	if direct == nil && g.trip > timeout {
+		direct = lab.At(0, "there and back can take longer than it waits", "一来一回可能比它等的时间还长").Because(past.Setting("delay"), past.Setting("timeout"))
+	}
+	causes := lab.At(asks.At, "%s gets no ack from %s in time", "%s 没有按时收到 %s 的应答", g.net.Name(e.Node), g.net.Name(node)).Because(direct)
+	if e.Code == noteAsks {
+		return causes
+	}
+	var indirect lab.Causes
+	past.First(asks, func(sent *sim.Event) bool {
+		if sent.Kind == sim.KindSend && sent.Cause == asks.Cause && uint8(sent.Code) == kindPingReq {
+			indirect = lab.All(indirect, between(past, e.Node, sent.Peer, asks.At, e.At), between(past, sent.Peer, node, asks.At, e.At))
+		}
+		return false
+	})
+	// What stands in the direct way has been said, and two more are enough.
+	indirect = lab.All(direct, indirect)[len(direct):]
+	if g.config.Helpers == 0 {
+		indirect = past.Setting("helpers")
+	}
+	causes = lab.All(causes, lab.At(e.At, "no helper brings it one either", "也没有协助者带回应答").OnlyBecause(indirect[:min(len(indirect), 2)]))
+	if !g.config.Lifeguard && e.Code != noteOnlyByTCP && overloaded(past, e.Node, asks.At, e.At) != nil {
+		return lab.All(causes, lab.At(0, "it does not look for the fault in itself", "它不会先怀疑是自己出了问题").Because(past.Setting("lifeguard")))
+	}
+	return causes
+}
+
+// unrefuted is why a member that suspects a node has had no objection until an instant.
+func (g *group) unrefuted(past *lab.Past, number int, member sim.NodeID, until sim.Time) lab.Causes {
+	s := &g.suspicions[number-1]
+	hindered := between(past, member, s.node, s.from, until)
+	if objects := g.noteIn(past, number, noteRefutes); objects != nil && objects.At <= until {
+		return lab.At(objects.At, "%s objects, but %s has not heard that", "%s 反驳了，%s 却还没听到", g.net.Name(s.node), g.net.Name(member)).Because(hindered)
+	}
+	if s.objected && past.Find(1) == nil {
+		return nil // the journal has forgotten when
+	}
+	if stopped := past.Stopped(s.node, until, until); stopped != nil {
+		return lab.At(0, "%s cannot object", "%s 无法反驳", g.net.Name(s.node)).Because(stopped)
+	}
+	return lab.At(0, "%s has not heard that it is suspected, so it does not object", "%s 不知道自己被怀疑，也就没有反驳", g.net.Name(s.node)).Because(hindered)
+}
+
+func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
+	if e.Kind == sim.KindSend && uint8(e.Code) == kindPing {
+		// Who is overloaded also pings for others when a timer lets it read.
+		if step := past.Find(e.Cause); step != nil && step.Kind == sim.KindWake && overloaded(past, e.Node, e.At, e.At) == nil && past.Last(e, func(n *sim.Event) bool {
+			return n.Cause == e.Cause && n.Kind == sim.KindNote && n.Code == noteAsks
+		}) == nil {
+			return lab.At(0, "%s probes one member a period", "%s 每个周期探测一个成员", g.net.Name(e.Node))
+		}
+	}
+	if e.Kind != sim.KindNote {
+		return nil
+	}
+	node := sim.NodeID(e.Value)
+	switch e.Code {
+	case noteAsks, noteSuspects, noteSuspectsToo:
+		return g.unanswered(past, e)
+	case noteOnlyByTCP:
+		return lab.All(g.unanswered(past, e), past.Setting("tcp"))
+	case noteDeclares:
+		if g.config.SuspicionMult == 0 {
+			return lab.All(g.unanswered(past, e), lab.At(0, "a suspect gets no time to object", "疑似故障的成员没有时间反驳").Because(past.Setting("suspicion")))
+		}
+		number := g.suspicionAt(node, e.At)
+		return lab.All(past.Event(g.noteIn(past, number, noteSuspects)), g.unrefuted(past, number, e.Node, e.At),
+			lab.At(e.At, "the time to object is over", "反驳的时限到了").Because(past.Setting("suspicion")))
+	case noteAllKnow:
+		return past.Event(past.Last(e, about(sim.Nobody, node, noteDeclares)))
+	case noteRefutes:
+		return past.Event(past.Last(e, about(sim.Nobody, e.Node, noteSuspects, noteDeclares)))
+	case noteRefuses:
+		return g.nameTaken(past, node, e.At)
+	case noteGone:
+		return past.Event(past.Last(e, lab.Noted(e.Node, noteLeaves)))
+	case noteJoined:
+		return lab.At(0, "it has asked the first members for their lists", "它向最早的几个成员要了成员列表").OnlyBecause(past.Told(joins(past, e.Node, e)))
+	}
+	return nil
+}
+
+// joins is the order or the restart with which a node last set out to join, before an event
+// or now; nil for one that has been a member from the beginning.
+func joins(past *lab.Past, node sim.NodeID, before *sim.Event) *sim.Event {
+	net := past.World().Net
+	return past.Last(before, func(e *sim.Event) bool {
+		if e.Node != node || e.Kind != sim.KindOrder {
+			return e.Node == node && e.Kind == sim.KindStart && e.Value > 0
+		}
+		for _, a := range net.Script() {
+			if a.At == e.At && len(a.Text) == int(e.Size) && slices.Contains(strings.Fields(a.Text), "join") {
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// nameTaken is why a node's name is not given to it.
+func (g *group) nameTaken(past *lab.Past, node sim.NodeID, at sim.Time) lab.Causes {
+	if int(node) >= len(g.names) {
+		return nil
+	}
+	for other, name := range g.names {
+		if owner := sim.NodeID(other); owner != node && name == g.names[node] {
+			causes := lab.At(0, "%s and %s go by the same name, and a list has one address for each", "%s 和 %s 用了同一个名称，而列表里一个名称只对应一个地址", g.net.Name(node), g.net.Name(owner))
+			if s := g.suspicionAt(owner, at); s > 0 && g.suspicions[s-1].declared {
+				return lab.All(causes, lab.At(0, "the name of a faulty member is not free yet", "故障成员的名称还不能重用").Because(past.Setting("reclaim")))
+			}
+			return causes
+		}
+	}
+	return nil
+}
+
+// whySuspicion is why a suspicion has gone as it has.
+func (g *group) whySuspicion(past *lab.Past, number int) lab.Causes {
+	if number < 1 || number > len(g.suspicions) {
+		return nil
+	}
+	switch s := &g.suspicions[number-1]; {
+	case s.over > 0 && s.objected:
+		return past.Event(g.noteIn(past, number, noteRefutes))
+	case s.over > 0:
+		return lab.At(s.over, "all who suspected it have had newer word of it, or are gone themselves", "怀疑过它的成员，或者有了它的新消息，或者自己已经不在了").
+			Because(past.Stopped(s.judge, s.over, s.over))
+	case s.declared:
+		return past.Event(g.noteIn(past, number, noteDeclares))
+	}
+	suspects := g.noteIn(past, number, noteSuspects)
+	if suspects == nil {
+		return g.accusedBefore(past, number)
+	}
+	return lab.All(past.Event(suspects), g.unrefuted(past, number, suspects.Node, past.Now()))
+}
+
+// accusedBefore is for a suspicion that nobody began: old word of an earlier one has come late.
+func (g *group) accusedBefore(past *lab.Past, number int) lab.Causes {
+	s := &g.suspicions[number-1]
+	return lab.At(s.from, "a member hears that %s is suspected", "有成员听说 %s 被怀疑", g.net.Name(s.node)).Because(past.Event(g.noteIn(past, s.before, noteSuspects, noteDeclares)))
+}
+
+func (g *group) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
+	now, number, subject := past.Now(), g.latest[g.subject], g.net.Name(g.subject)
+	switch g.state(node) {
+	case stateBusy:
+		return past.Event(past.Last(nil, lab.Noted(node, noteBusy)))
+	case stateSuspect, stateFaulty:
+		return g.whySuspicion(past, g.latest[node])
+	case stateTCP:
+		return past.Between(node, (node+1)%sim.NodeID(g.n), now, now)
+	case stateOutside:
+		if gone := past.Last(nil, lab.Noted(node, noteGone)); gone != nil {
+			return past.Event(gone)
+		}
+		return lab.At(0, "it has not been told to join", "还没有让它加入")
+	case stateFine:
+		if number == 0 {
+			return lab.At(0, "nobody has been suspected yet", "还没有成员被怀疑过")
+		}
+		if s := &g.suspicions[number-1]; s.over > 0 {
+			return lab.At(s.over, "the latest suspicion, of %s (#%d), is over", "最近一次怀疑已经结束：%s（#%d）", subject, number).Because(g.whySuspicion(past, number))
+		} else if g.member(node).swim.Of(g.names[g.subject]).Since < int64(s.from) {
+			return lab.At(0, "word about %s (#%d) travels with probes and acks, and none has brought it here yet", "关于 %s（#%d）的消息靠探测和应答捎带，还没有带到这里", subject, number).
+				Because(between(past, node, s.judge, now, now))
+		}
+		return lab.At(0, "it has newer word of %s than the suspicion (#%d)", "它有 %s 的新消息，比这次怀疑（#%d）更新", subject, number).Because(past.Told(g.noteIn(past, number, noteRefutes)))
+	}
+	e := g.member(node).swim.Of(g.names[g.subject])
+	return g.whyThinks(past, node, g.subject, &e)
+}
+
+// whyThinks is how a member has come to suspect a node, or to take it for faulty.
+func (g *group) whyThinks(past *lab.Past, member, node sim.NodeID, e *swim.Entry) lab.Causes {
+	since, codes := sim.Time(e.Since), []uint16{noteSuspects, noteSuspectsToo}
+	if e.State == swim.Faulty {
+		codes = []uint16{noteDeclares}
+	}
+	if own := past.Last(nil, about(member, node, codes...)); own != nil && own.At == since {
+		return past.Event(own)
+	}
+	number := g.suspicionAt(node, since)
+	step := past.Last(nil, func(s *sim.Event) bool {
+		return s.At == since && s.Node == member && (s.Kind == sim.KindDeliver || s.Kind == sim.KindWake)
+	})
+	switch {
+	case step != nil && step.Kind == sim.KindDeliver:
+		return lab.At(since, "a packet from %s brings it the word", "%s 发来的数据包捎来了这个消息", g.net.Name(step.Peer)).Because(past.Event(g.noteIn(past, number, codes...)))
+	case step != nil && number > 0 && e.State == swim.Faulty && overloaded(past, member, since, since) == nil:
+		// Only the first to declare it says so.
+		return lab.At(since, "its own wait for an objection from %s is over", "它自己等 %s 反驳的时限到了", g.net.Name(node)).Because(g.unrefuted(past, number, member, since))
+	}
+	return past.Event(g.noteIn(past, number, codes...))
+}
+
+func (g *group) whyCheck(past *lab.Past, name string) lab.Causes {
+	if name == "no-false-alarm" {
+		is := lab.Noted(sim.Nobody, noteDeclares)
+		return past.Event(past.Last(nil, func(e *sim.Event) bool { return is(e) && e.At == g.tally.wrongAt }))
+	}
+	// The one that the verdict names comes first.
+	who, _, _ := g.odd()
+	for i := range len(g.joined) {
+		member := sim.NodeID((int(who) + i) % len(g.joined))
+		for node := 0; node < len(g.joined) && g.joined[member]; node++ {
+			e := g.member(member).swim.Of(g.names[node])
+			if listed := e.State.Here() && e.Addr == g.addrs[node]; listed != g.joined[node] {
+				return g.whyListed(past, member, sim.NodeID(node), &e)
+			}
+		}
+	}
+	return nil
+}
+
+// whyListed is why what a member's list says of a node is not true.
+func (g *group) whyListed(past *lab.Past, member, node sim.NodeID, e *swim.Entry) lab.Causes {
+	who, whom, now := g.net.Name(member), g.net.Name(node), past.Now()
+	apart := between(past, member, node, now, now)
+	switch {
+	case !g.joined[node]:
+		why := lab.At(0, "word of that has not reached it yet", "消息还没有传到它").Because(past.Stopped(member, now, now), overloaded(past, member, now, now))
+		if gone := past.Last(nil, lab.Noted(node, noteGone)); g.net.Up(node) {
+			why = lab.All(past.Told(gone), why)
+		} else if seen := g.seen[node]; seen.faulty > 0 {
+			why = lab.All(past.Event(g.noteIn(past, g.latest[node], noteDeclares)), why)
+		} else if seen.suspect > 0 {
+			why = lab.At(0, "%s is only suspected, and still has time to object", "%s 只是疑似故障，反驳的时限还没到", whom).Because(past.Event(g.noteIn(past, g.latest[node], noteSuspects)), past.Setting("suspicion"))
+		} else {
+			why = lab.All(past.Stopped(node, now, now), lab.At(0, "no probe of it has run out yet", "对它的探测还没有哪次以失败结束"))
+		}
+		return lab.At(0, "%s still has %s on its list", "%s 的列表里还有 %s", who, whom).Because(why)
+	case e.State != swim.Unknown && e.Addr != g.addrs[node]:
+		return lab.At(0, "%s does not take %s into its list", "%s 没有把 %s 加入列表", who, whom).Because(g.nameTaken(past, node, now))
+	case e.State == swim.Faulty:
+		var never lab.Causes
+		if g.config.ReconnectMicros == 0 {
+			never = lab.At(0, "members do not try to reach one that they take for faulty", "成员不会再联系已确认故障的成员").Because(past.Setting("reconnect"))
+		}
+		return lab.At(sim.Time(e.Since), "%s takes %s for faulty, and has heard no objection since", "%s 认为 %s 已故障，此后没有听到反驳", who, whom).
+			Because(g.whyThinks(past, member, node, e), never, apart)
+	}
+	if set := joins(past, member, nil); set != nil && past.First(set, lab.Noted(member, noteJoined)) == nil {
+		return lab.At(0, "%s has asked the first members for their lists, and has got none yet", "%s 向最早的几个成员要了成员列表，还没有收到", who).
+			Because(past.Told(set), between(past, member, 0, set.At, now))
+	}
+	var never lab.Causes
+	if g.config.ExchangeMicros == 0 {
+		never = lab.At(0, "members do not exchange whole lists", "成员之间不交换完整的列表").Because(past.Setting("exchange"))
+	}
+	if set := joins(past, node, nil); set != nil {
+		apart = between(past, member, node, set.At, now)
+	}
+	return lab.At(0, "%s has not heard that %s is there", "%s 不知道 %s 在场", who, whom).Because(
+		lab.At(0, "such word travels with probes and acks, and none has brought it", "这种消息靠探测和应答捎带，还没有带到").Because(apart), never)
+}
