@@ -6,6 +6,7 @@
 //	node.go     one node: its machines, and the connections to its neighbours
 //	gather.go   how the group has come together before the run begins
 //	story.go    how one message came to all, or to one of them
+//	why.go      why a node has a message, has it twice, or has it not
 //	view.go     what the page shows of it
 //	metrics.go  its figures
 //

@@ -31,7 +31,7 @@ const (
 
 func (g *group) world() *lab.World {
 	w := &lab.World{
-		Net: g.net, State: g.look, Inspect: g.inspect, Say: g.say, Trace: g.trace, TraceTo: g.traceTo, Adds: g.adds, Metrics: g.metrics,
+		Net: g.net, State: g.look, Inspect: g.inspect, Say: g.say, Trace: g.trace, TraceTo: g.traceTo, Why: g.reasons(), Adds: g.adds, Metrics: g.metrics,
 		Dissect: func(_ uint8, payload []byte) field.Field {
 			if isPlumtree(payload) {
 				return plumtree.Dissect(payload)
