@@ -1,0 +1,293 @@
+package own
+
+import (
+	"bytes"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// Which requests, answers and lost packets broke a task's rule. A verdict is only words, and
+// names the requests that it is about: the answers begin with those.
+
+var numbered = regexp.MustCompile(`#\d+`)
+
+func (w *world) whyCheck(past *lab.Past, name string) (causes lab.Causes) {
+	var verdict string
+	for _, c := range past.World().Checks {
+		if c.Name == name {
+			verdict = c.Detail().En
+		}
+	}
+	var named []*op
+	for _, word := range numbered.FindAllString(verdict, -1) {
+		if number, _ := strconv.Atoi(word[1:]); number >= 1 && number <= len(w.ops) {
+			named = append(named, &w.ops[number-1])
+		}
+	}
+	var node, number int
+	scans := func(form string, into ...any) bool {
+		_, err := fmt.Sscanf(verdict, form, into...)
+		return err == nil
+	}
+	switch {
+	case name == "no-mistake":
+		return w.whyMistake(past)
+	case name == "answered":
+		return w.whySilent(past)
+	case name == "budget":
+		return w.whyMany(past)
+	case name == "served":
+		for i := range w.ops {
+			if strings.HasPrefix(verdict, "no "+kindOf(&w.ops[i])+" ") {
+				return w.request(past, &w.ops[i])
+			}
+		}
+	case name == "all" && scans("n/%d does not have #%d", &node, &number):
+		return w.whyLacks(past, w.nodeID(node), number)
+	case name == "once" && scans("n/%d has #%d", &node, &number):
+		return w.whyTwice(past, w.nodeID(node), number)
+	case name == "one-copy" && named != nil:
+		return lab.All(w.whyRequest(past, named[0]), w.untold(past, named[0]))
+	case name == "committed" && scans("#%d has read %d", &node, &number):
+		return w.whyRead(past, named[0], number)
+	case name == "sum" || name == "offsets" || name == "kept":
+		if causes = w.overwritten(past, named); causes != nil {
+			return causes
+		}
+	}
+	if named == nil && scans("n/%d", &node) { // what it said at the end
+		for i := range w.ends {
+			if w.ends[i].node == node {
+				return lab.All(w.whyRequest(past, &w.ends[i]), w.forgets(past, w.nodeID(node), 0))
+			}
+		}
+	}
+	for _, o := range named[:min(len(named), 2)] {
+		causes = lab.All(causes, w.whyRequest(past, o))
+	}
+	return causes
+}
+
+// request says that a request was not done, and why.
+func (w *world) request(past *lab.Past, o *op) lab.Causes {
+	if o.answer != nil {
+		return w.whyRequest(past, o)
+	}
+	return lab.All(w.sends(w.asking(past, o)), w.whyRequest(past, o))
+}
+
+// whyMistake is what the code was at when it first threw, or answered in a wrong form.
+func (w *world) whyMistake(past *lab.Past) lab.Causes {
+	if note := past.First(nil, lab.Noted(sim.Nobody, noteMistake)); note != nil && strings.HasSuffix(w.mistakes.first.En, w.say(note).En) {
+		return past.Event(note)
+	}
+	for _, o := range slices.Concat(w.ops, w.ends) {
+		if answer := w.answerTo(past, &o); answer != nil && string(w.part(answer, "type")) != `"error"` && misfit(kindOf(&o), w.body(answer)).En != "" {
+			return w.ledTo(past, answer)
+		}
+	}
+	return nil
+}
+
+// whySilent is about the first request that a node has left unanswered without crashing.
+func (w *world) whySilent(past *lab.Past) lab.Causes {
+	for _, o := range slices.Concat(w.ops, w.ends) {
+		crashed := slices.ContainsFunc(w.net.FaultsOf(w.nodeID(o.node), o.began, o.began+w.plan.timeout), func(a sim.Action) bool { return a.Verb() == "crash" })
+		if !crashed && (o.fate == unknown && o.answer == nil || o.number == 0 && w.answerTo(past, &o) == nil) {
+			return w.request(past, &o)
+		}
+	}
+	return nil
+}
+
+// whyMany counts the messages among nodes by their types.
+func (w *world) whyMany(past *lab.Past) (causes lab.Causes) {
+	var types []string
+	counts := map[string]int{} // only looked up
+	w.net.Journal.WalkOn(0, func(e *sim.Event) {
+		if e.Kind == sim.KindSend && uint8(e.Code) == kindBetween {
+			kind := inWords(w.part(e, "type"))
+			if counts[kind]++; counts[kind] == 1 {
+				types = append(types, kind)
+			}
+		}
+	})
+	slices.SortStableFunc(types, func(a, b string) int { return counts[b] - counts[a] })
+	for _, kind := range types[:min(len(types), 3)] {
+		if past.Find(1) != nil {
+			causes = lab.All(causes, lab.At(0, "%[2]d of them have the type %[1]s", "其中类型为 %s 的有 %d 条", kind, counts[kind]))
+		}
+	}
+	return lab.All(lab.At(0, "for %d requests the nodes have sent one another %d messages", "为了 %d 个请求，节点之间发了 %d 条消息", len(w.ops), w.between).Because(causes), past.Setting("budget"))
+}
+
+// forgets is the latest crash or change of code that has emptied a node since an event.
+func (w *world) forgets(past *lab.Past, node sim.NodeID, since sim.EventID) lab.Causes {
+	anew := lab.Noted(node, noteProgram)
+	return lab.At(0, "%s has lost what its code held", "%s 的代码保存的内容没有了", w.net.Name(node)).OnlyBecause(past.Told(past.Last(nil, func(e *sim.Event) bool {
+		return e.ID > since && (anew(e) || e.Kind == sim.KindCrash && e.Node == node)
+	})))
+}
+
+// draft is the setting by which the nodes run the broadcast that sends nothing again; nil if
+// they run another.
+func (w *world) draft(past *lab.Past) lab.Causes {
+	if w.plan.source != program("broadcast.draft") || slices.ContainsFunc(w.net.Script(), func(a sim.Action) bool { return a.Verb() == "send" }) {
+		return nil
+	}
+	return past.Setting("program")
+}
+
+// bringing tells the events of one kind whose packet has a broadcast message.
+func (w *world) bringing(kind sim.Kind, number int) func(*sim.Event) bool {
+	s := story{w: w, number: number}
+	return func(e *sim.Event) bool {
+		return e.Kind == kind && int(e.Node) >= w.plan.clients && s.isIn(e.Cause)
+	}
+}
+
+// whyLacks is why a node does not list a broadcast message.
+func (w *world) whyLacks(past *lab.Past, node sim.NodeID, number int) lab.Causes {
+	name, brings, drops := w.net.Name(node), w.bringing(sim.KindDeliver, number), w.bringing(sim.KindDrop, number)
+	if got := past.Last(nil, func(e *sim.Event) bool { return e.Node == node && brings(e) }); got != nil {
+		gets := lab.At(got.At, "%s gets #%d from %s", "%[1]s 收到过 %[3]s 发来的 #%[2]d", name, number, w.net.Name(got.Peer))
+		if forgets := w.forgets(past, node, got.ID); forgets != nil {
+			return lab.All(gets, forgets, lab.At(0, "no later message brings it again", "之后再没有消息把它带来").Because(w.draft(past)))
+		}
+		return lab.All(gets, lab.At(0, "its answer to read does not list it", "它对 read 的应答里却没有这一条"))
+	}
+	// A copy that was lost for another node tells as much, if that one has never had it either.
+	drop := past.Last(nil, func(e *sim.Event) bool { return e.Node == node && drops(e) })
+	if drop == nil {
+		drop = past.Last(nil, func(e *sim.Event) bool {
+			i := int(e.Node) - w.plan.clients
+			return drops(e) && i < w.plan.nodes && !w.heard.by[i][number]
+		})
+	}
+	if drop != nil {
+		return lab.All(w.lost(past, drop), lab.At(0, "no later message brings #%d to %s", "之后再没有消息把 #%d 带给 %s", number, name).Because(w.draft(past)))
+	}
+	if past.Find(1) == nil {
+		return nil
+	}
+	return lab.All(w.sends(w.asking(past, &w.ops[number-1])),
+		lab.At(0, "no packet that has come to %s has it in the field message or messages", "%s 收到的数据包里，message 和 messages 字段都没有它", name))
+}
+
+// whyTwice are the first two packets that brought a node a broadcast message.
+func (w *world) whyTwice(past *lab.Past, node sim.NodeID, number int) (causes lab.Causes) {
+	brings := w.bringing(sim.KindDeliver, number)
+	var got *sim.Event
+	for range 2 {
+		if got = past.First(got, func(e *sim.Event) bool { return e.Node == node && brings(e) }); got == nil {
+			break
+		}
+		causes = lab.All(causes, lab.At(got.At, "%s gets #%d from %s", "%[1]s 收到过 %[3]s 发来的 #%[2]d", w.net.Name(node), number, w.net.Name(got.Peer)))
+	}
+	return causes
+}
+
+// untold is what other nodes had sent about a request's key when its node answered: the last
+// that had not arrived, or else the last that had.
+func (w *world) untold(past *lab.Past, o *op) lab.Causes {
+	node, key := w.nodeID(o.node), []byte(strconv.Itoa(o.asked.(access).Key))
+	steps := w.before(past, w.answerTo(past, o))
+	if steps == nil {
+		return nil
+	}
+	answers := steps[0]
+	sent := past.Last(answers, func(e *sim.Event) bool {
+		return e.Kind == sim.KindSend && e.Peer == node && uint8(e.Code) == kindBetween && bytes.Equal(w.part(e, "key"), key)
+	})
+	if sent == nil {
+		return w.forgets(past, node, 0)
+	}
+	switch fate := past.First(sent, func(e *sim.Event) bool { return e.Cause == sent.ID && e.Kind != sim.KindCopy }); {
+	case fate != nil && fate.Kind == sim.KindDrop:
+		return w.lost(past, fate)
+	case fate == nil || fate.ID > answers.ID:
+		return lab.At(sent.At, "a message from %s about this key is still on its way then: %s", "这时 %s 发来的关于这个键的消息还在路上：%s", w.net.Name(sent.Node), w.gist(sent)).Because(w.ledTo(past, sent))
+	default:
+		return lab.At(fate.At, "the last that it has been told of this key is, by %s: %s", "关于这个键，它最后收到的是 %s 发来的：%s", w.net.Name(sent.Node), w.gist(sent)).Because(w.ledTo(past, sent))
+	}
+}
+
+// whyRead is by which packets a value came to a transaction that should not have seen it.
+func (w *world) whyRead(past *lab.Past, reader *op, value int) lab.Causes {
+	has := func(e *sim.Event) bool {
+		words := strings.FieldsFunc(w.gist(e), func(r rune) bool { return r < '0' || r > '9' })
+		return e.Kind == sim.KindSend && uint8(e.Code) >= kindBetween && slices.Contains(words, strconv.Itoa(value))
+	}
+	steps := w.before(past, w.answerTo(past, reader))
+	i := slices.IndexFunc(steps, has)
+	if i < 0 {
+		return w.whyRequest(past, reader)
+	}
+	wrote := past.Last(steps[i], func(e *sim.Event) bool { return e.Kind == sim.KindSend && e.Peer == steps[i].Node && has(e) })
+	writer := w.requestBehind(past, wrote)
+	if writer == nil {
+		return w.sends(steps[i]).Because(w.sends(wrote))
+	}
+	var early lab.Causes
+	if writer.fate == open || writer.ended > steps[i].At {
+		early = lab.At(0, "#%d is not over by then", "这时 #%d 还没有结束", writer.number)
+	}
+	return w.sends(steps[i]).Because(w.sends(wrote).Because(w.sends(w.asking(past, writer))), early)
+}
+
+// requestBehind is the request on account of which something happened; nil if there is none.
+func (w *world) requestBehind(past *lab.Past, e *sim.Event) *op {
+	if steps := w.before(past, e); steps != nil {
+		return w.requestIn(steps[len(steps)-1])
+	}
+	return nil
+}
+
+// overwritten is the first write to a service that replaces a value which the read before it
+// did not give, written for one of some requests, or for any if none is given; nil if there is none.
+func (w *world) overwritten(past *lab.Past, victims []*op) (causes lab.Causes) {
+	writes := map[string][]*sim.Event{} // by key: as they came to the service; only looked up
+	is := func(e *sim.Event, kind string) bool { return string(w.part(e, "type")) == `"`+kind+`"` }
+	w.net.Journal.WalkOn(0, func(e *sim.Event) {
+		if causes != nil || e.Kind != sim.KindDeliver || int(e.Node) < w.plan.clients+w.plan.nodes || !is(e, "write") {
+			return
+		}
+		key := w.part(e, "key")
+		earlier, steps := writes[string(key)], w.before(past, e)
+		writes[string(key)] = append(earlier, e)
+		i := slices.IndexFunc(steps, func(s *sim.Event) bool {
+			return s.Peer == e.Node && is(s, "read") && bytes.Equal(w.part(s, "key"), key)
+		})
+		if i < 1 {
+			return
+		}
+		read, by := steps[i-1], w.requestBehind(past, e) // the service's answer
+		for _, lost := range slices.Backward(earlier) {
+			stale := lost.ID < read.ID // seq-kv may answer from the past
+			if stale && bytes.Equal(w.part(lost, "value"), w.part(read, "value")) {
+				return
+			}
+			if o := w.requestBehind(past, lost); o != nil && by != nil && o != by && (victims == nil || slices.Contains(victims, o)) {
+				name, service := w.net.Name(e.Peer), w.net.Name(e.Node)
+				writes := lab.At(lost.At, "for #%d, %s changes it at %s: %s", "为了 #%d，%s 修改了 %s 里的值：%s", o.number, w.net.Name(lost.Peer), service, w.gist(lost))
+				if stale {
+					causes = lab.All(writes, lab.At(read.At, "for #%d, %s reads it, and %s gives an older value, as it may: %s", "为了 #%d，%s 去读，%s 给的却是旧值（这是允许的）：%s", by.number, name, service, w.gist(read)))
+				} else {
+					causes = lab.All(lab.At(read.At, "for #%d, %s reads a value from %s: %s", "为了 #%d，%s 从 %s 读到：%s", by.number, name, service, w.gist(read)), writes)
+				}
+				causes = lab.All(causes, lab.At(e.At, "for #%d, %s writes over what it has not seen: %s", "为了 #%d，%s 覆盖了自己没见过的值：%s", by.number, name, w.gist(e)))
+				return
+			}
+			if stale {
+				return
+			}
+		}
+	})
+	return causes
+}
