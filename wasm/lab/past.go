@@ -16,7 +16,7 @@ type Past struct {
 	steps uint64 // of the network, until then
 
 	states  []uint8
-	since   []sim.EventID // by node: the event with which its state began
+	since   []sim.Event   // by node: the event with which its state began
 	broken  []sim.EventID // by check: the event with which it failed
 	touched []sim.Event   // of the step under way: for each of its nodes, the event that says most
 	depth   int           // of the causes being looked for
@@ -32,7 +32,7 @@ func (p *Play) Recall(until sim.Time) *Past {
 	}
 	net := again.World.Net
 	past := &Past{play: again, until: min(until, p.Now()), steps: p.World.Net.Steps(),
-		states: make([]uint8, net.Nodes()), since: make([]sim.EventID, net.Nodes()), broken: make([]sim.EventID, len(again.checks))}
+		states: make([]uint8, net.Nodes()), since: make([]sim.Event, net.Nodes()), broken: make([]sim.EventID, len(again.checks))}
 	if p.finished {
 		past.steps++ // to find that nothing is left
 	}
@@ -74,9 +74,9 @@ func (p *Past) afterStep() {
 	for i := range p.touched {
 		e := &p.touched[i]
 		if w.State == nil || !w.Net.Up(e.Node) {
-			p.since[e.Node] = 0
-		} else if state := w.State(e.Node); state != p.states[e.Node] || p.since[e.Node] == 0 {
-			p.states[e.Node], p.since[e.Node] = state, e.ID
+			p.since[e.Node] = sim.Event{}
+		} else if state := w.State(e.Node); state != p.states[e.Node] || p.since[e.Node].ID == 0 {
+			p.states[e.Node], p.since[e.Node] = state, *e
 		}
 	}
 	if len(p.touched) > 0 && w.Net.Steps() > 0 {
@@ -147,10 +147,7 @@ func (p *Past) WhyNode(node sim.NodeID) Causes {
 	if !w.Net.Up(node) || w.Net.Paused(node) {
 		return p.Stopped(node, p.Now(), p.Now())
 	}
-	since := p.Find(p.since[node])
-	if since == nil {
-		return forgotten
-	}
+	since := &p.since[node]
 	if w.Why.Node != nil {
 		if causes := p.deeper(func() Causes { return w.Why.Node(p, node, since) }); causes != nil {
 			return causes
@@ -168,8 +165,8 @@ func (p *Past) WhyNode(node sim.NodeID) Causes {
 // Node is a node's present state, with its causes.
 func (p *Past) Node(node sim.NodeID) Causes {
 	w := p.play.World
-	since := p.Find(p.since[node])
-	if since == nil || w.Net.Paused(node) {
+	since := &p.since[node]
+	if since.ID == 0 || w.Net.Paused(node) {
 		return p.WhyNode(node)
 	}
 	return At(since.At, "%s is in the state “%s”", "%s 处于“%s”状态", w.Net.Name(node), p.play.Lab.States[p.states[node]].Label).Because(p.WhyNode(node))

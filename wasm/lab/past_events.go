@@ -96,7 +96,7 @@ func (p *Past) Journalled(e *sim.Event) Causes {
 		if cause.Kind == sim.KindCopy {
 			return p.Event(cause)
 		}
-		return All(p.WhyEvent(cause), p.rules(e.Peer, e.Node, cause.At, cause.At, "slow"), p.Stopped(e.Node, sim.Time(cause.Value), e.At-1))
+		return All(p.WhyEvent(cause), p.Rules(e.Peer, e.Node, cause.At, cause.At, "slow"), p.Stopped(e.Node, sim.Time(cause.Value), e.At-1))
 	case sim.KindDrop:
 		return p.death(e, cause)
 	case sim.KindStale:
@@ -162,7 +162,7 @@ func (p *Past) death(drop, sent *sim.Event) Causes {
 	case sim.WhyDown:
 		return p.Stopped(drop.Node, drop.At, drop.At)
 	case sim.WhyCut:
-		return p.rules(sent.Node, sent.Peer, sent.At, sent.At, "cut", "cut udp")
+		return p.Rules(sent.Node, sent.Peer, sent.At, sent.At, "cut", "cut udp")
 	case sim.WhyFull:
 		return At(sent.At, "%s sends more than its link carries, and its buffer is full", "%s 发得比链路能传的多，缓冲区满了", p.play.World.Net.Name(sent.Node))
 	case sim.WhyAbsent:

@@ -36,12 +36,17 @@ func (p *Past) Setting(name string) Causes {
 // Stopped are the crashes and pauses that kept a node from running at any instant from one
 // until another.
 func (p *Past) Stopped(node sim.NodeID, from, until sim.Time) Causes {
-	return p.suffered(node, from, until, "crash", "pause")
+	return latest(p.suffered(node, from, until, "crash", "pause"))
+}
+
+// Crashes are those of them that took its memory.
+func (p *Past) Crashes(node sim.NodeID, from, until sim.Time) Causes {
+	return p.suffered(node, from, until, "crash")
 }
 
 // SlowDisk is what made a node's disk slow at any instant from one until another.
 func (p *Past) SlowDisk(node sim.NodeID, from, until sim.Time) Causes {
-	return p.suffered(node, from, until, "slow disk")
+	return latest(p.suffered(node, from, until, "slow disk"))
 }
 
 func (p *Past) suffered(node sim.NodeID, from, until sim.Time, verbs ...string) (causes Causes) {
@@ -54,7 +59,7 @@ func (p *Past) suffered(node sim.NodeID, from, until sim.Time, verbs ...string) 
 			causes = All(causes, done(&a, net.Name(node)))
 		}
 	}
-	return latest(causes)
+	return causes
 }
 
 // Between is what kept two nodes from hearing each other in time, at any instant from one
@@ -62,7 +67,7 @@ func (p *Past) suffered(node sim.NodeID, from, until sim.Time, verbs ...string) 
 func (p *Past) Between(a, b sim.NodeID, from, until sim.Time) Causes {
 	hindrances := []string{"cut", "cut udp", "slow"}
 	causes := All(p.Stopped(a, from, until), p.Stopped(b, from, until),
-		latest(All(p.rules(a, b, from, until, hindrances...), p.rules(b, a, from, until, hindrances...))), p.losses(a, b, from, until))
+		latest(All(p.Rules(a, b, from, until, hindrances...), p.Rules(b, a, from, until, hindrances...))), p.losses(a, b, from, until))
 	sort.SliceStable(causes, func(i, j int) bool { return causes[i].At < causes[j].At })
 	return causes
 }
@@ -104,7 +109,7 @@ func (p *Past) losses(a, b sim.NodeID, from, until sim.Time) Causes {
 // chance is what lets the network "lose" or "duplicate" some of a sender's packets: the
 // script, or the parameter of LinkParams.
 func (p *Past) chance(verb string, sender, receiver sim.NodeID, from, until sim.Time) Causes {
-	causes, name := p.rules(sender, receiver, from, until, verb), verb
+	causes, name := p.Rules(sender, receiver, from, until, verb), verb
 	if verb == "lose" {
 		name = "loss"
 	}
@@ -114,8 +119,8 @@ func (p *Past) chance(verb string, sender, receiver sim.NodeID, from, until sim.
 	return causes
 }
 
-// rules are the script's actions of these verbs that had their say on a sender's packets.
-func (p *Past) rules(sender, receiver sim.NodeID, from, until sim.Time, verbs ...string) (causes Causes) {
+// Rules are the script's actions of these verbs that had their say on a sender's packets.
+func (p *Past) Rules(sender, receiver sim.NodeID, from, until sim.Time, verbs ...string) (causes Causes) {
 	for _, a := range p.play.World.Net.FaultsBetween(sender, receiver, from, until) {
 		if slices.Contains(verbs, a.Verb()) {
 			causes = All(causes, done(&a, ""))

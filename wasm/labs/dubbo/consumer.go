@@ -334,7 +334,7 @@ func (c *consumer) done(h *sim.Host, e cluster.Event) {
 	switch {
 	case e.Ignored:
 		w.tally.ignored++
-		note = noteIgnored
+		note, w.book.All[n].Ignored = noteIgnored, true
 	case e.Err != nil:
 		fate, note = orders.Failed, noteFailed
 	}

@@ -152,7 +152,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 		return lab.Say("passes over the failure of %s: the program hears nothing of it", "忽略 %s 的失败，程序并不知道", order)
 	case noteFailed:
 		if w.book.All[n].Executed > 0 {
-			return lab.Say("reports %s as failed, although it has been executed %d times", "报告 %s 失败，其实它已经执行了 %d 次", order, w.book.All[n].Executed)
+			return lab.Say("reports %s as failed, although it is executed", "报告 %s 失败，其实它被执行了", order)
 		}
 		return lab.Say("reports %s as failed", "报告 %s 失败", order)
 	case noteNobody:

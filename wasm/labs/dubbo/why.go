@@ -228,7 +228,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	case ended != nil:
 		return past.Event(ended)
 	}
-	if crashed := orders.Crashes(past, sim.NodeID(o.Client), o.Begun, past.Now()); crashed != nil {
+	if crashed := past.Crashes(sim.NodeID(o.Client), o.Begun, past.Now()); crashed != nil {
 		return crashed[:1]
 	}
 	open := w.consumers.Member(o.Client).open

@@ -104,8 +104,8 @@ func (w *world) say(e *sim.Event) lab.Text {
 		failed := lab.Text{
 			En: "is told by " + framework + " that " + order + " has failed: " + l.why[n].En,
 			Zh: framework + " 报告 " + order + " 失败：" + l.why[n].Zh}
-		if times := l.book.All[n].Executed; times > 0 {
-			done := lab.Say("; executions so far: %d", "；其实已经执行了 %d 次", times)
+		if l.book.All[n].Executed > 0 {
+			done := lab.Text{En: "; it is executed all the same", Zh: "；其实它被执行了"}
 			failed.En, failed.Zh = failed.En+done.En, failed.Zh+done.Zh
 		}
 		return failed
@@ -114,7 +114,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteExecutes:
 		return lab.Say("has executed %s", "执行了 %s", order)
 	case noteTwice:
-		return lab.Say("has executed %s again: %d times by now", "又执行了一次 %s：已经 %d 次", order, l.book.All[n].Executed)
+		return lab.Say("has executed %s again", "又执行了一次 %s", order)
 	}
 	return lab.Say("stops its work on %s: %s has told it that nobody waits any more", "停止处理 %s：%s 告诉它，已经没人在等了", order, framework)
 }

@@ -192,7 +192,7 @@ func (w *world) whyClient(past *lab.Past, c *clientNode, state uint8) lab.Causes
 		return orders.Rests(past, w.begun[c.member] >= w.plan.each)
 	}
 	var causes lab.Causes
-	if end := past.Last(nil, lab.Noted(node, noteClosed, noteLeft)); end != nil && orders.Crashes(past, node, end.At, past.Now()) == nil {
+	if end := past.Last(nil, lab.Noted(node, noteClosed, noteLeft)); end != nil && past.Crashes(node, end.At, past.Now()) == nil {
 		causes = past.Event(end)
 	}
 	if c.conn != nil {

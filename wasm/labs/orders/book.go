@@ -24,6 +24,7 @@ type Order struct {
 	Sent         int // calls that carried it
 	Executed     int // how often a server has executed it
 	Fate         Fate
+	Ignored      bool // it has failed, and counts as Placed: its program was not told
 	unjust       bool // it counts in Book.Unjust
 }
 
@@ -152,6 +153,10 @@ func (b *Book) Became(number int) lab.Text {
 	switch o := &b.All[n]; {
 	case o.Executed > 1:
 		return lab.Say("executed %d times", "执行了 %d 次", o.Executed)
+	case o.Ignored && o.Executed == 0:
+		return lab.Text{En: "failed and not executed, and its program knows nothing of that", Zh: "失败了，没有执行，客户端却毫不知情"}
+	case o.Ignored:
+		return lab.Text{En: "executed once, without a receipt", Zh: "执行了一次，但没有回执"}
 	case o.Fate == Failed && o.Executed > 0:
 		return lab.Text{En: "executed, though its program was told that it failed", Zh: "已执行，但客户端以为失败了"}
 	case o.Fate == Placed:

@@ -47,16 +47,16 @@ func (c *Call) Follow(begins uint16, ends ...uint16) *Call {
 // Unanswered is why the client has no answer yet, and what lies in store for it.
 func (c *Call) Unanswered() lab.Causes {
 	causes := c.stands()
-	if c.Done != nil || c.rules(c.Client, c.Server, c.Sent, "cut") != nil || Crashes(c.Past, c.Client, c.Sent, c.Until) != nil {
+	if c.Done != nil || c.cut(c.Client, c.Server, c.Sent) != nil || c.Past.Crashes(c.Client, c.Sent, c.Until) != nil {
 		return causes
 	}
-	return lab.All(causes, lab.At(0, "an answer would not get back now", "现在就算应答也送不回去").OnlyBecause(c.rules(c.Server, c.Client, c.Until, "cut")))
+	return lab.All(causes, lab.At(0, "an answer would not get back now", "现在就算应答也送不回去").OnlyBecause(c.cut(c.Server, c.Client, c.Until)))
 }
 
 // stands is where the call is, and why there.
 func (c *Call) stands() lab.Causes {
 	name, server := Name(c.Order), c.name(c.Server)
-	switch crashed := Crashes(c.Past, c.Client, c.Sent, c.Until); {
+	switch crashed := c.Past.Crashes(c.Client, c.Sent, c.Until); {
 	case crashed != nil:
 		return lab.At(crashed[0].At, "nobody waits for %s any more", "已经没有人在等 %s 了", name).Because(crashed[:1])
 	case c.Began == nil && c.Kept != nil:
@@ -66,7 +66,7 @@ func (c *Call) stands() lab.Causes {
 	case c.Done != nil:
 		return c.travels(lab.Say("the answer to %s", "%s 的应答", name), c.Server, c.Client, c.Done.At, c.Unread)
 	}
-	if crashed := Crashes(c.Past, c.Server, c.Began.At, c.Until); crashed != nil {
+	if crashed := c.Past.Crashes(c.Server, c.Began.At, c.Until); crashed != nil {
 		return lab.At(c.Began.At, "%s begins %s, and never answers", "%s 开始处理 %s，却没能应答", server, name).Because(crashed[:1])
 	}
 	return lab.At(c.Began.At, "%s has begun %s, and is not done yet", "%s 已开始处理 %s，但还没做完", server, name).
@@ -166,5 +166,5 @@ func Forgot(past *lab.Past, registry sim.NodeID, after, before *sim.Event) lab.C
 		return nil
 	}
 	return lab.At(start.At, "%s starts again with an empty list, on which everybody has to register anew", "%s 重启后列表是空的，大家都得重新注册", past.World().Net.Name(registry)).
-		Because(Crashes(past, registry, start.At-1, start.At))
+		Because(past.Crashes(registry, start.At-1, start.At))
 }

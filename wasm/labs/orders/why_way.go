@@ -24,7 +24,7 @@ func (w Way) longest() sim.Time { return w.Link.Delay + w.Link.Jitter }
 // another. Unlike Past.Between it leaves out faults that the message has not met.
 func (w Way) Held(from, to sim.NodeID, sent, until sim.Time) (causes lab.Causes) {
 	past := w.Past
-	causes = lab.All(w.rules(from, to, sent, "cut"), w.rules(from, to, sent, "slow"))
+	causes = lab.All(w.cut(from, to, sent), past.Rules(from, to, sent, sent, "slow"))
 	if first, last := w.Lost(from, to, sent, until); first != nil {
 		if causes = lab.All(causes, w.death(first)); last.Why != first.Why {
 			causes = lab.All(causes, w.death(last))
@@ -36,15 +36,12 @@ func (w Way) Held(from, to sim.NodeID, sent, until sim.Time) (causes lab.Causes)
 	return lab.All(causes, past.Stopped(to, min(sent+w.Link.Delay, until), until))
 }
 
-// rules are the script's actions of a verb that stand on one direction of a link at an instant.
-func (w Way) rules(from, to sim.NodeID, at sim.Time, verb string) (causes lab.Causes) {
-	for _, a := range w.Past.World().Net.FaultsBetween(from, to, at, at) {
-		if a.Verb() == verb || a.Verb() == verb+" udp" && w.Datagrams {
-			// Only Between has the words for it.
-			causes = lab.All(causes, slices.DeleteFunc(w.Past.Between(from, to, a.At, a.At), func(c lab.Cause) bool { return c.At != a.At }))
-		}
+// cut is what stops all messages in one direction at an instant.
+func (w Way) cut(from, to sim.NodeID, at sim.Time) lab.Causes {
+	if w.Datagrams {
+		return w.Past.Rules(from, to, at, at, "cut", "cut udp")
 	}
-	return causes
+	return w.Past.Rules(from, to, at, at, "cut")
 }
 
 // death is why a packet has died, in words that stand by themselves.
@@ -99,24 +96,13 @@ func dialled(past *lab.Past, client, server sim.NodeID, before *sim.Event) *sim.
 	})
 }
 
-// Crashes are those of a node that had it down at any instant from one until another.
-func Crashes(past *lab.Past, node sim.NodeID, from, until sim.Time) (causes lab.Causes) {
-	net := past.World().Net
-	for _, a := range net.FaultsOf(node, from, until) {
-		if a.Verb() == "crash" {
-			causes = lab.All(causes, lab.At(a.At, "%s crashes", "%s 崩溃", net.Name(node)))
-		}
-	}
-	return causes
-}
-
 // Broken is the fault by which a client's connection has ended, at an event.
 func Broken(past *lab.Past, client, server sim.NodeID, e *sim.Event) lab.Causes {
 	dial := dialled(past, client, server, e)
 	if dial == nil {
 		return nil
 	}
-	if crashed := Crashes(past, server, dial.At, e.At); crashed != nil {
+	if crashed := past.Crashes(server, dial.At, e.At); crashed != nil {
 		return lab.At(crashed[0].At, "%s loses its connections", "%s 上的连接都没有了", past.World().Net.Name(server)).Because(crashed[:1])
 	}
 	// A packet or two that were lost just before end no connection.

@@ -2,6 +2,7 @@ package ownrpc
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"grapevine/protocols/field"
@@ -208,7 +209,12 @@ func (w *calls) trace(number int) lab.Trace {
 	if number < 1 || number > len(w.history) {
 		return lab.Trace{}
 	}
-	return lab.Trace{Fate: w.history[number-1].became()}
+	o := &w.history[number-1]
+	crash := func(a sim.Action) bool { return a.Verb() == "crash" }
+	if !o.over && o.executed <= 1 && slices.ContainsFunc(w.net.FaultsOf(sim.NodeID(o.caller), o.begun, w.net.Now()), crash) {
+		return lab.Trace{Fate: lab.Text{En: "its caller has crashed, and waits for it no longer", Zh: "调用者崩溃了，不再等它"}}
+	}
+	return lab.Trace{Fate: o.became()}
 }
 
 func (o *outcome) became() lab.Text {

@@ -56,7 +56,7 @@ func (w *calls) behind(past *lab.Past, place int, at sim.Time) lab.Causes {
 	own, ahead, slow := &w.history[place], 0, lab.Causes(nil)
 	for i := range place {
 		o := &w.history[i]
-		if o.caller != own.caller || o.over && o.ended-w.plan.stub <= at || orders.Crashes(past, sim.NodeID(o.caller), o.begun, at) != nil {
+		if o.caller != own.caller || o.over && o.ended-w.plan.stub <= at || past.Crashes(sim.NodeID(o.caller), o.begun, at) != nil {
 			continue
 		}
 		if ahead++; w.plan.slow[o.call.function] > w.plan.execute {
@@ -157,7 +157,7 @@ func (w *calls) whyRefuses(past *lab.Past, e *sim.Event, place int) lab.Causes {
 
 // latestCrash is that of an event's node.
 func latestCrash(past *lab.Past, e *sim.Event) lab.Causes {
-	all := orders.Crashes(past, e.Node, 0, e.At)
+	all := past.Crashes(e.Node, 0, e.At)
 	return all[max(len(all)-1, 0):]
 }
 
@@ -188,7 +188,7 @@ func (w *calls) whyTwice(past *lab.Past, ran, e *sim.Event, place int) lab.Cause
 	if first.ID == sent.ID && w.plan.transport == rpc.OverDatagram {
 		again = past.Event(past.First(sent, func(c *sim.Event) bool { return c.Kind == sim.KindCopy && c.Cause == sent.ID }))
 	}
-	table, crashed := &w.plan.server.Duplicates, orders.Crashes(past, e.Node, ran.At, came.At)
+	table, crashed := &w.plan.server.Duplicates, past.Crashes(e.Node, ran.At, came.At)
 	var forgot lab.Causes
 	switch {
 	case !w.plan.shows.replies:
@@ -226,7 +226,7 @@ func (w *calls) unreturned(past *lab.Past, place int) lab.Causes {
 		return past.Event(past.Last(nil, orders.About(client, place, noteReturns, noteFails)))
 	}
 	c := w.attempt(past, place, nil, now)
-	if orders.Crashes(past, client, o.begun, now) != nil {
+	if past.Crashes(client, o.begun, now) != nil {
 		c.Sent = o.begun
 		return c.Unanswered()
 	}

@@ -158,7 +158,7 @@ func (w *ioWorld) whyRequest(past *lab.Past, number int, longest bool) lab.Cause
 			return past.Event(past.Find(s.event))
 		}
 	}
-	if crashed := lab.All(orders.Crashes(past, first.Node, first.At, end), orders.Crashes(past, w.serverID(t), first.At, end)); crashed != nil && r.fate != ioIsAnswered && r.fate != ioIsLate {
+	if crashed := lab.All(past.Crashes(first.Node, first.At, end), past.Crashes(w.serverID(t), first.At, end)); crashed != nil && r.fate != ioIsAnswered && r.fate != ioIsLate {
 		return crashed[:1]
 	}
 	began, _ := w.stages(past, r, r.ended)

@@ -134,7 +134,7 @@ func (w *registryWorld) whyKnows(past *lab.Past, e *sim.Event) lab.Causes {
 		return lab.At(e.At, "the registry has not confirmed its list for too long", "注册中心太久没有确认它的列表").Because(past.Silence(e.Node, keeper, e.At))
 	case e.Value>>16 == int64(registry.Behind):
 		return past.Event(past.Last(e, lab.Noted(e.Node, noteMissed)))
-	case before == nil || before.Value&0xffff == length || orders.Crashes(past, e.Node, before.At, e.At) != nil:
+	case before == nil || before.Value&0xffff == length || past.Crashes(e.Node, before.At, e.At) != nil:
 		return nil
 	case before.Value&0xffff < length:
 		return past.Event(past.Last(e, lab.Noted(keeper, noteListed)))
@@ -217,7 +217,7 @@ func (w *registryWorld) whyCheck(past *lab.Past, name string) lab.Causes {
 		// Of a call's tries, the one to the server that had been down longest.
 		for c, t := w.call(past, w.tally.deadest, nil); c != nil; c, t = w.call(past, w.tally.deadest, past.Find(t.sent)) {
 			if t.died >= 0 && c.Sent-t.died == w.tally.deadFor {
-				return lab.All(orders.Crashes(past, c.Server, c.Sent, c.Sent), w.listedStill(past, c, t))
+				return lab.All(past.Crashes(c.Server, c.Sent, c.Sent), w.listedStill(past, c, t))
 			}
 		}
 	case "users-stay":

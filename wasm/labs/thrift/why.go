@@ -35,7 +35,7 @@ func (w *world) busy(past *lab.Past, c *orders.Call) lab.Causes {
 	last := past.Last(c.Began, func(e *sim.Event) bool {
 		return worked(e) && e.At <= min(c.Sent+w.plan.link.Delay, c.Until) && w.ordered(c.Client, e)
 	})
-	if last == nil || last.Code != noteStarts || orders.Crashes(past, c.Server, last.At, c.Until) != nil {
+	if last == nil || last.Code != noteStarts || past.Crashes(c.Server, last.At, c.Until) != nil {
 		return nil
 	}
 	return lab.At(last.At, "the connection's one thread is still at %s", "这条连接只有一个线程，它还在处理 %s", orders.Name(orders.Noted(last))).Because(w.work(past, orders.Noted(last)))
@@ -106,7 +106,7 @@ func (w *world) failure(past *lab.Past, e *sim.Event, since sim.Time) lab.Causes
 	unread, bug := w.unread(past, e.Node), lab.Noted(server, noteBug)
 	fault := past.Last(e, func(f *sim.Event) bool { return f.At >= since && (unread(f) || bug(f) && w.ordered(e.Node, f)) })
 	switch {
-	case fault == nil || orders.Crashes(past, server, fault.At, e.At-w.plan.link.Delay) != nil:
+	case fault == nil || past.Crashes(server, fault.At, e.At-w.plan.link.Delay) != nil:
 		return lab.At(e.At, "the connection is broken", "连接已经断了").OnlyBecause(orders.Broken(past, e.Node, server, e))
 	case fault.Code == noteBug:
 		return lab.All(past.Event(fault), past.Setting("undeclared"))
