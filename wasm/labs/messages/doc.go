@@ -11,5 +11,6 @@
 //	history.Read(now, n, group, lane, again)
 //
 // It knows no broker. What a broker keeps, and whether that is still there, is
-// for the lab to find out.
+// for the lab to find out. A lab whose broker pushes writes that into a Trail, from
+// which Push answers "why?".
 package messages

@@ -1,0 +1,106 @@
+package messages
+
+import (
+	"bytes"
+	"slices"
+	"strconv"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// What answers to "why?" share among queues. Those of brokers that push are in why_push.go.
+
+// Setting says how a parameter is set. In queue/compare one choice stands for all that makes
+// a system safe or fast.
+func Setting(past *lab.Past, name string) lab.Causes {
+	set := past.Setting(name)
+	if set == nil && slices.Contains([]string{"ack", "prefetch", "persistent", "confirms", "receipts", "immediate"}, name) {
+		return past.Setting("settings")
+	}
+	return set
+}
+
+// If are causes that count only under a condition.
+func If(holds bool, causes ...lab.Causes) lab.Causes {
+	if !holds {
+		return nil
+	}
+	return lab.All(causes...)
+}
+
+// Or are the first causes that are known.
+func Or(causes ...lab.Causes) lab.Causes {
+	for _, c := range causes {
+		if c != nil {
+			return c
+		}
+	}
+	return nil
+}
+
+// Crash is a node's first from one instant until another; nil if there is none.
+func Crash(past *lab.Past, node sim.NodeID, from, until sim.Time) *sim.Event {
+	return past.First(nil, func(e *sim.Event) bool {
+		return e.Kind == sim.KindCrash && e.Node == node && e.At >= from && e.At <= until
+	})
+}
+
+// Severed says whether a crash, a pause or a cut has parted two nodes at any instant from one until
+// another: what is merely lost or slow, their stream gets through.
+func Severed(net *sim.Network, a, b sim.NodeID, from, until sim.Time) bool {
+	faults := slices.Concat(net.FaultsOf(a, from, until), net.FaultsOf(b, from, until), net.FaultsBetween(a, b, from, until), net.FaultsBetween(b, a, from, until))
+	return slices.ContainsFunc(faults, func(f sim.Action) bool { return f.Verb() == "crash" || f.Verb() == "pause" || f.Verb() == "cut" })
+}
+
+// Started is when a node's life began that it has at an instant.
+func Started(past *lab.Past, node sim.NodeID, at sim.Time) sim.Time {
+	if e := past.Last(nil, func(e *sim.Event) bool { return e.Kind == sim.KindStart && e.Node == node && e.At <= at }); e != nil {
+		return e.At
+	}
+	return 0
+}
+
+// Ordered is the order of the script that an event follows at once; nil if it does not.
+func Ordered(past *lab.Past, e *sim.Event) lab.Causes {
+	if step := past.Find(e.Cause); step != nil && step.Kind == sim.KindOrder {
+		return past.Told(step)
+	}
+	return nil
+}
+
+// Pace is what makes a consumer's work take its time; slow: longer than that of the others.
+func Pace(past *lab.Past, slow bool) lab.Causes {
+	return lab.All(past.Setting("work"), If(slow, past.Setting("slow")))
+}
+
+// Sends is why a program sends a message.
+func Sends(past *lab.Past, e *sim.Event) lab.Causes {
+	return Or(Ordered(past, e), lab.At(e.At, "its program sends one message after the other", "它的程序一条接一条地发消息").Because(past.Setting("every")))
+}
+
+// Progress says how far a producer has come with what it has to send.
+func Progress(past *lab.Past, made, of int) lab.Causes {
+	if made >= of {
+		return lab.At(0, "it has sent all its messages", "它的消息都发完了").Because(past.Setting("messages"))
+	}
+	return lab.At(0, "it has sent %d of its %d messages so far", "它有 %[2]d 条消息要发，目前发了 %[1]d 条", made, of)
+}
+
+// Bad is why nobody can work on a message; a parameter makes some so.
+func Bad(past *lab.Past, number int, setting string) lab.Causes {
+	return lab.At(0, "#%d is one of the bad messages", "#%d 是一条无法处理的坏消息", number).Because(past.Setting(setting))
+}
+
+// Carries says whether an event is the sending, the arrival or the death of a packet in which
+// a message of a History begins.
+func Carries(past *lab.Past, e *sim.Event, number int) bool {
+	id := e.ID
+	if e.Kind == sim.KindDeliver || e.Kind == sim.KindDrop {
+		id = e.Cause
+	} else if e.Kind != sim.KindSend {
+		return false
+	}
+	payload, _ := past.World().Net.Journal.Payload(id)
+	return bytes.Contains(payload, []byte("#"+strconv.Itoa(number)+"."))
+}
