@@ -155,7 +155,7 @@ func (w *world) checkShared() lab.Check {
 			if len(w.plan.topology.consumed()) > 1 || len(w.plan.vhosts) > 1 {
 				return true // they have different work
 			}
-			if idle, full, _ := uneven(); idle < 0 || full < 0 {
+			if w.uneven[0], w.uneven[1], _ = uneven(); min(w.uneven[0], w.uneven[1]) < 0 {
 				w.idleFrom = sim.Forever
 				return true
 			}

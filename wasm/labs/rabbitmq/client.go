@@ -22,6 +22,7 @@ type client struct {
 	// the visitor may delete them.
 	declared  bool
 	closed    bool   // the broker has closed the channel, and it is not open again
+	connected bool   // as the trail has it
 	closedFor string // why it did so last
 	hears     func(h *sim.Host, e *amqp.Event)
 	event     amqp.Event // which it hears now
@@ -67,6 +68,9 @@ func (c *client) drain(h *sim.Host) {
 			c.closed, c.closedFor = true, e.Text
 			h.Note(noteTrouble, int64(c.w.trouble(e.Text)))
 			c.amqp.OpenChannel(int64(h.Now()))
+		}
+		if e.Kind == amqp.Opened || e.Kind == amqp.Over {
+			c.w.push.Connected(h.Self(), c.w.broker(c.at), &c.connected, e.Kind == amqp.Opened)
 		}
 		c.event = e
 		c.hears(h, &c.event)

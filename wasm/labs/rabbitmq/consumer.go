@@ -74,11 +74,18 @@ func (c *consumer) heard(h *sim.Host, e *amqp.Event) {
 			number = -1
 		}
 		c.w.served[c.member] = true
+		c.step(h, messages.Gets, number, e.Consumer)
 		c.queues(h, number)
 		c.inbox = append(c.inbox, delivery{e.Tag, e.Consumer, number, e.Again})
 		c.begin(h)
 	case amqp.Closed, amqp.Over:
 		c.inbox, c.ready = nil, false // the broker gives them to others
+	}
+}
+
+func (c *consumer) step(h *sim.Host, is messages.Turn, number int, queue string) {
+	if w := c.w; w.push.On() {
+		w.push.Add(is, h.Self(), w.broker(c.at), number, slices.Index(w.queues, queue))
 	}
 }
 
@@ -138,6 +145,7 @@ func (c *consumer) answer(h *sim.Host, j *delivery) {
 		c.done.Add(&w.History, j.number, group)
 		w.Read(h.Now(), j.number, group, 0, again)
 		w.found(j.number)
+		c.step(h, messages.Finishes, j.number, j.queue)
 	}
 	h.Note(noteDone, int64(j.number))
 	if answers {

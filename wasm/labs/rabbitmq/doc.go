@@ -4,5 +4,5 @@
 //
 // world.go makes a run of its plan, server.go, producer.go and consumer.go are what
 // runs on the nodes. fates.go keeps what became of each message, as somebody knows
-// who sees all nodes: checks and cards ask it.
+// who sees all nodes: checks and cards ask it, and why.go says how it came to that.
 package rabbitmq

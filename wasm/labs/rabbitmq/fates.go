@@ -32,13 +32,15 @@ const (
 type became struct {
 	queues     uint64 // those that got it, by their numbers
 	read       uint64 // those of whose consumers one has worked on it
+	stray      bool   // its routing key is one that no binding is meant for
 	returned   bool
 	unroutable bool
 	dead       bool
 	dropped    bool
 	lost       bool
-	rounds     int // how often it could not be worked on
-	order      int // which of world.orders it belongs to, from 1 on; 0: it is for itself
+	buriedFor  int64 // why it is dead, as in whyDropped
+	rounds     int   // how often it could not be worked on
+	order      int   // which of world.orders it belongs to, from 1 on; 0: it is for itself
 }
 
 // begin writes down a new message and returns its number.
@@ -121,6 +123,7 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 		} else {
 			h.Note(noteLeads, int64(w.queue(e.Queue)))
 		}
+		w.push.Add(messages.Leads, h.Self(), sim.Nobody, 0, w.queue(e.Queue))
 		w.lose(h, s.member, noteLostMirror)
 	case rabbitmq.Synchronised:
 		if e.Node == s.member {
@@ -133,12 +136,26 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 	case rabbitmq.Blocked:
 		messages.TellFull(w.outside, w.net.Name(h.Self()))
 		h.Note(noteBlocks, 0)
-	case rabbitmq.Published, rabbitmq.Delivered, rabbitmq.Acknowledged:
+	case rabbitmq.Published:
 		w.Changed = h.Now()
+	case rabbitmq.Delivered:
+		w.Changed = h.Now()
+		s.step(h, messages.Gives, e)
+	case rabbitmq.Acknowledged:
+		w.Changed = h.Now()
+		s.step(h, messages.Frees, e)
 	default:
 		if number, ok := w.Number(e.Body); ok {
 			w.Changed = h.Now()
 			s.passed(h, e, number)
+		}
+	}
+}
+
+func (s *server) step(h *sim.Host, is messages.Turn, e *rabbitmq.Event) {
+	if w := s.w; w.push.On() {
+		if number, ok := w.Number(e.Body); ok {
+			w.push.Add(is, h.Self(), sim.Nobody, number, slices.Index(w.queues, e.Queue))
 		}
 	}
 }
@@ -155,7 +172,9 @@ func (s *server) passed(h *sim.Host, e *rabbitmq.Event, number int) {
 		}
 		if e.Again {
 			h.Note(noteBack, int64(number))
-		} else if s.w.isUrgent(number) {
+			return
+		}
+		if s.step(h, messages.Keeps, e); s.w.isUrgent(number) {
 			s.hurry(h, e, number)
 		}
 	case rabbitmq.Unroutable:
@@ -164,6 +183,7 @@ func (s *server) passed(h *sim.Host, e *rabbitmq.Event, number int) {
 			h.Note(noteNowhere, int64(number))
 		}
 	case rabbitmq.DeadLettered:
+		b.buriedFor = reasons[e.Reason]
 		h.Note(noteBuried, int64(number))
 	case rabbitmq.Dropped:
 		b.dropped = true

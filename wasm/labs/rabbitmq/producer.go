@@ -138,6 +138,7 @@ func (p *producer) send(h *sim.Host, byHand *letterTo) {
 	exchange, to := t.exchange, t.keys[turn%len(t.keys)]
 	if n := w.plan.unroutable; n > 0 && turn%n == n-1 {
 		to = letterTo{key: t.lost}
+		w.became[number].stray = byHand == nil
 	}
 	if byHand != nil {
 		exchange, to = byHand.exchange, *byHand

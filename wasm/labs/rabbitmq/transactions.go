@@ -145,28 +145,29 @@ func (p *producer) safe(h *sim.Host) {
 	}
 }
 
+// torn is what came of the first order of which queues got a part only; 0: there is none.
+func (w *world) torn() (order int, came []int) {
+	all := make([][]int, len(w.orders)+1)
+	for number := range w.became {
+		if b := &w.became[number]; b.order > 0 && b.queues != 0 {
+			all[b.order] = append(all[b.order], number)
+		}
+	}
+	for order, came := range all {
+		if len(came) > 0 && len(came) < w.orders[order-1] {
+			return order, came
+		}
+	}
+	return 0, nil
+}
+
 // checkWhole: nobody makes half an order.
 func (w *world) checkWhole() lab.Check {
-	// torn is what came of the first order of which queues got a part only.
-	torn := func() (order int, came []int) {
-		all := make([][]int, len(w.orders)+1)
-		for number := range w.became {
-			if b := &w.became[number]; b.order > 0 && b.queues != 0 {
-				all[b.order] = append(all[b.order], number)
-			}
-		}
-		for order, came := range all {
-			if len(came) > 0 && len(came) < w.orders[order-1] {
-				return order, came
-			}
-		}
-		return 0, nil
-	}
 	return lab.Check{Name: "whole", Kind: lab.Finally,
 		Claim: lab.Text{En: "Of every order the queues get all messages, or none.", Zh: "每份订单的消息，队列要么全部收到，要么一条也没有。"},
-		Holds: func() bool { order, _ := torn(); return order == 0 },
+		Holds: func() bool { order, _ := w.torn(); return order == 0 },
 		Detail: func() lab.Text {
-			order, came := torn()
+			order, came := w.torn()
 			if order == 0 {
 				done := w.count(workedOn)
 				return lab.Say("no order came in part: %d messages were worked on, %d were not", "没有哪份订单只做了一部分：处理了 %d 条消息，其余 %d 条都没有处理", done, len(w.All)-done)

@@ -59,6 +59,7 @@ type world struct {
 	outside   *lab.World // this one, if programs outside take part
 
 	messages.History
+	push     messages.Push
 	became   []became // of each message, beside what the History says
 	queues   []string // all that there ever were, by their numbers
 	troubles []string // why brokers have closed channels, each reason once
@@ -71,6 +72,7 @@ type world struct {
 	served   []bool   // consumers that ever got a message
 	twice    int      // the first message that was worked on again; -1: none
 	idleFrom sim.Time // since when a consumer has been idle beside a full one; sim.Forever: none
+	uneven   [2]int   // those two
 	unfair   sim.Time // for how long, at most
 	apartAt  sim.Time // since when nobody has served; sim.Forever: somebody does
 	apart    sim.Time // for how long, at most
@@ -90,6 +92,7 @@ func join(net *sim.Network, p plan) *world {
 	}
 	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), served: make([]bool, p.consumers), hurried: -1, twice: -1, idleFrom: sim.Forever, apartAt: sim.Forever,
 		History: messages.New(p.producers, lab.Text{En: "message", Zh: "消息"}, lab.Text{En: "queue", Zh: "队列"})}
+	w.push = messages.Push{Trail: messages.Trail{Net: net}, Link: p.link, Heartbeat: p.heartbeat, AutoAck: p.noAck, Client: w.client, Shut: w.shut}
 	for _, q := range p.topology.queues {
 		w.Group(q.name)
 		w.queue(q.name)

@@ -1,0 +1,437 @@
+package rabbitmq
+
+import (
+	"slices"
+	"strings"
+
+	"grapevine/protocols/amqp"
+	"grapevine/protocols/rabbitmq"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/sim"
+)
+
+// Why messages have their fates, and clients do what they do. What brokers do among
+// themselves is in why_cluster.go.
+
+func (w *world) reasons() lab.Reasons {
+	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+}
+
+func (w *world) consumerID(member int) sim.NodeID { return w.broker(w.plan.brokers + member) }
+
+func (w *world) producerOf(number int) sim.NodeID {
+	return w.first + sim.NodeID(w.All[number].Producer)
+}
+
+// client is what messages.Push asks of a node.
+func (w *world) client(node sim.NodeID) (is messages.Client) {
+	switch p, _, c := w.split(node); {
+	case p != nil:
+		is.Open, is.Resigned, is.Broker = p.isOpen(), p.resigned(), w.broker(p.at)
+	case c != nil:
+		is = messages.Client{Open: c.isOpen(), Resigned: c.resigned(), Broker: w.broker(c.at), Comes: w.plan.arrives(c.member), Waits: w.waitAt(node),
+			Pace: func(past *lab.Past) lab.Causes { return messages.Pace(past, c.member == 0 && w.plan.slow > 1) }}
+		for _, j := range c.jobs {
+			is.Works = append(is.Works, j.Number)
+		}
+	}
+	return is
+}
+
+// about is the last of these notes about a message before an event, or of all if that is nil.
+func (w *world) about(past *lab.Past, before *sim.Event, number int, codes ...uint16) *sim.Event {
+	is := lab.Noted(sim.Nobody, codes...)
+	return past.Last(before, func(e *sim.Event) bool {
+		return is(e) && int(int32(e.Value)) == number && e.Node >= w.first && e.Node < w.consumerID(w.plan.consumers)
+	})
+}
+
+// argument is what the lab's queues are declared with; nil if they have no such argument.
+func (w *world) argument(name string) any {
+	arguments := w.plan.topology.queues[0].arguments
+	if i := slices.IndexFunc(arguments, func(e amqp.Entry) bool { return e.Name == name }); i >= 0 {
+		return arguments[i].Value
+	}
+	return nil
+}
+
+// queueOf is a queue as it is now, in the virtual host of a message, and how it has that.
+func (w *world) queueOf(number, id int) messages.Queue {
+	vhost, name := w.vhostOf(int(w.All[number].Producer)), w.queues[id]
+	q := messages.Queue{ID: id, Broker: w.master(id, w.net.Now())}
+	for i := range w.plan.consumers {
+		if c := w.consumers.Member(i); c != nil && c.vhost == vhost && c.queue() == name {
+			q.Consumers = append(q.Consumers, w.consumerID(i))
+		}
+	}
+	// The queue may have another master by now than the one that took the message.
+	w.eachBroker(func(member int, b *rabbitmq.Broker) {
+		for _, state := range b.Queues(vhost) {
+			if state.Name == name && state.Leader == member && state.Serves && !q.Held {
+				q.Broker = w.broker(member)
+				w.find(&q, b.Queue(vhost, name), number)
+			}
+		}
+	})
+	if _, s, _ := w.split(q.Broker); !q.Held && s != nil {
+		b := s.broker
+		if !w.net.Up(q.Broker) {
+			b = s.heir()
+		}
+		if b != nil {
+			w.find(&q, b.Queue(vhost, name), number)
+		}
+	}
+	return q
+}
+
+func (w *world) find(q *messages.Queue, all []rabbitmq.Held, number int) {
+	ahead := 0
+	for _, m := range all {
+		if n, ok := w.Number(m.Body); ok && n == number {
+			q.Held, q.Given, q.Ahead = true, m.Given, ahead
+			return
+		}
+		if !m.Given {
+			ahead++
+		}
+	}
+}
+
+// kept is the last time until an instant that any queue took a message; nil if none has.
+func (w *world) kept(number int, until sim.Time) *messages.Step {
+	return w.push.Latest(until, func(s *messages.Step) bool { return s.Is == messages.Keeps && s.Number == number })
+}
+
+// whyMessage is why a message has its fate.
+func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
+	if number < 0 || number >= len(w.All) {
+		return nil
+	}
+	last := func(codes ...uint16) lab.Causes { return past.Event(w.about(past, nil, number, codes...)) }
+	switch m := &w.All[number]; w.fate(number) {
+	case workedOn:
+		return messages.Or(messages.If(m.Again, w.whyTwice(past, number)), last(noteDone))
+	case inQueue:
+		return w.whyUnworked(past, number)
+	case dead:
+		return last(noteBuried)
+	case dropped:
+		return last(noteDropped)
+	case lost:
+		return last(noteLostDown, noteLostMirror, noteSurrendered)
+	case returned:
+		return last(noteReturned)
+	case unroutable:
+		return messages.Or(last(noteNowhere), w.unbound(past, number, past.Now()))
+	case rolledBack:
+		return lab.At(m.Settled, "its producer rolls the transaction of #%d back", "生产者回滚了 #%d 所在的事务", number).Because(past.Setting("rollbacks"))
+	case refused:
+		if crash := messages.Crash(past, w.producerOf(number), m.Sent, m.Settled); crash != nil {
+			return lab.At(crash.At, "its producer forgets #%d before any queue has it", "#%d 还没进队列，生产者就把它忘了", number).Because(past.Told(crash))
+		}
+		return messages.Or(last(noteRefused), past.Event(past.Last(nil, func(e *sim.Event) bool {
+			return e.At == m.Settled && lab.Noted(w.producerOf(number), noteTrouble)(e)
+		})))
+	}
+	return w.whyUnqueued(past, number)
+}
+
+// whyTwice is why a queue's consumers have worked on a message twice.
+func (w *world) whyTwice(past *lab.Past, number int) lab.Causes {
+	return w.push.Twice(past, number, len(w.queues), w.producerOf(number))
+}
+
+// whyUnqueued is why no queue has a message yet.
+func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
+	m, producer, now := &w.All[number], w.producerOf(number), past.Now()
+	master := w.master(0, now)
+	if p, _, _ := w.split(producer); p.transacts() && slices.ContainsFunc(p.open.parts, func(m part) bool { return m.number == number }) {
+		return lab.At(m.Sent, "#%d belongs to a transaction that its producer has not committed yet", "#%d 所在的事务，生产者还没有提交", number).
+			Because(messages.Or(w.push.Apart(past, producer), past.Setting("together")))
+	}
+	if refusal := w.about(past, nil, number, noteRefused); refusal != nil {
+		return lab.At(0, "its producer has to publish #%d again", "生产者得重新发布 #%d", number).Because(past.Event(refusal))
+	}
+	causes := w.push.Unreached(past, number, producer, master, m.Sent, now)
+	return lab.All(causes, messages.If(m.Fate == messages.Acked && !w.plan.confirms && messages.Severed(w.net, producer, master, m.Sent, now),
+		lab.At(m.Sent, "its producer waits for no confirm, and publishes nothing again", "生产者不等确认，也就不会重发").Because(messages.Setting(past, "confirms"))))
+}
+
+// whyUnworked is why a message that queues have got is not done in all of them.
+func (w *world) whyUnworked(past *lab.Past, number int) lab.Causes {
+	b := &w.became[number]
+	if b.rounds > 0 {
+		return w.whyRounds(past, number)
+	}
+	for id := range w.queues {
+		if (b.queues&^b.read)>>id&1 == 0 {
+			continue
+		}
+		q := w.queueOf(number, id)
+		return messages.Or(w.push.Unworked(past, number, q), messages.If(!w.copies(), w.whyForgotten(past, number, past.Now())),
+			lab.At(0, "its queue is out of service", "它所在的队列现在不可用").OnlyBecause(past.Stopped(q.Broker, past.Now(), past.Now()), w.shut(past, q.Broker, past.Now())))
+	}
+	return nil
+}
+
+// whyRounds is why a message that nobody can work on has not been put aside.
+func (w *world) whyRounds(past *lab.Past, number int) lab.Causes {
+	cannot := past.Event(w.about(past, nil, number, noteCannot))
+	switch {
+	case w.plan.noAck:
+		return lab.All(cannot, lab.At(0, "the broker has forgotten #%d, and hears of no refusal", "代理已经删了 #%d，也不会得知它被拒绝", number).Because(past.Setting("ack")))
+	case !w.plan.requeue:
+		return cannot
+	}
+	limit := lab.At(0, "its queue sets no limit to deliveries", "队列不限制投递次数")
+	if most := w.argument("x-delivery-limit"); most != nil {
+		limit = lab.At(0, "its queue gives up only after %d times", "队列要重来 %d 次才放弃", most)
+	}
+	return lab.All(cannot, lab.At(0, "each time it is put back into its queue", "每次它都被放回队列").Because(past.Setting("refusal")), limit.Because(past.Setting("type")))
+}
+
+// whyForgotten is why a crash has cost a message; nil if its broker has had none since it took it.
+func (w *world) whyForgotten(past *lab.Past, number int, until sim.Time) lab.Causes {
+	kept := w.kept(number, until)
+	if kept == nil {
+		return nil
+	}
+	crash := messages.Crash(past, kept.Node, kept.At, until)
+	if give := w.push.Step(messages.Gives, number, kept.Queue, until); give != nil && w.plan.noAck {
+		return w.push.Unworked(past, number, messages.Queue{ID: kept.Queue, Broker: give.Node, Consumers: w.queueOf(number, kept.Queue).Consumers})
+	}
+	if crash == nil || w.plan.persistent && w.plan.confirms && w.All[number].Fate == messages.Acked || w.argument("x-queue-type") != nil && w.plan.brokers > 1 {
+		return nil
+	}
+	if w.plan.persistent {
+		return lab.All(lab.At(kept.At, "%s takes #%d, and does not get it onto its disk in time", "%s 收下 #%d，却没来得及落盘", w.net.Name(kept.Node), number), past.Told(crash))
+	}
+	return lab.All(w.inMemory(past, kept), past.Told(crash))
+}
+
+func (w *world) inMemory(past *lab.Past, kept *messages.Step) lab.Causes {
+	return lab.At(kept.At, "%s keeps #%d in its memory only", "%s 只把 #%d 放在内存里", w.net.Name(kept.Node), kept.Number).Because(messages.Setting(past, "persistent"))
+}
+
+// unbound is why no binding fits a message.
+func (w *world) unbound(past *lab.Past, number int, at sim.Time) lab.Causes {
+	if w.became[number].stray {
+		return lab.At(w.All[number].Sent, "#%d has the routing key “%s”, and fits no binding", "#%d 的路由键是“%s”，不符合任何绑定", number, w.plan.topology.lost).Because(past.Setting("strays"))
+	}
+	causes := byOrder(past, at, " unbind ", " delete-")
+	if sent := w.about(past, nil, number, noteSent, noteUrgent, noteGathers); sent != nil {
+		causes = lab.All(messages.Ordered(past, sent), causes)
+	}
+	return lab.At(0, "#%d fits no binding", "#%d 不符合任何绑定", number).Because(causes)
+}
+
+// byOrder is the last order until an instant that has one of these words.
+func byOrder(past *lab.Past, until sim.Time, words ...string) lab.Causes {
+	return past.Told(past.Last(nil, func(e *sim.Event) bool {
+		if e.Kind != sim.KindOrder || e.At > until {
+			return false
+		}
+		told := past.Told(e)
+		return told != nil && slices.ContainsFunc(words, func(word string) bool { return strings.Contains(told[0].Text.En, word) })
+	}))
+}
+
+// whyEvent knows the causes of the notes that do not simply follow from the packet before them.
+func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
+	if e.Kind != sim.KindNote {
+		return nil
+	}
+	if causes := w.whyClusterNote(past, e); causes != nil {
+		return causes
+	}
+	switch e.Code {
+	case noteCommits:
+		return lab.At(e.At, "it has published all messages of the order", "这份订单的消息都发布了").Because(past.Setting("together"))
+	case noteCommitted:
+		return past.Event(past.Last(e, lab.Noted(e.Node, noteCommits)))
+	case noteRollsBack:
+		return past.Setting("rollbacks")
+	case noteTrouble:
+		if w.plan.brokers == 1 {
+			return byOrder(past, e.At, "send ")
+		}
+		return w.masterless(past, e.Node, e.At)
+	}
+	if number := int(int32(e.Value)); number >= 0 && number < len(w.All) {
+		return w.whyMessageNote(past, e, number)
+	}
+	return nil
+}
+
+func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Causes {
+	kept := w.kept(number, e.At)
+	switch e.Code {
+	case noteSent, noteUrgent, noteGathers:
+		return messages.Sends(past, e)
+	case noteConfirmed:
+		if kept == nil {
+			return past.Event(w.about(past, e, number, noteNowhere))
+		}
+		return lab.At(kept.At, "%s puts #%d into its queue", "%s 把 #%d 放进队列", w.net.Name(kept.Node), number)
+	case noteNowhere:
+		return lab.All(w.unbound(past, number, e.At), messages.If(!w.plan.mandatory,
+			lab.At(0, "its producer has not asked to get such messages back", "生产者没有要求退回这样的消息").Because(past.Setting("mandatory"))))
+	case noteReturned:
+		return lab.All(w.unbound(past, number, e.At), past.Setting("mandatory"))
+	case noteRefused:
+		if w.argument("x-overflow") == "reject-publish" {
+			return full(past, e.At)
+		}
+		return w.masterless(past, e.Node, e.At)
+	case noteBegins, noteDone:
+		if back := w.about(past, e, number, noteBack); back != nil && w.became[number].rounds > 0 {
+			return past.Event(back)
+		}
+		return w.push.Delivered(past, w.push.Got(e.Node, number, e.At), w.producerOf(number))
+	case noteCannot:
+		return messages.Bad(past, number, "bad")
+	case noteBack:
+		give := w.push.Latest(e.At-1, func(s *messages.Step) bool { return s.Is == messages.Gives && s.Number == number })
+		if give == nil {
+			return nil
+		}
+		if cannot := w.about(past, e, number, noteCannot); cannot != nil && cannot.At >= give.At && w.plan.requeue {
+			return lab.All(past.Event(cannot), past.Setting("refusal"))
+		}
+		for id := range w.queues { // it may be in several: the one whose consumer has gone
+			if freed := w.push.Step(messages.Frees, number, id, e.At); freed == nil || w.plan.brokers > 1 {
+				if causes := w.push.Returned(past, number, id, w.queueOf(number, id).Consumers, e.At); causes != nil && causes[0].Causes != nil {
+					return causes
+				}
+			}
+		}
+	case noteBuried:
+		return lab.All(w.whyRid(past, e, number, w.became[number].buriedFor), past.Setting("dead"))
+	case noteDropped:
+		return w.whyRid(past, e, number, e.Value>>32)
+	case noteOvertakes:
+		return lab.At(e.At, "its queue sorts what waits by priority", "队列按优先级排列等待的消息").Because(past.Setting("urgent"))
+	case noteBehind:
+		return lab.At(e.At, "the broker has pushed the others before, and a priority counts only in the queue", "那几条早已推送给消费者，而优先级只在队列里起作用").
+			Because(messages.Or(messages.If(w.plan.noAck, past.Setting("ack")), past.Setting("prefetch")))
+	case noteLostDown, noteLostMirror, noteSurrendered:
+		return w.whyLost(past, e, number)
+	}
+	return nil
+}
+
+func full(past *lab.Past, at sim.Time) lab.Causes {
+	return lab.All(lab.At(at, "more messages come than consumers take, and the queue is full", "来的消息比消费者取走的多，队列满了").Because(past.Setting("length")), past.Setting("overflow"))
+}
+
+// whyRid is why a queue has got rid of a message, for one of the reasons of whyDropped.
+func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) lab.Causes {
+	cannot := past.Event(w.about(past, e, number, noteCannot))
+	switch reason {
+	case reasons[rabbitmq.Rejected]:
+		return lab.All(cannot, past.Setting("refusal"), messages.If(e.Code == noteDropped, past.Setting("dead")))
+	case reasons[rabbitmq.Expired]:
+		return lab.At(e.At, "no consumer has taken #%d within its time to live", "#%d 在 TTL 之内没有被消费者取走", number).Because(past.Setting("ttl"))
+	case reasons[rabbitmq.TooMany]:
+		return full(past, e.At)
+	case reasons[rabbitmq.DeliveryLimit]:
+		return lab.At(e.At, "#%d has come back more often than its queue allows", "#%d 重新入队的次数超过了队列的限制", number).Because(cannot, past.Setting("type"))
+	}
+	return byOrder(past, e.At, " delete-")
+}
+
+// whyNode is why a node is in its state.
+func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
+	p, s, c := w.split(node)
+	switch now := past.Now(); {
+	case p != nil && !p.isOpen():
+		return w.push.Apart(past, node)
+	case p != nil && w.Waiting[p.member] > 0:
+		number := w.Unsettled(p.member)[0]
+		waits := lab.At(w.All[number].Sent, "it waits to hear that #%d is safe", "它在等 #%d 的确认", number)
+		if kept := w.kept(number, now); kept != nil {
+			return waits.Because(w.push.Hindered(past, node, kept.Node, kept.At, now), past.SlowDisk(kept.Node, kept.At, now), w.uncopied(past, kept))
+		}
+		return waits.Because(w.whyMessage(past, number))
+	case p != nil:
+		return messages.Progress(past, w.Made[p.member], w.plan.messages)
+	case c != nil:
+		return lab.All(w.push.Consumer(past, node, w.broker(c.at), past.Last(nil, lab.Noted(node, noteBegins))),
+			messages.If(w.state(node) == stateIdle, w.elsewhere(past, c)))
+	case s == nil:
+		return nil
+	case w.state(node) == stateShut:
+		return w.shut(past, node, now)
+	case w.state(node) == stateIdle:
+		return lab.At(0, "no message waits in a queue of its own", "它自己的队列里没有等待的消息")
+	}
+	var held lab.Causes
+	w.eachQueue(s.broker, func(vhost string, q *rabbitmq.QueueState) {
+		if front, _ := s.broker.Front(vhost, q.Name, 1); len(front) > 0 && held == nil {
+			held = lab.At(0, "its queue “%s” has messages that nobody has acknowledged yet", "它的队列“%s”里还有没被确认的消息", q.Name)
+			if number, ok := w.Number(front[0].Body); ok && w.fate(number) != workedOn {
+				held = held.Because(w.whyMessage(past, number))
+			}
+		}
+	})
+	return messages.Or(held, lab.At(0, "it holds messages that are not committed or not acknowledged yet", "它手里有还没提交或还没被确认的消息"))
+}
+
+// resigned says whether a client has hung up for good.
+func (c *client) resigned() bool {
+	return c.conn != nil && c.amqp.State() == amqp.Ended && !c.w.plan.recovers
+}
+
+// elsewhere says that no producer is in a consumer's virtual host; nil if one is.
+func (w *world) elsewhere(past *lab.Past, c *consumer) lab.Causes {
+	return messages.If(slices.Index(w.plan.vhosts, c.vhost) >= w.plan.producers,
+		lab.At(0, "consumer/%d is in the virtual host %s, where no producer is: a queue of the same name elsewhere is another queue", "consumer/%d 在虚拟主机 %s 里，那里没有生产者：别处同名的队列是另一个队列", c.member, c.vhost).
+			Because(past.Setting("vhosts"), past.Setting("producers")))
+}
+
+// whyCheck is for the checks that are not about the fate of one message.
+func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
+	switch name {
+	case "once":
+		return w.whyTwice(past, w.twice)
+	case "urgent":
+		return past.Event(w.about(past, nil, w.hurried, noteBehind))
+	case "shared":
+		return w.push.Hoarded(past, w.consumerID(w.uneven[1]), w.consumerID(w.uneven[0]), w.idleFrom)
+	case "served":
+		i := slices.Index(w.served, false)
+		if c := w.consumers.Member(i); c != nil {
+			return messages.Or(w.elsewhere(past, c), w.push.Consumer(past, w.consumerID(i), w.broker(c.at), nil))
+		}
+	case "whole":
+		return w.whyTorn(past)
+	case "serves":
+		var causes lab.Causes
+		for i := range w.plan.brokers {
+			at := min(w.apartAt, past.Now()-tolerated) + tolerated
+			causes = lab.All(causes, messages.Or(past.Stopped(w.broker(i), at, at), w.shut(past, w.broker(i), at)))
+		}
+		return causes
+	}
+	return nil
+}
+
+// whyTorn is why queues have a part of an order only.
+func (w *world) whyTorn(past *lab.Past) lab.Causes {
+	order, came := w.torn()
+	if order == 0 {
+		return nil
+	}
+	last, producer := came[len(came)-1], w.producerOf(came[0])
+	causes := lab.At(0, "%s has not published the rest of the order yet", "%s 还没有发布订单的其余部分", w.net.Name(producer)).Because(w.push.Apart(past, producer))
+	if crash := messages.Crash(past, producer, w.All[last].Sent, past.Now()); crash != nil {
+		causes = lab.At(w.All[last].Sent, "%s publishes #%d, and never the rest of the order", "%s 发布了 #%d，订单的其余部分再也没有发布", w.net.Name(producer), last).Because(past.Told(crash))
+	}
+	if missing := slices.IndexFunc(w.became, func(b became) bool { return b.order == order && b.queues == 0 }); missing >= 0 {
+		causes = w.whyMessage(past, missing)
+	}
+	return lab.All(causes, messages.If(int(producer-w.first) >= w.plan.transacting,
+		lab.At(0, "without a transaction, queues get each message as it comes", "不用事务时，消息来一条，队列就收一条").Because(past.Setting("transactions"))))
+}

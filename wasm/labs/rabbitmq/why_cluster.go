@@ -1,0 +1,149 @@
+package rabbitmq
+
+import (
+	"grapevine/protocols/rabbitmq"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/sim"
+)
+
+// Why brokers stop serving, take queues over, and lose messages by that.
+
+// master is the broker that has last acted as a queue's master, until an instant.
+func (w *world) master(queue int, until sim.Time) sim.NodeID {
+	if s := w.push.Latest(until, func(s *messages.Step) bool {
+		return s.Queue == queue && (s.Is == messages.Keeps || s.Is == messages.Gives || s.Is == messages.Leads)
+	}); s != nil {
+		return s.Node
+	}
+	return w.broker(0)
+}
+
+// unheard is what has kept a broker from hearing another for as long as it takes to miss it.
+func (w *world) unheard(past *lab.Past, hearer, speaker sim.NodeID, at sim.Time) lab.Causes {
+	if hearer == speaker {
+		return nil
+	}
+	from := max(0, at-2*sim.Time(w.plan.cluster.TickMicros))
+	return messages.Or(w.stops(past, speaker, at), past.Between(hearer, speaker, at, at), past.Between(hearer, speaker, from, at))
+}
+
+// stops is the order to which a broker has stopped in its life at an instant; nil if it has not.
+func (w *world) stops(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes {
+	born := messages.Started(past, broker, at)
+	return past.Event(past.Last(nil, func(e *sim.Event) bool { return e.At >= born && e.At <= at && lab.Noted(broker, noteStops)(e) }))
+}
+
+// alone is what has kept a broker from the others.
+func (w *world) alone(past *lab.Past, broker sim.NodeID, at sim.Time) (causes lab.Causes) {
+	for i := range w.plan.brokers {
+		causes = lab.All(causes, w.unheard(past, broker, w.broker(i), at))
+	}
+	return causes
+}
+
+// shut is why a broker that runs serves nobody at an instant; nil if it does, or does not run.
+func (w *world) shut(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes {
+	born, is := messages.Started(past, broker, at), lab.Noted(broker, noteRuns, notePauses, noteStops, noteAgain, noteBroken)
+	last := past.Last(nil, func(e *sim.Event) bool { return e.At >= born && e.At <= at && is(e) })
+	switch {
+	case past.Stopped(broker, at, at) != nil:
+	case last == nil && w.plan.brokers > 1:
+		return lab.At(born, "%s has started, and has not joined the cluster yet", "%s 已经启动，但还没有加入集群", w.net.Name(broker)).Because(w.alone(past, broker, at))
+	case last != nil && last.Code != noteRuns:
+		return past.Event(last)
+	}
+	return nil
+}
+
+// masterless says that a client's broker could not use the queue's master; nil if nothing shows that.
+func (w *world) masterless(past *lab.Past, client sim.NodeID, at sim.Time) lab.Causes {
+	via := w.push.Connection(client, at)
+	if via == nil {
+		return nil
+	}
+	// By now the queue may have a new master: the one before counts, too.
+	for _, master := range [...]sim.NodeID{w.master(0, at), w.master(0, at-sim.Time(w.plan.cluster.TickMicros))} {
+		if causes := w.unheard(past, via.Peer, master, at); causes != nil {
+			return lab.At(0, "%s cannot use the queue at %s", "%s 用不了 %s 上的队列", w.net.Name(via.Peer), w.net.Name(master)).Because(causes)
+		}
+	}
+	// Nodes that have missed one another may stay apart when the network is whole again.
+	return past.Event(past.Last(nil, func(e *sim.Event) bool {
+		return e.At <= at && lab.Noted(via.Peer, noteMisses)(e) && w.broker(int(e.Value)) == w.master(0, at)
+	}))
+}
+
+// copies says whether other brokers than its master have what a queue has.
+func (w *world) copies() bool {
+	return w.plan.brokers > 1 && (w.plan.cluster.Policy.Mirrors != 0 || w.argument("x-queue-type") != nil)
+}
+
+// uncopied is what keeps a master from having a message copied, as it must before it confirms.
+func (w *world) uncopied(past *lab.Past, kept *messages.Step) lab.Causes {
+	if !w.copies() || past.Stopped(kept.Node, kept.At, past.Now()) != nil {
+		return nil
+	}
+	return lab.At(kept.At, "%s confirms only what other brokers have copied", "%s 要等别的代理复制之后才确认", w.net.Name(kept.Node)).OnlyBecause(w.alone(past, kept.Node, past.Now()))
+}
+
+// whyClusterNote is why a broker says something of the cluster; nil for other notes.
+func (w *world) whyClusterNote(past *lab.Past, e *sim.Event) lab.Causes {
+	switch other := w.broker(int(e.Value)); e.Code {
+	case noteMisses:
+		return messages.Or(w.stops(past, other, e.At), lab.At(e.At, "%s has been silent for too long", "%s 太久没有消息", w.net.Name(other)).
+			OnlyBecause(w.unheard(past, e.Node, other, e.At)))
+	case noteMeets:
+		return past.Event(past.Last(e, func(b *sim.Event) bool {
+			return lab.Noted(e.Node, noteMisses)(b) && b.Value == e.Value || lab.Noted(other, noteMisses)(b) && w.broker(int(b.Value)) == e.Node
+		}))
+	case notePauses:
+		return lab.All(lab.At(e.At, "a majority takes %d of the %d brokers", "%[2]d 台代理里要有 %[1]d 台才算多数", w.plan.brokers/2+1, w.plan.brokers).Because(past.Setting("brokers")),
+			w.alone(past, e.Node, e.At), past.Setting("partitions"))
+	case noteAgain:
+		if w.plan.cluster.Partitions == rabbitmq.Autoheal {
+			return lab.All(past.Event(past.Last(e, lab.Noted(sim.Nobody, noteMeets))),
+				lab.At(e.At, "both sides have gone on, and only one may keep what it has", "两边都继续运行过，却只有一边能保留自己的数据").Because(past.Setting("partitions")))
+		}
+		return past.Event(past.Last(e, lab.Noted(e.Node, notePauses)))
+	case noteStopped:
+		return w.stops(past, e.Node, e.At)
+	case noteLeads, noteLacks:
+		former := w.master(int(e.Value), e.At-1)
+		return lab.All(lab.At(e.At, "%s, which led the queue, is missed", "原来负责队列的 %s 联系不上了", w.net.Name(former)).OnlyBecause(w.unheard(past, e.Node, former, e.At)),
+			messages.If(e.Code == noteLacks && !w.plan.cluster.Policy.PromoteOnlySynced, past.Setting("promote")))
+	case noteSynced:
+		return lab.At(e.At, "its master has no message that it lacks", "主队列里的消息，它一条都不缺了")
+	case noteEmptied:
+		born := messages.Started(past, e.Node, e.At)
+		return lab.At(e.At, "it has been away, and comes back as a new mirror", "它离开过，回来后算作新的镜像").
+			OnlyBecause(messages.Or(past.Event(past.Last(e, lab.Noted(e.Node, noteAgain))), past.Stopped(e.Node, born-1, born-1)))
+	}
+	return nil
+}
+
+// whyLost is why no queue has a message any more.
+func (w *world) whyLost(past *lab.Past, e *sim.Event, number int) lab.Causes {
+	kept := w.kept(number, e.At)
+	if kept == nil {
+		return nil
+	}
+	master, name := w.net.Name(kept.Node), w.net.Name(e.Node)
+	if w.plan.noAck && w.push.Step(messages.Frees, number, kept.Queue, e.At) != nil {
+		return w.whyForgotten(past, number, e.At)
+	}
+	if again := past.Last(e, lab.Noted(kept.Node, noteAgain)); again != nil && again.At >= kept.At {
+		return lab.All(lab.At(kept.At, "%s takes #%d, and the other side gets no copy", "%s 收下 #%d，另一边却没有得到副本", master, number).OnlyBecause(w.alone(past, kept.Node, kept.At)),
+			messages.If(!w.plan.persistent && w.plan.cluster.Partitions != rabbitmq.Autoheal, w.inMemory(past, kept)), past.Event(again))
+	}
+	if e.Code != noteLostMirror || e.Node == kept.Node {
+		return w.whyForgotten(past, number, e.At)
+	}
+	promoted := past.Last(e, lab.Noted(e.Node, noteLeads, noteLacks))
+	if back := messages.Started(past, e.Node, e.At); back > kept.At {
+		return lab.All(lab.At(back, "%s comes back as an empty mirror, after #%d has come", "%s 重启后是一个空的镜像，而 #%d 在那之前就来了", name, number).Because(past.Stopped(e.Node, back-1, back-1)),
+			messages.If(!w.plan.cluster.Policy.SyncAutomatically, lab.At(0, "older messages are not copied to it", "旧消息不会复制给它").Because(past.Setting("sync"))), past.Event(promoted))
+	}
+	return lab.All(lab.At(kept.At, "%s takes #%d, and %s gets no copy of it", "%s 收下 #%d，%s 却没有得到副本", master, number, name).Because(past.Between(kept.Node, e.Node, kept.At, e.At)), past.Event(promoted),
+		messages.If(!w.plan.confirms, lab.At(0, "its producer waits for no confirm, and publishes nothing again", "生产者不等确认，也就不会重发").Because(past.Setting("confirms"))))
+}
