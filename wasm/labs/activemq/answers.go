@@ -118,26 +118,28 @@ func (w *world) leftUndone(c *consumer) lab.Text {
 	return lab.Text{}
 }
 
+// misanswered are the messages with two answers, with one though they are not done, and with none though they are.
+func (w *world) misanswered() (twice, refused, missing []int) {
+	for number := range w.became {
+		switch b, done := &w.became[number], w.Missing(&w.All[number]) == 0; {
+		case b.answers > 1:
+			twice = append(twice, number)
+		case b.answers == 1 && !done:
+			refused = append(refused, number)
+		case b.answers == 0 && done:
+			missing = append(missing, number)
+		}
+	}
+	return twice, refused, missing
+}
+
 // checkAnswered: whoever has asked gets one answer.
 func (w *world) checkAnswered() lab.Check {
-	wrong := func() (twice, refused, missing []int) {
-		for number := range w.became {
-			switch b, done := &w.became[number], w.Missing(&w.All[number]) == 0; {
-			case b.answers > 1:
-				twice = append(twice, number)
-			case b.answers == 1 && !done:
-				refused = append(refused, number)
-			case b.answers == 0 && done:
-				missing = append(missing, number)
-			}
-		}
-		return twice, refused, missing
-	}
 	return lab.Check{Name: "answered", Kind: lab.Finally,
 		Claim: lab.Text{En: "Every message that is done is answered once, and no other.", Zh: "处理完的每条消息恰好应答一次，其他消息不应答。"},
-		Holds: func() bool { a, b, c := wrong(); return len(a)+len(b)+len(c) == 0 },
+		Holds: func() bool { a, b, c := w.misanswered(); return len(a)+len(b)+len(c) == 0 },
 		Detail: func() lab.Text {
-			switch twice, refused, missing := wrong(); {
+			switch twice, refused, missing := w.misanswered(); {
 			case len(twice) > 0:
 				return lab.Say("%s was answered twice: the answer was out, and the ACK was not", "%s 应答了两次：应答发出去了，确认却没有", lab.Numbers(twice))
 			case len(refused) > 0:

@@ -232,7 +232,7 @@ func (w *world) checkShared() lab.Check {
 	return lab.Check{Name: "shared", Kind: lab.Always,
 		Claim: lab.Text{En: "No consumer stands idle for long while messages wait at another one.", Zh: "没有消费者长时间闲着，而消息却在另一个消费者那里排队。"},
 		Holds: func() bool {
-			if idle, full, _ := uneven(); idle < 0 || full < 0 {
+			if w.uneven[0], w.uneven[1], _ = uneven(); min(w.uneven[0], w.uneven[1]) < 0 {
 				w.idleFrom = sim.Forever
 				return true
 			}

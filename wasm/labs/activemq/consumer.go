@@ -59,7 +59,7 @@ func (c *consumer) id() string {
 const durableName = "orders"
 
 func (c *consumer) heard(h *sim.Host, e *stomp.Event) {
-	switch e.Kind {
+	switch c.follow(h, e); e.Kind {
 	case stomp.Connected:
 		destination := queueName
 		headers := []stomp.Header{{Name: "activemq.prefetchSize", Value: strconv.Itoa(c.w.plan.prefetch)}, {Name: "receipt", Value: "subscribed"}}
@@ -77,6 +77,7 @@ func (c *consumer) heard(h *sim.Host, e *stomp.Event) {
 		if !ok {
 			number = -1
 		}
+		c.w.push.Add(messages.Gets, h.Self(), c.w.broker(), number, c.queue())
 		c.turns++
 		c.inbox = append(c.inbox, delivery{frame: e.Frame, number: number, turn: c.turns})
 		c.begin(h)
@@ -147,6 +148,7 @@ func (c *consumer) answer(h *sim.Host, j *delivery) {
 			w.twice = j.number
 		}
 		w.Read(h.Now(), j.number, group, 0, again)
+		w.push.Add(messages.Finishes, h.Self(), w.broker(), j.number, c.queue())
 	}
 	h.Note(noteDone, int64(j.number))
 	if c.IsOpen() {

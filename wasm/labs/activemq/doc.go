@@ -5,5 +5,6 @@
 // and what is known of each message, server.go the broker's node, client.go what
 // producers and consumers share, producer.go and consumer.go the rest of them.
 // view.go and card.go put into words and pictures what happens, copies.go what the
-// topic has for whom, remains.go what a crash leaves; checks.go judges it.
+// topic has for whom, remains.go what a crash leaves; checks.go judges it, and
+// why.go explains it.
 package activemq

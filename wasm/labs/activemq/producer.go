@@ -34,7 +34,7 @@ func (p *producer) Start(h *sim.Host) {
 
 func (p *producer) heard(h *sim.Host, e *stomp.Event) {
 	number, _ := strconv.Atoi(e.ID)
-	switch e.Kind {
+	switch p.follow(h, e); e.Kind {
 	case stomp.Connected:
 		for _, number := range p.owed {
 			p.transmit(h, number)

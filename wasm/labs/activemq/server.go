@@ -15,6 +15,7 @@ type server struct {
 	broker  *activemq.Broker // nil: its disk cannot be used
 	next    *activemq.Broker // see heir
 	readers []reader
+	begun   bool // what it has found on its disk is told
 }
 
 func (s *server) Start(h *sim.Host) {
@@ -34,6 +35,7 @@ func (s *server) Start(h *sim.Host) {
 	s.Process = driver.Process[activemq.Conn]{Machine: b, Settle: s.settle, Accept: accept, Window: b.Window, MarksOf: marksOf}
 	h.Listen(stompclient.Port)
 	s.settle(h)
+	s.begun = true
 }
 
 func (w *world) config() activemq.Config {
@@ -90,6 +92,9 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 	number, ok := s.w.Number(e.Body)
 	if !ok {
 		number = -1
+	}
+	if s.begun && s.w.push.On() {
+		s.step(h, e, number)
 	}
 	if s.follow(e, number); !ok {
 		return

@@ -47,6 +47,7 @@ type world struct {
 	date        messages.Date
 
 	messages.History
+	push     messages.Push
 	became   []became   // of each message, beside what the History says
 	twice    int        // the first of the queue's messages that was worked on again; -1: none
 	outside  *lab.World // this one, if programs outside take part
@@ -54,6 +55,7 @@ type world struct {
 	since    sim.Time
 	longest  sim.Time // that one had to wait
 	idleFrom sim.Time // since when a consumer has been idle beside a full one; sim.Forever: none
+	uneven   [2]int   // those two
 	unfair   sim.Time // for how long, at most
 }
 
@@ -76,6 +78,7 @@ func build(seed uint64, p plan) *world { return join(sim.New(seed), p) }
 func join(net *sim.Network, p plan) *world {
 	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), idleFrom: sim.Forever, twice: -1,
 		History: messages.New(p.producers, lab.Text{En: "message", Zh: "消息"}, lab.Text{En: "queue", Zh: "队列"})}
+	w.push = messages.Push{Trail: messages.Trail{Net: net}, Link: p.link, Heartbeat: p.heartbeat, AutoAck: p.ack == stomp.AckAuto, Client: w.client}
 	if p.consumers > 0 {
 		w.Group(sharers)
 	}

@@ -1,0 +1,381 @@
+package activemq
+
+import (
+	"slices"
+
+	"grapevine/protocols/activemq"
+	"grapevine/protocols/stomp"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/sim"
+)
+
+// Why messages have their fates, and nodes do what they do. In the trail the queue is number 0,
+// and what the topic has for each subscriber follows.
+
+func (w *world) reasons() lab.Reasons {
+	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+}
+
+func (c *consumer) queue() int {
+	if c.topic {
+		return 1 + c.member
+	}
+	return 0
+}
+
+// takers are those who take from a queue of the trail.
+func (w *world) takers(queue int) (nodes []sim.NodeID) {
+	w.readers(func(node sim.NodeID, c *consumer) {
+		if c.queue() == queue {
+			nodes = append(nodes, node)
+		}
+	})
+	return nodes
+}
+
+func (w *world) producerOf(number int) sim.NodeID {
+	return w.first + sim.NodeID(w.All[number].Producer)
+}
+
+// step writes into the trail what the broker has done.
+func (s *server) step(h *sim.Host, e *activemq.Event, number int) {
+	w, is := s.w, messages.Gives
+	switch e.Kind {
+	case activemq.Enqueued:
+		if e.Destination == queueName {
+			w.push.Add(messages.Keeps, h.Self(), sim.Nobody, number, 0)
+		}
+		for i := range w.plan.subscribers {
+			if e.Destination == subscriberName(i)+"/"+durableName {
+				w.push.Add(messages.Keeps, h.Self(), sim.Nobody, number, 1+i)
+			}
+		}
+		return
+	case activemq.Dispatched:
+	case activemq.Consumed:
+		is = messages.Frees
+	case activemq.Subscribed:
+		is, number = messages.Admits, 0
+	default:
+		return
+	}
+	if stream := s.Stream(e.Conn); stream != nil {
+		if _, _, c := w.split(stream.Peer()); c != nil {
+			w.push.Add(is, h.Self(), stream.Peer(), number, c.queue())
+		}
+	}
+}
+
+// client is what messages.Push asks of a node.
+func (w *world) client(node sim.NodeID) messages.Client {
+	is := messages.Client{Broker: w.broker()}
+	switch p, _, c := w.split(node); {
+	case p != nil:
+		is.Open = p.IsOpen()
+	case c != nil:
+		is.Open, is.Comes, is.Waits = c.IsOpen(), w.plan.late*sim.Time(c.member), w.waitAt(node)
+		is.Pace = func(past *lab.Past) lab.Causes { return messages.Pace(past, c.member == 0 && w.plan.slow > 1) }
+		for _, j := range c.jobs {
+			is.Works = append(is.Works, j.Number)
+		}
+	}
+	return is
+}
+
+// about is the last of these notes about a message before an event, or of all if that is nil.
+func (w *world) about(past *lab.Past, before *sim.Event, number int, codes ...uint16) *sim.Event {
+	is, end := lab.Noted(sim.Nobody, codes...), w.broker()+sim.NodeID(w.plan.consumers+w.plan.subscribers)
+	return past.Last(before, func(e *sim.Event) bool {
+		return is(e) && int(int32(e.Value)) == number && e.Node >= w.first && e.Node <= end
+	})
+}
+
+// whyMessage is why a message has its fate.
+func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
+	if number < 0 || number >= len(w.All) {
+		return nil
+	}
+	m, b := &w.All[number], &w.became[number]
+	switch {
+	case b.mistake:
+		return w.whyMistaken(past, number)
+	case m.Again:
+		return w.push.Twice(past, number, 1+w.plan.subscribers, w.producerOf(number))
+	case w.Missing(m) == 0:
+		return past.Event(w.about(past, nil, number, noteDone))
+	case m.Fate == messages.Failed && m.Done == 0:
+		return w.whyGivenUp(past, number)
+	case b.buried || b.discarded:
+		return past.Event(w.about(past, nil, number, noteBuried, noteDiscarded))
+	}
+	if waits := w.about(past, nil, number, noteWaits, noteGoesOn); waits != nil && waits.Code == noteWaits && w.push.Step(messages.Keeps, number, 0, waits.At) == nil &&
+		messages.Crash(past, w.broker(), waits.At, past.Now()) == nil {
+		return past.Event(waits)
+	}
+	var causes lab.Causes
+	w.readers(func(_ sim.NodeID, c *consumer) {
+		if causes == nil && m.ReadBy[c.group()] == 0 {
+			causes = w.whyUnworked(past, number, c.queue())
+		}
+	})
+	return lab.All(w.unreceipted(past, number), causes)
+}
+
+// unreceipted is what keeps the receipt for a message that the broker has from its producer.
+func (w *world) unreceipted(past *lab.Past, number int) lab.Causes {
+	kept := w.push.Latest(past.Now(), func(s *messages.Step) bool { return s.Is == messages.Keeps && s.Number == number })
+	if kept == nil || w.All[number].Fate != messages.Waiting {
+		return nil
+	}
+	return lab.At(kept.At, "the broker has #%d, and its receipt has not arrived yet", "代理收到了 #%d，回执还没有送到", number).
+		Because(w.push.Hindered(past, w.producerOf(number), w.broker(), kept.At, past.Now()), past.SlowDisk(w.broker(), kept.At, past.Now()))
+}
+
+// whyMistaken is why a message goes nowhere, and why its producer does not know.
+func (w *world) whyMistaken(past *lab.Past, number int) lab.Causes {
+	m := &w.All[number]
+	causes := mistaken(past, number)
+	switch {
+	case w.became[number].blamed:
+		return causes
+	case !w.plan.receipts:
+		return lab.All(causes, blank(past))
+	}
+	return lab.All(causes, lab.At(0, "no ERROR for it has reached its producer", "生产者没有收到针对它的 ERROR").Because(w.push.Hindered(past, w.producerOf(number), w.broker(), m.Sent, past.Now())))
+}
+
+func mistaken(past *lab.Past, number int) lab.Causes {
+	return lab.At(0, "#%d names no destination", "#%d 没有写目的地", number).Because(past.Setting("mistakes"))
+}
+
+func blank(past *lab.Past) lab.Causes {
+	return lab.At(0, "an ERROR names its message only if that has asked for a receipt", "消息要求了回执，ERROR 里才会写明是哪一条").Because(past.Setting("receipts"))
+}
+
+// whyGivenUp is why a producer waits for a receipt no more.
+func (w *world) whyGivenUp(past *lab.Past, number int) lab.Causes {
+	m, producer := &w.All[number], w.producerOf(number)
+	causes := past.Told(messages.Crash(past, producer, m.Sent, m.Settled))
+	if closed := w.push.Connection(producer, m.Settled); causes == nil && closed != nil && closed.Is == messages.Closes {
+		causes = w.push.Closed(past, closed)
+	}
+	return lab.At(m.Settled, "its producer gets no receipt for #%d, and does not send it again", "生产者没有收到 #%d 的回执，也不会重发", number).Because(causes)
+}
+
+// whyUnworked is why those who take from a queue of the trail have not worked on a message.
+func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
+	m, now, producer := &w.All[number], past.Now(), w.producerOf(number)
+	q := messages.Queue{ID: queue, Broker: w.broker(), Consumers: w.takers(queue)}
+	if cannot := w.about(past, nil, number, noteCannot); cannot != nil && slices.Contains(q.Consumers, cannot.Node) {
+		return lab.All(past.Event(cannot), messages.If(w.push.AutoAck, past.Setting("ack")),
+			lab.At(0, "no NACK has reached the broker", "代理没有收到 NACK").OnlyBecause(messages.If(!w.push.AutoAck, past.Between(cannot.Node, w.broker(), cannot.At, now))),
+			messages.If(!w.push.AutoAck && w.plan.version == "1.0", lab.At(0, "it has no NACK to say so", "它没有 NACK 可用，无法告诉代理").Because(past.Setting("version"))))
+	}
+	came := w.came(past, number)
+	if came == 0 {
+		causes := w.push.Unreached(past, number, producer, w.broker(), m.Sent, now)
+		if waits := past.Last(nil, lab.Noted(w.broker(), noteWaits)); w.stuck > 0 && causes[0].Causes == nil {
+			return lab.At(0, "the broker takes nothing more for now", "代理暂时不再接收消息").Because(past.Event(waits))
+		}
+		return lab.All(causes, messages.If(!w.plan.receipts && messages.Severed(w.net, producer, w.broker(), m.Sent, now),
+			lab.At(m.Sent, "its producer waits for no receipt, and sends nothing again", "生产者不等回执，也就不会重发").Because(messages.Setting(past, "receipts"))))
+	}
+	if queue > 0 && w.push.Step(messages.Keeps, number, queue, now) == nil {
+		return w.whyUncopied(past, number, q, came)
+	}
+	if b := w.holder(); b != nil {
+		all := b.Queue(queueName)
+		if queue > 0 {
+			all = b.Subscriber(subscriberName(queue-1), durableName)
+		}
+		for _, held := range all {
+			if n, ok := w.Number(held.Body); ok && n == number {
+				q.Held, q.Given = true, held.Given
+				break
+			}
+			if !held.Given {
+				q.Ahead++
+			}
+		}
+	}
+	if causes := w.push.Unworked(past, number, q); causes != nil {
+		return lab.All(causes, w.swept(past, number, queue))
+	}
+	crash := past.Told(messages.Crash(past, w.broker(), came, now))
+	memory := lab.At(came, "the broker keeps #%d in its memory only", "代理只把 #%d 放在内存里", number).
+		OnlyBecause(messages.If(!w.plan.persistent, messages.Setting(past, "persistent")), messages.If(!w.plan.store, past.Setting("store")))
+	return messages.If(crash != nil, messages.Or(memory, lab.At(came, "the broker takes #%d, and does not get it onto its disk in time", "代理收下 #%d，却没来得及落盘", number)), crash)
+}
+
+// came is when the broker last took a message; 0 if it has not.
+func (w *world) came(past *lab.Past, number int) sim.Time {
+	if kept := w.push.Latest(past.Now(), func(s *messages.Step) bool { return s.Is == messages.Keeps && s.Number == number }); kept != nil {
+		return kept.At
+	}
+	if w.plan.consumers > 0 || w.stuck > 0 && w.All[number].Fate == messages.Waiting {
+		return 0
+	}
+	// Of a topic without durable subscribers the broker tells nothing: its packet has to do.
+	e := past.First(nil, func(e *sim.Event) bool {
+		return e.Kind == sim.KindDeliver && e.Peer == w.producerOf(number) && messages.Carries(past, e, number)
+	})
+	if e == nil || messages.Crash(past, w.broker(), w.connectedAt(e.Peer, w.All[number].Sent), e.At) != nil {
+		return 0
+	}
+	return e.At
+}
+
+func (w *world) connectedAt(client sim.NodeID, at sim.Time) sim.Time {
+	if s := w.push.Connection(client, at); s != nil {
+		return s.At
+	}
+	return 0
+}
+
+// swept says that the ACK of a later message has counted for this one; nil if none has.
+func (w *world) swept(past *lab.Past, number, queue int) lab.Causes {
+	freed := w.push.Step(messages.Frees, number, queue, past.Now())
+	if freed == nil || w.plan.ack != stomp.AckClient {
+		return nil
+	}
+	sweeps := past.Last(nil, func(e *sim.Event) bool { return e.At <= freed.At && lab.Noted(freed.Peer, noteSweeps)(e) })
+	return lab.At(freed.At, "the broker counts #%d as consumed, and forgets it", "代理把 #%d 算作已消费，删掉了它", number).OnlyBecause(past.Event(sweeps))
+}
+
+// whyUncopied is why a subscriber has not worked on a message that no durable subscription keeps for it.
+func (w *world) whyUncopied(past *lab.Past, number int, q messages.Queue, came sim.Time) lab.Causes {
+	node, now := q.Consumers[0], past.Now()
+	name, durable := w.net.Name(node), messages.If(!w.plan.durable,
+		lab.At(0, "the topic keeps nothing for a subscriber that is away", "订阅者不在时，主题不替它保留消息").Because(past.Setting("durable")))
+	admitted := w.push.Latest(came, func(s *messages.Step) bool { return s.Is == messages.Admits && s.Peer == node })
+	give := w.push.Step(messages.Gives, number, q.ID, now)
+	if admitted == nil || admitted.At == came && give == nil {
+		return lab.At(came, "#%d comes to the topic before %s has subscribed", "#%d 到达主题时，%s 还没有订阅", number, name).
+			Because(messages.Or(messages.If(w.client(node).Comes > 0, past.Setting("late")), past.Between(node, w.broker(), 0, came)))
+	}
+	ends := messages.Or(past.Told(messages.Crash(past, node, admitted.At, now)), past.Told(messages.Crash(past, w.broker(), admitted.At, now)))
+	if closed := w.push.Latest(now, func(s *messages.Step) bool { return s.Is == messages.Closes && s.Node == node && s.At >= admitted.At }); ends == nil && closed != nil {
+		ends = w.push.Closed(past, closed)
+	}
+	switch {
+	case ends == nil || slices.Contains(w.client(node).Works, number) && w.net.Up(node):
+		q.Held, q.Given = true, give != nil
+		return w.push.Unworked(past, number, q)
+	case give == nil && ends[0].At <= came:
+		return lab.All(lab.At(came, "#%d comes to the topic while %s is away", "#%d 到达主题时，%s 不在", number, name).Because(ends), durable)
+	case give != nil:
+		undone, _ := w.push.Undone(past, give, q.Consumers, now)
+		return lab.All(undone, durable)
+	}
+	return lab.All(lab.At(came, "#%d comes to the topic, and the subscription of %s ends before it is its turn", "#%d 到达主题，可还没轮到它，%s 的订阅就断了", number, name).Because(ends), durable)
+}
+
+// whyEvent knows the causes of the notes that do not simply follow from the packet before them.
+func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
+	number := int(int32(e.Value))
+	if e.Kind != sim.KindNote || number < 0 || number >= len(w.All) {
+		return nil
+	}
+	cannot := func() lab.Causes { return past.Event(w.about(past, e, number, noteCannot)) }
+	switch e.Code {
+	case noteSent:
+		if closed := w.push.Latest(e.At, func(s *messages.Step) bool { return s.Is == messages.Closes && s.Node == e.Node }); closed != nil && w.All[number].Sent < e.At {
+			return lab.At(e.At, "it has no receipt for it, and a new connection", "它没收到这条消息的回执，现在有了新连接").Because(w.push.Closed(past, closed))
+		}
+		return messages.Sends(past, e)
+	case noteReceipt:
+		return lab.At(0, "the broker has taken #%d, and was asked to say so", "代理收下了 #%d，而生产者要求了回执", number).Because(messages.Setting(past, "receipts"))
+	case noteRefused:
+		return mistaken(past, number)
+	case noteBlank:
+		return lab.All(lab.At(0, "one of its messages names no destination", "它有一条消息没有写目的地").Because(past.Setting("mistakes")), blank(past))
+	case noteBegins, noteDone:
+		return w.push.Delivered(past, w.push.Got(e.Node, number, e.At), w.producerOf(number))
+	case noteCannot:
+		return messages.Bad(past, number, "refuse")
+	case noteSweeps:
+		return lab.All(lab.At(0, "an ACK counts for all that came before it, too", "一个 ACK 连之前收到的消息也一起确认").Because(past.Setting("ack")),
+			lab.At(0, "it works on several at a time, and a later one is done first", "它同时处理几条消息，后来的先处理完了").Because(past.Setting("workers")))
+	case noteReturned:
+		for queue := range 1 + w.plan.subscribers { // it may be in several: the one whose consumer has gone
+			if w.push.Step(messages.Frees, number, queue, e.At) == nil {
+				if causes := w.push.Returned(past, number, queue, w.takers(queue), e.At); causes != nil && causes[0].Causes != nil {
+					return causes
+				}
+			}
+		}
+	case noteBuried:
+		return lab.All(cannot(), lab.At(0, "after a NACK, ActiveMQ does not try again", "收到 NACK 后，ActiveMQ 不再重试"))
+	case noteDiscarded:
+		return lab.All(cannot(), lab.At(0, "only persistent messages go to ActiveMQ.DLQ", "只有持久消息才会进 ActiveMQ.DLQ").Because(past.Setting("persistent")))
+	case noteWaits:
+		var away lab.Causes
+		w.readers(func(node sim.NodeID, _ *consumer) { away = lab.All(away, past.Between(node, w.broker(), e.At, e.At)) })
+		return lab.All(lab.At(e.At, "the messages that it has fill its memory", "已有的消息占满了它的内存").Because(past.Setting("memory")),
+			lab.At(0, "they come faster than they are consumed", "消息到达的速度超过了消费的速度").Because(messages.Or(away, lab.All(past.Setting("every"), past.Setting("work")))))
+	case noteAnswers:
+		return lab.All(lab.At(e.At, "it is halfway through its work", "它处理到一半了").Because(past.Setting("answers")), w.push.Delivered(past, w.push.Got(e.Node, number, e.At), w.producerOf(number)))
+	case noteAborts:
+		return cannot()
+	}
+	return nil
+}
+
+// whyNode is why a node is in its state.
+func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
+	p, s, c := w.split(node)
+	switch state := w.state(node); {
+	case c != nil:
+		return w.push.Consumer(past, node, w.broker(), past.Last(nil, lab.Noted(node, noteBegins)))
+	case state == stateApart:
+		return w.push.Apart(past, node)
+	case state == stateStuck:
+		return past.Event(past.Last(nil, lab.Noted(w.broker(), noteWaits)))
+	case p != nil:
+		return messages.Progress(past, w.Made[p.member], w.plan.messages)
+	case s == nil:
+		return nil
+	case state == stateIdle:
+		return lab.At(0, "it has no message that waits for anybody", "它那里没有等着谁来取的消息")
+	}
+	if held := w.holds(s.broker); len(held) > 0 && w.Missing(&w.All[held[0]]) > 0 {
+		return lab.At(0, "it still has #%d", "它还留着 #%d", held[0]).Because(w.whyMessage(past, held[0]))
+	}
+	return lab.At(0, "it keeps each message until that is consumed", "每条消息它都要留到被消费为止")
+}
+
+// whyCheck is for the checks that are not about the fate of one message.
+func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
+	switch name {
+	case "shared":
+		return w.push.Hoarded(past, w.broker()+1+sim.NodeID(w.uneven[1]), w.broker()+1+sim.NodeID(w.uneven[0]), w.idleFrom)
+	case "room":
+		return past.Event(past.First(nil, lab.Noted(w.broker(), noteWaits)))
+	case "answered":
+		return w.whyAnswered(past)
+	}
+	return nil
+}
+
+// whyAnswered is why a message has not as many answers as it should.
+func (w *world) whyAnswered(past *lab.Past) lab.Causes {
+	twice, refused, missing := w.misanswered()
+	number := slices.Concat(twice, refused, missing)[0]
+	last := w.about(past, nil, number, noteAnswers)
+	if last == nil {
+		return nil
+	}
+	counts := messages.If(w.plan.answers == alone, lab.At(0, "an answer that is sent alone counts at once, with or without the ACK", "单独发出的应答立即生效，不管有没有确认").Because(past.Setting("answers")))
+	switch {
+	case len(twice) > 0 && w.about(past, last, number, noteAnswers) == nil:
+		return lab.At(last.At, "#%d is answered once, but the broker puts that answer into its queue anew when it reads its disk", "#%d 只应答了一次，但代理重启读盘时，又把这条应答放进了队列", number).
+			OnlyBecause(past.Told(messages.Crash(past, w.broker(), last.At, past.Now())))
+	case len(twice) > 0:
+		return lab.All(past.Told(w.about(past, last, number, noteAnswers)), counts, w.push.Delivered(past, w.push.Got(last.Node, number, last.At), w.producerOf(number)))
+	case len(refused) > 0:
+		return lab.All(counts, w.whyMessage(past, number))
+	}
+	return lab.At(last.At, "the answer of %s to #%d has not come into its queue", "%s 对 #%d 的应答没有进入队列", w.net.Name(last.Node), number).
+		Because(w.push.Hindered(past, last.Node, w.broker(), last.At, past.Now()), messages.If(w.stuck > 0, past.Event(past.Last(nil, lab.Noted(w.broker(), noteWaits)))))
+}
