@@ -4,5 +4,5 @@
 // lab.go has its parameters and presets, world.go the network and what somebody knows
 // who sees all programs, node.go what joins sockets to it, programs.go what each type
 // of program does. view.go puts into words what happens, card.go and metrics.go show
-// it.
+// it, and why.go explains it.
 package zeromq

@@ -58,7 +58,7 @@ func (w *world) world() *lab.World {
 	curves[1].Label = taken
 	world := &lab.World{
 		Net: w.net, End: w.length(),
-		State: w.state, Inspect: w.inspect, Card: w.card, Say: w.say, Trace: w.Trace, Metrics: w.metrics, Checks: w.checks(),
+		State: w.state, Inspect: w.inspect, Card: w.card, Say: w.say, Trace: w.Trace, Metrics: w.metrics, Checks: w.checks(), Why: w.reasons(),
 		Talk: func(t lab.Talk) lab.Dissect {
 			if t.Port < zeromqPort || t.Port >= absentPort {
 				return nil
