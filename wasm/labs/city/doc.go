@@ -10,6 +10,7 @@
 //	node.go       a node, and its agent
 //	customer.go   shop.go  warehouse.go  queue.go: the trades
 //	order.go      an order's ways, as somebody knows them who sees all nodes
+//	why.go        how it came to that
 //	world.go      the network
 //	view.go       the words; card.go and metrics.go: the pictures and figures
 package city

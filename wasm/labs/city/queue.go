@@ -19,6 +19,7 @@ type queue struct {
 	driver.Process[activemq.Conn]
 	w      *world
 	broker *activemq.Broker // nil: its disk cannot be used
+	begun  bool             // what it has found on its disk is told
 }
 
 func (q *queue) Start(h *sim.Host) {
@@ -33,6 +34,7 @@ func (q *queue) Start(h *sim.Host) {
 		MarksOf: func(*sim.Stream) driver.Marks { return frameKinds }}
 	h.Listen(stompclient.Port)
 	q.settle(h)
+	q.begun = true
 }
 
 func (q *queue) Wake(h *sim.Host, t sim.Timer) {
@@ -44,6 +46,9 @@ func (q *queue) Wake(h *sim.Host, t sim.Timer) {
 
 func (q *queue) settle(h *sim.Host) {
 	for e, ok := q.broker.Poll(); ok; e, ok = q.broker.Poll() {
+		if turn, ok := turns[e.Kind]; ok && q.begun && q.w.push.On() {
+			q.w.step(turn, q.w.written(e.Body))
+		}
 		switch e.Kind {
 		case activemq.Send:
 			q.Send(h, e.Conn)
@@ -79,8 +84,9 @@ func (w *world) written(body []byte) int {
 // mailer is the part of a trade that has to do with the queue: it finds it by its agent.
 type mailer struct {
 	stompclient.Client
-	node *node
-	w    *world
+	node      *node
+	w         *world
+	connected bool // as the trail has it
 }
 
 const heartBeatMillis = 1000
@@ -93,6 +99,13 @@ func (m *mailer) connect(h *sim.Host) {
 	}
 	m.Marks = frameKinds
 	m.Dial(h, found[0], stomp.ClientConfig{Host: "queue", HeartBeat: stomp.HeartBeat{SendMillis: heartBeatMillis, WantMillis: heartBeatMillis}})
+}
+
+// follow writes into the trail when a connection opens or ends.
+func (m *mailer) follow(h *sim.Host, e *stomp.Event) {
+	if e.Kind == stomp.Connected || e.Kind == stomp.Over {
+		m.w.push.Connected(h.Self(), m.w.queue(), &m.connected, e.Kind == stomp.Connected)
+	}
 }
 
 // holds are the orders that are in the queue, the oldest first; -1: from outside.

@@ -202,7 +202,7 @@ func printable(s string) string {
 
 // heard is what the queue says.
 func (s *shop) heard(h *sim.Host, e *stomp.Event) {
-	switch e.Kind {
+	switch s.follow(h, e); e.Kind {
 	case stomp.Connected:
 		for _, j := range s.jobs {
 			if !j.written && j.until <= h.Now() {

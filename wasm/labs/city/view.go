@@ -68,7 +68,7 @@ var states = orders.States(lab.Text{En: "has orders in hand", Zh: "手上有订�
 
 func (w *world) world() *lab.World {
 	world := &lab.World{
-		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Talk: talk, Doing: doing, Say: w.say, Adds: w.adds, Trace: w.trace,
+		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Talk: talk, Doing: doing, Say: w.say, Adds: w.adds, Trace: w.trace, Why: w.reasons(),
 		Metrics: w.metrics, Checks: w.checks(), CurveMax: int64(w.plan.customers * w.plan.orders),
 		Curves: []lab.Curve{
 			{ID: "receipts", Label: lab.Text{En: "receipts", Zh: "回执"}, Color: lab.Green, Measure: func() int64 { return int64(w.book.Fates[orders.Placed]) }},

@@ -5,6 +5,7 @@ import (
 
 	"grapevine/protocols/stomp"
 	"grapevine/wasm/driver"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/labs/stompclient"
 	"grapevine/wasm/sim"
 )
@@ -45,10 +46,13 @@ func (p *warehouse) Wake(h *sim.Host, t sim.Timer) {
 }
 
 func (p *warehouse) heard(h *sim.Host, e *stomp.Event) {
-	switch e.Kind {
+	switch p.follow(h, e); e.Kind {
 	case stomp.Connected:
 		_ = p.Machine.Subscribe(int64(h.Now()), "0", queueName, stomp.AckIndividual, stomp.Header{Name: "activemq.prefetchSize", Value: "1"})
 	case stomp.Message:
+		if p.w.push.On() {
+			p.w.step(messages.Gets, p.w.written(e.Frame.Body))
+		}
 		p.inbox = append(p.inbox, e.Frame)
 		p.begin(h)
 	case stomp.Over: // the queue will send again what it has no ACK for
@@ -82,6 +86,7 @@ func (p *warehouse) finish(h *sim.Host) {
 	if done.number >= 0 {
 		p.packed = append(p.packed, done.number)
 		p.w.book.Execute(done.number)
+		p.w.step(messages.Finishes, done.number)
 	}
 	note := notePacked
 	if done.number >= 0 && p.w.book.All[done.number].Executed > 1 {

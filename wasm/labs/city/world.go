@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
@@ -51,6 +52,7 @@ type world struct {
 	made   []int       // by customer: orders of those that were planned
 	struck [][]crash   // by order
 	tally  tally
+	push   messages.Push
 }
 
 // role is one of the city's: it knows what may be ordered of its nodes.
@@ -85,6 +87,7 @@ func (r role) Crash(member int) {
 
 func newWorld(p plan, seed uint64) *world {
 	w := &world{plan: p, net: sim.New(seed), made: make([]int, p.customers), book: orders.NewBook(p.customers * p.orders)}
+	w.push = messages.Push{Trail: messages.Trail{Net: w.net}, Link: p.link, Heartbeat: heartBeatMillis * sim.Millisecond, Client: w.client}
 	counts := [roles]int{p.customers, p.shops, 1, 1}
 	var ids [roles]sim.RoleID
 	for i, count := range counts {
