@@ -33,7 +33,8 @@ type world struct {
 	load  *messages.Load
 	net   *sim.Network
 	lanes [len(systems)]*messages.Lane
-	at    []spot // by role
+	at    []spot         // by role
+	asked *messages.Lane // while a node's state is explained: its lane, of whose messages it speaks
 }
 
 // spot is a role's place: in which lane, and where there.
@@ -62,7 +63,7 @@ func (w *world) lane(node sim.NodeID) (l *messages.Lane, place int) {
 
 func (w *world) world() *lab.World {
 	world := &lab.World{
-		Net: w.net, Card: w.card, Remains: w.card, Adds: w.adds, Metrics: w.metrics, Checks: w.checks(), CurveMax: int64(w.load.Messages),
+		Net: w.net, Card: w.card, Remains: w.card, Adds: w.adds, Metrics: w.metrics, Checks: w.checks(), Why: w.reasons(), CurveMax: int64(w.load.Messages),
 		State:   func(node sim.NodeID) uint8 { l, _ := w.lane(node); return l.World.State(node) },
 		Inspect: func(node sim.NodeID) []lab.Fact { l, _ := w.lane(node); return l.World.Inspect(node) },
 		Say:     func(e *sim.Event) lab.Text { l, _ := w.lane(e.Node); return l.World.Say(e) },
