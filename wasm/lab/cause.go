@@ -101,9 +101,12 @@ func (c Causes) Clauses() (clauses []Clause) {
 // event to the packet or the timer that came just before it: what a node waited for in
 // vain, which rule of its protocol it follows, which setting made it.
 //
-// Each may be nil or return nil, and leaves the answer to Past then. They change nothing,
+// Each may be nil or return nil, and leaves the answer to Past then. They change no run,
 // and say only what the journal, the script or the nodes' memory shows.
 type Reasons struct {
+	// Begin is called before a Past plays the run: that world may write down what only
+	// answers need, and other plays do not pay for it.
+	Begin func()
 	// Event is why it happened. The world may have gone on since.
 	Event func(past *Past, e *sim.Event) Causes
 	// Node is why a node that runs is in its present state, which began with an event of

@@ -36,6 +36,9 @@ func (p *Play) Recall(until sim.Time) *Past {
 	if p.finished {
 		past.steps++ // to find that nothing is left
 	}
+	if begin := again.World.Why.Begin; begin != nil {
+		begin()
+	}
 	net.Journal.Keep(sim.All)
 	net.Journal.OnEvent, net.AfterEvent = past.see, past.afterStep
 	net.Advance(0, 0)

@@ -104,7 +104,7 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 	switch e.Kind {
 	case activemq.Enqueued:
 		m.buried = m.buried || e.Destination == deadLetters
-		if e.Destination == answersName {
+		if e.Destination == answersName && s.begun { // and not once more from its disk
 			m.answers++
 		}
 	case activemq.Returned:

@@ -187,11 +187,28 @@ func talk(t lab.Talk) lab.Dissect {
 
 func (w *world) world(checks ...lab.Check) *lab.World {
 	all := &lab.World{
-		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Remains: w.remains, Talk: talk, Doing: messages.Doing(noteBegins, noteDone, noteCannot), Say: w.say, Trace: w.Trace, Adds: w.adds, Why: w.reasons(),
+		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Remains: w.remains, Talk: talk, Doing: messages.Doing(noteBegins, noteDone, noteCannot), Say: w.say, Trace: w.trace, Adds: w.adds, Why: w.reasons(),
 		Metrics: w.metrics, Checks: checks, CurveMax: int64(w.plan.messages * w.plan.producers * len(w.Groups)), Kinds: w.kinds(),
 		Curves:    w.Curves(),
 		Listeners: []lab.Listener{{Node: w.broker(), Port: stompclient.Port, Name: "STOMP", Web: true}},
 	}
 	all.Outside = func([]string) { w.outside = all }
 	return all
+}
+
+// trace knows the fates that only a broker can give.
+func (w *world) trace(number int) lab.Trace {
+	t := w.Trace(number)
+	if t.Fate.En == "" || w.Missing(&w.All[number]) == 0 {
+		return t
+	}
+	switch b := &w.became[number]; {
+	case b.mistake:
+		t.Fate = lab.Text{En: "goes nowhere: it names no destination", Zh: "哪儿也去不了：它没有写目的地"}
+	case b.buried:
+		t.Fate = lab.Text{En: "among the dead letters", Zh: "成了死信"}
+	case b.discarded:
+		t.Fate = lab.Text{En: "thrown away by the broker", Zh: "被代理丢掉"}
+	}
+	return t
 }

@@ -14,7 +14,7 @@ import (
 // and what the topic has for each subscriber follows.
 
 func (w *world) reasons() lab.Reasons {
-	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+	return lab.Reasons{Begin: w.push.Begin, Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
 }
 
 func (c *consumer) queue() int {

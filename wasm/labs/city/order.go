@@ -5,6 +5,7 @@ import (
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
+	"slices"
 )
 
 // begin writes a new order into the book.
@@ -63,7 +64,7 @@ func (w *world) trace(number int) lab.Trace {
 	if n < 0 || n >= len(w.book.All) {
 		return lab.Trace{}
 	}
-	return lab.Trace{Fate: w.became(&w.book.All[n]), Has: func(e *sim.Event) bool {
+	return lab.Trace{Fate: w.became(n), Has: func(e *sim.Event) bool {
 		for _, c := range w.struck[n] {
 			if e.Kind == sim.KindCrash && e.Node == c.node && e.At == c.at {
 				return true
@@ -73,8 +74,10 @@ func (w *world) trace(number int) lab.Trace {
 	}}
 }
 
-func (w *world) became(o *orders.Order) lab.Text {
-	switch {
+func (w *world) became(n int) lab.Text {
+	broker, ok := w.trade(w.queue()).(*queue)
+	queued := ok && w.net.Up(w.queue()) && slices.Contains(broker.holds(), n)
+	switch o := &w.book.All[n]; {
 	case o.Executed > 1:
 		return lab.Say("packed %d times", "打包了 %d 次", o.Executed)
 	case o.Executed == 1 && o.Fate == orders.Placed:
@@ -83,7 +86,7 @@ func (w *world) became(o *orders.Order) lab.Text {
 		return lab.Text{En: "packed, though its customer was told that it failed", Zh: "已打包，顾客却以为失败了"}
 	case o.Executed == 1:
 		return lab.Text{En: "packed, and its customer does not know yet", Zh: "已打包，顾客还不知道"}
-	case lost(o) && w.over():
+	case lost(o) && w.over() && !queued:
 		return lab.Text{En: "lost: its customer has a receipt, and nobody has the order", Zh: "丢失：顾客有回执，订单却哪儿都没有"}
 	case o.Fate == orders.Placed:
 		return lab.Text{En: "its customer has the receipt, and it waits to be packed", Zh: "顾客有回执，订单等着打包"}

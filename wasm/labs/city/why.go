@@ -14,7 +14,7 @@ import (
 // in the trail and in words it has its number, which is one more.
 
 func (w *world) reasons() lab.Reasons {
-	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyOrder, Check: w.whyCheck}
+	return lab.Reasons{Begin: w.push.Begin, Event: w.whyEvent, Node: w.whyNode, Message: w.whyOrder, Check: w.whyCheck}
 }
 
 // step writes into the trail what the queue or the warehouse has done with an order.

@@ -2,7 +2,6 @@ package compare
 
 import (
 	"slices"
-	"strings"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
@@ -13,12 +12,19 @@ import (
 
 func (w *world) reasons() lab.Reasons {
 	return lab.Reasons{
+		Begin: func() {
+			for _, l := range w.lanes {
+				if begin := l.World.Why.Begin; begin != nil {
+					begin()
+				}
+			}
+		},
 		Event: func(past *lab.Past, e *sim.Event) lab.Causes {
 			if e.Kind != sim.KindNote {
 				return nil
 			}
 			l, _ := w.lane(e.Node)
-			return w.own(l, l.World.Why.Event(past, e))
+			return l.World.Why.Event(past, e)
 		},
 		Node: func(past *lab.Past, node sim.NodeID, since *sim.Event) lab.Causes {
 			l, place := w.lane(node)
@@ -27,7 +33,7 @@ func (w *world) reasons() lab.Reasons {
 			}
 			w.asked = l
 			defer func() { w.asked = nil }()
-			return w.own(l, l.World.Why.Node(past, node, since))
+			return l.World.Why.Node(past, node, since)
 		},
 		Message: w.whyMessage, Check: w.whyCheck,
 	}
@@ -39,22 +45,6 @@ func uncommitted(numbers []int) lab.Causes {
 		return lab.At(0, "it has no record that its consumers have not committed", "它那里没有等着消费者提交的记录")
 	}
 	return lab.At(0, "its consumers have not committed %s yet", "消费者还没有提交 %s", lab.Numbers(numbers))
-}
-
-// own leaves out causes that speak of another lane's nodes: the lanes' notes have the same
-// codes, and one that looks through the journal may take another's for its own.
-func (w *world) own(l *messages.Lane, causes lab.Causes) (own lab.Causes) {
-	for _, c := range causes {
-		foreign := false
-		for i := range systems {
-			foreign = foreign || w.lanes[i] != l && strings.HasPrefix(c.Text.En, systems[i].id+"-")
-		}
-		if !foreign {
-			c.Causes = w.own(l, c.Causes)
-			own = append(own, c)
-		}
-	}
-	return own
 }
 
 // whyMessage is why a message has its fate in the systems where it is not simply done.
@@ -83,7 +73,7 @@ func (w *world) whyIn(past *lab.Past, system, number int) lab.Causes {
 	if again(&l.All[number]) {
 		head = lab.At(0, "in %s #%d is worked on more than once", "在 %s 里，#%d 被处理了不止一次", name, number)
 	}
-	causes := w.own(l, l.World.Why.Message(past, number))
+	causes := l.World.Why.Message(past, number)
 	if systems[system].id == "kafka" && !w.load.Safe { // it names its own labs' settings, which are not here
 		_, broker := w.net.Role(l.Roles[1])
 		if again(&l.All[number]) {

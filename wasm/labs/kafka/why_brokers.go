@@ -26,15 +26,15 @@ func (w *cluster) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteLeads:
 		return w.whyLeads(past, e, at)
 	case noteFollows, noteTruncated:
-		return past.Event(past.Last(e, at.noted(sim.Nobody, noteLeads)))
+		return past.Event(past.Last(e, w.ofPartition(at, sim.Nobody, noteLeads)))
 	case noteInSync:
 		return w.whyInSync(past, e, at)
 	case noteWatermark:
-		if shrinks := past.Last(e, at.noted(e.Node, noteInSync)); shrinks != nil && shrinks.Cause == e.Cause {
+		if shrinks := past.Last(e, w.ofPartition(at, e.Node, noteInSync)); shrinks != nil && shrinks.Cause == e.Cause {
 			return past.Event(shrinks)
 		}
 		return lab.At(e.At, "all in-sync replicas have the records up to there", "所有同步副本都有了这之前的记录").
-			Because(past.Told(past.Last(e, at.noted(sim.Nobody, noteAppended))))
+			Because(past.Told(past.Last(e, w.ofPartition(at, sim.Nobody, noteAppended))))
 	case noteRefused:
 		return lab.All(w.outOfSync(past, e, at), past.Setting("min-insync"))
 	case noteRepeated:
@@ -56,9 +56,16 @@ func (w *cluster) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	return nil
 }
 
-// noted tells a node's notes about a partition, or anybody's.
-func (p partitionID) noted(node sim.NodeID, codes ...uint16) func(*sim.Event) bool {
-	is := lab.Noted(node, codes...)
+// noted is lab.Noted for the cluster's own nodes: other systems may share the network, and
+// their notes the codes.
+func (w *cluster) noted(node sim.NodeID, codes ...uint16) func(*sim.Event) bool {
+	is, end := lab.Noted(node, codes...), w.consumerID(w.plan.consumers)
+	return func(e *sim.Event) bool { return is(e) && e.Node >= w.first && e.Node < end }
+}
+
+// ofPartition tells a node's notes about a partition, or anybody's.
+func (w *cluster) ofPartition(p partitionID, node sim.NodeID, codes ...uint16) func(*sim.Event) bool {
+	is := w.noted(node, codes...)
 	return func(e *sim.Event) bool {
 		topic, partition, _ := unpack(e.Value)
 		return is(e) && topic == int(p.topic) && partition == int32(uint8(p.partition))
@@ -86,7 +93,7 @@ func (w *cluster) unheard(past *lab.Past, node sim.NodeID, from, until sim.Time)
 
 // whyLeads is why a broker has become a partition's leader.
 func (w *cluster) whyLeads(past *lab.Past, e *sim.Event, at partitionID) lab.Causes {
-	before := past.Last(e, at.noted(sim.Nobody, noteLeads))
+	before := past.Last(e, w.ofPartition(at, sim.Nobody, noteLeads))
 	switch {
 	case before == nil:
 		return lab.At(e.At, "the controller chooses it when the topic is made", "创建主题时，控制器选了它")
@@ -153,7 +160,7 @@ func (w *cluster) whyInSync(past *lab.Past, e *sim.Event, at partitionID) (cause
 		case was && !is:
 			causes = lab.All(causes, lab.At(e.At, "%s has not kept up with the leader", "%s 没有跟上主副本", w.net.Name(node)).Because(w.lags(past, node, e.Node, e.At)))
 		case is && !was && node != e.Node:
-			causes = lab.All(causes, lab.At(e.At, "%s has caught up with the leader", "%s 追上了主副本", w.net.Name(node)).Because(past.Told(past.Last(e, at.noted(node, noteAppended)))))
+			causes = lab.All(causes, lab.At(e.At, "%s has caught up with the leader", "%s 追上了主副本", w.net.Name(node)).Because(past.Told(past.Last(e, w.ofPartition(at, node, noteAppended)))))
 		}
 	}
 	return causes
@@ -162,7 +169,7 @@ func (w *cluster) whyInSync(past *lab.Past, e *sim.Event, at partitionID) (cause
 // leaderless is why a partition has no leader now.
 func (w *cluster) leaderless(past *lab.Past, at partitionID) lab.Causes {
 	where, now := w.where(int(at.topic), at.partition), past.Now()
-	last := past.Last(nil, at.noted(sim.Nobody, noteLeads))
+	last := past.Last(nil, w.ofPartition(at, sim.Nobody, noteLeads))
 	if last == nil {
 		return lab.At(0, "partition %s has had no leader yet: the cluster is still coming up", "分区 %s 还没有过主副本：集群还在启动", where)
 	}
@@ -190,7 +197,7 @@ func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab
 	case state == stateLeads:
 		for _, p := range w.brokers.Member(member).broker.Partitions() {
 			if topic := w.topic(p.Topic); p.Leads && topic >= 0 {
-				return past.Event(past.Last(nil, partitionID{uint8(topic), p.Part}.noted(node, noteLeads)))
+				return past.Event(past.Last(nil, w.ofPartition(partitionID{uint8(topic), p.Part}, node, noteLeads)))
 			}
 		}
 	case state == stateFollows:

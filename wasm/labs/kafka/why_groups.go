@@ -49,7 +49,7 @@ func (w *cluster) whyGroupNote(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		return lab.At(e.At, "its session with the coordinator has run out", "它与协调者的会话已超时").OnlyBecause(w.apart(past, e.Node, joined.At, e.At))
 	}
-	causes := past.Event(past.Last(e, ofRecord(w.groupOf(e.Node), noteRebalanced)))
+	causes := past.Event(past.Last(e, w.ofRecord(w.groupOf(e.Node), noteRebalanced)))
 	if e.Code == noteIdle {
 		return lab.All(lab.At(0, "a partition has one owner in a group, and none is left", "一个分区在组里只归一个消费者，已经没有剩下的了").Because(past.Setting("partitions")), causes)
 	}
@@ -58,7 +58,7 @@ func (w *cluster) whyGroupNote(past *lab.Past, e *sim.Event) lab.Causes {
 
 // whyRebalanced is who has come or gone since a group's last generation.
 func (w *cluster) whyRebalanced(past *lab.Past, e *sim.Event, group int) (causes lab.Causes) {
-	before := past.Last(e, ofRecord(group, noteRebalanced))
+	before := past.Last(e, w.ofRecord(group, noteRebalanced))
 	if before == nil {
 		return lab.At(e.At, "the group's first members have joined", "组里的第一批成员加入了")
 	}
@@ -85,24 +85,27 @@ func (w *cluster) whyAgain(past *lab.Past, e *sim.Event) lab.Causes {
 		return nil
 	}
 	number, _, _ := unpack(e.Value)
-	read := ofRecord(number, noteRead)
+	read := w.ofRecord(number, noteRead)
 	first := past.Last(e, func(b *sim.Event) bool {
 		return read(b) && b.Value == e.Value && w.groupOf(b.Node) == w.groupOf(e.Node)
 	})
 	if first == nil {
 		return nil
 	}
-	name := w.net.Name(first.Node)
+	name, began := w.net.Name(first.Node), first.At
+	if taken := past.Last(first, lab.Noted(first.Node, noteTaken)); taken != nil {
+		began = taken.At // it may have lost the partition while it worked
+	}
 	return lab.All(
 		lab.At(first.At, "%s has worked on #%d, but no commit of that reaches the broker", "%s 处理完了 #%d，但这个进度没有提交到代理", name, number).
-			Because(w.apart(past, first.Node, first.At, e.At), past.Setting("commit")),
+			Because(w.apart(past, first.Node, began, e.At), past.Setting("commit")),
 		w.resumes(past, e, "%s goes on from the last offset that was committed", "%s 从最后提交的偏移量接着读"))
 }
 
 // resumes says how the consumer of a note has begun with the record's partition, and why it had to.
 func (w *cluster) resumes(past *lab.Past, e *sim.Event, en, zh string) lab.Causes {
 	number, partition, _ := unpack(e.Value)
-	assigned := past.Last(e, partitionID{w.history.All[number].Topic, partition}.noted(e.Node, noteAssigned))
+	assigned := past.Last(e, w.ofPartition(partitionID{w.history.All[number].Topic, partition}, e.Node, noteAssigned))
 	if assigned == nil {
 		return nil
 	}
@@ -116,7 +119,7 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 	case leader == nil:
 		return w.leaderless(past, at.where())
 	case at.offset < state.Start:
-		started := at.where().noted(sim.Nobody, noteStarted)
+		started := w.ofPartition(at.where(), sim.Nobody, noteStarted)
 		deleted := past.First(nil, func(e *sim.Event) bool { return started(e) && e.Value&unknownOffset > at.offset })
 		if deleted == nil {
 			return nil
@@ -142,12 +145,12 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 // whySkipped is why a group reads on behind a record that it has not worked on; nil if it does not.
 func (w *cluster) whySkipped(past *lab.Past, at write, group int) lab.Causes {
 	members := w.members(group)
-	reads := lab.Noted(sim.Nobody, noteTaken, noteRead)
+	reads := w.noted(sim.Nobody, noteTaken, noteRead)
 	beyond := past.First(past.Find(at.note), func(e *sim.Event) bool {
 		number, partition, offset := unpack(e.Value)
 		return reads(e) && slices.Contains(members, e.Node) && partition == at.partition && offset > at.offset && int(w.history.All[number].Topic) == at.topic
 	})
-	taken := ofRecord(at.number, noteTaken)
+	taken := w.ofRecord(at.number, noteTaken)
 	begun := past.Last(nil, func(e *sim.Event) bool { return taken(e) && slices.Contains(members, e.Node) })
 	if begun != nil && w.plan.commit != commitAfter {
 		stopped := past.Stopped(begun.Node, begun.At, begun.At+w.plan.work(int(begun.Node-w.consumerID(0))))
@@ -180,7 +183,7 @@ func (w *cluster) whyMissed(past *lab.Past, at write, subscriber sim.NodeID) lab
 // whyBehind is why a group has not come to a record yet that it may read.
 func (w *cluster) whyBehind(past *lab.Past, at write, group int, leader sim.NodeID) lab.Causes {
 	members, now, where := w.members(group), past.Now(), w.where(at.topic, at.partition)
-	changes := at.where().noted(sim.Nobody, noteAssigned, noteRevoked, noteLost)
+	changes := w.ofPartition(at.where(), sim.Nobody, noteAssigned, noteRevoked, noteLost)
 	owner := members[0]
 	if w.plan.group(int(owner-w.consumerID(0))) != "" {
 		last := past.Last(nil, func(e *sim.Event) bool { return changes(e) && slices.Contains(members, e.Node) })

@@ -39,7 +39,7 @@ func (w *cluster) whyRecord(past *lab.Past, number int) lab.Causes {
 		return lab.At(w.instant(past, at), "#%d is written a second time, at offset %d", "#%d 又写了一次，在偏移量 %d", number, at.offset).
 			Because(w.sentAgain(past, at), lab.At(0, "the broker cannot tell that it has it already", "代理看不出自己已经有它了").Because(past.Setting("idempotent"), past.Setting("acks")))
 	case m.Again:
-		return w.whyAgain(past, past.Last(nil, ofRecord(number, noteRead)))
+		return w.whyAgain(past, past.Last(nil, w.ofRecord(number, noteRead)))
 	case m.Fate == messages.Waiting && m.Done == 0:
 		return w.whyUnacked(past, at)
 	}
@@ -52,8 +52,8 @@ func (w *cluster) whyRecord(past *lab.Past, number int) lab.Causes {
 }
 
 // ofRecord tells anybody's notes about a record.
-func ofRecord(number int, codes ...uint16) func(*sim.Event) bool {
-	is := lab.Noted(sim.Nobody, codes...)
+func (w *cluster) ofRecord(number int, codes ...uint16) func(*sim.Event) bool {
+	is := w.noted(sim.Nobody, codes...)
 	return func(e *sim.Event) bool { return is(e) && int(e.Value>>32) == number }
 }
 
@@ -88,7 +88,7 @@ func (w *cluster) whyRecordNote(past *lab.Past, e *sim.Event) lab.Causes {
 	if again := w.whyAgain(past, e); again != nil {
 		return again
 	}
-	if begins := past.Last(e, ofRecord(number, noteTaken)); e.Code == noteRead && begins != nil && begins.Node == e.Node {
+	if begins := past.Last(e, w.ofRecord(number, noteTaken)); e.Code == noteRead && begins != nil && begins.Node == e.Node {
 		return past.Event(begins)
 	}
 	for _, at := range w.writesOf(number) {
@@ -106,7 +106,7 @@ func (w *cluster) wrote(past *lab.Past, at write) lab.Causes {
 		return nil
 	}
 	return lab.At(note.At, "%s writes #%d into partition %s", "%s 把 #%d 写进分区 %s", w.net.Name(note.Node), at.number, w.where(at.topic, at.partition)).
-		Because(past.Told(past.Last(note, ofRecord(at.number, noteSent))))
+		Because(past.Told(past.Last(note, w.ofRecord(at.number, noteSent))))
 }
 
 // whyAcked is why a producer takes a record for written; nil if it does not.
@@ -129,7 +129,7 @@ func (w *cluster) whyAcked(past *lab.Past, number int) lab.Causes {
 	if w.plan.produce.Acks != client.AcksAll {
 		return lab.At(w.instant(past, at), "the leader acknowledges #%d without waiting for copies", "主副本不等别人复制就确认了 #%d", number).Because(past.Setting("acks"))
 	}
-	acked := past.Last(nil, ofRecord(number, noteAcked))
+	acked := past.Last(nil, w.ofRecord(number, noteAcked))
 	if sets := w.syncBefore(acked, at.where()); len(sets) > 0 && len(sets[len(sets)-1].replicas) == 1 {
 		return lab.At(m.Settled, "the leader is the only replica in sync, and so waits for nobody", "同步副本只剩主副本自己，它不用等别人").Because(past.Setting("min-insync"))
 	}
@@ -142,14 +142,14 @@ func (w *cluster) whyLost(past *lab.Past, at write) lab.Causes {
 	if note == nil {
 		return nil
 	}
-	leads := at.where().noted(sim.Nobody, noteLeads)
+	leads := w.ofPartition(at.where(), sim.Nobody, noteLeads)
 	without := past.First(note, func(e *sim.Event) bool { return leads(e) && e.Value&unknownOffset <= at.offset })
 	if without == nil {
 		return nil
 	}
 	name := w.net.Name(without.Node)
 	effect := lab.At(without.At, "%s leads partition %s now, and does not have #%d", "%s 成了分区 %s 的主副本，但它没有 #%d", name, w.where(at.topic, at.partition), at.number)
-	appended := at.where().noted(without.Node, noteAppended)
+	appended := w.ofPartition(at.where(), without.Node, noteAppended)
 	if had := past.Last(without, func(e *sim.Event) bool { return e.ID >= note.ID && appended(e) && e.Value&unknownOffset >= at.offset }); had != nil {
 		return effect.Because(lab.At(had.At, "%s has #%d in its memory, but not safe on its disk", "#%[2]d 只在 %[1]s 的内存里，还没有落盘", name, at.number).Because(past.Setting("sync")),
 			past.Stopped(without.Node, had.At, without.At))
@@ -188,7 +188,7 @@ func (w *cluster) whyUnwritten(past *lab.Past, number int) lab.Causes {
 // whyGivenUp is why a producer no longer tries to have a record written.
 func (w *cluster) whyGivenUp(past *lab.Past, number int) lab.Causes {
 	m := &w.history.All[number]
-	if past.Last(nil, ofRecord(number, noteFailed)) == nil {
+	if past.Last(nil, w.ofRecord(number, noteFailed)) == nil {
 		return lab.At(0, "its producer has forgotten #%d", "生产者忘掉了 #%d", number).OnlyBecause(past.Stopped(w.producerOf(number), m.Sent, m.Settled))
 	}
 	return lab.At(m.Settled, "#%d has not been acknowledged in time", "#%d 一直没有得到确认", number).OnlyBecause(w.hindered(past, number, m.Settled))
@@ -204,7 +204,7 @@ func (w *cluster) hindered(past *lab.Past, number int, until sim.Time) (causes l
 	for part := range w.plan.settings.Partitions {
 		at := partitionID{m.Topic, part}
 		during := func(codes ...uint16) *sim.Event {
-			is := at.noted(sim.Nobody, codes...)
+			is := w.ofPartition(at, sim.Nobody, codes...)
 			return past.Last(nil, func(e *sim.Event) bool { return e.At <= until && is(e) })
 		}
 		leader, _ := w.leader(w.plan.topics[m.Topic], part)
@@ -269,7 +269,7 @@ func (w *cluster) whyAborted(past *lab.Past, number int) lab.Causes {
 		causes = past.Setting("aborts")
 	}
 	causes = lab.At(m.Settled, "the transaction of #%d is taken back", "#%d 所在的事务被中止", number).Because(causes)
-	if read := past.First(nil, ofRecord(number, noteRead)); read != nil {
+	if read := past.First(nil, w.ofRecord(number, noteRead)); read != nil {
 		return lab.All(lab.At(read.At, "%s reads #%d without asking how its transaction ends", "%s 不管事务结果如何就读了 #%d", w.net.Name(read.Node), number).Because(past.Setting("isolation")), causes)
 	}
 	return causes
@@ -278,12 +278,12 @@ func (w *cluster) whyAborted(past *lab.Past, number int) lab.Causes {
 // overtaken is why a record was read after a later one of its producer's: of the same key, or else
 // of the same partition.
 func (w *cluster) overtaken(past *lab.Past, number int, ofKey bool) lab.Causes {
-	m, read := &w.history.All[number], past.First(nil, ofRecord(number, noteRead))
+	m, read := &w.history.All[number], past.First(nil, w.ofRecord(number, noteRead))
 	if read == nil {
 		return nil
 	}
 	_, partition, _ := unpack(read.Value)
-	is := lab.Noted(sim.Nobody, noteRead)
+	is := w.noted(sim.Nobody, noteRead)
 	later := past.First(nil, func(e *sim.Event) bool {
 		other, in, _ := unpack(e.Value)
 		return is(e) && e.ID < read.ID && other > number && w.history.All[other].Producer == m.Producer && (ofKey && w.history.All[other].Key == m.Key || !ofKey && in == partition)

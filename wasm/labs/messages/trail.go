@@ -7,9 +7,10 @@ import (
 )
 
 // Trail is what "why?" has to know of brokers and their clients, and no note says: more
-// notes would change the runs' digests. It is written only beside a journal that keeps all.
+// notes would change the runs' digests. It is written only from Begin on.
 type Trail struct {
 	Net   *sim.Network
+	on    bool
 	steps []Step
 }
 
@@ -37,8 +38,11 @@ const (
 	Finishes             // and has worked on it
 )
 
+// Begin is for lab.Reasons.
+func (t *Trail) Begin() { t.on = true }
+
 // On says whether steps are written down.
-func (t *Trail) On() bool { return t.Net.Journal.Level() == sim.All }
+func (t *Trail) On() bool { return t.on }
 
 // Add writes down a step with a message.
 func (t *Trail) Add(is Turn, node, peer sim.NodeID, number, queue int) {

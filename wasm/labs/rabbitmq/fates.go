@@ -24,7 +24,7 @@ const (
 	unroutable      // no queue got it, and nobody knows
 	dropped         // by a limit of its queue, or a consumer that refused it
 	lost            // with a broker, or with a mirror that lacked it
-	refused         // its producer knows that the broker did not take it
+	refused         // no broker has taken it, and its producer waits for that no more
 	rolledBack      // with its transaction
 )
 
@@ -243,7 +243,7 @@ var fateNames = [...]lab.Text{
 	unroutable: {En: "gone: no queue wanted it, and nobody was told", Zh: "没了：没有队列要它，也没人知道"},
 	dropped:    {En: "thrown away by its queue", Zh: "被队列丢掉"},
 	lost:       {En: "lost with a broker", Zh: "随代理一起丢失"},
-	refused:    {En: "refused by the broker, and its producer knows", Zh: "被代理拒绝，生产者知道"},
+	refused:    {En: "given up by its producer: no broker has taken it", Zh: "生产者已放弃：没有代理收下它"},
 	rolledBack: {En: "rolled back with its transaction", Zh: "随事务回滚了"},
 }
 

@@ -15,7 +15,7 @@ import (
 // themselves is in why_cluster.go.
 
 func (w *world) reasons() lab.Reasons {
-	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+	return lab.Reasons{Begin: w.push.Begin, Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
 }
 
 func (w *world) consumerID(member int) sim.NodeID { return w.broker(w.plan.brokers + member) }

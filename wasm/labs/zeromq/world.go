@@ -63,9 +63,10 @@ type world struct {
 	proxies   *sim.Hosts[*node] // nil: none
 	receivers *sim.Hosts[*node]
 	messages.History
-	tally  tally
-	exited []bool     // of the senders' programs
-	tell   *lab.World // its Tell
+	tally   tally
+	dropped []bool     // by number: a socket has thrown it away
+	exited  []bool     // of the senders' programs
+	tell    *lab.World // its Tell
 }
 
 // tally counts what happened beside what the History says.
