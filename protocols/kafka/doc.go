@@ -28,8 +28,8 @@
 //     commit (KIP-939)
 //   - of reading: fetch sessions (KIP-227), followers (KIP-392), topic IDs in
 //     Produce and in offsets
-//   - of the log: message formats before version 2, log append time, tiered
-//     storage, several directories, delete horizons (KIP-534)
+//   - of the log: message formats before version 2, tiered storage, several
+//     directories, delete horizons (KIP-534)
 //   - of the cluster: snapshots of the metadata log (KIP-630), voters that
 //     change (KIP-853), features (KIP-584), racks, the throttle of
 //     reassignments, leaders balanced by themselves, ZooKeeper

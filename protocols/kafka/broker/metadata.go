@@ -21,17 +21,32 @@ import (
 // comes from outside gets LEADER_NOT_AVAILABLE, as from a Kafka with ZooKeeper. The controller's id is that of a
 // broker that sends on what is for the active controller.
 //
-// Versions: Metadata 0 to 12, DescribeCluster 0 to 2, DescribeTopicPartitions 0.
+// There are no ACLs, so who asks what they may do is told: everything.
 //
-// Not done: authorized operations (always "not asked for").
+// Versions: Metadata 0 to 12, DescribeCluster 0 to 2, DescribeTopicPartitions 0.
 
-const noOperations = -1 << 31
+// All that one may do to the cluster and to a topic, as sets of bits by ACL operation.
+const (
+	sharedOperations = 1<<kmsg.ACLOperationCreate | 1<<kmsg.ACLOperationAlter | 1<<kmsg.ACLOperationDescribe |
+		1<<kmsg.ACLOperationDescribeConfigs | 1<<kmsg.ACLOperationAlterConfigs
+	clusterOperations = sharedOperations | 1<<kmsg.ACLOperationClusterAction | 1<<kmsg.ACLOperationIdempotentWrite
+	topicOperations   = sharedOperations | 1<<kmsg.ACLOperationRead | 1<<kmsg.ACLOperationWrite | 1<<kmsg.ACLOperationDelete
+)
+
+// ifAsked is the operations, or the bit that says "not asked for". Who has asked must not
+// get that one: kafka-python takes it for an operation that it does not know, and gives up.
+func ifAsked(asked bool, operations int32) int32 {
+	if asked {
+		return operations
+	}
+	return -1 << 31
+}
 
 func (b *Broker) handleMetadata(now int64, k *call, r *kmsg.MetadataRequest) {
 	answer := r.ResponseKind().(*kmsg.MetadataResponse)
 	answer.ClusterID = &b.config.ClusterID
 	answer.ControllerID = b.controllerForClients(k.conn.listener)
-	answer.AuthorizedOperations = noOperations
+	answer.AuthorizedOperations = ifAsked(r.IncludeClusterAuthorizedOperations, clusterOperations)
 	for _, broker := range b.image.Brokers() {
 		if a, ok := b.address(broker.ID, k.conn.listener); ok {
 			answer.Brokers = append(answer.Brokers, kmsg.MetadataResponseBroker{NodeID: broker.ID, Host: a.Host, Port: int32(a.Port), Rack: a.rack})
@@ -62,7 +77,7 @@ func (b *Broker) handleMetadata(now int64, k *call, r *kmsg.MetadataRequest) {
 				continue
 			}
 			missing := kmsg.NewMetadataResponseTopic()
-			missing.Topic, missing.TopicID, missing.AuthorizedOperations = asked.Topic, asked.TopicID, noOperations
+			missing.Topic, missing.TopicID = asked.Topic, asked.TopicID
 			switch {
 			case asked.Topic == nil:
 				missing.ErrorCode = kerr.UnknownTopicID.Code
@@ -77,13 +92,16 @@ func (b *Broker) handleMetadata(now int64, k *call, r *kmsg.MetadataRequest) {
 			answer.Topics = append(answer.Topics, missing)
 		}
 	}
+	for i := range answer.Topics {
+		answer.Topics[i].AuthorizedOperations = ifAsked(r.IncludeTopicAuthorizedOperations, topicOperations)
+	}
 	b.respond(k, answer)
 }
 
 // describeTopic says who leads a topic's partitions, and where they are.
 func (b *Broker) describeTopic(t *meta.Topic, listener int, version int16) kmsg.MetadataResponseTopic {
 	o := kmsg.NewMetadataResponseTopic()
-	o.Topic, o.TopicID, o.IsInternal, o.AuthorizedOperations = &t.Name, t.ID, internalOf(t.Name) != 0, noOperations
+	o.Topic, o.TopicID, o.IsInternal = &t.Name, t.ID, internalOf(t.Name) != 0
 	o.Partitions = make([]kmsg.MetadataResponseTopicPartition, len(t.Partitions))
 	for i := range t.Partitions {
 		state, p := &t.Partitions[i], &o.Partitions[i]
@@ -143,7 +161,7 @@ func (b *Broker) handleDescribeCluster(k *call, r *kmsg.DescribeClusterRequest) 
 	answer := r.ResponseKind().(*kmsg.DescribeClusterResponse)
 	answer.ClusterID = b.config.ClusterID
 	answer.ControllerID = b.controllerForClients(k.conn.listener)
-	answer.ClusterAuthorizedOperations = noOperations
+	answer.ClusterAuthorizedOperations = ifAsked(r.IncludeClusterAuthorizedOperations, clusterOperations)
 	answer.EndpointType = 1
 	if r.Version >= 1 && r.EndpointType != 1 {
 		answer.ErrorCode = kerr.MismatchedEndpointType.Code
@@ -195,7 +213,7 @@ func (b *Broker) handleDescribeTopicPartitions(k *call, r *kmsg.DescribeTopicPar
 			break
 		}
 		o := kmsg.NewDescribeTopicPartitionsResponseTopic()
-		o.Topic, o.AuthorizedOperations = &name, noOperations
+		o.Topic, o.AuthorizedOperations = &name, topicOperations // here nobody has to ask
 		t := b.image.Topic(name)
 		if t == nil {
 			o.ErrorCode = kerr.UnknownTopicOrPartition.Code

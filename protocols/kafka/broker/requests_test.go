@@ -339,3 +339,31 @@ func TestDescribe(t *testing.T) {
 		t.Error(dirs, err)
 	}
 }
+
+// Who asks what they may do hears the numbers of a Kafka without ACLs, also of a topic
+// that is not there.
+func TestAuthorizedOperations(t *testing.T) {
+	c := start(t, kafkatest.Config{Brokers: 1, Settings: quick})
+	create(t, c, 1, "t", 1, 1)
+	ask := func(r kmsg.Request, version int16) kmsg.Response {
+		answer, err := c.Dial(0).AskAs(r, version)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return answer
+	}
+	for asked, want := range map[bool][2]int32{true: {8096, 3576}, false: {-1 << 31, -1 << 31}} {
+		cluster := ask(&kmsg.DescribeClusterRequest{EndpointType: 1, IncludeClusterAuthorizedOperations: asked}, 1).(*kmsg.DescribeClusterResponse)
+		m := ask(&kmsg.MetadataRequest{
+			Topics: []kmsg.MetadataRequestTopic{{Topic: new("t")}, {Topic: new("unknown")}},
+			IncludeClusterAuthorizedOperations: asked, IncludeTopicAuthorizedOperations: asked,
+		}, 8).(*kmsg.MetadataResponse)
+		got := [4]int32{cluster.ClusterAuthorizedOperations, m.AuthorizedOperations, m.Topics[0].AuthorizedOperations, m.Topics[1].AuthorizedOperations}
+		if got != [4]int32{want[0], want[0], want[1], want[1]} {
+			t.Errorf("asked %v: %v, want %v for the cluster and for topics", asked, got, want)
+		}
+	}
+	if got := ask(&kmsg.DescribeTopicPartitionsRequest{}, 0).(*kmsg.DescribeTopicPartitionsResponse).Topics[0].AuthorizedOperations; got != 3576 {
+		t.Errorf("DescribeTopicPartitions: %d", got)
+	}
+}

@@ -31,7 +31,7 @@
 // and all bytes are safe; seal.go says how, recover.go how a Log is opened
 // after a crash.
 //
-// Left out: message formats before version 2 (refused), log append time,
-// tiered storage, several log directories a broker, and the mark of a clean
-// shutdown: every Open reads the last segment through.
+// Left out: message formats before version 2 (refused), tiered storage,
+// several log directories a broker, and the mark of a clean shutdown: every
+// Open reads the last segment through.
 package log
