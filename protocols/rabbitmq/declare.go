@@ -340,7 +340,7 @@ func (b *Broker) place(by locator, exclusive bool) int {
 func (q *queue) otherThan(m *amqp.QueueDeclare) *amqp.Error {
 	switch {
 	case q.exclusive != m.Exclusive:
-		return amqp.Errorf(amqp.ResourceLocked, "queue '%s' in vhost '%s' was declared otherwise: exclusive or not", q.name, q.vhost.name)
+		return amqp.Errorf(amqp.ResourceLocked, "cannot obtain exclusive access to locked queue '%s' in vhost '%s': it was declared otherwise, exclusive or not", q.name, q.vhost.name)
 	case q.durable != m.Durable:
 		return inequivalent("durable", "queue", q.name, q.vhost, m.Durable, q.durable)
 	case q.autoDelete != m.AutoDelete:

@@ -61,6 +61,7 @@ func TestRefusalsBeginAsRabbitMQs(t *testing.T) {
 		{[]amqp.Method{queue, &amqp.ExchangeDeclare{Exchange: "x", Type: "direct"}, bound, &amqp.ExchangeDelete{Exchange: "x", IfUnused: true}}, "PRECONDITION_FAILED - exchange 'x' in vhost '/' in use"},
 		{[]amqp.Method{queue, &amqp.BasicConsume{Queue: "q"}, &amqp.QueueDelete{Queue: "q", IfUnused: true}}, "PRECONDITION_FAILED - queue 'q' in vhost '/' in use"},
 		{[]amqp.Method{queue, &amqp.BasicConsume{Queue: "q", Exclusive: true}, &amqp.BasicConsume{Queue: "q"}}, "ACCESS_REFUSED - queue 'q' in vhost '/' in exclusive use"},
+		{[]amqp.Method{queue, &amqp.QueueDeclare{Queue: "q", Exclusive: true}}, "RESOURCE_LOCKED - cannot obtain exclusive access to locked queue 'q' in vhost '/'"},
 		{[]amqp.Method{&amqp.ExchangeDelete{Exchange: "amq.direct"}}, "ACCESS_REFUSED - deletion of system exchange 'amq.direct' in vhost '/' not allowed"},
 		{[]amqp.Method{queue, &amqp.QueueBind{Queue: "q"}}, "ACCESS_REFUSED - operation not permitted on the default exchange"},
 		{[]amqp.Method{&amqp.QueueDeclare{Queue: "quorum", Declared: quorum}}, "PRECONDITION_FAILED - invalid property 'non-durable' for queue 'quorum' in vhost '/'"},
