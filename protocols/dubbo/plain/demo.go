@@ -13,6 +13,7 @@ import (
 var greeters = []struct{ service, method, answer string }{
 	{"DemoService", "sayHello", ""},
 	{"DemoService", "hello", ""},
+	{"GreetingsService", "sayHi", ""},
 	{"GreetService", "Greet", "greeting"},
 	{"ExampleService", "Say", "sentence"},
 	{"Greeter", "sayHello", "message"},

@@ -56,24 +56,52 @@ func TestDemo(t *testing.T) {
 		} else {
 			call.SendLast(grpc.Raw("\x0a\x02me"))
 		}
-		got := ""
-		for range 5 {
-			server.Receive(0, client.Output())
-			client.Sent(len(client.Output()))
-			for _, ok := server.Poll(); ok; _, ok = server.Poll() {
-			}
-			client.Receive(0, server.Output())
-			server.Sent(len(server.Output()))
-			for e, ok := client.Poll(); ok; e, ok = client.Poll() {
-				got += string(e.Message) + e.Status.Message
-			}
-		}
-		if got != want {
+		if got, _ := heard(client, server); got != want {
 			t.Errorf("%s: the answer is %q", method, got)
 		}
 	}
 	web := talk(NewJSON(triple.NewServer(triple.Config{}), offer), []byte("POST /org.apache.dubbo.samples.DemoService/sayHello HTTP/1.1\r\nContent-Type: application/json\r\nContent-Length: 9\r\n\r\n[\"dubbo\"]"))
 	if !strings.HasSuffix(web, "\r\n\r\n\"Hello dubbo\"") {
 		t.Errorf("by JSON the answer is %q", web)
+	}
+}
+
+// heard is what a client of gRPC is answered, and whether its call has ended.
+func heard(client *grpc.Conn, server *Conn) (got string, ended bool) {
+	for range 5 {
+		server.Receive(0, client.Output())
+		client.Sent(len(client.Output()))
+		for _, ok := server.Poll(); ok; _, ok = server.Poll() {
+		}
+		client.Receive(0, server.Output())
+		server.Sent(len(server.Output()))
+		for e, ok := client.Poll(); ok; e, ok = client.Poll() {
+			got += string(e.Message) + e.Status.Message
+			ended = ended || e.Kind == grpc.Finished
+		}
+	}
+	return got, ended
+}
+
+// TestHealth: Triple's providers answer gRPC's probes.
+func TestHealth(t *testing.T) {
+	const serving, unknown = "\x08\x01", "\x08\x03"
+	client, server := grpc.NewClient(grpc.Config{}), NewJSON(triple.NewServer(triple.Config{}), offer)
+	for _, c := range []struct{ method, request, want string }{
+		{"Check", "", serving},
+		{"Check", "\x0a\x10grapevine.Orders", serving},
+		{"Check", "\x10\x01\x0a\x12helloworld.Greeter", serving},
+		{"Check", "\x0a\x03tea", "unknown service tea"},
+		{"Watch", "", serving},
+		{"Watch", "\x0a\x03tea", unknown},
+	} {
+		call, err := client.Call(0, "/grpc.health.v1.Health/"+c.method, grpc.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		call.SendLast(grpc.Raw(c.request))
+		if got, ended := heard(client, server); got != c.want || ended != (c.method == "Check") {
+			t.Errorf("%s of %q: the answer is %q, ended: %v", c.method, c.request, got, ended)
+		}
 	}
 }

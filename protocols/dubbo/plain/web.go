@@ -51,6 +51,8 @@ func (w *web) next(in []byte) (call *dubbo.Invocation, answer string, n int, err
 	}
 	i := &dubbo.Invocation{Service: path[0], Method: path[1], Version: m.Get("tri-service-version"), Group: m.Get("tri-service-group")}
 	kind, _, _ := strings.Cut(m.Get("content-type"), ";")
+	kind = strings.ToLower(strings.TrimSpace(kind))
+	isForm := kind == "application/x-www-form-urlencoded"
 	w.proto = kind == "application/proto"
 	switch {
 	case m.Method == "GET":
@@ -62,7 +64,9 @@ func (w *web) next(in []byte) (call *dubbo.Invocation, answer string, n int, err
 			}
 			i.Arguments = []hessian.Value{hessian.Text(r.Text())}
 		}
-	case kind == "application/x-www-form-urlencoded":
+	case isForm && len(m.Body) > 0 && (m.Body[0] == '[' || m.Body[0] == '{'): // curl -d calls everything a form
+		return nil, w.failure(415, "the body is JSON, and the content-type says that it is a form: add -H 'Content-Type: application/json'"), n, nil
+	case isForm:
 		i.Arguments = fields(query + "&" + string(m.Body))
 	case kind != "application/json":
 		return nil, w.failure(415, "the content-type is "+kind+", expected application/json"), n, nil

@@ -57,6 +57,7 @@ func newConn(make func(grpc.Config) *grpc.Conn, config Config) *Conn {
 
 // Exports has a provider's end refuse calls as soon as they begin: missing says what the
 // provider lacks for one, "" if nothing. Their messages need not be Triple's, nor ever end.
+// By the same it answers gRPC's health checks.
 func (c *Conn) Exports(missing func(*dubbo.Invocation) string) { c.missing = missing }
 
 // Call sends a request. Returned tells how it ended. Errors: dubbo.ErrClosed,
@@ -165,6 +166,10 @@ func (c *Conn) happened(e grpc.Event) {
 		return
 	}
 	if e.Call == nil {
+		return
+	}
+	if c.missing != nil && (e.Call.Method == healthCheck || e.Call.Method == healthWatch) {
+		c.health(e)
 		return
 	}
 	id := uint64(e.Call.Stream())
