@@ -8,9 +8,12 @@ export function make(tag, look, ...content) {
   return element;
 }
 
-/** Styles for adoptedStyleSheets: a page's policy may forbid style elements that a script makes. @param {string} text */
-export function sheet(text) {
-  const made = new CSSStyleSheet();
+/**
+ * Styles for adoptedStyleSheets: a page's policy may forbid style elements that a script makes.
+ * @param {string} text @param {typeof window} view whose document they are for: no other takes them
+ */
+export function sheet(text, view = window) {
+  const made = new view.CSSStyleSheet();
   made.replaceSync(text);
   return made;
 }

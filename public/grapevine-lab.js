@@ -11,7 +11,10 @@
 // stands inside the element, a link to the run, is seen where this script is blocked
 // or the lab's frame is.
 
+import { folderOf, heightOf, heights, isOn, linkOf, plain } from "./attributes.js";
 import { sheet } from "./element.js";
+
+export { linkOf };
 
 const script = import.meta.url; // there is none in some bundles: those need the attribute base
 const here = script ? new URL(".", script).href : "";
@@ -44,61 +47,6 @@ const words = {
   },
 };
 
-/** What is shown, and the least height that it needs, in pixels. */
-const heights = new Map([["stage", 240], ["playback", 360], ["all", 640]]);
-
-/**
- * An attribute as it was meant: text programs make quotes and spaces of their
- * own, and a Chinese keyboard writes full-width signs. The engine mends the rest.
- * @param {string} text
- */
-const plain = (text) => text.normalize("NFKC").replace(/[\u200b-\u200f\u2060\ufeff"'“”„‘’]/g, "").trim().toLowerCase();
-
-/** Whether a switch is on: in HTML it is by being there, and templates write "false". @param {string | null} text */
-const isOn = (text) => text !== null && plain(text) !== "false";
-
-/**
- * The link of a run, or what is wrong with the attributes.
- * @param {(name: string) => string | null} attribute
- * @returns {{link: string} | {wrong: "lab" | "seed" | "params" | "show" | "start", detail: string}}
- */
-export function linkOf(attribute) {
-  // People also paste a link to a run, or write the name as that of the lab's lesson, gossip-rumor.
-  const [name, given = ""] = (attribute("lab") ?? "").replace(/^[^]*#/, "").split("?");
-  const spelt = plain(name).replace(/\s*\/\s*/, "/");
-  const lab = spelt.includes("/") ? spelt : spelt.replace("-", "/");
-  if (!/^[a-z0-9-]+\/[a-z0-9-]+$/.test(lab)) return { wrong: "lab", detail: `lab="${attribute("lab") ?? ""}"` };
-  const show = plain(attribute("show") ?? "");
-  if (show && !heights.has(show)) return { wrong: "show", detail: show };
-  const query = [];
-  for (const setting of plain(attribute("params") ?? "").replace(/\s*=\s*/g, "=").split(/[\s,;&、]+/).filter(Boolean)) {
-    const [, name, value] = /^([a-z0-9_-]+)=(\S+)$/.exec(setting) ?? [];
-    if (!name) return { wrong: "params", detail: setting };
-    query.push(`${name}=${encodeURIComponent(value)}`);
-  }
-  const seed = plain(attribute("seed") ?? "");
-  if (seed) {
-    if (!/^\d{1,20}$/.test(seed) || BigInt(seed) >= 2n ** 64n) return { wrong: "seed", detail: seed };
-    query.push(`seed=${seed}`);
-  }
-  const version = plain(attribute("version") ?? "");
-  if (version) query.push(`v=${encodeURIComponent(version)}`);
-  const script = attribute("script");
-  if (script !== null) {
-    // Empty is not absent. A ';' parts the actions, so it stays as it is.
-    query.push(`do=${script.split(";").map((action) => encodeURIComponent(action.trim())).join(";")}`);
-  }
-  const start = plain(attribute("start") ?? "").replace(/^[\d.]+$/, "$&s"); // seconds, as for a film
-  if (start) {
-    if (!/^(\d+(\.\d+)?(h|m|s|ms|us|μs))+$/.test(start)) return { wrong: "start", detail: start };
-    query.push(`t=${start.replace("μ", "u")}`);
-  }
-  // What stands beside a link wins.
-  const set = new Set(query.map((part) => part.split("=")[0]));
-  query.unshift(...given.split("&").filter((part) => part && !set.has(part.split("=")[0])));
-  return { link: query.length > 0 ? `${lab}?${query.join("&")}` : lab };
-}
-
 const Base = globalThis.HTMLElement ?? class {};
 
 class GrapevineLab extends Base {
@@ -108,6 +56,8 @@ class GrapevineLab extends Base {
     super();
     /** @type {IntersectionObserver | null} */
     this.near = null;
+    /** @type {typeof window} where it stands: editors and pop-outs move it into another window than the script's */
+    this.view = window;
     this.wanted = false; // has come near the window once
     this.pending = false;
     /** @type {HTMLIFrameElement | null} */
@@ -166,7 +116,7 @@ class GrapevineLab extends Base {
 
   /** @param {Event} event */
   handleEvent(event) {
-    if (event instanceof MessageEvent) this.#hear(event);
+    if (event.type === "message") this.#hear(/** @type {MessageEvent} */ (event));
     else this.#yield(/** @type {SecurityPolicyViolationEvent} */ (event));
   }
 
@@ -184,7 +134,13 @@ class GrapevineLab extends Base {
     const inside = document.createElement("slot");
     inside.textContent = words.blocked[this.#language()] + origin;
     this.shadowRoot.replaceChildren(inside);
-    this.shadowRoot.adoptedStyleSheets = [sheet(":host { display: block; }")];
+    this.#dress("");
+  }
+
+  /** @param {string} style */
+  #dress(style) {
+    const shadow = /** @type {ShadowRoot} */ (this.shadowRoot);
+    shadow.adoptedStyleSheets = [sheet(`:host { display: block; } :host([hidden]) { display: none; } ${style}`, this.view)];
   }
 
   #language() {
@@ -192,9 +148,11 @@ class GrapevineLab extends Base {
   }
 
   connectedCallback() {
-    addEventListener("message", this);
-    document.addEventListener("securitypolicyviolation", this);
-    this.near = new IntersectionObserver(
+    if (!this.ownerDocument.defaultView) return; // a document that nobody sees
+    this.view = this.ownerDocument.defaultView;
+    this.view.addEventListener("message", this);
+    this.view.addEventListener("securitypolicyviolation", this);
+    this.near = new this.view.IntersectionObserver(
       (entries) => {
         if (!entries.some((e) => e.isIntersecting)) return;
         this.near?.disconnect();
@@ -209,8 +167,8 @@ class GrapevineLab extends Base {
   }
 
   disconnectedCallback() {
-    removeEventListener("message", this);
-    document.removeEventListener("securitypolicyviolation", this);
+    this.view.removeEventListener("message", this);
+    this.view.removeEventListener("securitypolicyviolation", this);
     this.near?.disconnect();
     this.wanted = false;
   }
@@ -231,14 +189,14 @@ class GrapevineLab extends Base {
     this.pending = false;
     const shadow = /** @type {ShadowRoot} */ (this.shadowRoot);
     const lang = this.#language();
-    const height = plain(this.getAttribute("height") ?? "").replace(/[\s;]/g, "");
+    const height = heightOf(this.getAttribute("height") ?? "");
     const show = plain(this.getAttribute("show") ?? "") || "playback";
     const least = heights.get(show) ?? 0;
-    const style = `
-      :host { display: block; contain: content; ${height ? `min-height: 240px; height: ${cssLength(height)};` : `min-height: ${least}px; max-width: 100%; aspect-ratio: 4 / 3;`} }
-      iframe { display: block; width: 100%; height: 100%; border: 0; color-scheme: normal; }
-      p { margin: 0; padding: 16px; font: 14px/1.5 system-ui, sans-serif; border: 1px solid currentColor; }`;
-    shadow.adoptedStyleSheets = [sheet(style)];
+    // The frame fills the element. Its own measures count where the page leaves the element's to what is in it.
+    this.#dress(`
+      :host { contain: content; ${height ? `min-height: 240px; height: ${height};` : `min-height: ${least}px; max-width: 100%; aspect-ratio: 4 / 3;`} }
+      iframe { display: block; width: 720px; min-width: 100%; max-width: 100%; height: 100%; min-height: inherit; border: 0; color-scheme: normal; }
+      p { margin: 0; padding: 16px; font: 14px/1.5 system-ui, sans-serif; border: 1px solid currentColor; }`);
     const run = linkOf((name) => this.getAttribute(name));
     if ("wrong" in run) {
       const message = document.createElement("p");
@@ -260,7 +218,7 @@ class GrapevineLab extends Base {
     const frame = document.createElement("iframe");
     frame.allow = show === "all" ? "fullscreen; clipboard-write" : "fullscreen";
     frame.title = `${words.title[lang]}: ${this.getAttribute("lab")}`;
-    const src = new URL(show === "all" ? "index.html" : "embed.html", new URL(this.getAttribute("base") ?? here, document.baseURI));
+    const src = new URL(show === "all" ? "index.html" : "embed.html", folderOf(this.getAttribute("base") ?? here));
     // It keeps its own origin, for its worker, may open the full page and save a
     // file: nothing else. Within the course's own site a sandbox would hold nothing.
     if (src.origin !== location.origin) {
@@ -283,12 +241,6 @@ for (const name of GrapevineLab.observedAttributes.filter((name) => !(name in Ba
       else this.setAttribute(name, value === true ? "" : value);
     },
   });
-}
-
-/** A bare number means pixels; what is no length is not let into the style. @param {string} height */
-function cssLength(height) {
-  if (/^\d+$/.test(height)) return `${height}px`;
-  return /^\d+(\.\d+)?(px|em|rem|vh|vw|%)$/.test(height) ? height : "auto";
 }
 
 // Once: a page may have both this module and the classic script made of it.

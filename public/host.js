@@ -52,7 +52,8 @@ export function tellHost(event, detail = {}) {
 export function hearHost(controls) {
   if (!framed) return;
   addEventListener("message", ({ source, data }) => {
-    if (source !== parent) return;
+    // A script speaks as its own window, also when it has moved the lab into a frame or a pop-out.
+    if (!source || ![parent, parent.parent, parent.opener].includes(source)) return;
     // What reveal.js tells each frame of a slide.
     if (data === "slide:start" || data === "slide:stop") controls.see(data === "slide:start");
     if (data?.context !== "grapevine") return;

@@ -134,6 +134,36 @@ func TestProperties(t *testing.T) {
 	}
 }
 
+// TestPlaces: the element has a size wherever a page puts it, and works in another document.
+func TestPlaces(t *testing.T) {
+	site, _ := plainServer(t, browser.Built(t, "site"))
+	tab := around(t, site, samples(t, site)+"events.html")
+	tab.Wait(`last("ready")`)
+	tab.Script(`globalThis.place = (style, attributes) => {
+		const box = document.createElement("div"), made = document.createElement("grapevine-lab");
+		box.style = style;
+		Object.assign(made, { lab: "gossip/rumor", ...attributes });
+		document.body.append(box), box.append(made), made.pause();
+		const frame = made.shadowRoot.querySelector("iframe"), found = [frame.offsetWidth, frame.offsetHeight, new URL(frame.src).pathname].join(" ");
+		return box.remove(), found;
+	}, "set"`)
+	for _, c := range []struct{ script, want string }{
+		{`place("width: 900px", { height: "calc(500px - 100px)" })`, "900 400 /embed.html"},
+		{`place("width: 900px", { height: "100%" })`, "900 240 /embed.html"},
+		{`place("width: 900px", { height: "tall" })`, "900 675 /embed.html"},
+		{`place("width: 900px; display: grid; place-items: center", { height: "400" })`, "720 400 /embed.html"},
+		{`place("width: 320px; display: flex", { height: "400 px" })`, "320 400 /embed.html"},
+		{`place("", { hidden: true, base: "` + site + `week.9" })`, "0 0 /week.9/embed.html"},
+		{`place("", { hidden: true, base: "` + site + `week/index.html#gossip/rumor" })`, "0 0 /week/embed.html"},
+		{`(document.body.insertAdjacentElement("afterbegin", document.createElement("iframe")).contentDocument.body.append(lab),
+			lab.link().then((link) => lab.offsetHeight + " " + link))`, "360 gossip/rumor?n=20&seed=7"},
+	} {
+		if got := tab.Script(c.script); got != c.want {
+			t.Errorf("%s is %q, expected %q", c.script, got, c.want)
+		}
+	}
+}
+
 // TestLocked: the visitor plays the run, and whatever would change it says why not.
 func TestLocked(t *testing.T) {
 	site := browser.Serve(t)
