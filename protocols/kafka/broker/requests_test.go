@@ -355,7 +355,7 @@ func TestAuthorizedOperations(t *testing.T) {
 	for asked, want := range map[bool][2]int32{true: {8096, 3576}, false: {-1 << 31, -1 << 31}} {
 		cluster := ask(&kmsg.DescribeClusterRequest{EndpointType: 1, IncludeClusterAuthorizedOperations: asked}, 1).(*kmsg.DescribeClusterResponse)
 		m := ask(&kmsg.MetadataRequest{
-			Topics: []kmsg.MetadataRequestTopic{{Topic: new("t")}, {Topic: new("unknown")}},
+			Topics:                             []kmsg.MetadataRequestTopic{{Topic: new("t")}, {Topic: new("unknown")}},
 			IncludeClusterAuthorizedOperations: asked, IncludeTopicAuthorizedOperations: asked,
 		}, 8).(*kmsg.MetadataResponse)
 		got := [4]int32{cluster.ClusterAuthorizedOperations, m.AuthorizedOperations, m.Topics[0].AuthorizedOperations, m.Topics[1].AuthorizedOperations}
