@@ -42,6 +42,12 @@ func (n *Network) ParseAction(at Time, text string) (Action, error) {
 	return a, fmt.Errorf("%q: expected %s", text, verbs())
 }
 
+// Named returns the node of a name, "broker/2".
+func (n *Network) Named(name string) (NodeID, bool) {
+	span, err := n.parseSpan(name)
+	return span.First, err == nil && n.Name(span.First) == name
+}
+
 // parseSpan reads "role", "role/3" or "role/3-7".
 func (n *Network) parseSpan(s string) (Span, error) {
 	name, members, some := strings.Cut(s, "/")
@@ -135,6 +141,15 @@ func (n *Network) Act(text string) (Action, error) {
 		return a, err
 	}
 	n.script = n.script[:n.done:n.done]
+	return a, n.Schedule(a)
+}
+
+// Insert is Act, but what the script still had to come stays: nothing else is changed.
+func (n *Network) Insert(text string) (Action, error) {
+	a, err := n.ParseAction(n.now+1, text)
+	if err != nil {
+		return a, err
+	}
 	return a, n.Schedule(a)
 }
 

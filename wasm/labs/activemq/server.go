@@ -15,6 +15,7 @@ type server struct {
 	broker  *activemq.Broker // nil: its disk cannot be used
 	next    *activemq.Broker // see heir
 	readers []reader
+	begun   bool // what it has found on its disk is told
 }
 
 func (s *server) Start(h *sim.Host) {
@@ -34,6 +35,7 @@ func (s *server) Start(h *sim.Host) {
 	s.Process = driver.Process[activemq.Conn]{Machine: b, Settle: s.settle, Accept: accept, Window: b.Window, MarksOf: marksOf}
 	h.Listen(stompclient.Port)
 	s.settle(h)
+	s.begun = true
 }
 
 func (w *world) config() activemq.Config {
@@ -91,6 +93,9 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 	if !ok {
 		number = -1
 	}
+	if s.begun && s.w.push.On() {
+		s.step(h, e, number)
+	}
 	if s.follow(e, number); !ok {
 		return
 	}
@@ -99,7 +104,7 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 	switch e.Kind {
 	case activemq.Enqueued:
 		m.buried = m.buried || e.Destination == deadLetters
-		if e.Destination == answersName {
+		if e.Destination == answersName && s.begun { // and not once more from its disk
 			m.answers++
 		}
 	case activemq.Returned:

@@ -77,7 +77,7 @@ func (w *world) trace(number int) lab.Trace {
 
 func (w *world) world() *lab.World {
 	world := &lab.World{
-		Net: w.net, End: w.length(),
+		Net: w.net, End: w.length(), Why: w.reasons(),
 		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Say: w.say, Trace: w.trace, Metrics: w.metrics, Checks: w.checks(),
 		Curves: []lab.Curve{
 			{ID: "orders", Label: lab.Text{En: "orders", Zh: "订单"}, Color: lab.Grey, Measure: func() int64 { return int64(len(w.book.All)) }},
@@ -152,7 +152,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 		return lab.Say("passes over the failure of %s: the program hears nothing of it", "忽略 %s 的失败，程序并不知道", order)
 	case noteFailed:
 		if w.book.All[n].Executed > 0 {
-			return lab.Say("reports %s as failed, although it has been executed %d times", "报告 %s 失败，其实它已经执行了 %d 次", order, w.book.All[n].Executed)
+			return lab.Say("reports %s as failed, although it is executed", "报告 %s 失败，其实它被执行了", order)
 		}
 		return lab.Say("reports %s as failed", "报告 %s 失败", order)
 	case noteNobody:

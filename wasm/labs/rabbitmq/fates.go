@@ -24,7 +24,7 @@ const (
 	unroutable      // no queue got it, and nobody knows
 	dropped         // by a limit of its queue, or a consumer that refused it
 	lost            // with a broker, or with a mirror that lacked it
-	refused         // its producer knows that the broker did not take it
+	refused         // no broker has taken it, and its producer waits for that no more
 	rolledBack      // with its transaction
 )
 
@@ -32,13 +32,15 @@ const (
 type became struct {
 	queues     uint64 // those that got it, by their numbers
 	read       uint64 // those of whose consumers one has worked on it
+	stray      bool   // its routing key is one that no binding is meant for
 	returned   bool
 	unroutable bool
 	dead       bool
 	dropped    bool
 	lost       bool
-	rounds     int // how often it could not be worked on
-	order      int // which of world.orders it belongs to, from 1 on; 0: it is for itself
+	buriedFor  int64 // why it is dead, as in whyDropped
+	rounds     int   // how often it could not be worked on
+	order      int   // which of world.orders it belongs to, from 1 on; 0: it is for itself
 }
 
 // begin writes down a new message and returns its number.
@@ -121,6 +123,7 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 		} else {
 			h.Note(noteLeads, int64(w.queue(e.Queue)))
 		}
+		w.push.Add(messages.Leads, h.Self(), sim.Nobody, 0, w.queue(e.Queue))
 		w.lose(h, s.member, noteLostMirror)
 	case rabbitmq.Synchronised:
 		if e.Node == s.member {
@@ -133,12 +136,26 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 	case rabbitmq.Blocked:
 		messages.TellFull(w.outside, w.net.Name(h.Self()))
 		h.Note(noteBlocks, 0)
-	case rabbitmq.Published, rabbitmq.Delivered, rabbitmq.Acknowledged:
+	case rabbitmq.Published:
 		w.Changed = h.Now()
+	case rabbitmq.Delivered:
+		w.Changed = h.Now()
+		s.step(h, messages.Gives, e)
+	case rabbitmq.Acknowledged:
+		w.Changed = h.Now()
+		s.step(h, messages.Frees, e)
 	default:
 		if number, ok := w.Number(e.Body); ok {
 			w.Changed = h.Now()
 			s.passed(h, e, number)
+		}
+	}
+}
+
+func (s *server) step(h *sim.Host, is messages.Turn, e *rabbitmq.Event) {
+	if w := s.w; w.push.On() {
+		if number, ok := w.Number(e.Body); ok {
+			w.push.Add(is, h.Self(), sim.Nobody, number, slices.Index(w.queues, e.Queue))
 		}
 	}
 }
@@ -155,7 +172,9 @@ func (s *server) passed(h *sim.Host, e *rabbitmq.Event, number int) {
 		}
 		if e.Again {
 			h.Note(noteBack, int64(number))
-		} else if s.w.isUrgent(number) {
+			return
+		}
+		if s.step(h, messages.Keeps, e); s.w.isUrgent(number) {
 			s.hurry(h, e, number)
 		}
 	case rabbitmq.Unroutable:
@@ -164,6 +183,7 @@ func (s *server) passed(h *sim.Host, e *rabbitmq.Event, number int) {
 			h.Note(noteNowhere, int64(number))
 		}
 	case rabbitmq.DeadLettered:
+		b.buriedFor = reasons[e.Reason]
 		h.Note(noteBuried, int64(number))
 	case rabbitmq.Dropped:
 		b.dropped = true
@@ -223,7 +243,7 @@ var fateNames = [...]lab.Text{
 	unroutable: {En: "gone: no queue wanted it, and nobody was told", Zh: "没了：没有队列要它，也没人知道"},
 	dropped:    {En: "thrown away by its queue", Zh: "被队列丢掉"},
 	lost:       {En: "lost with a broker", Zh: "随代理一起丢失"},
-	refused:    {En: "refused by the broker, and its producer knows", Zh: "被代理拒绝，生产者知道"},
+	refused:    {En: "given up by its producer: no broker has taken it", Zh: "生产者已放弃：没有代理收下它"},
 	rolledBack: {En: "rolled back with its transaction", Zh: "随事务回滚了"},
 }
 
