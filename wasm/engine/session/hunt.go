@@ -39,7 +39,7 @@ func (s *Session) beginHunt(name string) *search {
 	if check < 0 || net.Nodes() > maxScoutNodes {
 		return nil
 	}
-	h := &hunt{base: runOf(s.play.Lab, Run(s.play)), check: check, name: name, end: s.scout.end(s.play.Now(), s.play.World.End)}
+	h := &hunt{base: runOf(s.play.Lab, Run(s.play)), check: check, name: name}
 	for i := s.play.World.Spared; i < min(net.Nodes(), lab.MaxCardNodes); i++ {
 		h.nodes = append(h.nodes, net.Name(sim.NodeID(i)))
 	}
@@ -50,6 +50,16 @@ func (s *Session) beginHunt(name string) *search {
 		}
 	}
 	return &search{question: h}
+}
+
+// ready waits for the scout. The lab's own bound is many times later than the run's end: faults
+// drawn from that would make long runs, and other ones for a visitor who asks sooner.
+func (h *hunt) ready(s *Session) bool {
+	if s.scout.busy() {
+		return false
+	}
+	h.end = s.scout.end(s.play.Now(), s.play.World.End)
+	return true
 }
 
 func (h *hunt) over() bool {

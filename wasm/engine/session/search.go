@@ -49,6 +49,9 @@ func (q *search) slice(s *Session) {
 	clock := s.config.Clock
 	begin := clock()
 	if q.began == 0 {
+		if h, hunts := q.question.(*hunt); hunts && !h.ready(s) {
+			return
+		}
 		q.began = begin
 	}
 	for !q.over() && clock() < begin+trialMicros {
