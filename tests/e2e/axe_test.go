@@ -73,7 +73,7 @@ func TestAccessible(t *testing.T) {
 	}
 }
 
-// TestAccessibleElsewhere: nor does it in the catalogue of labs, nor in an embed
+// TestAccessibleElsewhere: nor does it in the catalogue of labs, in an answer, nor in an embed
 // before and after it is started.
 func TestAccessibleElsewhere(t *testing.T) {
 	t.Parallel()
@@ -81,6 +81,7 @@ func TestAccessibleElsewhere(t *testing.T) {
 	for _, look := range []string{"lang=en&theme=light", "lang=zh&theme=dark"} {
 		for _, c := range []struct{ address, first, ready string }{
 			{"?" + look + "#rpc/call", "#all-labs", `document.querySelector("#catalogue a")`},
+			{"?" + look + "#gossip/rumor?k=1&feedback=blind&t=10m", "#caption .why", `document.querySelector(".because li")`},
 			{"embed.html?" + look + "#queue/kafka-replicas", "", `document.querySelector("#legend li")`},
 			{"embed.html?" + look + "#queue/kafka?seed=7", "", `document.querySelector("#poster h1")`},
 			{"embed.html?" + look + "#queue/kafka?seed=7", "#play", `document.querySelector("#legend .cells li")`},

@@ -58,6 +58,24 @@ func All(causes ...Causes) (all Causes) {
 	return all
 }
 
+// If are causes that count only under a condition.
+func If(holds bool, causes ...Causes) Causes {
+	if !holds {
+		return nil
+	}
+	return All(causes...)
+}
+
+// Or are the first causes that are known.
+func Or(causes ...Causes) Causes {
+	for _, c := range causes {
+		if c != nil {
+			return c
+		}
+	}
+	return nil
+}
+
 func (c Cause) is(other Cause) bool { return c.At == other.At && c.Text == other.Text }
 
 // Clause is a cause as it is read: a chain runs down, and causes that share an effect are

@@ -101,6 +101,15 @@ func (p *Past) Find(id sim.EventID) *sim.Event {
 	return nil
 }
 
+// Step is the arrival, the timer or the order on account of which a node said or sent
+// something; an empty event if the journal does not reach there.
+func (p *Past) Step(e *sim.Event) *sim.Event {
+	if step := p.Find(e.Cause); step != nil {
+		return step
+	}
+	return new(sim.Event)
+}
+
 // Last is the latest event before one, or of all if that is nil, of which is says yes;
 // nil if there is none.
 func (p *Past) Last(before *sim.Event, is func(*sim.Event) bool) (found *sim.Event) {
@@ -159,7 +168,7 @@ func (p *Past) WhyNode(node sim.NodeID) Causes {
 	if w.State(node) != p.states[node] {
 		return nil // by the clock or by another node's event: only the lab can know
 	}
-	if step := p.Find(since.Cause); since.At == 0 && (since.Kind == sim.KindStart || step != nil && step.Kind == sim.KindStart) {
+	if since.At == 0 && (since.Kind == sim.KindStart || p.Step(since).Kind == sim.KindStart) {
 		return At(0, "%s begins so, and nothing has changed that", "%s 一开始就是这样，之后没有变过", w.Net.Name(node))
 	}
 	return p.Event(since)

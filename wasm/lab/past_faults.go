@@ -44,6 +44,12 @@ func (p *Past) Crashes(node sim.NodeID, from, until sim.Time) Causes {
 	return p.suffered(node, from, until, "crash")
 }
 
+// LastCrash is a node's latest until an instant; nil if it has had none.
+func (p *Past) LastCrash(node sim.NodeID, until sim.Time) Causes {
+	all := p.Crashes(node, 0, until)
+	return all[max(len(all)-1, 0):]
+}
+
 // SlowDisk is what made a node's disk slow at any instant from one until another.
 func (p *Past) SlowDisk(node sim.NodeID, from, until sim.Time) Causes {
 	return latest(p.suffered(node, from, until, "slow disk"))

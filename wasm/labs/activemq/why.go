@@ -168,9 +168,9 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 	m, now, producer := &w.All[number], past.Now(), w.producerOf(number)
 	q := messages.Queue{ID: queue, Broker: w.broker(), Consumers: w.takers(queue)}
 	if cannot := w.about(past, nil, number, noteCannot); cannot != nil && slices.Contains(q.Consumers, cannot.Node) {
-		return lab.All(past.Event(cannot), messages.If(w.push.AutoAck, past.Setting("ack")),
-			lab.At(0, "no NACK has reached the broker", "代理没有收到 NACK").OnlyBecause(messages.If(!w.push.AutoAck, past.Between(cannot.Node, w.broker(), cannot.At, now))),
-			messages.If(!w.push.AutoAck && w.plan.version == "1.0", lab.At(0, "it has no NACK to say so", "它没有 NACK 可用，无法告诉代理").Because(past.Setting("version"))))
+		return lab.All(past.Event(cannot), lab.If(w.push.AutoAck, past.Setting("ack")),
+			lab.At(0, "no NACK has reached the broker", "代理没有收到 NACK").OnlyBecause(lab.If(!w.push.AutoAck, past.Between(cannot.Node, w.broker(), cannot.At, now))),
+			lab.If(!w.push.AutoAck && w.plan.version == "1.0", lab.At(0, "it has no NACK to say so", "它没有 NACK 可用，无法告诉代理").Because(past.Setting("version"))))
 	}
 	came := w.came(past, number)
 	if came == 0 {
@@ -178,7 +178,7 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 		if waits := past.Last(nil, lab.Noted(w.broker(), noteWaits)); w.stuck > 0 && causes[0].Causes == nil {
 			return lab.At(0, "the broker takes nothing more for now", "代理暂时不再接收消息").Because(past.Event(waits))
 		}
-		return lab.All(causes, messages.If(!w.plan.receipts && messages.Severed(w.net, producer, w.broker(), m.Sent, now),
+		return lab.All(causes, lab.If(!w.plan.receipts && messages.Severed(w.net, producer, w.broker(), m.Sent, now),
 			lab.At(m.Sent, "its producer waits for no receipt, and sends nothing again", "生产者不等回执，也就不会重发").Because(messages.Setting(past, "receipts"))))
 	}
 	if queue > 0 && w.push.Step(messages.Keeps, number, queue, now) == nil {
@@ -204,8 +204,8 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 	}
 	crash := past.Told(messages.Crash(past, w.broker(), came, now))
 	memory := lab.At(came, "the broker keeps #%d in its memory only", "代理只把 #%d 放在内存里", number).
-		OnlyBecause(messages.If(!w.plan.persistent, messages.Setting(past, "persistent")), messages.If(!w.plan.store, past.Setting("store")))
-	return messages.If(crash != nil, messages.Or(memory, lab.At(came, "the broker takes #%d, and does not get it onto its disk in time", "代理收下 #%d，却没来得及落盘", number)), crash)
+		OnlyBecause(lab.If(!w.plan.persistent, messages.Setting(past, "persistent")), lab.If(!w.plan.store, past.Setting("store")))
+	return lab.If(crash != nil, lab.Or(memory, lab.At(came, "the broker takes #%d, and does not get it onto its disk in time", "代理收下 #%d，却没来得及落盘", number)), crash)
 }
 
 // came is when the broker last took a message; 0 if it has not.
@@ -246,15 +246,15 @@ func (w *world) swept(past *lab.Past, number, queue int) lab.Causes {
 // whyUncopied is why a subscriber has not worked on a message that no durable subscription keeps for it.
 func (w *world) whyUncopied(past *lab.Past, number int, q messages.Queue, came sim.Time) lab.Causes {
 	node, now := q.Consumers[0], past.Now()
-	name, durable := w.net.Name(node), messages.If(!w.plan.durable,
+	name, durable := w.net.Name(node), lab.If(!w.plan.durable,
 		lab.At(0, "the topic keeps nothing for a subscriber that is away", "订阅者不在时，主题不替它保留消息").Because(past.Setting("durable")))
 	admitted := w.push.Latest(came, func(s *messages.Step) bool { return s.Is == messages.Admits && s.Peer == node })
 	give := w.push.Step(messages.Gives, number, q.ID, now)
 	if admitted == nil || admitted.At == came && give == nil {
 		return lab.At(came, "#%d comes to the topic before %s has subscribed", "#%d 到达主题时，%s 还没有订阅", number, name).
-			Because(messages.Or(messages.If(w.client(node).Comes > 0, past.Setting("late")), past.Between(node, w.broker(), 0, came)))
+			Because(lab.Or(lab.If(w.client(node).Comes > 0, past.Setting("late")), past.Between(node, w.broker(), 0, came)))
 	}
-	ends := messages.Or(past.Told(messages.Crash(past, node, admitted.At, now)), past.Told(messages.Crash(past, w.broker(), admitted.At, now)))
+	ends := lab.Or(past.Told(messages.Crash(past, node, admitted.At, now)), past.Told(messages.Crash(past, w.broker(), admitted.At, now)))
 	if closed := w.push.Latest(now, func(s *messages.Step) bool { return s.Is == messages.Closes && s.Node == node && s.At >= admitted.At }); ends == nil && closed != nil {
 		ends = w.push.Closed(past, closed)
 	}
@@ -313,7 +313,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		var away lab.Causes
 		w.readers(func(node sim.NodeID, _ *consumer) { away = lab.All(away, past.Between(node, w.broker(), e.At, e.At)) })
 		return lab.All(lab.At(e.At, "the messages that it has fill its memory", "已有的消息占满了它的内存").Because(past.Setting("memory")),
-			lab.At(0, "they come faster than they are consumed", "消息到达的速度超过了消费的速度").Because(messages.Or(away, lab.All(past.Setting("every"), past.Setting("work")))))
+			lab.At(0, "they come faster than they are consumed", "消息到达的速度超过了消费的速度").Because(lab.Or(away, lab.All(past.Setting("every"), past.Setting("work")))))
 	case noteAnswers:
 		return lab.All(lab.At(e.At, "it is halfway through its work", "它处理到一半了").Because(past.Setting("answers")), w.push.Delivered(past, w.push.Got(e.Node, number, e.At), w.producerOf(number)))
 	case noteAborts:
@@ -366,7 +366,7 @@ func (w *world) whyAnswered(past *lab.Past) lab.Causes {
 	if last == nil {
 		return nil
 	}
-	counts := messages.If(w.plan.answers == alone, lab.At(0, "an answer that is sent alone counts at once, with or without the ACK", "单独发出的应答立即生效，不管有没有确认").Because(past.Setting("answers")))
+	counts := lab.If(w.plan.answers == alone, lab.At(0, "an answer that is sent alone counts at once, with or without the ACK", "单独发出的应答立即生效，不管有没有确认").Because(past.Setting("answers")))
 	switch {
 	case len(twice) > 0 && w.about(past, last, number, noteAnswers) == nil:
 		return lab.At(last.At, "#%d is answered once, but the broker puts that answer into its queue anew when it reads its disk", "#%d 只应答了一次，但代理重启读盘时，又把这条应答放进了队列", number).
@@ -377,5 +377,5 @@ func (w *world) whyAnswered(past *lab.Past) lab.Causes {
 		return lab.All(counts, w.whyMessage(past, number))
 	}
 	return lab.At(last.At, "the answer of %s to #%d has not come into its queue", "%s 对 #%d 的应答没有进入队列", w.net.Name(last.Node), number).
-		Because(w.push.Hindered(past, last.Node, w.broker(), last.At, past.Now()), messages.If(w.stuck > 0, past.Event(past.Last(nil, lab.Noted(w.broker(), noteWaits)))))
+		Because(w.push.Hindered(past, last.Node, w.broker(), last.At, past.Now()), lab.If(w.stuck > 0, past.Event(past.Last(nil, lab.Noted(w.broker(), noteWaits)))))
 }

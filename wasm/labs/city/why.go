@@ -79,12 +79,12 @@ func (w *world) whyWaits(past *lab.Past, n int) lab.Causes {
 	o, now := &w.book.All[n], past.Now()
 	customer, call := sim.NodeID(o.Client), last(past, nil, n, notePlaces, noteAgain)
 	if call == nil || w.state(customer) == orders.Waits && len(w.node(customer).find(serviceShop)) == 0 {
-		return messages.Or(w.unfound(past, customer, now), w.unfound(past, customer, o.Begun), past.Stopped(customer, now, now))
+		return lab.Or(w.unfound(past, customer, now), w.unfound(past, customer, o.Begun), past.Stopped(customer, now, now))
 	}
 	shop := sim.NodeID(call.Value >> 32)
 	causes := lab.At(call.At, "%s calls %s, and has no answer yet", "%s 调用 %s，还没有得到应答", w.net.Name(customer), w.net.Name(shop)).
-		Because(messages.Or(past.Between(customer, shop, call.At, now), w.atShop(past, shop, n)))
-	return lab.All(causes, messages.If(call.Code == noteAgain, past.WhyEvent(call)))
+		Because(lab.Or(past.Between(customer, shop, call.At, now), w.atShop(past, shop, n)))
+	return lab.All(causes, lab.If(call.Code == noteAgain, past.WhyEvent(call)))
 }
 
 // atShop is why a shop that runs still has an order; nil if it has not.
@@ -102,7 +102,7 @@ func (w *world) atShop(past *lab.Past, node sim.NodeID, n int) lab.Causes {
 		return lab.At(wrote.At, "%s has written #%d, and waits for the queue to confirm it", "%s 已经写出 #%d，在等队列确认", name, n+1).Because(w.push.Hindered(past, node, w.queue(), wrote.At, now))
 	}
 	if s.jobs[i].until > now || w.net.Paused(node) {
-		return lab.At(0, "%s is still at work on #%d", "%s 还在处理 #%d", name, n+1).Because(messages.Or(past.Stopped(node, now, now), past.Setting("work")))
+		return lab.At(0, "%s is still at work on #%d", "%s 还在处理 #%d", name, n+1).Because(lab.Or(past.Stopped(node, now, now), past.Setting("work")))
 	}
 	return lab.At(0, "%s cannot write #%d into the queue", "%s 没法把 #%d 写进队列", name, n+1).Because(w.push.Apart(past, node))
 }
@@ -135,7 +135,7 @@ func (w *world) whyUnpacked(past *lab.Past, n int) lab.Causes {
 	if crash := messages.Crash(past, takes.Node, takes.At, now); crash != nil {
 		causes = lab.At(takes.At, "%s takes #%d, and does not get it into the queue", "%s 接下 #%d，却没能把它写进队列", w.net.Name(takes.Node), n+1).Because(past.Told(crash))
 	}
-	return lab.All(causes, messages.If(w.plan.early,
+	return lab.All(causes, lab.If(w.plan.early,
 		lab.At(takes.At, "the shop gives the receipt before the queue has the order, so the customer does not ask again", "队列还没收到订单，商店就给了回执，顾客也就不会再下单").Because(past.Setting("answer"))))
 }
 
@@ -172,9 +172,9 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 			})))
 	case noteAvoids:
 		from := max(0, e.At-sim.Time(2*w.first[roles])*w.plan.period) // each is probed in turn
-		causes := messages.Or(past.Between(e.Node, other, e.At, e.At), past.Between(e.Node, other, from, e.At))
+		causes := lab.Or(past.Between(e.Node, other, e.At, e.At), past.Between(e.Node, other, from, e.At))
 		for prober := sim.NodeID(0); causes == nil && w.has(prober); prober++ {
-			causes = messages.If(prober != other, past.Between(prober, other, from, e.At))
+			causes = lab.If(prober != other, past.Between(prober, other, from, e.At))
 		}
 		return lab.At(e.At, "a probe of %s has gone unanswered", "对 %s 的探测没有得到应答", w.net.Name(other)).Because(causes)
 	case noteParts:
@@ -191,20 +191,20 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 func (w *world) whyOrderNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	switch e.Code {
 	case notePlaces:
-		return messages.Or(messages.Ordered(past, e), lab.At(e.At, "it places one order after the other, at the shops that it knows in turn", "它一份接一份地下订单，轮流找它知道的商店"))
+		return lab.Or(messages.Ordered(past, e), lab.At(e.At, "it places one order after the other, at the shops that it knows in turn", "它一份接一份地下订单，轮流找它知道的商店"))
 	case noteAgain:
 		return w.unanswered(past, e, n)
 	case noteFailed:
 		return lab.All(w.unanswered(past, e, n), lab.At(0, "it asks no more shops", "它不再找别的商店").Because(past.Setting("retries")))
 	case noteReceipt:
-		return lab.All(past.Told(last(past, e, n, noteTakes)), messages.If(!w.plan.early, past.Told(last(past, e, n, noteKeeps))), past.Setting("answer"))
+		return lab.All(past.Told(last(past, e, n, noteTakes)), lab.If(!w.plan.early, past.Told(last(past, e, n, noteKeeps))), past.Setting("answer"))
 	case noteTakes:
 		return past.Event(past.Last(e, func(b *sim.Event) bool {
 			return lab.Noted(sim.Nobody, notePlaces, noteAgain)(b) && b.Value == about(n, e.Node)
 		}))
 	case noteStops:
 		if takes := last(past, e, n, noteTakes); takes != nil {
-			return messages.Or(past.Event(past.First(takes, func(b *sim.Event) bool {
+			return lab.Or(past.Event(past.First(takes, func(b *sim.Event) bool {
 				return b.ID < e.ID && lab.Noted(sim.Nobody, noteAgain, noteFailed)(b) && orders.Noted(b) == n
 			})), lab.At(e.At, "the call is over before the order is in the queue", "订单还没写进队列，调用就结束了").Because(past.Setting("timeout")))
 		}
@@ -281,7 +281,7 @@ func (w *world) unanswered(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	}
 	causes := past.Between(e.Node, shop, call.At, e.At)
 	if takes := last(past, e, n, noteTakes); causes == nil && takes != nil && takes.At >= call.At && !w.plan.early {
-		causes = messages.Or(messages.If(w.plan.work >= w.plan.timeout, past.Setting("work")),
+		causes = lab.Or(lab.If(w.plan.work >= w.plan.timeout, past.Setting("work")),
 			lab.At(0, "a shop answers only when the queue has confirmed the order", "商店要等队列确认了订单才应答").Because(w.push.Hindered(past, shop, w.queue(), takes.At, e.At)))
 	}
 	if causes == nil {
@@ -290,7 +290,7 @@ func (w *world) unanswered(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	if past.Stopped(shop, call.At, call.At) != nil {
 		causes = lab.All(causes, lab.At(call.At, "no gossip has told it of that yet", "Gossip 还没有把这件事告诉它").Because(past.Setting("period")))
 	}
-	return lab.At(call.At, "its call of %s gets no answer in time", "它对 %s 的调用没有及时得到应答", w.net.Name(shop)).Because(causes, messages.If(e.At-call.At >= w.plan.timeout, past.Setting("timeout")))
+	return lab.At(call.At, "its call of %s gets no answer in time", "它对 %s 的调用没有及时得到应答", w.net.Name(shop)).Because(causes, lab.If(e.At-call.At >= w.plan.timeout, past.Setting("timeout")))
 }
 
 // whyNode is why a node is in its state.
@@ -311,7 +311,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 		if len(t.jobs) == 0 && t.node.away {
 			return past.Event(past.Last(nil, lab.Noted(node, noteCloses)))
 		}
-		return messages.If(len(t.jobs) == 0, lab.At(0, "no call of a customer's is with it just now", "此刻没有顾客的调用在它这里"))
+		return lab.If(len(t.jobs) == 0, lab.At(0, "no call of a customer's is with it just now", "此刻没有顾客的调用在它这里"))
 	case *queue:
 		if held := t.holds(); len(held) > 0 && held[0] >= 0 {
 			return lab.At(0, "it keeps #%d until the warehouse has acknowledged it", "它要把 #%d 留到仓库确认为止", held[0]+1).
@@ -332,5 +332,5 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	_, n := w.book.Longest(past.Now())
 	o := &w.book.All[n]
 	customer, at := sim.NodeID(o.Client), min(o.Begun+orders.MaxWait, past.Now())
-	return messages.Or(past.Stopped(customer, o.Begun, at), w.unfound(past, customer, at), past.Event(last(past, nil, n, noteAgain, noteFailed)), w.whyOrder(past, n+1))
+	return lab.Or(past.Stopped(customer, o.Begun, at), w.unfound(past, customer, at), past.Event(last(past, nil, n, noteAgain, noteFailed)), w.whyOrder(past, n+1))
 }

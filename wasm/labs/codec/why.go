@@ -36,7 +36,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		return past.Event(past.Last(e, lab.Noted(e.Node, noteUpdated)))
 	case noteReads:
-		return w.reading(past, orders.Step(past, e))
+		return w.reading(past, past.Step(e))
 	case noteUnanswered:
 		if c := w.call(past, int(e.Node), w.about(e), e.At); c != nil {
 			return c.TimedOut("")

@@ -63,7 +63,7 @@ func (w *world) whyMessage(past *lab.Past, number int) (causes lab.Causes) {
 			done = lab.All(done, lab.At(m.Done, "in %s a consumer is done with #%d, %v after it was sent", "在 %s 里，#%d 发出 %v 后处理完", systems[i].name, number, m.Done-m.Sent))
 		}
 	}
-	return messages.Or(causes, done)
+	return lab.Or(causes, done)
 }
 
 // whyIn is why a system has not worked on a message, or more than once.
@@ -121,5 +121,5 @@ func (w *world) whyOvertaken(past *lab.Past, system, number int) lab.Causes {
 	}
 	return lab.At(l.All[later].Done, "in %s #%d is done before #%d, which has the same key", "在 %s 里，#%d 比同一个键的 #%d 先处理完", systems[system].name, later, number).Because(
 		lab.At(m.Done, "%[2]s is late with #%[1]d", "#%d 在 %s 里被耽误了", number, systems[system].name).OnlyBecause(held),
-		messages.If(systems[system].id != "kafka" && w.load.Consumers > 1, lab.At(0, "%s knows no keys: any consumer may get any message", "%s 不看键：哪条消息都可能交给任何一个消费者", systems[system].name)))
+		lab.If(systems[system].id != "kafka" && w.load.Consumers > 1, lab.At(0, "%s knows no keys: any consumer may get any message", "%s 不看键：哪条消息都可能交给任何一个消费者", systems[system].name)))
 }

@@ -126,11 +126,11 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		return past.Event(past.Last(e, lab.Noted(sim.Nobody, noteListed)))
 	case noteUnlisted:
-		if step := orders.Step(past, e); step.Kind != sim.KindDeliver || step.Peer != w.provider(n) {
+		if step := past.Step(e); step.Kind != sim.KindDeliver || step.Peer != w.provider(n) {
 			return lab.At(e.At, "its lease of %v ends without a heartbeat", "%v 的租约到期，一直没有心跳", lease).Because(past.Silence(e.Node, w.provider(n), e.At))
 		}
 	case noteStarts:
-		if orders.Step(past, e).Kind == sim.KindWake {
+		if past.Step(e).Kind == sim.KindWake {
 			return lab.At(e.At, "%s has waited in the queue, and a thread is free now", "%s 一直在排队，现在有线程空出来了", orders.Name(n)).Because(past.Setting("threads"))
 		}
 	case noteExecutes:

@@ -188,22 +188,6 @@ func stoppedNow(past *lab.Past, node sim.NodeID) lab.Causes {
 	return past.Stopped(node, past.Now(), past.Now())
 }
 
-// lastCrash is a node's latest crash; nil if it has had none.
-func lastCrash(past *lab.Past, node sim.NodeID) lab.Causes {
-	for _, a := range slices.Backward(past.World().Net.FaultsOf(node, 0, past.Now())) {
-		if a.Verb() == "crash" {
-			return lab.At(a.At, "%s crashes", "%s 崩溃", past.World().Net.Name(node))
-		}
-	}
-	return nil
-}
-
-// byTimer reports whether a node did something of its own accord.
-func byTimer(past *lab.Past, e *sim.Event) bool {
-	step := past.Find(e.Cause)
-	return step != nil && step.Kind == sim.KindWake
-}
-
 // firstNode is the first of which is says yes among those that have not crashed.
 func firstNode(net *sim.Network, is func(sim.NodeID) bool) (sim.NodeID, bool) {
 	for node := range sim.NodeID(net.Nodes()) {

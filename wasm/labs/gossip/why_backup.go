@@ -90,7 +90,7 @@ func (b *backed) unopposed(past *lab.Past, before *sim.Event) lab.Causes {
 
 func (b *backed) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	name := past.World().Net.Name
-	if e.Kind == sim.KindSend && byTimer(past, e) {
+	if e.Kind == sim.KindSend && past.Step(e).Kind == sim.KindWake {
 		if uint8(e.Code) == kindRumor {
 			return lab.At(0, "%s tells its rumour to one other node a period", "%s 每个周期把谣言告诉一个节点", name(e.Node)).Because(past.Event(lastChange(past, e.Node, e)))
 		}

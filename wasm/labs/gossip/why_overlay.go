@@ -50,7 +50,7 @@ func (m *multicast) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	switch {
 	case e.Kind == sim.KindNote && e.Code == noteHears:
 		return m.wayOf(past, e, int(e.Value>>32))
-	case e.Kind == sim.KindNote && byTimer(past, e):
+	case e.Kind == sim.KindNote && past.Step(e).Kind == sim.KindWake:
 		return lab.At(0, "the source sends one message after the other", "源头一条接一条地发消息").Because(past.Setting("interval"))
 	case e.Kind == sim.KindSend:
 		payload, _ := past.World().Net.Journal.Payload(e.ID)
@@ -98,7 +98,7 @@ func (m *multicast) whyLacks(past *lab.Past, node sim.NodeID, id int) lab.Causes
 	name, c := nodeName(node), &m.config
 	lacks := lab.At(0, "%s does not have #%d", "%s 没有 #%d", name, id+1)
 	if had := past.Last(nil, gets(node, id)); had != nil {
-		return lacks.Because(lab.At(had.At, "%s hears it, but keeps it only in memory", "%s 听到过，但只记在内存里", name).Because(lastCrash(past, node)))
+		return lacks.Because(lab.At(had.At, "%s hears it, but keeps it only in memory", "%s 听到过，但只记在内存里", name).Because(past.LastCrash(node, past.Now())))
 	}
 	if stopped := stoppedNow(past, node); stopped != nil {
 		return lacks.Because(stopped)

@@ -46,7 +46,7 @@ func (p *population) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		return p.whyRemoved(past, e)
 	case e.Kind == sim.KindNote:
 		return p.whyKnows(past, e.Node, &sim.Event{ID: e.ID + 1})
-	case e.Kind != sim.KindSend || !byTimer(past, e):
+	case e.Kind != sim.KindSend || past.Step(e).Kind != sim.KindWake:
 		return nil
 	case gossip.RumorType(e.Code) == gossip.RumorPush:
 		return lab.At(0, "%s has the news, and tells others once a period", "%s 知道消息，每个周期都去告诉别人", p.net.Name(e.Node)).Because(p.whyKnows(past, e.Node, e))
@@ -66,7 +66,7 @@ func (p *population) whyKnows(past *lab.Past, node sim.NodeID, before *sim.Event
 		switch {
 		case note != nil:
 			hops = note.Value
-		case before != nil && lastCrash(past, node) != nil: // what it remembers may be of a later life
+		case before != nil && past.LastCrash(node, past.Now()) != nil: // what it remembers may be of a later life
 			return passedOn(past, "#1", way, nil)
 		}
 		origin := lab.At(0, "the news begins at %s", "消息从 %s 开始", p.net.Name(0))
@@ -119,7 +119,7 @@ func (p *population) whyDeaf(past *lab.Past, node sim.NodeID) lab.Causes {
 	name, c := p.net.Name(node), &p.config
 	s := search{past: past, carries: bringsNews}
 	var forgot lab.Causes
-	if crash := lastCrash(past, node); crash != nil {
+	if crash := past.LastCrash(node, past.Now()); crash != nil {
 		if heard := past.Last(nil, lab.Noted(node, noteHeard)); heard != nil {
 			forgot, s.since = lab.At(heard.At, "%s hears it, but keeps it only in memory", "%s 听到过，但只记在内存里", name).Because(crash), heard.At
 		} else if past.Find(1) == nil {
@@ -196,7 +196,7 @@ func (p *population) stuckInViews(s search, node sim.NodeID) lab.Causes {
 		case coming == nil && p.is(gossip.Infective)(h.from) && !p.hasPassed(h):
 			coming = lab.At(0, "%s spreads it, and has not come to %s yet", "%s 正在传播，还没轮到 %s", from, to).Because(stoppedNow(past, h.from))
 		case stuck == nil && !p.knows(h.from):
-			stuck = lab.At(0, "%s, which knows %s, has forgotten the news", "认识 %[2]s 的 %[1]s 已经忘了消息", from, to).Because(lastCrash(past, h.from))
+			stuck = lab.At(0, "%s, which knows %s, has forgotten the news", "认识 %[2]s 的 %[1]s 已经忘了消息", from, to).Because(past.LastCrash(h.from, past.Now()))
 		}
 	}
 	switch {

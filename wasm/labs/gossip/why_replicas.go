@@ -59,10 +59,10 @@ func (r *replicas) wayOf(past *lab.Past, note *sim.Event, packed int64) lab.Caus
 func (r *replicas) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	name := past.World().Net.Name
 	switch {
-	case e.Kind == sim.KindSend && byTimer(past, e):
+	case e.Kind == sim.KindSend && past.Step(e).Kind == sim.KindWake:
 		return lab.At(0, "once a period %s opens an exchange with partners picked by chance", "%s 每个周期随机找伙伴交换一次数据", name(e.Node))
 	case e.Kind != sim.KindNote:
-	case e.Code == noteWrite && byTimer(past, e):
+	case e.Code == noteWrite && past.Step(e).Kind == sim.KindWake:
 		return lab.At(0, "it is one of the writes that the lab makes by itself", "这是实验自己安排的一次写入").Because(past.Setting("writes"), past.Setting("updates"))
 	case e.Code == noteTook:
 		return r.wayOf(past, e, e.Value)
@@ -118,7 +118,7 @@ func (r *replicas) whyLacks(past *lab.Past, node sim.NodeID, key int, v gossip.V
 		return lacks.Because(lab.At(0, "it has not joined yet", "它还没有加入").Because(past.Setting("join")))
 	}
 	var empty lab.Causes
-	if crash := lastCrash(past, node); crash != nil && crash[0].At >= s.since {
+	if crash := past.LastCrash(node, past.Now()); crash != nil && crash[0].At >= s.since {
 		empty, s.since = lab.At(0, "it has come back with an empty store", "它重启后数据是空的").Because(crash), crash[0].At
 	} else if int(node) == c.joiner && c.join >= s.since {
 		empty = lab.At(c.join, "it joins with an empty store", "它带着空库加入")
@@ -129,7 +129,7 @@ func (r *replicas) whyLacks(past *lab.Past, node sim.NodeID, key int, v gossip.V
 	switch cut := cutOff(past, node, has, c.method != gossip.ByFull || c.flow == gossip.Take); {
 	case coming != nil:
 	case !kept:
-		return lacks.Because(past.Told(write), lab.At(0, "no running node has it any more", "运行中的节点都没有它了").Because(lastCrash(past, sim.NodeID(v.Writer&0xffff))))
+		return lacks.Because(past.Told(write), lab.At(0, "no running node has it any more", "运行中的节点都没有它了").Because(past.LastCrash(sim.NodeID(v.Writer&0xffff), past.Now())))
 	case cut != nil:
 		return lacks.Because(empty, cut)
 	default:

@@ -107,7 +107,7 @@ func (w *world) whyEnds(past *lab.Past, e *sim.Event, place int) lab.Causes {
 
 func (w *world) whyClosed(past *lab.Past, e *sim.Event, member int) lab.Causes {
 	server := w.server(member)
-	if step := orders.Step(past, e); step.Kind == sim.KindWake && step.Value == int64(driver.TimerMachine) && w.plan.clientConfig.HTTP2.KeepaliveMicros > 0 {
+	if step := past.Step(e); step.Kind == sim.KindWake && step.Value == int64(driver.TimerMachine) && w.plan.clientConfig.HTTP2.KeepaliveMicros > 0 {
 		causes := past.Silence(e.Node, server, e.At)
 		if causes == nil {
 			causes = lab.All(past.Between(e.Node, server, e.At-2*sim.Time(w.plan.clientConfig.HTTP2.KeepaliveMicros), e.At), past.Setting("delay"))

@@ -38,7 +38,7 @@ func (w *cluster) whyGroupNote(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteRebalanced:
 		return w.whyRebalanced(past, e, int(e.Value>>32))
 	case noteRevoked:
-		if step := past.Find(e.Cause); step != nil && step.Kind == sim.KindOrder {
+		if past.Step(e).Kind == sim.KindOrder {
 			return nil
 		}
 		return lab.At(e.At, "its group shares the partitions out anew", "消费者组要重新分配分区").Because(past.Setting("assignor"))

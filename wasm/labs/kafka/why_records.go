@@ -76,7 +76,7 @@ func (w *cluster) whyRecordNote(past *lab.Past, e *sim.Event) lab.Causes {
 	number, partition, offset := unpack(e.Value)
 	switch e.Code {
 	case noteSent:
-		if step := past.Find(e.Cause); step != nil && step.Kind == sim.KindOrder {
+		if past.Step(e).Kind == sim.KindOrder {
 			return nil
 		}
 		return lab.At(e.At, "its program writes one record after the other", "它的程序一条接一条地写记录").Because(past.Setting("every"))

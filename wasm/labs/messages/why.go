@@ -21,24 +21,6 @@ func Setting(past *lab.Past, name string) lab.Causes {
 	return set
 }
 
-// If are causes that count only under a condition.
-func If(holds bool, causes ...lab.Causes) lab.Causes {
-	if !holds {
-		return nil
-	}
-	return lab.All(causes...)
-}
-
-// Or are the first causes that are known.
-func Or(causes ...lab.Causes) lab.Causes {
-	for _, c := range causes {
-		if c != nil {
-			return c
-		}
-	}
-	return nil
-}
-
 // Crash is a node's first from one instant until another; nil if there is none.
 func Crash(past *lab.Past, node sim.NodeID, from, until sim.Time) *sim.Event {
 	return past.First(nil, func(e *sim.Event) bool {
@@ -71,12 +53,12 @@ func Ordered(past *lab.Past, e *sim.Event) lab.Causes {
 
 // Pace is what makes a consumer's work take its time; slow: longer than that of the others.
 func Pace(past *lab.Past, slow bool) lab.Causes {
-	return lab.All(past.Setting("work"), If(slow, past.Setting("slow")))
+	return lab.All(past.Setting("work"), lab.If(slow, past.Setting("slow")))
 }
 
 // Sends is why a program sends a message.
 func Sends(past *lab.Past, e *sim.Event) lab.Causes {
-	return Or(Ordered(past, e), lab.At(e.At, "its program sends one message after the other", "它的程序一条接一条地发消息").Because(past.Setting("every")))
+	return lab.Or(Ordered(past, e), lab.At(e.At, "its program sends one message after the other", "它的程序一条接一条地发消息").Because(past.Setting("every")))
 }
 
 // Progress says how far a producer has come with what it has to send.

@@ -77,7 +77,7 @@ func (p *Push) Closed(past *lab.Past, s *Step) lab.Causes {
 		from = max(from, opened.At)
 	}
 	return lab.At(s.At, "the connection of %s to %s ends", "%s 与 %s 的连接断开", p.Net.Name(s.Node), p.Net.Name(s.Peer)).
-		Because(Or(p.shut(past, s.Peer, s.At), past.Between(s.Node, s.Peer, from, s.At), left(past, s.Node, from, s.At)))
+		Because(lab.Or(p.shut(past, s.Peer, s.At), past.Between(s.Node, s.Peer, from, s.At), left(past, s.Node, from, s.At)))
 }
 
 // left is an order that has made a client say good-bye.
@@ -97,8 +97,8 @@ func (p *Push) Apart(past *lab.Past, node sim.NodeID) lab.Causes {
 		return lab.At(0, "%s comes only at %v", "%s 要到 %v 才来", name, c.Comes).Because(past.Setting("late"), past.Setting("from"))
 	}
 	born, broker := Started(past, node, now), p.Net.Name(c.Broker)
-	bars := Or(p.shut(past, c.Broker, now), past.Between(node, c.Broker, now, now))
-	resigned := If(c.Resigned, lab.At(0, "%s does not connect again", "%s 不会重新连接", name).Because(past.Setting("recovery")))
+	bars := lab.Or(p.shut(past, c.Broker, now), past.Between(node, c.Broker, now, now))
+	resigned := lab.If(c.Resigned, lab.At(0, "%s does not connect again", "%s 不会重新连接", name).Because(past.Setting("recovery")))
 	if last := p.Connection(node, now); last != nil && last.At >= born && last.Is == Closes {
 		closed := p.Closed(past, last)
 		if why := closed[0].Causes; c.Resigned || bars != nil && why != nil && bars[0].Text == why[0].Text {
@@ -106,14 +106,14 @@ func (p *Push) Apart(past *lab.Past, node sim.NodeID) lab.Causes {
 		}
 		return lab.All(closed, lab.At(0, "%s does not get through to %s", "%s 连不上 %s", name, broker).OnlyBecause(bars))
 	}
-	return lab.At(max(born, c.Comes), "%s has not been greeted by %s yet", "%s 还没有与 %s 完成握手", name, broker).Because(Or(bars, p.Hindered(past, node, c.Broker, max(born, c.Comes), now)), resigned)
+	return lab.At(max(born, c.Comes), "%s has not been greeted by %s yet", "%s 还没有与 %s 完成握手", name, broker).Because(lab.Or(bars, p.Hindered(past, node, c.Broker, max(born, c.Comes), now)), resigned)
 }
 
 // Unreached is why a message that was sent at an instant has not come into a broker's queue until another.
 func (p *Push) Unreached(past *lab.Past, number int, sender, broker sim.NodeID, sent, until sim.Time) lab.Causes {
 	causes := p.Hindered(past, sender, broker, sent, until)
 	if Crash(past, sender, sent, until) == nil && until == past.Now() {
-		causes = Or(causes, p.Apart(past, sender), p.shut(past, broker, until))
+		causes = lab.Or(causes, p.Apart(past, sender), p.shut(past, broker, until))
 	}
 	if causes == nil {
 		return lab.At(sent, "#%d is on its way to %s", "#%d 正在去 %s 的路上", number, p.Net.Name(broker))
@@ -137,7 +137,7 @@ func (p *Push) Unworked(past *lab.Past, number int, q Queue) lab.Causes {
 		if q.Ahead > 0 {
 			waits = lab.At(0, "#%d waits at %s, behind %d more", "#%d 在 %s 排队，前面还有 %d 条", number, broker, q.Ahead)
 		}
-		return waits.Because(Or(past.Stopped(q.Broker, now, now), p.shut(past, q.Broker, now), p.Untaken(past, q)))
+		return waits.Because(lab.Or(past.Stopped(q.Broker, now, now), p.shut(past, q.Broker, now), p.Untaken(past, q)))
 	case give == nil || !q.Held && freed == nil:
 		return nil
 	}
@@ -154,7 +154,7 @@ func (p *Push) Unworked(past *lab.Past, number int, q Queue) lab.Causes {
 	case q.Held:
 		return lab.All(undone, lab.At(0, "%s takes #%d back only when it has missed that consumer's heartbeats for a while", "%s 要有一阵收不到那个消费者的心跳，才会收回 #%d", broker, number).Because(past.Setting("heartbeat")))
 	}
-	return lab.All(undone, If(p.AutoAck, lab.At(give.At, "%s forgets #%d as soon as it has sent it", "%s 一发出 #%d 就把它删了", broker, number).Because(Setting(past, "ack"))))
+	return lab.All(undone, lab.If(p.AutoAck, lab.At(give.At, "%s forgets #%d as soon as it has sent it", "%s 一发出 #%d 就把它删了", broker, number).Because(Setting(past, "ack"))))
 }
 
 // inHand says what a consumer that runs does with a message that it has; nil if it does not have it.
@@ -165,14 +165,14 @@ func (p *Push) inHand(past *lab.Past, node sim.NodeID, number int) lab.Causes {
 	case slices.Contains(c.Works, number):
 		return p.atWork(past, node, number)
 	case slices.Contains(c.Waits, number) && len(c.Works) > 0:
-		return lab.At(0, "#%d waits at %s", "#%d 在 %s 排队", number, p.Net.Name(node)).Because(p.atWork(past, node, c.Works[0]), If(!p.AutoAck, Setting(past, "prefetch")))
+		return lab.At(0, "#%d waits at %s", "#%d 在 %s 排队", number, p.Net.Name(node)).Because(p.atWork(past, node, c.Works[0]), lab.If(!p.AutoAck, Setting(past, "prefetch")))
 	}
 	return nil
 }
 
 func (p *Push) atWork(past *lab.Past, node sim.NodeID, number int) lab.Causes {
 	return lab.At(0, "%s is still at work on #%d", "%s 还在处理 #%d", p.Net.Name(node), number).
-		Because(Or(past.Stopped(node, past.Now(), past.Now()), p.Client(node).Pace(past)))
+		Because(lab.Or(past.Stopped(node, past.Now(), past.Now()), p.Client(node).Pace(past)))
 }
 
 // Untaken is why a queue's consumers take nothing from it now.
@@ -191,7 +191,7 @@ func (p *Push) Untaken(past *lab.Past, q Queue) (causes lab.Causes) {
 		case len(c.Works) > 0:
 			busy = lab.At(0, "%s is still at work on #%d, and gets more only when it acknowledges", "%s 还在处理 #%d，确认之后才会收到新的", p.Net.Name(node), c.Works[0]).Because(Setting(past, "prefetch"))
 		}
-		causes = lab.All(causes, Or(p.Apart(past, node), p.deaf(past, node, q.Broker), busy))
+		causes = lab.All(causes, lab.Or(p.Apart(past, node), p.deaf(past, node, q.Broker), busy))
 	}
 	return causes
 }
@@ -240,11 +240,11 @@ func (p *Push) unacknowledged(past *lab.Past, got *Step, broker sim.NodeID, unti
 	}
 	switch {
 	case done != nil:
-		return lab.At(done.At, "%s is done with #%d, but its acknowledgement does not reach %s", "%s 处理完了 #%d，确认却没有到达 %s", name, number, p.Net.Name(broker)).Because(Or(causes, left(past, got.Node, got.At, until)))
+		return lab.At(done.At, "%s is done with #%d, but its acknowledgement does not reach %s", "%s 处理完了 #%d，确认却没有到达 %s", name, number, p.Net.Name(broker)).Because(lab.Or(causes, left(past, got.Node, got.At, until)))
 	case crash != nil:
 		return lab.At(got.At, "%s gets #%d, and does not finish it", "%s 收到 #%d，却没有处理完", name, number).Because(past.Told(crash))
 	}
-	return lab.At(got.At, "%s gets #%d, and does not acknowledge it in time", "%s 收到 #%d，却没有及时确认", name, number).Because(Or(causes, left(past, got.Node, got.At, until)))
+	return lab.At(got.At, "%s gets #%d, and does not acknowledge it in time", "%s 收到 #%d，却没有及时确认", name, number).Because(lab.Or(causes, left(past, got.Node, got.At, until)))
 }
 
 // Returned is why a broker takes a message back from one of some consumers at an instant.
@@ -328,10 +328,10 @@ func (p *Push) Hoarded(past *lab.Past, full, idle sim.NodeID, at sim.Time) lab.C
 		return nil
 	}
 	causes := lab.At(got.At, "the broker pushes messages to %s before it can work on them, and does not take them back for another", "代理不等 %s 有空就把消息推给它，也不会收回来给别人", p.Net.Name(full)).
-		Because(Or(If(p.AutoAck, Setting(past, "ack")), Setting(past, "prefetch")))
+		Because(lab.Or(lab.If(p.AutoAck, Setting(past, "ack")), Setting(past, "prefetch")))
 	if opened := p.Connection(idle, at); opened != nil && opened.At > got.At {
 		causes = lab.All(causes, lab.At(opened.At, "%s connects only after that", "%s 在那之后才连上", p.Net.Name(idle)).
-			Because(Or(If(p.Client(idle).Comes > got.At, past.Setting("late")), past.Between(idle, opened.Peer, got.At, opened.At))))
+			Because(lab.Or(lab.If(p.Client(idle).Comes > got.At, past.Setting("late")), past.Between(idle, opened.Peer, got.At, opened.At))))
 	}
 	return lab.All(causes, past.Stopped(full, at, at))
 }

@@ -39,7 +39,7 @@ func (c *Call) First(is func(*sim.Event) bool) *sim.Event {
 func (c *Call) Follow(begins uint16, ends ...uint16) *Call {
 	if c.Began = c.First(About(c.Server, c.Order, begins)); c.Began != nil {
 		ended := About(c.Server, c.Order, ends...)
-		c.Done = c.First(func(e *sim.Event) bool { return ended(e) && Step(c.Past, e).Cause == c.Began.Cause })
+		c.Done = c.First(func(e *sim.Event) bool { return ended(e) && c.Past.Step(e).Cause == c.Began.Cause })
 	}
 	return c
 }
@@ -115,21 +115,12 @@ func Worked(past *lab.Past, done *sim.Event, began sim.Time, order int, work lab
 		Because(work, past.Stopped(done.Node, began, done.At))
 }
 
-// Step is the arrival, the timer or the order on account of which a note was made; an empty
-// event if the journal does not reach there.
-func Step(past *lab.Past, e *sim.Event) *sim.Event {
-	if step := past.Find(e.Cause); step != nil {
-		return step
-	}
-	return new(sim.Event)
-}
-
 // Begun is the step in which the timer was set that has led to a note.
-func Begun(past *lab.Past, e *sim.Event) *sim.Event { return Step(past, Step(past, e)) }
+func Begun(past *lab.Past, e *sim.Event) *sim.Event { return past.Step(past.Step(e)) }
 
 // Next is why a program makes a call; nil if the script has asked for it.
 func Next(past *lab.Past, e *sim.Event) lab.Causes {
-	if Step(past, e).Kind == sim.KindOrder {
+	if past.Step(e).Kind == sim.KindOrder {
 		return nil
 	}
 	return lab.At(e.At, "its program makes one call after the other, and it is time for the next", "它的程序一次接一次地调用，现在轮到下一次")

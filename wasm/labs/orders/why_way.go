@@ -61,7 +61,7 @@ func (w Way) Lost(from, to sim.NodeID, sent, until sim.Time) (first, last *sim.E
 		if e.At > until || e.Node != to || e.Peer != from || e.Kind != sim.KindDrop && e.Kind != sim.KindDeliver {
 			return e.At >= sent || !w.Datagrams
 		}
-		packet := Step(w.Past, e)
+		packet := w.Past.Step(e)
 		g, _ := segment(w.Past, packet)
 		has := func(h sim.Segment) bool { return g.SequenceNumber-h.SequenceNumber < uint32(len(h.Data)) }
 		switch syn := !w.Datagrams && g.Flags.Has(sim.SYN); {

@@ -91,7 +91,7 @@ func (w *calls) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteFails:
 		return w.whyFails(past, e, place)
 	case noteRuns:
-		return past.Event(past.Find(orders.Step(past, e).Cause))
+		return past.Event(past.Find(past.Step(e).Cause))
 	case noteRan:
 		if o := &w.history[place]; o.ran != o.call.function {
 			return lab.All(w.tables(past, e, o), lab.At(0, "the server goes by the Call ID alone", "服务器只看 Call ID").Because(past.Setting("check")))
@@ -113,7 +113,7 @@ func (w *calls) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 }
 
 func (w *calls) whyResends(past *lab.Past, e *sim.Event, place int) lab.Causes {
-	c, step := w.attempt(past, place, e, e.At), orders.Step(past, e)
+	c, step := w.attempt(past, place, e, e.At), past.Step(e)
 	switch {
 	case step.Kind == sim.KindWake && step.Value == int64(timerRedial):
 		return past.Event(past.Last(e, lab.Noted(e.Node, noteClosed)))
@@ -146,19 +146,13 @@ func (w *calls) whyRefuses(past *lab.Past, e *sim.Event, place int) lab.Causes {
 		return lab.All(w.tables(past, e, o), lab.At(0, "the server notices that by the signature", "服务器从函数签名看出了这一点").Because(past.Setting("check")))
 	case rpc.Restarted:
 		return lab.At(e.At, "it has started again without its duplicate table, and cannot know whether it has run %s", "它重启后没有了去重表，无从知道 %s 执行过没有", orders.Name(place)).
-			OnlyBecause(latestCrash(past, e)).Because(past.Setting("semantics"))
+			OnlyBecause(past.LastCrash(e.Node, e.At)).Because(past.Setting("semantics"))
 	case rpc.Busy:
 		if w.plan.shows.replies {
 			return lab.At(e.At, "its duplicate table is full", "它的去重表满了").Because(past.Setting("entries"), past.Setting("expiry"), past.Setting("full"))
 		}
 	}
 	return nil
-}
-
-// latestCrash is that of an event's node.
-func latestCrash(past *lab.Past, e *sim.Event) lab.Causes {
-	all := past.Crashes(e.Node, 0, e.At)
-	return all[max(len(all)-1, 0):]
 }
 
 // tables is why a call's Call ID leads to another function at a server's event.
@@ -176,9 +170,9 @@ func (w *calls) tables(past *lab.Past, e *sim.Event, o *outcome) lab.Causes {
 func (w *calls) whyTwice(past *lab.Past, ran, e *sim.Event, place int) lab.Causes {
 	// Back over the timers of the function and the stub to the request's arrival, and its sending.
 	request := func(ran *sim.Event) (came, sent *sim.Event) {
-		came = orders.Step(past, orders.Begun(past, ran))
-		if sent = orders.Step(past, came); sent.Kind == sim.KindCopy {
-			sent = orders.Step(past, sent)
+		came = past.Step(orders.Begun(past, ran))
+		if sent = past.Step(came); sent.Kind == sim.KindCopy {
+			sent = past.Step(sent)
 		}
 		return came, sent
 	}

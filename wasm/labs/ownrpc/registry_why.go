@@ -77,7 +77,7 @@ func (w *registryWorld) listedStill(past *lab.Past, c *orders.Call, t *try) lab.
 }
 
 func (w *registryWorld) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
-	if e.Kind == sim.KindSend && uint8(e.Code) == kindRequest && orders.Step(past, e).Value == int64(timerNextCall) {
+	if e.Kind == sim.KindSend && uint8(e.Code) == kindRequest && past.Step(e).Value == int64(timerNextCall) {
 		return orders.Next(past, e)
 	}
 	if e.Kind != sim.KindNote {

@@ -112,7 +112,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	last := func(codes ...uint16) lab.Causes { return past.Event(w.about(past, nil, number, codes...)) }
 	switch m := &w.All[number]; w.fate(number) {
 	case workedOn:
-		return messages.Or(messages.If(m.Again, w.whyTwice(past, number)), last(noteDone))
+		return lab.Or(lab.If(m.Again, w.whyTwice(past, number)), last(noteDone))
 	case inQueue:
 		return w.whyUnworked(past, number)
 	case dead:
@@ -124,14 +124,14 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	case returned:
 		return last(noteReturned)
 	case unroutable:
-		return messages.Or(last(noteNowhere), w.unbound(past, number, past.Now()))
+		return lab.Or(last(noteNowhere), w.unbound(past, number, past.Now()))
 	case rolledBack:
 		return lab.At(m.Settled, "its producer rolls the transaction of #%d back", "生产者回滚了 #%d 所在的事务", number).Because(past.Setting("rollbacks"))
 	case refused:
 		if crash := messages.Crash(past, w.producerOf(number), m.Sent, m.Settled); crash != nil {
 			return lab.At(crash.At, "its producer forgets #%d before any queue has it", "#%d 还没进队列，生产者就把它忘了", number).Because(past.Told(crash))
 		}
-		return messages.Or(last(noteRefused), past.Event(past.Last(nil, func(e *sim.Event) bool {
+		return lab.Or(last(noteRefused), past.Event(past.Last(nil, func(e *sim.Event) bool {
 			return e.At == m.Settled && lab.Noted(w.producerOf(number), noteTrouble)(e)
 		})))
 	}
@@ -149,13 +149,13 @@ func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 	master := w.master(0, now)
 	if p, _, _ := w.split(producer); p.transacts() && slices.ContainsFunc(p.open.parts, func(m part) bool { return m.number == number }) {
 		return lab.At(m.Sent, "#%d belongs to a transaction that its producer has not committed yet", "#%d 所在的事务，生产者还没有提交", number).
-			Because(messages.Or(w.push.Apart(past, producer), past.Setting("together")))
+			Because(lab.Or(w.push.Apart(past, producer), past.Setting("together")))
 	}
 	if refusal := w.about(past, nil, number, noteRefused); refusal != nil {
 		return lab.At(0, "its producer has to publish #%d again", "生产者得重新发布 #%d", number).Because(past.Event(refusal))
 	}
 	causes := w.push.Unreached(past, number, producer, master, m.Sent, now)
-	return lab.All(causes, messages.If(m.Fate == messages.Acked && !w.plan.confirms && messages.Severed(w.net, producer, master, m.Sent, now),
+	return lab.All(causes, lab.If(m.Fate == messages.Acked && !w.plan.confirms && messages.Severed(w.net, producer, master, m.Sent, now),
 		lab.At(m.Sent, "its producer waits for no confirm, and publishes nothing again", "生产者不等确认，也就不会重发").Because(messages.Setting(past, "confirms"))))
 }
 
@@ -170,7 +170,7 @@ func (w *world) whyUnworked(past *lab.Past, number int) lab.Causes {
 			continue
 		}
 		q := w.queueOf(number, id)
-		return messages.Or(w.push.Unworked(past, number, q), messages.If(!w.copies(), w.whyForgotten(past, number, past.Now())),
+		return lab.Or(w.push.Unworked(past, number, q), lab.If(!w.copies(), w.whyForgotten(past, number, past.Now())),
 			lab.At(0, "its queue is out of service", "它所在的队列现在不可用").OnlyBecause(past.Stopped(q.Broker, past.Now(), past.Now()), w.shut(past, q.Broker, past.Now())))
 	}
 	return nil
@@ -276,7 +276,7 @@ func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Cau
 		}
 		return lab.At(kept.At, "%s puts #%d into its queue", "%s 把 #%d 放进队列", w.net.Name(kept.Node), number)
 	case noteNowhere:
-		return lab.All(w.unbound(past, number, e.At), messages.If(!w.plan.mandatory,
+		return lab.All(w.unbound(past, number, e.At), lab.If(!w.plan.mandatory,
 			lab.At(0, "its producer has not asked to get such messages back", "生产者没有要求退回这样的消息").Because(past.Setting("mandatory"))))
 	case noteReturned:
 		return lab.All(w.unbound(past, number, e.At), past.Setting("mandatory"))
@@ -315,7 +315,7 @@ func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Cau
 		return lab.At(e.At, "its queue sorts what waits by priority", "队列按优先级排列等待的消息").Because(past.Setting("urgent"))
 	case noteBehind:
 		return lab.At(e.At, "the broker has pushed the others before, and a priority counts only in the queue", "那几条早已推送给消费者，而优先级只在队列里起作用").
-			Because(messages.Or(messages.If(w.plan.noAck, past.Setting("ack")), past.Setting("prefetch")))
+			Because(lab.Or(lab.If(w.plan.noAck, past.Setting("ack")), past.Setting("prefetch")))
 	case noteLostDown, noteLostMirror, noteSurrendered:
 		return w.whyLost(past, e, number)
 	}
@@ -331,7 +331,7 @@ func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) l
 	cannot := past.Event(w.about(past, e, number, noteCannot))
 	switch reason {
 	case reasons[rabbitmq.Rejected]:
-		return lab.All(cannot, past.Setting("refusal"), messages.If(e.Code == noteDropped, past.Setting("dead")))
+		return lab.All(cannot, past.Setting("refusal"), lab.If(e.Code == noteDropped, past.Setting("dead")))
 	case reasons[rabbitmq.Expired]:
 		return lab.At(e.At, "no consumer has taken #%d within its time to live", "#%d 在 TTL 之内没有被消费者取走", number).Because(past.Setting("ttl"))
 	case reasons[rabbitmq.TooMany]:
@@ -359,7 +359,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 		return messages.Progress(past, w.Made[p.member], w.plan.messages)
 	case c != nil:
 		return lab.All(w.push.Consumer(past, node, w.broker(c.at), past.Last(nil, lab.Noted(node, noteBegins))),
-			messages.If(w.state(node) == stateIdle, w.elsewhere(past, c)))
+			lab.If(w.state(node) == stateIdle, w.elsewhere(past, c)))
 	case s == nil:
 		return nil
 	case w.state(node) == stateShut:
@@ -376,7 +376,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 			}
 		}
 	})
-	return messages.Or(held, lab.At(0, "it holds messages that are not committed or not acknowledged yet", "它手里有还没提交或还没被确认的消息"))
+	return lab.Or(held, lab.At(0, "it holds messages that are not committed or not acknowledged yet", "它手里有还没提交或还没被确认的消息"))
 }
 
 // resigned says whether a client has hung up for good.
@@ -386,7 +386,7 @@ func (c *client) resigned() bool {
 
 // elsewhere says that no producer is in a consumer's virtual host; nil if one is.
 func (w *world) elsewhere(past *lab.Past, c *consumer) lab.Causes {
-	return messages.If(slices.Index(w.plan.vhosts, c.vhost) >= w.plan.producers,
+	return lab.If(slices.Index(w.plan.vhosts, c.vhost) >= w.plan.producers,
 		lab.At(0, "consumer/%d is in the virtual host %s, where no producer is: a queue of the same name elsewhere is another queue", "consumer/%d 在虚拟主机 %s 里，那里没有生产者：别处同名的队列是另一个队列", c.member, c.vhost).
 			Because(past.Setting("vhosts"), past.Setting("producers")))
 }
@@ -403,7 +403,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "served":
 		i := slices.Index(w.served, false)
 		if c := w.consumers.Member(i); c != nil {
-			return messages.Or(w.elsewhere(past, c), w.push.Consumer(past, w.consumerID(i), w.broker(c.at), nil))
+			return lab.Or(w.elsewhere(past, c), w.push.Consumer(past, w.consumerID(i), w.broker(c.at), nil))
 		}
 	case "whole":
 		return w.whyTorn(past)
@@ -411,7 +411,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		var causes lab.Causes
 		for i := range w.plan.brokers {
 			at := min(w.apartAt, past.Now()-tolerated) + tolerated
-			causes = lab.All(causes, messages.Or(past.Stopped(w.broker(i), at, at), w.shut(past, w.broker(i), at)))
+			causes = lab.All(causes, lab.Or(past.Stopped(w.broker(i), at, at), w.shut(past, w.broker(i), at)))
 		}
 		return causes
 	}
@@ -432,6 +432,6 @@ func (w *world) whyTorn(past *lab.Past) lab.Causes {
 	if missing := slices.IndexFunc(w.became, func(b became) bool { return b.order == order && b.queues == 0 }); missing >= 0 {
 		causes = w.whyMessage(past, missing)
 	}
-	return lab.All(causes, messages.If(int(producer-w.first) >= w.plan.transacting,
+	return lab.All(causes, lab.If(int(producer-w.first) >= w.plan.transacting,
 		lab.At(0, "without a transaction, queues get each message as it comes", "不用事务时，消息来一条，队列就收一条").Because(past.Setting("transactions"))))
 }

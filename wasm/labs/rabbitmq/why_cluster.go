@@ -25,7 +25,7 @@ func (w *world) unheard(past *lab.Past, hearer, speaker sim.NodeID, at sim.Time)
 		return nil
 	}
 	from := max(0, at-2*sim.Time(w.plan.cluster.TickMicros))
-	return messages.Or(w.stops(past, speaker, at), past.Between(hearer, speaker, at, at), past.Between(hearer, speaker, from, at))
+	return lab.Or(w.stops(past, speaker, at), past.Between(hearer, speaker, at, at), past.Between(hearer, speaker, from, at))
 }
 
 // stops is the order to which a broker has stopped in its life at an instant; nil if it has not.
@@ -91,7 +91,7 @@ func (w *world) uncopied(past *lab.Past, kept *messages.Step) lab.Causes {
 func (w *world) whyClusterNote(past *lab.Past, e *sim.Event) lab.Causes {
 	switch other := w.broker(int(e.Value)); e.Code {
 	case noteMisses:
-		return messages.Or(w.stops(past, other, e.At), lab.At(e.At, "%s has been silent for too long", "%s 太久没有消息", w.net.Name(other)).
+		return lab.Or(w.stops(past, other, e.At), lab.At(e.At, "%s has been silent for too long", "%s 太久没有消息", w.net.Name(other)).
 			OnlyBecause(w.unheard(past, e.Node, other, e.At)))
 	case noteMeets:
 		return past.Event(past.Last(e, func(b *sim.Event) bool {
@@ -111,13 +111,13 @@ func (w *world) whyClusterNote(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteLeads, noteLacks:
 		former := w.master(int(e.Value), e.At-1)
 		return lab.All(lab.At(e.At, "%s, which led the queue, is missed", "原来负责队列的 %s 联系不上了", w.net.Name(former)).OnlyBecause(w.unheard(past, e.Node, former, e.At)),
-			messages.If(e.Code == noteLacks && !w.plan.cluster.Policy.PromoteOnlySynced, past.Setting("promote")))
+			lab.If(e.Code == noteLacks && !w.plan.cluster.Policy.PromoteOnlySynced, past.Setting("promote")))
 	case noteSynced:
 		return lab.At(e.At, "its master has no message that it lacks", "主队列里的消息，它一条都不缺了")
 	case noteEmptied:
 		born := messages.Started(past, e.Node, e.At)
 		return lab.At(e.At, "it has been away, and comes back as a new mirror", "它离开过，回来后算作新的镜像").
-			OnlyBecause(messages.Or(past.Event(past.Last(e, lab.Noted(e.Node, noteAgain))), past.Stopped(e.Node, born-1, born-1)))
+			OnlyBecause(lab.Or(past.Event(past.Last(e, lab.Noted(e.Node, noteAgain))), past.Stopped(e.Node, born-1, born-1)))
 	}
 	return nil
 }
@@ -134,7 +134,7 @@ func (w *world) whyLost(past *lab.Past, e *sim.Event, number int) lab.Causes {
 	}
 	if again := past.Last(e, lab.Noted(kept.Node, noteAgain)); again != nil && again.At >= kept.At {
 		return lab.All(lab.At(kept.At, "%s takes #%d, and the other side gets no copy", "%s 收下 #%d，另一边却没有得到副本", master, number).OnlyBecause(w.alone(past, kept.Node, kept.At)),
-			messages.If(!w.plan.persistent && w.plan.cluster.Partitions != rabbitmq.Autoheal, w.inMemory(past, kept)), past.Event(again))
+			lab.If(!w.plan.persistent && w.plan.cluster.Partitions != rabbitmq.Autoheal, w.inMemory(past, kept)), past.Event(again))
 	}
 	if e.Code != noteLostMirror || e.Node == kept.Node {
 		return w.whyForgotten(past, number, e.At)
@@ -142,8 +142,8 @@ func (w *world) whyLost(past *lab.Past, e *sim.Event, number int) lab.Causes {
 	promoted := past.Last(e, lab.Noted(e.Node, noteLeads, noteLacks))
 	if back := messages.Started(past, e.Node, e.At); back > kept.At {
 		return lab.All(lab.At(back, "%s comes back as an empty mirror, after #%d has come", "%s 重启后是一个空的镜像，而 #%d 在那之前就来了", name, number).Because(past.Stopped(e.Node, back-1, back-1)),
-			messages.If(!w.plan.cluster.Policy.SyncAutomatically, lab.At(0, "older messages are not copied to it", "旧消息不会复制给它").Because(past.Setting("sync"))), past.Event(promoted))
+			lab.If(!w.plan.cluster.Policy.SyncAutomatically, lab.At(0, "older messages are not copied to it", "旧消息不会复制给它").Because(past.Setting("sync"))), past.Event(promoted))
 	}
 	return lab.All(lab.At(kept.At, "%s takes #%d, and %s gets no copy of it", "%s 收下 #%d，%s 却没有得到副本", master, number, name).Because(past.Between(kept.Node, e.Node, kept.At, e.At)), past.Event(promoted),
-		messages.If(!w.plan.confirms, lab.At(0, "its producer waits for no confirm, and publishes nothing again", "生产者不等确认，也就不会重发").Because(past.Setting("confirms"))))
+		lab.If(!w.plan.confirms, lab.At(0, "its producer waits for no confirm, and publishes nothing again", "生产者不等确认，也就不会重发").Because(past.Setting("confirms"))))
 }

@@ -49,7 +49,7 @@ func (w *world) ordered(client sim.NodeID, e *sim.Event) bool {
 // unread tells the notes in which a server cannot read what a client has sent.
 func (w *world) unread(past *lab.Past, client sim.NodeID) func(*sim.Event) bool {
 	is := lab.Noted(w.serverFor(client), noteRejected, notePuzzled)
-	return func(e *sim.Event) bool { return is(e) && orders.Step(past, e).Peer == client }
+	return func(e *sim.Event) bool { return is(e) && past.Step(e).Peer == client }
 }
 
 func (w *world) work(past *lab.Past, n int) lab.Causes {
@@ -85,7 +85,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		return w.failure(past, e, 0)
 	case noteStarts:
-		if orders.Step(past, e).Kind == sim.KindWake {
+		if past.Step(e).Kind == sim.KindWake {
 			return lab.At(e.At, "the connection's one thread is done with the call before", "这条连接唯一的线程刚做完前一次调用")
 		}
 	case noteExecutes:

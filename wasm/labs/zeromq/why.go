@@ -63,12 +63,12 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	m := &w.All[number]
 	if m.Fate != messages.Acked {
 		return lab.All(past.Event(w.about(past, nil, number, noteBlocks, noteStuck, noteUnreachable)),
-			messages.If(m.Fate == messages.Waiting || w.about(past, nil, number, noteStuck, noteUnreachable) == nil, past.Told(messages.Crash(past, w.senderOf(number), m.Sent, past.Now()))))
+			lab.If(m.Fate == messages.Waiting || w.about(past, nil, number, noteStuck, noteUnreachable) == nil, past.Told(messages.Crash(past, w.senderOf(number), m.Sent, past.Now()))))
 	}
 	for group := range w.Groups {
 		if m.ReadBy[group] == 0 {
 			readers := w.readers(group)
-			return messages.Or(w.inSocket(past, number, readers), w.whyGone(past, number, readers))
+			return lab.Or(w.inSocket(past, number, readers), w.whyGone(past, number, readers))
 		}
 	}
 	return past.Event(w.about(past, nil, number, noteReads))
@@ -113,7 +113,7 @@ func (w *world) peerOf(e *end, p zeromq.Pipe) (sim.NodeID, bool) {
 func (w *world) atWork(past *lab.Past, id sim.NodeID) lab.Causes {
 	n, stopped := w.node(id), past.Stopped(id, past.Now(), past.Now())
 	if number, ok := w.Number(n.job); ok && n.works && w.net.Up(id) {
-		return lab.At(n.since, "%s is still at work on #%d", "%s 还在处理 #%d", w.net.Name(id), number).Because(messages.Or(stopped, messages.Pace(past, n.member == 0 && w.plan.slow > 1)))
+		return lab.At(n.since, "%s is still at work on #%d", "%s 还在处理 #%d", w.net.Name(id), number).Because(lab.Or(stopped, messages.Pace(past, n.member == 0 && w.plan.slow > 1)))
 	}
 	return stopped
 }
@@ -122,7 +122,7 @@ func (w *world) atWork(past *lab.Past, id sim.NodeID) lab.Causes {
 func (w *world) stalled(past *lab.Past, id sim.NodeID, e *end, p zeromq.Pipe) lab.Causes {
 	now := past.Now()
 	peer, known := w.peerOf(e, p)
-	queues := messages.If(!w.plan.options.Immediate, lab.At(0, "a socket queues for a peer even while it is not connected", "对端没连上，套接字也照样为它排队").Because(messages.Setting(past, "immediate")))
+	queues := lab.If(!w.plan.options.Immediate, lab.At(0, "a socket queues for a peer even while it is not connected", "对端没连上，套接字也照样为它排队").Because(messages.Setting(past, "immediate")))
 	switch {
 	case !known && !p.Accepted:
 		return lab.All(lab.At(0, "it is queued for an address at which nobody listens", "它所在的队列通向一个没人监听的地址").Because(past.Setting("absent")), queues)
@@ -194,7 +194,7 @@ func (w *world) whyUnarrived(past *lab.Past, sent *sim.Event, number int) lab.Ca
 	switch {
 	case causes != nil:
 		return lab.All(lab.At(sent.At, "%s sends #%d to %s, and it does not get there", "%s 把 #%d 发给 %s，却没有送到", from, number, to).Because(causes),
-			messages.If(messages.Severed(w.net, sent.Node, sent.Peer, w.plan.wait, now), alone))
+			lab.If(messages.Severed(w.net, sent.Node, sent.Peer, w.plan.wait, now), alone))
 	case came != nil && w.node(sent.Peer).place == receiver:
 		return lab.At(came.At, "the socket of %s has not read #%d from its connection yet", "%s 的套接字还没有从连接里读出 #%d", to, number).Because(w.atWork(past, sent.Peer))
 	}
@@ -206,7 +206,7 @@ func (w *world) unsubscribed(past *lab.Past, id sim.NodeID, readers []sim.NodeID
 	if w.plan.deaf {
 		return past.Setting("subscribe")
 	}
-	return messages.Or(w.apart(past, id, readers, at, at), w.apart(past, id, readers, 0, at), early(past))
+	return lab.Or(w.apart(past, id, readers, at, at), w.apart(past, id, readers, 0, at), early(past))
 }
 
 func early(past *lab.Past) lab.Causes {
@@ -228,9 +228,9 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteBlocks:
 		causes := w.apart(past, e.Node, w.readers(-1), e.At, e.At)
 		if number < w.plan.hwm { // no queue can be full yet
-			return lab.At(e.At, "no peer is connected", "没有已连接的对端").Because(messages.Or(causes, early(past)), messages.If(w.plan.options.Immediate, messages.Setting(past, "immediate")))
+			return lab.At(e.At, "no peer is connected", "没有已连接的对端").Because(lab.Or(causes, early(past)), lab.If(w.plan.options.Immediate, messages.Setting(past, "immediate")))
 		}
-		return lab.At(e.At, "this socket waits rather than drop, and no peer has room", "这种套接字宁可等也不丢，而没有哪个对端还有空间").Because(past.Setting("hwm"), messages.Or(causes, w.slower(past, e, w.readers(-1))))
+		return lab.At(e.At, "this socket waits rather than drop, and no peer has room", "这种套接字宁可等也不丢，而没有哪个对端还有空间").Because(past.Setting("hwm"), lab.Or(causes, w.slower(past, e, w.readers(-1))))
 	case noteDrops:
 		return w.whyDropped(past, e, number)
 	case noteUnknown:
@@ -274,7 +274,7 @@ func (w *world) nameless(past *lab.Past, e *sim.Event, number int) lab.Causes {
 		return past.Event(stray)
 	}
 	dealer := w.receiverID(number % w.plan.receivers)
-	return lab.At(e.At, "%s is not connected", "%s 没有连上", w.net.Name(dealer)).Because(messages.Or(past.Between(e.Node, dealer, 0, e.At), early(past)))
+	return lab.At(e.At, "%s is not connected", "%s 没有连上", w.net.Name(dealer)).Because(lab.Or(past.Between(e.Node, dealer, 0, e.At), early(past)))
 }
 
 // whyDropped is why a socket throws a message away.
@@ -286,7 +286,7 @@ func (w *world) whyDropped(past *lab.Past, e *sim.Event, number int) lab.Causes 
 	switch zeromq.Reason(e.Value >> 56) {
 	case zeromq.Full:
 		return lab.All(lab.At(e.At, "this socket drops rather than wait when a queue is at its mark", "队列到了 HWM，这种套接字不等待，直接丢").Because(past.Setting("hwm")),
-			messages.Or(w.apart(past, e.Node, peers, e.At, e.At), w.slower(past, e, peers)))
+			lab.Or(w.apart(past, e.Node, peers, e.At, e.At), w.slower(past, e, peers)))
 	case zeromq.Unwanted:
 		return w.unsubscribed(past, e.Node, peers, e.At)
 	case zeromq.Unknown:
@@ -295,9 +295,9 @@ func (w *world) whyDropped(past *lab.Past, e *sim.Event, number int) lab.Causes 
 		}
 		asker := w.senderOf(number)
 		return lab.At(0, "who has asked is connected no more", "提问的一方已经断开").
-			Because(messages.Or(past.Told(past.Last(e, lab.Noted(asker, noteExits))), past.Between(e.Node, asker, w.All[number].Sent, e.At)))
+			Because(lab.Or(past.Told(past.Last(e, lab.Noted(asker, noteExits))), past.Between(e.Node, asker, w.All[number].Sent, e.At)))
 	case zeromq.Late:
-		return lab.All(past.Event(w.about(past, e, number, noteGivesUp)), messages.If(w.plan.options.ReqCorrelate, past.Setting("correlate")))
+		return lab.All(past.Event(w.about(past, e, number, noteGivesUp)), lab.If(w.plan.options.ReqCorrelate, past.Setting("correlate")))
 	case zeromq.Cut:
 		if w.node(e.Node).place == receiver && w.plan.options.Immediate {
 			return lab.At(e.At, "its connection ends, and the socket forgets what that has brought", "连接断了，套接字把这条连接送来的消息也丢掉").
@@ -340,7 +340,7 @@ func (w *world) whyNode(past *lab.Past, id sim.NodeID, _ *sim.Event) lab.Causes 
 		for i := range w.plan.senders {
 			causes = lab.All(causes, w.apart(past, w.senderID(i), []sim.NodeID{id}, now, now))
 		}
-		return lab.At(0, "no message waits in its socket", "它的套接字里没有消息").Because(causes, messages.If(w.plan.deaf && receives[w.plan.pattern] == zeromq.Sub, past.Setting("subscribe")))
+		return lab.At(0, "no message waits in its socket", "它的套接字里没有消息").Because(causes, lab.If(w.plan.deaf && receives[w.plan.pattern] == zeromq.Sub, past.Setting("subscribe")))
 	case n.closed:
 		for _, p := range n.ends[0].socket.Look() {
 			if left := w.numbers(p.Out); len(left) > 0 {
@@ -364,7 +364,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	switch name {
 	case "exits":
 		id, _ := w.net.Named(w.hanging()[0])
-		return messages.Or(past.Stopped(id, past.Now(), past.Now()), w.whyNode(past, id, nil))
+		return lab.Or(past.Stopped(id, past.Now(), past.Now()), w.whyNode(past, id, nil))
 	case "own-answer":
 		return past.Event(past.First(nil, lab.Noted(sim.Nobody, noteWrong)))
 	}
