@@ -81,7 +81,7 @@ func TestAccessibleElsewhere(t *testing.T) {
 	for _, look := range []string{"lang=en&theme=light", "lang=zh&theme=dark"} {
 		for _, c := range []struct{ address, first, ready string }{
 			{"?" + look + "#rpc/call", "#all-labs", `document.querySelector("#catalogue a")`},
-			{"?" + look + "#gossip/rumor?k=1&feedback=blind&t=10m", "#caption .why", `document.querySelector(".because li")`},
+			{"?" + look + "#gossip/rumor?k=1&memory=blind&stop=coin&t=10m", "#caption .why", `document.querySelector(".because li")`},
 			{"embed.html?" + look + "#queue/kafka-replicas", "", `document.querySelector("#legend li")`},
 			{"embed.html?" + look + "#queue/kafka?seed=7", "", `document.querySelector("#poster h1")`},
 			{"embed.html?" + look + "#queue/kafka?seed=7", "#play", `document.querySelector("#legend .cells li")`},

@@ -84,7 +84,7 @@ func (w *cluster) unheard(past *lab.Past, node sim.NodeID, from, until sim.Time)
 	}
 	from = max(from, until-2*sim.Time(w.plan.settings.SessionMicros))
 	for i := range min(w.plan.brokers, maxVoters) {
-		if voter := w.brokerID(i); voter != node {
+		if voter := w.brokerID(i); voter != node && past.Crashes(voter, from, until) == nil { // that was not the one who judged
 			causes = lab.All(causes, past.Between(node, voter, from, until))
 		}
 	}
@@ -174,6 +174,9 @@ func (w *cluster) leaderless(past *lab.Past, at partitionID) lab.Causes {
 		return lab.At(0, "partition %s has had no leader yet: the cluster is still coming up", "分区 %s 还没有过主副本：集群还在启动", where)
 	}
 	causes := lab.At(0, "%s, which led it, cannot go on", "原来的主副本 %s 不能继续工作", w.net.Name(last.Node)).OnlyBecause(w.unheard(past, last.Node, last.At, now))
+	if w.net.Up(last.Node) && past.Crashes(last.Node, last.At, now) != nil {
+		causes = lab.All(causes, lab.At(0, "it is back, and the controller has yet to let it lead", "它已经重启，还要等控制器准许它做主副本"))
+	}
 	voters, down := min(w.plan.brokers, maxVoters), lab.Causes(nil)
 	for i := range voters {
 		down = lab.All(down, past.Stopped(w.brokerID(i), now, now))
@@ -210,6 +213,15 @@ func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab
 		}
 	case role == 'c' && state == stateBusy:
 		return past.Event(past.Last(nil, lab.Noted(node, noteTaken)))
+	case role == 'p' && state == stateIdle:
+		return lab.At(0, "it waits for no acknowledgement, and has no record to send now", "它没有在等的确认，现在也没有要发的记录").Because(past.Told(past.Last(nil, lab.Noted(node, noteAcked, noteFailed))))
+	case role == 'c' && state == stateIdle:
+		if idle := past.Last(nil, lab.Noted(node, noteIdle, noteAssigned)); idle != nil && idle.Code == noteIdle {
+			return past.Event(idle)
+		}
+		return lab.At(0, "it has worked on all that it has fetched, and waits for more", "拉到的记录都处理完了，它在等新的").Because(w.apart(past, node, past.Now(), past.Now()))
+	case role == 'c' && past.Last(nil, lab.Noted(node, noteLeft)) == nil && w.consumers.Member(member).why == nil:
+		return lab.At(0, "its program has not begun to read yet", "它的程序还没开始读").Because(past.Setting("late"), past.Setting("join"))
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/client"
+	"grapevine/protocols/kafka/client/partition"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
@@ -48,7 +49,7 @@ func (w *cluster) whyRecord(past *lab.Past, number int) lab.Causes {
 			return w.whyUnread(past, at, group)
 		}
 	}
-	return nil
+	return past.Event(past.Last(nil, w.ofRecord(number, noteRead)))
 }
 
 // ofRecord tells anybody's notes about a record.
@@ -123,7 +124,7 @@ func (w *cluster) whyAcked(past *lab.Past, number int) lab.Causes {
 		return nil
 	}
 	at := writes[len(writes)-1]
-	if w.plan.brokers == 1 {
+	if w.plan.settings.ReplicationFactor <= 1 {
 		return w.wrote(past, at)
 	}
 	if w.plan.produce.Acks != client.AcksAll {
@@ -182,7 +183,7 @@ func (w *cluster) whyUnwritten(past *lab.Past, number int) lab.Causes {
 	case hindered != nil:
 		return hindered
 	}
-	return lab.At(m.Sent, "#%d has not reached its leader yet, and nothing stands in its way", "#%d 还没到主副本那里，路上没有障碍", number)
+	return lab.At(m.Sent, "#%d is still with its producer, or on its way to the leader", "#%d 还在生产者那里，或正在发往主副本的路上", number)
 }
 
 // whyGivenUp is why a producer no longer tries to have a record written.
@@ -194,31 +195,46 @@ func (w *cluster) whyGivenUp(past *lab.Past, number int) lab.Causes {
 	return lab.At(m.Settled, "#%d has not been acknowledged in time", "#%d 一直没有得到确认", number).OnlyBecause(w.hindered(past, number, m.Settled))
 }
 
-// hindered is what has kept a producer from having a record written until an instant. Which
-// partition it chose nobody else knows, so all of the topic's count.
-func (w *cluster) hindered(past *lab.Past, number int, until sim.Time) (causes lab.Causes) {
+// hindered is what has kept a producer from having a record written until an instant.
+func (w *cluster) hindered(past *lab.Past, number int, until sim.Time) lab.Causes {
+	m, partitions := &w.history.All[number], w.plan.settings.Partitions
+	if stopped := past.Stopped(w.producerOf(number), m.Sent, until); stopped != nil {
+		return stopped
+	}
+	switch writes := w.writesOf(number); {
+	case writes != nil:
+		return w.hinderedAt(past, number, writes[0].partition, until)
+	case partitions == 1 || m.Key >= 0 && w.plan.produce.Partitioner != client.RoundRobin:
+		return w.hinderedAt(past, number, partition.ForKey(messages.Key(int(m.Key)), partitions), until)
+	}
+	for part := range partitions { // only its producer knows which it chose
+		if causes := w.hinderedAt(past, number, part, until); causes != nil {
+			return lab.At(0, "#%d may be one of those for partition %s, which do not get written", "#%d 可能是发往分区 %s 的，那里现在写不进去", number, w.where(int(m.Topic), part)).Because(causes)
+		}
+	}
+	return nil
+}
+
+// hinderedAt is the same for a record that is meant for this partition.
+func (w *cluster) hinderedAt(past *lab.Past, number int, part int32, until sim.Time) lab.Causes {
 	m, producer := &w.history.All[number], w.producerOf(number)
-	if causes = past.Stopped(producer, m.Sent, until); causes != nil {
-		return causes
+	at := partitionID{m.Topic, part}
+	last := func(codes ...uint16) *sim.Event {
+		is := w.ofPartition(at, sim.Nobody, codes...)
+		return past.Last(nil, func(e *sim.Event) bool { return e.At <= until && is(e) })
 	}
-	for part := range w.plan.settings.Partitions {
-		at := partitionID{m.Topic, part}
-		during := func(codes ...uint16) *sim.Event {
-			is := w.ofPartition(at, sim.Nobody, codes...)
-			return past.Last(nil, func(e *sim.Event) bool { return e.At <= until && is(e) })
-		}
-		leader, _ := w.leader(w.plan.topics[m.Topic], part)
-		switch refused, leads := during(noteRefused, noteAppended), during(noteLeads); {
-		case leader == nil && until == past.Now():
-			return w.leaderless(past, at)
-		case refused != nil && refused.Code == noteRefused:
-			return past.Event(refused)
-		case leads != nil && causes == nil:
-			causes = lab.At(m.Sent, "%s does not get through to %s, the leader of partition %s", "%[1]s 联系不上分区 %[3]s 的主副本 %[2]s", w.net.Name(producer), w.net.Name(leads.Node), w.where(int(m.Topic), part)).
-				OnlyBecause(past.Between(producer, leads.Node, m.Sent, until))
-		}
+	leader, _ := w.leader(w.plan.topics[m.Topic], part)
+	switch refused, leads := last(noteRefused, noteAppended), last(noteLeads); {
+	case leader == nil && until == past.Now():
+		return w.leaderless(past, at)
+	case refused != nil && refused.Code == noteRefused:
+		return past.Event(refused)
+	case leads == nil:
+		return nil
+	default:
+		return lab.At(m.Sent, "%s does not get through to %s, the leader of partition %s", "%[1]s 联系不上分区 %[3]s 的主副本 %[2]s", w.net.Name(producer), w.net.Name(leads.Node), w.where(int(m.Topic), part)).
+			OnlyBecause(past.Between(producer, leads.Node, m.Sent, until))
 	}
-	return causes
 }
 
 // whyUnacked is why a producer has heard nothing of a record that was written.
