@@ -22,7 +22,7 @@ func TestWriteIsStringify(t *testing.T) {
 		`{ type: "x", n: [0, -0, -7, 2 ** 53, 1e21, 0.1, NaN, -Infinity], t: true, f: false, no: null, e: "", o: {}, l: [] }`,
 		`{ first: undefined, f() {}, s: Symbol(), [Symbol()]: 1, a: 1, last: undefined }`, `{ only: undefined }`,
 		`[undefined, () => 1, Symbol(), , [[]], { a: [{}] }]`, `{ b: 1, 2: 1, a: 1, 1: 1, "": 1, ["__proto__"]: 1 }`,
-		`["a\"b", "\\", "\n", "\x7f", "é消😀", "\ud800", "{"]`, `{ 'a"': 1 }`, `{ "\ud800": 1 }`,
+		`["a\"b", "\\", "\n", "\x7f", "é消\u{20000}", "\ud800", "{"]`, `{ 'a"': 1 }`, `{ "\ud800": 1 }`,
 		`{ a: { toJSON: (name) => name }, b: [{ toJSON: (name) => name }], c: { toJSON() {} }, d: { toJSON: 3 } }`,
 		`Object.assign([1], { toJSON: () => 2 })`, `Object.create({ a: 1 })`, `Object.defineProperty({ a: 1 }, "b", { value: 2 })`,
 		`[new Set([1]), new Map(), Object(1), Object("a"), Object(true), /a/, new Error("e"), new Uint8Array(2), new (class { a = 1 })()]`,
