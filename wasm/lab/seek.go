@@ -4,6 +4,7 @@ import (
 	"math"
 	"runtime"
 	"slices"
+	"sort"
 
 	"grapevine/wasm/sim"
 )
@@ -15,6 +16,7 @@ const (
 	leastPlaying     = 10     // steps for each that could have been made while a keyframe was taken
 	maxKeyframeBytes = 32 << 20
 	maxImageBytes    = 32 << 20 // of other networks
+	maxFollowSteps   = 500_000  // that are played again at once for the few events of one node
 )
 
 // keyframes are snapshots along the way, so that seeking replays at most the
@@ -167,6 +169,50 @@ func (p *Play) SeekFrom(t sim.Time) error {
 	}
 	p.curves.moveTo(p.Now(), p.World.Net.Steps() > 0)
 	return nil
+}
+
+// Recall plays the stretch again that lies before where the journal begins, if Recalls. That
+// takes as long as the longest seek. The play stays where it is.
+//
+// A journal begins late after a jump in a run that is longer than it has room for, and
+// when it is told to follow another node.
+func (p *Play) Recall() {
+	if !p.Recalls() {
+		return
+	}
+	net := p.World.Net
+	if i := p.keys.beforeJournal(net); i >= 0 {
+		net.Recall(p.keys.frames[i].Snapshot)
+		return
+	}
+	twin, err := p.Lab.Build(p.Values, p.seed)
+	if err != nil {
+		panic("lab: a world that was built before cannot be built again: " + err.Error())
+	}
+	net.RecallStart(twin.Net)
+}
+
+// Recalls reports whether the journal has room for more of the past, and Recall can give it some.
+func (p *Play) Recalls() bool {
+	net, frames := p.World.Net, p.keys.frames
+	if after, _ := net.Journal.Begins(); after == 0 || len(frames) == 0 || net.Journal.Full() {
+		return false
+	}
+	if level := net.Journal.Level(); level != sim.Follow {
+		return level == sim.All
+	}
+	// In a large population that may take too long, or too much memory: the present is saved meanwhile.
+	i, until := p.keys.beforeJournal(net), net.Steps()
+	if i+1 < len(frames) {
+		until = min(until, frames[i+1].Steps)
+	}
+	return 2*net.Footprint() <= maxKeyframeBytes && (i < 0 || until-frames[i].Steps <= maxFollowSteps)
+}
+
+// beforeJournal is the place of the latest keyframe before the journal begins, -1 for none.
+func (k *keyframes) beforeJournal(net *sim.Network) int {
+	after, _ := net.Journal.Begins()
+	return sort.Search(len(k.frames), func(i int) bool { return k.frames[i].Events() >= uint64(after) }) - 1
 }
 
 // rebuild makes the world anew and gives it the script as it now is. The old

@@ -88,8 +88,9 @@
 // Keepers save and load themselves. Of all other roles, with their machines,
 // half-read streams and disks, a Snapshot is an image of memory: how that is taken
 // without anybody's help, and what it asks of those who write nodes, is told in
-// wasm/sim/image. Only the journal and the script have their own ways: the
-// one grows and is cut, the other belongs to the whole run.
+// wasm/sim/image. Only the journal and the script have their own ways: both
+// belong to the whole run. The journal hides what lies ahead, and forgets it when
+// something else happens there.
 //
 // # Disks
 //

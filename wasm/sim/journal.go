@@ -3,10 +3,8 @@ package sim
 import (
 	"encoding/binary"
 	"fmt"
+	"maps"
 	"math/bits"
-	"slices"
-	"sort"
-	"unsafe"
 )
 
 // EventID numbers the events of a run's journal from 1. 0 is no event: the
@@ -91,38 +89,22 @@ const (
 	All                 // every event
 )
 
-// Limits of what a journal keeps; beyond them the oldest are forgotten.
-const (
-	maxJournalBytes  = 24 << 20 // of memory: some 300,000 events with short payloads
-	chunkEvents      = 1 << 12
-	maxChunkPayloads = 1 << 20 // bytes: a chunk of long payloads has fewer events
-)
-
-// chunk is a run of kept events, with the payloads of those that sent one.
-type chunk struct {
-	events   []Event
-	ends     []uint32 // where the payload of each event ends in payloads
-	payloads []byte
-}
-
-func (c *chunk) full() bool {
-	return len(c.events) == chunkEvents || len(c.payloads) >= maxChunkPayloads
-}
-
-// bytes is the memory that the chunk takes, used or not.
-func (c *chunk) bytes() int {
-	return cap(c.events)*int(unsafe.Sizeof(Event{})) + cap(c.ends)*4 + cap(c.payloads)
-}
-
 // Journal is what happened. Views and checks read it; nothing else about the past exists.
+//
+// After going back it still has what lay ahead, so that a jump forward leaves no gap, but
+// it shows nothing that comes after the present.
 type Journal struct {
 	level   Level
 	watched map[NodeID]bool // for Follow; only looked up, never walked
 	total   EventID
+	latest  Time // of the latest event
 	digest  uint64
 	counts  [kinds]uint64
 	bytes   uint64
-	kept    []chunk // full but for the last; the oldest may have gone
+	kept    []chunk // in order; none is empty
+	after   EventID // of what came after this event, all that the level asks for is kept
+	since   Time    // the instant of that event
+	ahead   EventID // and up to this one, where it lies beyond the present
 	// OnEvent, if set, sees every event as it is recorded, whatever the
 	// level. The Event is valid until it returns.
 	OnEvent func(*Event)
@@ -145,20 +127,27 @@ func (j *Journal) Digest() string { return fmt.Sprintf("%016x", mix(j.digest+uin
 // Level reports how much is kept.
 func (j *Journal) Level() Level { return j.level }
 
+// Begins says from where on the journal has all that its level asks for: the event before,
+// and its instant. They are 0 if it has the run from its beginning.
+func (j *Journal) Begins() (after EventID, at Time) { return j.after, j.since }
+
 // Keep sets how much is kept from now on; nodes is for Follow.
 func (j *Journal) Keep(level Level, nodes ...NodeID) {
-	j.level = level
-	j.watched = make(map[NodeID]bool, len(nodes))
+	watched := make(map[NodeID]bool, len(nodes))
 	for _, n := range nodes {
-		j.watched[n] = true
+		watched[n] = true
 	}
+	if level != j.level || level == Follow && !maps.Equal(watched, j.watched) {
+		j.beginHere()
+	}
+	j.level, j.watched = level, watched
 }
 
 // record numbers, counts, hashes and perhaps keeps e, with the payload that
 // it put on its way, if any.
 func (j *Journal) record(e Event, payload []byte) EventID {
 	j.total++
-	e.ID = j.total
+	e.ID, j.latest = j.total, e.At
 	j.counts[e.Kind]++
 	// Multilinear within the event, chained between events: one dependent
 	// multiplication an event instead of six.
@@ -169,7 +158,8 @@ func (j *Journal) record(e Event, payload []byte) EventID {
 		(uint64(e.Size)<<32|uint64(e.Sum))*0xA0761D6478BD642F +
 		(uint64(e.Kind)<<24|uint64(e.Why)<<16|uint64(e.Code))*0xE7037ED1A0B428DB
 	j.digest = (bits.RotateLeft64(j.digest, 23) ^ h ^ h>>29) * golden
-	if j.level == All || j.level == Follow && (j.watched[e.Node] || j.watched[e.Peer]) {
+	wanted := j.level == All || j.level == Follow && (j.watched[e.Node] || j.watched[e.Peer])
+	if known := e.ID <= j.ahead && j.repeats(&e, wanted); wanted && !known {
 		j.keep(&e, payload)
 	}
 	if j.OnEvent != nil {
@@ -177,48 +167,6 @@ func (j *Journal) record(e Event, payload []byte) EventID {
 		j.OnEvent(&j.seen)
 	}
 	return e.ID
-}
-
-func (j *Journal) keep(e *Event, payload []byte) {
-	if n := len(j.kept); n == 0 || j.kept[n-1].full() {
-		j.kept = append(j.kept, j.room())
-	}
-	c := &j.kept[len(j.kept)-1]
-	c.payloads = append(c.payloads, payload...)
-	c.events = append(c.events, *e)
-	c.ends = append(c.ends, uint32(len(c.payloads)))
-}
-
-// room is an empty chunk. When there is no room for more, the oldest ones are forgotten
-// and their memory is used again.
-func (j *Journal) room() chunk {
-	bytes := 0
-	for n := len(j.kept) - 1; n >= 0; n-- {
-		if bytes += j.kept[n].bytes(); bytes > maxJournalBytes {
-			old := j.kept[n]
-			j.kept = slices.Delete(j.kept, 0, n+1)
-			return chunk{old.events[:0], old.ends[:0], old.payloads[:0]}
-		}
-	}
-	c := chunk{events: make([]Event, 0, chunkEvents), ends: make([]uint32, 0, chunkEvents)}
-	if n := len(j.kept); n > 0 { // payloads are mostly like those before
-		c.payloads = make([]byte, 0, len(j.kept[n-1].payloads)*9/8)
-	}
-	return c
-}
-
-// find returns the chunk and the place in it of a kept event.
-func (j *Journal) find(id EventID) (*chunk, int) {
-	n := sort.Search(len(j.kept), func(i int) bool { return j.kept[i].events[0].ID > id }) - 1
-	if n < 0 {
-		return nil, 0
-	}
-	c := &j.kept[n]
-	i := sort.Search(len(c.events), func(i int) bool { return c.events[i].ID >= id })
-	if i == len(c.events) || c.events[i].ID != id {
-		return nil, 0
-	}
-	return c, i
 }
 
 // Find returns the event with this ID, if it was kept and not yet forgotten.
@@ -231,10 +179,10 @@ func (j *Journal) Find(id EventID) (Event, bool) {
 }
 
 // Payload returns the bytes that a kept Send or Copy put on its way. They are valid
-// until the run goes on, and not to be changed.
+// until the run goes on, and not to be changed. Long ones are forgotten before their events.
 func (j *Journal) Payload(id EventID) ([]byte, bool) {
 	c, i := j.find(id)
-	if c == nil {
+	if c == nil || c.ends == nil {
 		return nil, false
 	}
 	start := uint32(0)
@@ -246,8 +194,8 @@ func (j *Journal) Payload(id EventID) ([]byte, bool) {
 
 // Walk calls visit for the kept events, newest first, until it returns false.
 func (j *Journal) Walk(visit func(*Event) bool) {
-	for n := len(j.kept) - 1; n >= 0; n-- {
-		events := j.kept[n].events
+	for n := j.chunkOf(j.total); n >= 0; n-- {
+		events := j.kept[n].until(j.total)
 		for i := len(events) - 1; i >= 0; i-- {
 			if !visit(&events[i]) {
 				return
@@ -259,35 +207,37 @@ func (j *Journal) Walk(visit func(*Event) bool) {
 // WalkOn calls visit for the kept events that came after one, oldest first. They are
 // valid until the run goes on.
 func (j *Journal) WalkOn(after EventID, visit func(*Event)) {
-	n := max(0, sort.Search(len(j.kept), func(i int) bool { return j.kept[i].events[0].ID > after })-1)
-	for ; n < len(j.kept); n++ {
-		events := j.kept[n].events
-		for i := sort.Search(len(events), func(i int) bool { return events[i].ID > after }); i < len(events); i++ {
+	for n := max(0, j.chunkOf(after)); n < len(j.kept); n++ {
+		events := j.kept[n].until(j.total)
+		for i := len(j.kept[n].until(after)); i < len(events); i++ {
 			visit(&events[i])
 		}
 	}
 }
 
-// save keeps the totals; the events themselves stay where they are, and load
-// forgets those that came after.
+// save keeps the totals; the events themselves stay where they are.
 func (j *Journal) save() Journal {
 	kept := *j
 	kept.kept = nil
 	return kept
 }
 
+// load goes to other totals. Beyond what it has, the journal begins anew: it has no holes.
 func (j *Journal) load(kept *Journal) {
-	j.total, j.digest, j.counts, j.bytes = kept.total, kept.digest, kept.counts, kept.bytes
-	for n := len(j.kept) - 1; n >= 0; n-- {
-		c := &j.kept[n]
-		left := sort.Search(len(c.events), func(i int) bool { return c.events[i].ID > j.total })
-		if left > 0 {
-			c.events, c.ends = c.events[:left], c.ends[:left]
-			c.payloads = c.payloads[:c.ends[left-1]]
-			return
-		}
-		j.kept = slices.Delete(j.kept, n, n+1) // and its memory
+	j.ahead = max(j.ahead, j.total)
+	j.total, j.latest, j.digest, j.counts, j.bytes = kept.total, kept.latest, kept.digest, kept.counts, kept.bytes
+	if j.total > j.ahead {
+		j.kept = nil
 	}
+	if j.total > j.ahead || j.total < j.after {
+		j.beginHere()
+	}
+}
+
+// beginHere is for when nothing can be promised of the events so far, nor of those ahead.
+func (j *Journal) beginHere() {
+	j.forgetAfter(j.total)
+	j.after, j.since = j.total, j.latest
 }
 
 // sum hashes a payload for its event.

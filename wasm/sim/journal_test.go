@@ -232,37 +232,43 @@ func TestCausesAndPayloads(t *testing.T) {
 	}
 }
 
-// The oldest events are forgotten first, so that the rest, with all that it
-// reserves, keeps within its bytes.
+// The oldest events are forgotten first, and long payloads before them, so that the rest,
+// with all that it reserves, keeps within its bytes.
 func TestJournalForgets(t *testing.T) {
+	const most = maxJournalBytes / (int(unsafe.Sizeof(Event{})) + 4 + 1)
 	for _, c := range []struct {
-		name          string
-		payload, most int // events that have room
+		name                   string
+		payload, events, least int
 	}{
-		{"many small", 1, maxJournalBytes / (int(unsafe.Sizeof(Event{})) + 4 + 1)},
-		{"few large", MaxPacketBytes, maxJournalBytes / MaxPacketBytes},
+		{"small", 1, most + 2*chunkEvents, most * 2 / 3},
+		{"large", 500, leastEvents * 3 / 2, leastEvents},
 	} {
 		var j Journal
 		j.Keep(All)
 		payload := make([]byte, c.payload)
-		for range c.most + 2*chunkEvents {
-			j.record(Event{Kind: KindSend}, payload)
+		for i := range c.events {
+			j.record(Event{Kind: KindSend, At: Time(i + 1)}, payload)
 		}
-		kept := 0
 		last := j.total + 1
 		j.Walk(func(e *Event) bool {
 			if e.ID != last-1 {
 				t.Fatalf("%s: event %d comes after %d", c.name, e.ID, last)
 			}
 			last = e.ID
-			kept++
 			return true
 		})
-		if kept > c.most || kept < c.most*2/3 {
-			t.Errorf("%s: %d events are kept, expected nearly %d", c.name, kept, c.most)
+		if bytes, kept := j.size(j.total); bytes > maxJournalBytes+2*maxChunkPayloads || kept < c.least || !j.Full() {
+			t.Errorf("%s: %d events are kept in %d bytes, expected %d at least", c.name, kept, bytes, c.least)
 		}
 		if _, ok := j.Find(last - 1); ok {
 			t.Errorf("%s: event %d is found, it was forgotten", c.name, last-1)
+		}
+		if after, at := j.Begins(); after != last-1 || at != Time(after) {
+			t.Errorf("%s: it says that it begins after event %d at %d, the oldest is %d", c.name, after, at, last)
+		}
+		_, oldest := j.Payload(last)
+		if newest, _ := j.Payload(j.total); len(newest) != c.payload || oldest != (c.payload == 1) {
+			t.Errorf("%s: the newest payload has %d bytes; the oldest is there: %v", c.name, len(newest), oldest)
 		}
 	}
 }

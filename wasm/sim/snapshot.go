@@ -110,6 +110,39 @@ func (n *Network) Load(s *Snapshot) {
 	}
 }
 
+// Events is the journal's Total at the snapshot's instant.
+func (s *Snapshot) Events() uint64 { return s.journal.Total() }
+
+// Recall gives the journal what happened between a snapshot and where it Begins, as far as
+// there is room, by playing that again. Then the network is where it was, and neither
+// OnEvent nor AfterEvent has heard of it.
+func (n *Network) Recall(from *Snapshot) {
+	j := &n.Journal
+	if from.journal.total >= j.after {
+		return
+	}
+	present, later, afterEvent := n.Save(), *j, n.AfterEvent
+	j.kept, j.OnEvent = nil, nil
+	n.Load(from)
+	n.AfterEvent = nil
+	for j.total < later.after && n.Advance(present.Now, 1) == Budget {
+	}
+	later.prepend(j)
+	n.Load(present)
+	n.Forget(present)
+	*j, n.AfterEvent = later, afterEvent
+}
+
+// RecallStart is Recall for what the nodes did as they started, where no snapshot is older.
+// twin is the same network built once more, which has not begun.
+func (n *Network) RecallStart(twin *Network) {
+	twin.Journal.level, twin.Journal.watched = n.Journal.level, n.Journal.watched
+	twin.Advance(0, 0)
+	if twin.Journal.total >= n.Journal.after {
+		n.Journal.prepend(&twin.Journal)
+	}
+}
+
 // Forget gives up a snapshot, and the memory that no other needs.
 func (n *Network) Forget(s *Snapshot) {
 	if s.image != 0 {
