@@ -112,7 +112,9 @@ func updateInspect(m Model, msg Msg) (Model, []Effect) {
 }
 
 func pickNode(m Model, node int) (Model, []Effect) {
-	m.Panel = Inspect
+	if !m.picksLanes() {
+		m.Panel = Inspect
+	}
 	m.NodeText, m.NodeLost = "", false
 	if m.Pairing && m.Node >= 0 && node != m.Node {
 		m.Second, m.Pairing = node, false
@@ -127,7 +129,7 @@ func pickNode(m Model, node int) (Model, []Effect) {
 
 // trace has the story of a message told, beside whatever else is picked.
 func trace(m Model, number int) (Model, []Effect) {
-	if number >= 0 {
+	if number >= 0 && !m.picksLanes() {
 		m.Panel = Inspect
 	}
 	m.Message, m.Story = number, nil

@@ -10,9 +10,6 @@ import (
 // The sequence view is drawn by JavaScript, below its panel's head; here is
 // decided how long a stretch of time it shows.
 
-// maxSequenceNodes is what the engine makes a sequence of.
-const maxSequenceNodes = 64
-
 // spans are the stretches of time to choose from, in microseconds.
 var spans = func() []int64 {
 	var out []int64
@@ -115,7 +112,7 @@ func roundUp(at int64) int64 {
 // watch tells the engine when another stretch of time is to be reported, or none.
 func watch(m Model, effects []Effect) (Model, []Effect) {
 	want := window{}
-	if m.Panel == Sequence && m.Opened.Lab != "" && !m.Opening && m.Opened.Nodes <= maxSequenceNodes {
+	if m.Panel == Sequence && m.Opened.Lab != "" && !m.Opening {
 		want = window{m.span(), m.Until, m.Hidden}
 	}
 	if want == m.Watched {
@@ -128,9 +125,19 @@ func watch(m Model, effects []Effect) (Model, []Effect) {
 // saveSequence is the picture of the sequence view among what can be saved.
 const saveSequence = "sequence"
 
+// picksLanes reports whether what is picked decides whom the open sequence view shows.
+func (m *Model) picksLanes() bool { return m.Panel == Sequence && m.Opened.Nodes > api.MaxLanes }
+
+// hasLanes reports whether there is a diagram. Of the largest networks the journal has
+// nothing but the picked node's events.
+func (m *Model) hasLanes() bool {
+	return m.Opened.Nodes <= api.MaxLanes || m.Node >= 0 || m.Opened.Nodes <= api.MaxFullJournal && (m.Packet != 0 || m.Message >= 0)
+}
+
 func viewSequence(m *Model) []*Node {
-	if m.Opened.Nodes > maxSequenceNodes {
-		return []*Node{el("p.quiet", m.say(wSequenceCrowd, maxSequenceNodes))}
+	if !m.hasLanes() {
+		begin := el("button", Attr{"type", "button"}, Attr{"id", "first-lane"}, on("click", Picked{Kind: "node"}), m.say(wFirstLane, m.nodeName(0)))
+		return []*Node{el("p", m.say(wSequenceCrowd, formatCount(uint64(m.Opened.Nodes)))), el("div.actions", begin), viewNodeField(m)}
 	}
 	zoom := el("div.zoom", Attr{"role", "group"}, attr("aria-label", m.say(wSpan)))
 	for _, t := range []struct {
@@ -174,6 +181,8 @@ func (m *Model) viewPicked() *Node {
 		}
 	case m.Message >= 0:
 		said, button, shows, lets = m.say(wFollowing, m.Message), wShowWay, ShowWay{}, Trace{-1}
+	case m.picksLanes() && m.Node >= 0:
+		said, lets = m.say(wPacketsOf, m.nodeName(m.Node)), Picked{Kind: "none"}
 	default:
 		return el("p.picked", Attr{"key", "picked"}, el("span.quiet", said))
 	}
@@ -198,6 +207,8 @@ func (m *Model) viewSigns() *Node {
 			list.add(el("li", el(s.class, Attr{"aria-hidden", "true"}, s.mark), m.say(s.name)))
 		}
 		return list
+	case m.Opened.Nodes > api.MaxFullJournal:
+		how = wLineageHere
 	}
 	return el("p.doings", Attr{"key", "lit"}, m.say(how))
 }

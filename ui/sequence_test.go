@@ -76,9 +76,25 @@ func TestPickingInTheSequence(t *testing.T) {
 	if m.Panel != Inspect {
 		t.Errorf("a picked node opens %q", m.Panel)
 	}
-	m.Panel, m.Opened.Nodes = Sequence, 65
-	if html := markup(viewPanel(&m)); !strings.Contains(html, "64") {
-		t.Errorf("nothing says why there is no sequence: %s", html)
+}
+
+// Of a crowd the view asks for a node, and stays open when one is picked.
+func TestSequenceOfACrowd(t *testing.T) {
+	m := New(English, Auto)
+	m.Opened = fakeOpened(api.Run{Lab: "gossip/rumor", Seed: 1})
+	m.Panel = Sequence
+	asks := func(nodes int) bool {
+		m.Opened.Nodes = nodes
+		return strings.Contains(markup(viewPanel(&m)), "first-lane")
+	}
+	if asks(64) || !asks(65) {
+		t.Error("it does not begin to ask at 65 nodes")
+	}
+	if m, _ = Update(m, Trace{1}); m.Panel != Sequence || asks(2000) || !asks(2001) {
+		t.Error("a message is not enough up to 2,000 nodes, or is beyond")
+	}
+	if m, _ = Update(m, Picked{Kind: "node", ID: 3}); m.Panel != Sequence || asks(2001) || m.Watched.span == 0 {
+		t.Errorf("with a node picked the panel is %q, and %+v is watched", m.Panel, m.Watched)
 	}
 }
 

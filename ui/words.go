@@ -69,7 +69,9 @@ var (
 
 	// The sequence view.
 	wSequenceTitle = api.Text{En: "Sequence: time runs down", Zh: "时序图：时间自上而下"}
-	wSequenceCrowd = api.Text{En: "The sequence view has a lane for each node, and room for %d. Choose fewer nodes.", Zh: "时序图为每个节点画一条竖线，最多 %d 条。请减少节点数。"}
+	wSequenceCrowd = api.Text{En: "%s nodes are too many for a lane each. Pick one, on the stage or here, to see what it sends and receives.", Zh: "节点有 %s 个，不能每个都画一条竖线。请在网络图上或在这里选一个节点，看它收发了什么。"}
+	wFirstLane     = api.Text{En: "Begin with %s", Zh: "先看 %s"}
+	wPacketsOf     = api.Text{En: "Only the packets of %s", Zh: "只画 %s 收发的包"}
 	wSpan          = api.Text{En: "Window", Zh: "时间窗"}
 	wSpanAuto      = api.Text{En: "Auto", Zh: "自动"}
 	wSpanAutoIs    = api.Text{En: "Auto: it follows the speed", Zh: "自动：随播放速度调整"}
@@ -85,6 +87,7 @@ var (
 	wSaveSequence  = api.Text{En: "Save this diagram as an SVG file", Zh: "把这张图存为 SVG 文件"}
 	wShowKinds     = api.Text{En: "Packets shown", Zh: "显示的数据包"}
 	wLineage       = api.Text{En: "Thick: led to it. Blue: follows from it. Pale: neither.", Zh: "粗线：前因。蓝色：后果。淡色：无关。"}
+	wLineageHere   = api.Text{En: "Thick: led to it. Blue: follows from it. Ways through other nodes are not known.", Zh: "粗线：前因。蓝色：后果。经过其他节点的因果没有记录。"}
 	wWayOf         = api.Text{En: "Heavy: its events, and the packets that caused them.", Zh: "醒目的是它的经历，以及带来这些经历的数据包。"}
 	wShowWay       = api.Text{En: "Zoom there", Zh: "放大到这里"}
 	wFollowing     = api.Text{En: "The way of #%d", Zh: "#%d 的经历"}

@@ -5,7 +5,7 @@ import { language, say } from "./theme.js";
 
 /** @typedef {import("./frames.js").Scene} Scene */
 /** @typedef {import("./frames.js").Picture} Picture */
-/** @typedef {import("./sequence.js").Sequence} Sequence */
+/** @typedef {import("./sequence.js").Frame} Sequence */
 
 const words = {
   down: { en: "crashed", zh: "已崩溃" },

@@ -1,13 +1,14 @@
-// The sequence view: a stretch of the run as a space-time diagram. Each node has a
-// lane, time runs down, packets slant from lane to lane. All of it comes from the
-// journal; nothing is known of the future. Fetched when its panel first opens.
+// The sequence view: a stretch of the run as a space-time diagram. Each node has a lane,
+// or a few of a crowd have; time runs down, packets slant from lane to lane. All of it comes
+// from the journal; nothing is known of the future. Fetched when its panel first opens.
 
-import { describePassage, nodeName } from "./names.js";
+import { describePassage } from "./names.js";
 import { fold, placeAt, unfold } from "./sequencecrowd.js";
 import { handle } from "./sequencehands.js";
+import { headAt, laneTitle, onLanes } from "./sequenceheads.js";
 import { inOrder, markAt, nearestPassage, rowsShown, timeY } from "./sequencelanes.js";
 import { paint } from "./sequencepaint.js";
-import { language, readTheme, say, watchTheme } from "./theme.js";
+import { readTheme, say, watchTheme } from "./theme.js";
 
 /**
  * As the engine sends it; wasm/api/sequence.go says what the numbers mean.
@@ -15,6 +16,7 @@ import { language, readTheme, say, watchTheme } from "./theme.js";
  * @property {"sequence"} frame
  * @property {number} from @property {number} until @property {number} now @property {number} span in microseconds
  * @property {number} total @property {number} lit @property {number} picked
+ * @property {number} earlier @property {Uint32Array} lanes @property {number} others @property {number} centre
  * @property {Float64Array} id @property {Uint32Array} sender @property {Uint32Array} receiver
  * @property {Float64Array} sent @property {Float64Array} end
  * @property {Uint8Array} kind @property {Uint8Array} fate @property {Uint8Array} copy @property {Uint8Array} way @property {Uint8Array} routine
@@ -23,7 +25,7 @@ import { language, readTheme, say, watchTheme } from "./theme.js";
  * @property {Float64Array} past_to @property {Float64Array} future_from
  * @property {number} bins @property {Uint8Array} works @property {Uint8Array} waits @property {Uint8Array} sends
  */
-/** @typedef {Frame & import("./sequencecrowd.js").Bands} Sequence */
+/** With lanes in the place of nodes. @typedef {Frame & import("./sequencecrowd.js").Bands} Sequence */
 /** @typedef {import("./frames.js").Scene} Scene */
 /** @typedef {import("./sequencelanes.js").Box} Box */
 
@@ -32,13 +34,14 @@ const words = {
     en: "Sequence: a lane for each node, time runs down. Arrow keys go from packet to packet, Enter chooses. Plus and minus zoom, Page Up and Page Down move through time, F unfolds what repeats.",
     zh: "时序图：每个节点一条竖线，时间自上而下。方向键在消息间移动，回车键选中；加减键缩放，上下翻页键移动时间，F 键展开重复的消息。",
   },
+  crowd: { en: " N goes to the node at the packet's other end.", zh: "N 键转到消息另一端的节点。" },
   folded: { en: "They repeat and bring nothing new. Click to unfold or fold them.", zh: "它们只是重复，没有带来新内容。点击可展开或折叠。" },
 };
 
 export class SequenceView {
   /**
    * @param {HTMLElement} host
-   * @param {{onpick: (kind: string, id: number) => void, say: (text: string) => void}} events kind: "packet", or "shorter", "longer" and "until" with an instant
+   * @param {{onpick: (kind: string, id: number) => void, say: (text: string) => void}} events kind: "packet", "node", or "shorter", "longer" and "until" with an instant
    */
   constructor(host, events) {
     this.host = host;
@@ -53,6 +56,8 @@ export class SequenceView {
     this.scene = null;
     /** @type {Sequence | null} */
     this.data = null;
+    /** As it came, with nodes. @type {Frame | null} */
+    this.frame = null;
     this.ordered = false; // data has rows in place of instants
     this.now = 0; // of the latest picture: a little later than the data's
     this.picked = 0;
@@ -84,7 +89,7 @@ export class SequenceView {
 
   #restyle() {
     this.theme = readTheme();
-    this.canvas.setAttribute("aria-label", words.label[language()]);
+    this.canvas.setAttribute("aria-label", say(words.label) + (this.data?.others ? say(words.crowd) : ""));
     this.invalidate();
   }
 
@@ -99,10 +104,13 @@ export class SequenceView {
 
   /** @param {Frame} frame */
   setData(frame) {
-    const data = { ...frame, ...fold(frame) };
+    const [laned, crowd] = [onLanes(frame), this.data?.others];
+    const data = { ...laned, ...fold(laned) };
     const ordered = inOrder(data);
     this.ordered = ordered !== null;
     this.data = ordered ?? data;
+    this.frame = frame;
+    if (!crowd !== !data.others) this.#restyle();
     this.now = data.now;
     this.picked = data.picked;
     this.#fold();
@@ -139,11 +147,11 @@ export class SequenceView {
   /** @returns {Box | null} */
   #box() {
     const { scene, data, theme } = this;
-    if (!scene || !data) return null;
+    if (!scene || !data || (data.others && !data.lanes.length)) return null;
     const [w, h, s] = [this.host.clientWidth, this.host.clientHeight, theme.scale];
     const left = 58 * s;
-    const step = (w - left - 8 * s) / scene.nodes;
-    const [top, bottom] = [30 * s, h - (this.ordered || data.bins ? 28 : 16) * s]; // with room for a sentence below
+    const step = (w - left - 8 * s) / (data.others ? data.lanes.length + 1 : scene.nodes);
+    const [top, bottom] = [(data.others ? 40 : 30) * s, h - (this.ordered || data.bins ? 28 : 16) * s]; // with room for a sentence below
     const until = this.held ? this.until : data.until === data.now ? this.now : data.until;
     const { from, to } = this.ordered ? rowsShown(data.id.length, bottom - top, s) : { from: until - data.span, to: until };
     return { top, bottom, left: left + step / 2, right: w - 4 * s, step, from, to };
@@ -186,23 +194,24 @@ export class SequenceView {
     this.invalidate();
   }
 
-  /** What is at a pointer: a packet or a mark, or else a band. @param {MouseEvent} e @param {number} reach */
+  /** What is at a pointer: a packet or a mark, or else a band, or a lane's name. @param {MouseEvent} e @param {number} reach */
   #under(e, reach) {
     const { data } = this;
     const box = this.#box();
     const place = this.canvas.getBoundingClientRect();
     const [x, y] = [e.clientX - place.left, e.clientY - place.top];
-    if (!data || !box || y < box.top) return { id: 0, band: -1 };
+    if (!data || !box || y < box.top) return { id: 0, band: -1, head: data && box ? headAt(data, box, x) : -1 };
     const id = markAt(data, box, x, y, 5) || nearestPassage(data, this.shown, box, x, y, reach);
-    return { id, band: id ? -1 : placeAt(this.bands, x, y) };
+    return { id, band: id ? -1 : placeAt(this.bands, x, y), head: -1 };
   }
 
   /** @param {MouseEvent} e */
   #click(e) {
     if (this.hands.moved) return;
     this.focus = 0;
-    const { id, band } = this.#under(e, e instanceof PointerEvent && e.pointerType === "touch" ? 16 : 7);
-    if (band >= 0) this.#toggle(band);
+    const { id, band, head } = this.#under(e, e instanceof PointerEvent && e.pointerType === "touch" ? 16 : 7);
+    if (head >= 0) this.events.onpick("node", head);
+    else if (band >= 0) this.#toggle(band);
     else this.#pick(id);
   }
 
@@ -225,16 +234,15 @@ export class SequenceView {
   /** @param {PointerEvent} e */
   #point(e) {
     if (e.pointerType === "touch" || this.held) return;
-    const { id, band } = this.#under(e, 7);
-    this.#hover(id, band);
+    const { id, band, head } = this.#under(e, 7);
+    this.#hover(id, band, head);
   }
 
-  /** @param {number} id @param {number} band */
-  #hover(id, band) {
-    this.canvas.style.cursor = id || band >= 0 ? "pointer" : "default";
-    const i = this.data?.id.indexOf(id) ?? -1;
+  /** @param {number} id @param {number} band @param {number} head a node */
+  #hover(id, band, head = -1) {
+    this.canvas.style.cursor = id || band >= 0 || head >= 0 ? "pointer" : "default";
     const { data, scene } = this;
-    this.canvas.title = this.scene && this.data && i >= 0 ? describePassage(this.scene, this.data, i) : scene && data && band >= 0 ? `${nodeName(scene, data.band_a[band])} ↔ ${nodeName(scene, data.band_b[band])}. ${say(words.folded)}` : "";
+    this.canvas.title = scene && data && band >= 0 ? `${laneTitle(scene, data, data.band_a[band])} ↔ ${laneTitle(scene, data, data.band_b[band])}. ${say(words.folded)}` : this.#describe(id);
     if (id === this.hover) return;
     this.hover = id;
     this.invalidate();
@@ -262,6 +270,9 @@ export class SequenceView {
       this.allUnfolded = !this.allUnfolded;
       this.unfolded.clear();
       this.#fold();
+    } else if (data.others && (e.key === "n" || e.key === "N")) {
+      const i = data.id.indexOf(this.focus || this.picked);
+      if (this.frame && i >= 0) this.events.onpick("node", this.frame.receiver[i] === data.centre ? this.frame.sender[i] : this.frame.receiver[i]);
     } else if (e.key === "Enter") this.#pick(this.focus);
     else return;
     e.preventDefault();
@@ -270,7 +281,12 @@ export class SequenceView {
 
   /** @param {number} id */
   #tell(id) {
-    const i = this.data?.id.indexOf(id) ?? -1;
-    if (this.scene && this.data && i >= 0) this.events.say(describePassage(this.scene, this.data, i));
+    if (this.#describe(id)) this.events.say(this.#describe(id));
+  }
+
+  /** A packet in words, "" for what is none. @param {number} id */
+  #describe(id) {
+    const i = this.frame?.id.indexOf(id) ?? -1;
+    return this.scene && this.frame && i >= 0 ? describePassage(this.scene, this.frame, i) : "";
   }
 }

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { drawDensities, fold, labelBands, placeAt, placeBands, unfold } from "./sequencecrowd.js";
+import { headAt, laneNames, onLanes } from "./sequenceheads.js";
 import { inOrder, lineOf, markAt, nearestPassage, rowsShown } from "./sequencelanes.js";
 import { SvgContext } from "./svg.js";
 
@@ -10,7 +11,7 @@ const box = { top: 0, bottom: 100, left: 10, right: 210, step: 100, from: 0, to:
 
 /** One packet from node 0 to node 1. @param {number} fate @param {Partial<Sequence>} [more] @returns {Sequence} */
 const sequence = (fate, more) => ({
-  frame: "sequence", from: 0, until: 1000, now: 1000, span: 1000, total: 1, lit: 0, picked: 0,
+  frame: "sequence", from: 0, until: 1000, now: 1000, span: 1000, total: 1, lit: 0, picked: 0, earlier: 0, lanes: new Uint32Array(0), others: 0, centre: -1,
   id: Float64Array.of(7), sender: Uint32Array.of(0), receiver: Uint32Array.of(1),
   sent: Float64Array.of(500), end: Float64Array.of(fate === 0 || fate === 4 ? 1500 : 900), kind: Uint8Array.of(0), fate: Uint8Array.of(fate), copy: Uint8Array.of(0),
   way: Uint8Array.of(0), routine: Uint8Array.of(0), band: Uint32Array.of(0),
@@ -107,4 +108,19 @@ test("densities are as wide as the share of time", () => {
     "M10 0L10 50L-30 50L-30 100L10 100", // works in the second half
     "M10 0L10 0L18 0L18 50L10 50L10 100L10 100", // sends for a fifth of the first half
   ]);
+});
+
+test("of a crowd, nodes without a lane share the last", () => {
+  const q = onLanes(sequence(1, { lanes: Uint32Array.of(70, 5), others: 98, sender: Uint32Array.of(5, 33), receiver: Uint32Array.of(70, 70), mark_node: Uint32Array.of(5), span_node: Uint32Array.of(70) }));
+  assert.deepEqual([q.sender, q.receiver, q.mark_node, q.span_node].map((column) => [...column]), [[1, 2], [0, 0], [1], [0]]);
+  assert.deepEqual([20, 100, 210].map((x) => headAt(q, box, x)), [70, 5, -1]);
+  assert.equal(headAt(sequence(1), box, 20), -1);
+});
+
+test("every lane of a crowd is named, in two rows if need be", () => {
+  const c = /** @type {any} */ ({ measureText: (/** @type {string} */ text) => ({ width: 7 * text.length }) });
+  const scene = /** @type {any} */ ({ nodes: 2000, roles: [{ name: "node", first: 0, count: 2000 }] });
+  assert.deepEqual(laneNames(c, scene, [1999, 5], 100, "others"), { names: ["node/1999", "node/5", "others"], rows: 1 });
+  assert.deepEqual(laneNames(c, scene, [1999, 5], 25, "others"), { names: ["1999", "5", "others"], rows: 2 });
+  assert.deepEqual(laneNames(c, scene, [0, 1, 2], 10, "").names, ["0", "", "2"]);
 });

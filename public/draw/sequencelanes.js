@@ -1,9 +1,7 @@
-// What the sequence view draws: lanes with the nodes' names, the scale of time,
-// what the nodes did, and where each packet's line runs.
+// What the sequence view draws: the scale of time, what the nodes did, and where each
+// packet's line runs.
 
 import { hatch } from "./cells.js";
-import { roleOf } from "./names.js";
-import { widthOf } from "./texts.js";
 
 /** @typedef {import("./sequence.js").Sequence} Sequence */
 /** @typedef {import("./theme.js").Theme} Theme */
@@ -88,45 +86,10 @@ export function markAt(q, box, x, y, reach) {
   return i < 0 ? 0 : q.mark_id[i];
 }
 
-/** @param {CanvasRenderingContext2D} c its font is set @param {Theme} theme @param {import("./frames.js").Scene} scene @param {Box} box */
-export function drawLanes(c, theme, scene, box) {
-  c.strokeStyle = theme.edge;
-  c.lineWidth = 1;
-  c.beginPath();
-  for (let i = 0; i < scene.nodes; i++) {
-    const x = Math.round(laneX(box, i)) + 0.5;
-    c.moveTo(x, Math.max(box.top, timeY(box, 0)));
-    c.lineTo(x, box.bottom);
-  }
-  c.stroke();
-  c.textAlign = "center";
-  c.textBaseline = "middle";
-  c.fillStyle = theme.ink;
-  const names = laneNames(c, scene, box.step);
-  for (let i = 0; i < scene.nodes; i++) {
-    if (!names[i]) continue;
-    const half = widthOf(c, names[i]) / 2;
-    c.fillText(names[i], Math.min(laneX(box, i), box.right - half), box.top / 2);
-  }
-}
-
-/** The lanes' names as long as there is room: whole, a letter and a number, every few. @param {CanvasRenderingContext2D} c @param {import("./frames.js").Scene} scene @param {number} step */
-function laneNames(c, scene, step) {
-  /** @param {(role: string, member: number) => string} name */
-  const all = (name) => Array.from({ length: scene.nodes }, (_, i) => name(roleOf(scene, i).name, i - roleOf(scene, i).first));
-  const several = scene.roles.length > 1;
-  for (const names of [all((role, member) => `${role}/${member}`), all((role, member) => (several ? role[0] : "") + member)]) {
-    const widest = Math.max(...names.map((name) => widthOf(c, name))) + 6;
-    if (widest <= step) return names;
-    const every = Math.ceil(widest / step);
-    if (names[0].length < 4) return names.map((name, i) => (i % every === 0 ? name : ""));
-  }
-  return [];
-}
-
 /** @param {CanvasRenderingContext2D} c @param {Theme} theme @param {Box} box @param {number} unit microseconds from tick to tick */
 export function drawTime(c, theme, box, unit) {
   c.textAlign = "right";
+  c.textBaseline = "middle";
   c.fillStyle = theme.muted;
   c.strokeStyle = theme.line;
   c.lineWidth = 1;

@@ -3,7 +3,8 @@
 
 import { niceStep } from "./chart.js";
 import { drawBands, drawDensities, labelBands, placeBands } from "./sequencecrowd.js";
-import { drawDoings, drawLanes, drawLineage, drawMarks, drawTime, timeY } from "./sequencelanes.js";
+import { drawLanes } from "./sequenceheads.js";
+import { drawDoings, drawLineage, drawMarks, drawTime, timeY } from "./sequencelanes.js";
 import { drawPackets } from "./sequencepackets.js";
 import { useFont, widthOf } from "./texts.js";
 import { language, say } from "./theme.js";
@@ -12,12 +13,19 @@ const veil = 0.72;
 
 const words = {
   empty: { en: "Nothing was sent in this stretch of time.", zh: "这段时间内没有发送消息。" },
-  earlier: { en: "The journal holds nothing earlier.", zh: "更早的记录已不在日志中。" },
+  quiet: { en: "No packets here in this stretch of time.", zh: "这段时间内，这里没有收发消息。" },
   order: { en: "All at one instant: from top to bottom in order.", zh: "都发生在同一瞬间：自上而下按先后排列。" },
-  crowd: { en: "Too many nodes for a sequence view: 64 at most.", zh: "节点太多，时序图最多显示 64 个节点。" },
   packets: { en: "packets", zh: "个包" },
   dense: { en: "%d packets. Left of a lane: works, waits. Right: sends.", zh: "%d 个包。竖线左侧：执行、等待；右侧：发送。" },
 };
+
+/** Why there is nothing earlier, by Sequence.earlier. */
+const earlier = [
+  null,
+  { en: "The journal is full. Go back in time for more.", zh: "事件记录已满。要看更早的，请把时间拖回去。" },
+  { en: "Earlier events are being played again…", zh: "正在重放更早的事件……" },
+  { en: "Followed from here on. Play again for more.", zh: "从这里才开始记录。要看更早的，请从头播放。" },
+];
 
 /**
  * @param {CanvasRenderingContext2D} c @param {import("./theme.js").Theme} theme @param {import("./sequence.js").SequenceView} view
@@ -31,12 +39,9 @@ export function paint(c, theme, view, box, w, h) {
   useFont(c, `${Math.round(12 * theme.scale)}px ${theme.font}`);
   /** @param {import("./frames.js").Text} text @param {number} x @param {number} y */
   const sentence = (text, x, y) => write(c, theme, text[language()], x, y);
-  if (!scene || !data || !box) {
-    if (scene && scene.nodes > 64) sentence(words.crowd, w / 2, h / 2);
-    return [];
-  }
+  if (!scene || !data || !box) return [];
   const left = box.left - box.step / 2;
-  drawLanes(c, theme, scene, box);
+  drawLanes(c, theme, scene, data, box);
   if (!ordered) drawTime(c, theme, box, niceStep((box.to - box.from) / Math.max(2, (box.bottom - box.top) / (44 * theme.scale))));
   c.save();
   c.beginPath();
@@ -72,8 +77,9 @@ export function paint(c, theme, view, box, w, h) {
   const [middle, foot] = [(left + w) / 2, h - 7 * theme.scale];
   if (ordered) sentence(words.order, w / 2, foot);
   else if (data.bins) write(c, theme, words.dense[language()].replace("%d", data.total.toLocaleString("en")), w / 2, foot);
-  else if (data.total === 0) sentence(words.empty, middle, (box.top + box.bottom) / 2);
-  if (!ordered && data.from > Math.max(0, data.until - data.span)) sentence(words.earlier, middle, Math.max(box.top, timeY(box, data.from) - 20) + 10);
+  else if (data.total === 0 && !data.earlier) sentence(data.others ? words.quiet : words.empty, middle, (box.top + box.bottom) / 2);
+  const why = earlier[data.earlier];
+  if (why) sentence(why, w / 2, ordered ? box.top + 10 : Math.max(box.top, timeY(box, data.from) - 24) + 10);
   return bands;
 }
 

@@ -1,5 +1,18 @@
 package api
 
+// Sizes of networks, in nodes.
+const (
+	MaxLanes       = 64   // up to which each has a lane in a Sequence
+	MaxFullJournal = 2000 // up to which every event is kept; above it only those of the inspected node are
+)
+
+// Why a Sequence begins later than it was asked to, in Sequence.Earlier.
+const (
+	EarlierForgotten = 1 // the journal is full
+	EarlierComing    = 2 // it is being played again
+	EarlierUnkept    = 3 // the journal was not following this node then
+)
+
 // What became of a packet, in Sequence.Fate.
 const (
 	FateFlying  = 0
@@ -43,6 +56,9 @@ const (
 //
 // Where there are more packets than can be told apart, Bins is not 0: then there are
 // shares of time in place of them, but for those of the message that is followed.
+//
+// With more than MaxLanes nodes, a few have lanes and the others share one more. Then there
+// are only the packets of the node that is picked, and those of the message that is followed.
 type Sequence struct {
 	Frame  string  `cbor:"frame"` // "sequence"
 	From   float64 `cbor:"from"`  // microseconds; later than asked for when the journal holds no more
@@ -52,6 +68,11 @@ type Sequence struct {
 	Total  float64 `cbor:"total"` // packets in the window, shown or not
 	Lit    uint8   `cbor:"lit"`
 	Picked float64 `cbor:"picked"` // the event, 0 for none
+
+	Earlier uint8   `cbor:"earlier"` // 0: nothing is missing
+	Lanes   Uint32s `cbor:"lanes"`   // their nodes, if there are Others; none while nothing is picked
+	Others  int     `cbor:"others"`  // how many nodes have no lane of their own
+	Centre  int     `cbor:"centre"`  // the node whose packets these are, -1 for none
 
 	ID       Float64s `cbor:"id"`
 	Sender   Uint32s  `cbor:"sender"`
@@ -75,12 +96,12 @@ type Sequence struct {
 	MarkKind Uint8s   `cbor:"mark_kind"`
 	MarkWay  Uint8s   `cbor:"mark_way"`
 
-	// By node, if Lit is LitPast: until when its doings led to the picked event, and
+	// By lane, if Lit is LitPast: until when its doings led to the picked event, and
 	// from when they followed from it; -1 for never.
 	PastTo     Float64s `cbor:"past_to"`
 	FutureFrom Float64s `cbor:"future_from"`
 
-	// By node and bin: what share of the bin's time, in 255ths, the node worked, waited,
+	// By lane and bin: what share of the bin's time, in 255ths, the node worked, waited,
 	// and had a packet on its way.
 	Bins  int    `cbor:"bins"`
 	Works Uint8s `cbor:"works"`

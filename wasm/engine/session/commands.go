@@ -211,6 +211,8 @@ func (s *Session) doSave(c api.Command) error {
 	if !is {
 		return fmt.Errorf("save: expected journal, measures or curves, got %q", c.Do)
 	}
+	for c.Do == "journal" && s.recall() {
+	}
 	s.send(api.File{Frame: "file", Name: save.name, Bytes: save.write(s.play)})
 	return nil
 }
@@ -279,10 +281,7 @@ func (s *Session) doWatch(c api.Command) error {
 	if c.Span < 0 {
 		return fmt.Errorf("span %d: expected microseconds, 0 for none", c.Span)
 	}
-	s.watch, s.until, s.hide = 0, max(sim.Time(c.At), 0), c.Hide
-	if s.play.World.Net.Nodes() <= lab.MaxCardNodes {
-		s.watch = min(sim.Time(c.Span), s.play.World.End)
-	}
+	s.watch, s.until, s.hide = min(sim.Time(c.Span), s.play.World.End), max(sim.Time(c.At), 0), c.Hide
 	if s.watch == 0 {
 		s.history, s.lineage = nil, nil
 	}
@@ -290,13 +289,9 @@ func (s *Session) doWatch(c api.Command) error {
 	return nil
 }
 
-// maxFullJournal is the size up to which every event of a run is kept; above it
-// only those of the inspected node are.
-const maxFullJournal = 2000
-
 func (s *Session) keepJournal(n *sim.Network) {
 	switch {
-	case n.Nodes() <= maxFullJournal:
+	case n.Nodes() <= api.MaxFullJournal:
 		n.Journal.Keep(sim.All)
 	case s.node >= 0:
 		n.Journal.Keep(sim.Follow, sim.NodeID(s.node))

@@ -22,9 +22,10 @@ type history struct {
 	packets []passage // in order of their sending
 	doings  []doing   // in order of their ends
 	marks   []mark
-	lanes   []lane    // by node
-	longest sim.Time  // that a packet was on its way
-	beats   [256]bool // the kinds of packets that only say that somebody is there
+	lanes   map[sim.NodeID]lane // of those that ever were at something
+	longest sim.Time            // that a packet was on its way
+	beats   [256]bool           // the kinds of packets that only say that somebody is there
+	shown   lanes               // by the view, last time
 
 	latest  map[way]sim.EventID // packet that arrived
 	arrival sim.EventID         // the last of all, and its packet's place
@@ -85,41 +86,43 @@ func newHistory(kinds []lab.Kind) *history {
 	return h
 }
 
-func (h *history) begin(nodes int, at sim.Time) {
-	*h = history{begins: at, lanes: make([]lane, nodes), latest: map[way]sim.EventID{}, arrived: -1, beats: h.beats}
-}
-
 // catchUp reads what the journal has had since the last time.
 func (h *history) catchUp(w *lab.World) {
-	total, nodes := sim.EventID(w.Net.Journal.Total()), w.Net.Nodes()
-	if h.lanes == nil || total < h.seen || len(h.packets)+len(h.marks) > maxHistory {
-		h.begin(nodes, 0)
+	j := &w.Net.Journal
+	after, since := j.Begins()
+	total := sim.EventID(j.Total())
+	if h.lanes == nil || h.seen < after || h.seen > total || len(h.packets)+len(h.marks) > maxHistory {
+		*h = history{seen: after, begins: since, lanes: map[sim.NodeID]lane{}, latest: map[way]sim.EventID{}, arrived: -1, beats: h.beats, shown: h.shown,
+			packets: h.packets[:0], doings: h.doings[:0], marks: h.marks[:0]}
 	}
-	w.Net.Journal.WalkOn(h.seen, func(e *sim.Event) {
-		if e.ID != h.seen+1 { // some were not kept
-			h.begin(nodes, e.At)
-		}
-		h.seen = e.ID
-		h.event(w, e)
-	})
-	if h.seen != total {
-		h.begin(nodes, w.Net.Now())
-	}
+	j.WalkOn(h.seen, func(e *sim.Event) { h.event(w, e) })
+	h.seen = total
 }
 
 func (h *history) event(w *lab.World, e *sim.Event) {
-	if int(e.Node) >= len(h.lanes) {
+	if int(e.Node) >= w.Net.Nodes() {
 		return
 	}
-	l := &h.lanes[e.Node]
 	switch e.Kind {
 	case sim.KindSend, sim.KindCopy:
-		if int(e.Peer) < len(h.lanes) {
+		if int(e.Peer) < w.Net.Nodes() {
 			h.packets = append(h.packets, passage{id: e.ID, from: e.Node, to: e.Peer, sent: e.At, end: sim.Time(e.Value), size: e.Size,
 				kind: uint8(e.Code), copied: e.Kind == sim.KindCopy})
 		}
 	case sim.KindDeliver, sim.KindDrop:
 		h.end(w, e)
+	case sim.KindCrash, sim.KindStart, sim.KindPause, sim.KindResume, sim.KindNote:
+		l := h.lanes[e.Node]
+		was := l
+		if h.does(w, e, &l); l != was {
+			h.lanes[e.Node] = l
+		}
+	}
+}
+
+// does takes in an event that may change what its node is at.
+func (h *history) does(w *lab.World, e *sim.Event, l *lane) {
+	switch e.Kind {
 	case sim.KindCrash:
 		h.mark(e, api.MarkCrash)
 		h.close(e, l)
@@ -251,10 +254,10 @@ func repeats(a, b []byte) bool {
 	return false
 }
 
-// now are the doings that last, as if they ended at an instant.
-func (h *history) now(at sim.Time, visit func(doing)) {
-	for i, l := range h.lanes {
-		node := sim.NodeID(i)
+// now are the doings of some nodes that last, as if they ended at an instant.
+func (h *history) now(nodes []sim.NodeID, at sim.Time, visit func(doing)) {
+	for _, node := range nodes {
+		l := h.lanes[node]
 		if l.doing != 0 {
 			visit(doing{node, l.since, at, l.doing})
 		}

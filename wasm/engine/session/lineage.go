@@ -10,8 +10,8 @@ import (
 // As a node's events are in order, one bound for each node says it all.
 type lineage struct {
 	of     sim.EventID
-	past   []sim.EventID // by node: its latest event that led to it, 0 for none
-	future []sim.EventID // by node: its first event that it led to, 0 for none
+	past   map[sim.NodeID]sim.EventID // by node: its latest event that led to it, 0 for none
+	future map[sim.NodeID]sim.EventID // by node: its first event that it led to, 0 for none
 	seen   sim.EventID
 }
 
@@ -22,10 +22,9 @@ func (l *lineage) trace(n *sim.Network, of sim.EventID) *lineage {
 		return nil
 	}
 	if l == nil || l.of != of || l.seen > sim.EventID(n.Journal.Total()) {
-		l = &lineage{of: of, past: make([]sim.EventID, n.Nodes()), future: make([]sim.EventID, n.Nodes()), seen: of}
-		l.past[event.Node], l.future[event.Node] = of, of
+		l = &lineage{of: of, past: map[sim.NodeID]sim.EventID{event.Node: of}, future: map[sim.NodeID]sim.EventID{event.Node: of}, seen: of}
 		n.Journal.Walk(func(e *sim.Event) bool {
-			if e.ID <= of && e.Kind == sim.KindDeliver && e.ID <= l.past[e.Node] && int(e.Peer) < len(l.past) {
+			if e.ID <= of && e.Kind == sim.KindDeliver && e.ID <= l.past[e.Node] {
 				l.past[e.Peer] = max(l.past[e.Peer], e.Cause)
 			}
 			return true
@@ -33,7 +32,7 @@ func (l *lineage) trace(n *sim.Network, of sim.EventID) *lineage {
 	}
 	n.Journal.WalkOn(l.seen, func(e *sim.Event) {
 		l.seen = e.ID
-		if e.Kind != sim.KindDeliver || l.future[e.Node] != 0 || int(e.Peer) >= len(l.future) {
+		if e.Kind != sim.KindDeliver || l.future[e.Node] != 0 {
 			return
 		}
 		if first := l.future[e.Peer]; first != 0 && first <= e.Cause {
@@ -55,26 +54,26 @@ func (l *lineage) way(to sim.NodeID, last sim.EventID, from sim.NodeID, first si
 	return way
 }
 
-// bounds are the instants of the bounds by node, -1 for none.
-func (l *lineage) bounds(j *sim.Journal) (past, future api.Float64s) {
+// bounds are the instants of the bounds of some nodes, -1 for none.
+func (l *lineage) bounds(j *sim.Journal, nodes []sim.NodeID) (past, future api.Float64s) {
 	at := func(id sim.EventID) float64 {
 		if e, ok := j.Find(id); ok && id != 0 {
 			return float64(e.At)
 		}
 		return -1
 	}
-	for i := range l.past {
-		add(&past, at(l.past[i]))
-		add(&future, at(l.future[i]))
+	for _, node := range nodes {
+		add(&past, at(l.past[node]))
+		add(&future, at(l.future[node]))
 	}
 	return past, future
 }
 
 // way are the events of the followed message's story, and the packets that they are about
 // or whose arrival brought them about.
-func (s *Session) way() map[sim.EventID]bool {
+func (s *Session) way(story *api.MessageReport) map[sim.EventID]bool {
 	way := map[sim.EventID]bool{}
-	for _, e := range s.story.report(s).Events {
+	for _, e := range story.Events {
 		way[sim.EventID(e.ID)], way[sim.EventID(e.Packet)] = true, true
 		if cause, ok := s.play.World.Net.Journal.Find(sim.EventID(e.Cause)); ok && cause.Kind == sim.KindDeliver && e.Kind != sim.KindWake.String() {
 			way[cause.Cause] = true

@@ -22,6 +22,8 @@ type sequence struct {
 	from, to sim.Time
 	lineage  *lineage             // of the followed packet, nil for none
 	story    map[sim.EventID]bool // of the followed message, nil for none
+	told     *api.MessageReport   // the same
+	lanes    lanes
 	packets  []*passage
 	arrows   int // how many of them are no routine
 	out      api.Sequence
@@ -42,8 +44,19 @@ func (s *Session) sequence() *api.Sequence {
 	}
 	q.from = min(max(q.to-s.watch, h.begins), q.to)
 	q.out = api.Sequence{Frame: "sequence", From: float64(q.from), Until: float64(q.to), Now: float64(now), Span: float64(s.watch)}
+	if q.from > max(q.to-s.watch, 0) {
+		q.out.Earlier = s.earlier()
+	}
 	q.light()
 	q.gather()
+	q.chooseLanes()
+	if q.lineage != nil {
+		q.out.PastTo, q.out.FutureFrom = q.lineage.bounds(&w.Net.Journal, q.lanes.nodes)
+	}
+	q.out.Total = float64(len(q.packets))
+	for _, p := range q.packets {
+		q.arrows += int(bit(!p.routine()))
+	}
 	spans := q.spans()
 	if q.arrows > maxArrows || len(q.packets) > maxSequenceLines || len(spans) > maxSequenceSpans {
 		q.densities(spans)
@@ -60,7 +73,8 @@ func (q *sequence) light() {
 	s := q.session
 	q.out.Picked = float64(s.packet)
 	if s.story != nil {
-		q.story, q.out.Lit = s.way(), api.LitStory
+		q.told = s.story.report(s)
+		q.story, q.out.Lit = s.way(q.told), api.LitStory
 		return
 	}
 	if s.packet == 0 {
@@ -68,7 +82,6 @@ func (q *sequence) light() {
 	}
 	if s.lineage = s.lineage.trace(s.play.World.Net, sim.EventID(s.packet)); s.lineage != nil {
 		q.lineage, q.out.Lit = s.lineage, api.LitPast
-		q.out.PastTo, q.out.FutureFrom = s.lineage.bounds(&s.play.World.Net.Journal)
 	}
 }
 
@@ -91,12 +104,8 @@ func (q *sequence) gather() {
 	for i := first; i < len(h.packets) && h.packets[i].sent <= q.to; i++ {
 		if p := &h.packets[i]; p.end >= q.from && q.session.hide>>(p.kind&63)&1 == 0 {
 			q.packets = append(q.packets, p)
-			if !p.routine() {
-				q.arrows++
-			}
 		}
 	}
-	q.out.Total = float64(len(q.packets))
 }
 
 // spans are what the nodes did in the window.
@@ -104,7 +113,7 @@ func (q *sequence) spans() (spans []doing) {
 	h := q.session.history
 	take := func(d doing) {
 		d.from, d.to = max(d.from, q.from), min(d.to, q.to)
-		if d.from < d.to {
+		if d.from < d.to && q.lanes.has(d.node) {
 			spans = append(spans, d)
 		}
 	}
@@ -112,34 +121,35 @@ func (q *sequence) spans() (spans []doing) {
 	for _, d := range h.doings[first:] {
 		take(d)
 	}
-	h.now(q.session.play.World.Net.Now(), take)
+	h.now(q.lanes.nodes, q.session.play.World.Net.Now(), take)
 	return spans
 }
 
 // densities says how busy the nodes were, where arrows would be a tangle.
 func (q *sequence) densities(spans []doing) {
-	nodes := q.session.play.World.Net.Nodes()
+	count := q.lanes.count()
 	width := max(float64(q.to-q.from)/sequenceBins, 1e-9)
-	size := nodes * sequenceBins
+	size := count * sequenceBins
 	shares := make([]float64, 3*size) // works, waits, sends
-	fill := func(part int, node sim.NodeID, from, to sim.Time) {
+	fill := func(part, lane int, from, to sim.Time) {
 		a, b := float64(max(from, q.from)-q.from)/width, float64(min(to, q.to)-q.from)/width
 		for bin := int(a); bin < sequenceBins && float64(bin) < b; bin++ {
-			shares[part*size+int(node)*sequenceBins+bin] += min(b, float64(bin+1)) - max(a, float64(bin))
+			shares[part*size+lane*sequenceBins+bin] += min(b, float64(bin+1)) - max(a, float64(bin))
 		}
 	}
 	for _, d := range spans {
 		if d.what == api.DoingWork || d.what == api.DoingWait {
-			fill(int(d.what-api.DoingWork), d.node, d.from, d.to)
+			fill(int(d.what-api.DoingWork), q.lanes.of(d.node), d.from, d.to)
 		} else { // a node that is down or held stays so for long
 			q.span(d)
 		}
 	}
-	until := make([]sim.Time, nodes)
+	until := make([]sim.Time, count)
 	for _, p := range q.packets { // in order of their sending, so that no instant counts twice
-		if from := max(p.sent, until[p.from]); from < p.end {
-			fill(2, p.from, from, p.end)
-			until[p.from] = p.end
+		lane := q.lanes.of(p.from)
+		if from := max(p.sent, until[lane]); from < p.end {
+			fill(2, lane, from, p.end)
+			until[lane] = p.end
 		}
 	}
 	all := make(api.Uint8s, len(shares))
@@ -207,6 +217,8 @@ func (q *sequence) marks() {
 		m := &h.marks[i]
 		way := uint8(0)
 		switch {
+		case !q.lanes.has(m.node):
+			continue
 		case q.story[m.id]:
 			way = api.WayStory
 		case o.Bins > 0 && m.kind == api.MarkNote && float64(m.id) != o.Picked:

@@ -56,3 +56,24 @@ func TestSequenceKnowsRoutine(t *testing.T) {
 		}
 	}
 }
+
+// In a crowd, the way by which a rumour came to a node goes from lane to lane.
+func TestSequenceOfAWay(t *testing.T) {
+	s, latest := visit(t, "gossip/rumor?n=200")
+	s.Command(api.Command{Verb: api.Watch, Span: 100_000_000})
+	s.Command(api.Command{Verb: api.Trace, Message: 1})
+	if q := s.Sequence(); len(q.Lanes) != 8 || q.Centre != -1 || len(q.ID) < 7 {
+		t.Errorf("the rumour alone has the lanes %v with %d packets", q.Lanes, len(q.ID))
+	}
+	s.Command(api.Command{Verb: api.Inspect, Node: 150})
+	q, way := s.Sequence(), latest["inspection"].(api.Inspection).Message.Way
+	hops := 0
+	for i := range q.ID {
+		if hops+1 < len(way) && q.Way[i] == api.WayStory && q.Sender[i] == q.Lanes[hops] && q.Receiver[i] == q.Lanes[hops+1] {
+			hops++
+		}
+	}
+	if hops < 3 || hops != len(way)-1 || q.Lanes[hops] != 150 {
+		t.Errorf("the way is %v, the lanes are %v, with %d hops", way, q.Lanes, hops)
+	}
+}

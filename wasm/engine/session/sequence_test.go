@@ -159,30 +159,6 @@ func TestSequenceLimits(t *testing.T) {
 	if q.Sends[2] != 255 || q.Sends[5*sequenceBins+2] != 0 {
 		t.Errorf("node 0 sends for %d/255 of the time, node 5 for %d/255", q.Sends[2], q.Sends[5*sequenceBins+2])
 	}
-	p.open(0, api.Setting{Name: "tokens", Value: "3"})
-	net := p.session.play.World.Net
-	net.Journal.Keep(sim.Count)
-	p.order(api.Command{Verb: api.Seek, At: int64(200 * sim.Millisecond)})
-	p.settle()
-	p.order(api.Command{Verb: api.Watch, Span: int64(10 * sim.Second)})
-	if q := p.session.sequence(); q.From != q.Now {
-		t.Errorf("the journal holds nothing, and the sequence begins at %v, not now, at %v", q.From, q.Now)
-	}
-	net.Journal.Keep(sim.All)
-	oldest := sim.EventID(net.Journal.Total() + 1)
-	p.order(api.Command{Verb: api.Seek, At: int64(400 * sim.Millisecond)})
-	p.settle()
-	if e, ok := net.Journal.Find(oldest); !ok || p.session.sequence().From != float64(e.At) {
-		t.Errorf("the journal's oldest event is at %v, and the sequence begins at %v", e.At, p.session.sequence().From)
-	}
-	p.open(0, api.Setting{Name: "n", Value: "65"})
-	p.drain()
-	p.order(api.Command{Verb: api.Watch, Span: 1000})
-	for _, f := range p.drain() {
-		if m, ok := f.(map[string]any); ok && m["frame"] == "sequence" {
-			t.Error("a sequence of 65 nodes")
-		}
-	}
 }
 
 // A window that ends before the present says the same of its time as one that ended there then.

@@ -90,8 +90,9 @@ type Session struct {
 	helpers helpers
 	errands []errand // of a session that is a helper itself
 
-	history *history // what the sequence view has read; nil while it is closed
-	lineage *lineage // of the followed packet, as far as it was looked for
+	history *history    // what the sequence view has read; nil while it is closed
+	lineage *lineage    // of the followed packet, as far as it was looked for
+	begins  sim.EventID // where the journal began when these and the story last read it
 
 	dirty         bool  // something changed since the last picture
 	soonest       int64 // the next picture's time, once the last is painted
@@ -143,6 +144,9 @@ func (s *Session) Slice() int64 {
 			s.dirty, s.nextStatus = true, 0
 			s.report()
 		}
+	}
+	if s.readsJournal() && s.recall() {
+		wait = 0
 	}
 	// Where the visitor's own play hurries, no scout is ahead of it for long.
 	hurries := s.playing && s.speed == 0
@@ -234,6 +238,7 @@ func (s *Session) report() {
 	if !s.dirty || s.play == nil {
 		return
 	}
+	s.reread()
 	now := s.config.Clock()
 	if now >= s.nextPicture {
 		s.sendCards()

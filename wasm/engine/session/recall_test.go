@@ -1,0 +1,76 @@
+package session
+
+import (
+	"slices"
+	"testing"
+
+	"grapevine/wasm/api"
+	"grapevine/wasm/sim"
+)
+
+// goTo seeks, and stays until the session has nothing left to do.
+func (p *page) goTo(at sim.Time) {
+	p.t.Helper()
+	p.order(api.Command{Verb: api.Seek, At: int64(at)})
+	for p.session.Slice() != Idle {
+		p.drain()
+	}
+}
+
+// To the end, back to 0 and to the end again: the run is there from its beginning.
+func TestJumpsLeaveNoGap(t *testing.T) {
+	p := newPage(t)
+	p.open(10*sim.Second, api.Setting{Name: "tokens", Value: "170"}) // more than lies between two keyframes
+	for _, at := range []sim.Time{0, 10 * sim.Second} {
+		p.goTo(at)
+	}
+	net, kept := p.session.play.World.Net, uint64(0)
+	net.Journal.WalkOn(0, func(*sim.Event) { kept++ })
+	if kept != net.Journal.Total() || net.Steps() < 50_000 {
+		t.Errorf("%d events of %d are kept, after %d steps", kept, net.Journal.Total(), net.Steps())
+	}
+}
+
+// In a run that is longer than the journal has room for, it has as much of the past as it can.
+func TestJumpsInALongRun(t *testing.T) {
+	p := newPage(t)
+	p.open(10*sim.Second, api.Setting{Name: "tokens", Value: "1000"})
+	p.order(api.Command{Verb: api.Watch, Span: int64(10 * sim.Second)})
+	j := &p.session.play.World.Net.Journal
+	digest := j.Digest()
+	p.goTo(2 * sim.Second)
+	if q := p.session.sequence(); q.From != 0 || q.Earlier != 0 || q.Total != float64(j.Count(sim.KindSend)) {
+		t.Errorf("at 2 s there are %v packets of %d, from %v on", q.Total, j.Count(sim.KindSend), q.From)
+	}
+	p.order(api.Command{Verb: api.Seek, At: int64(10 * sim.Second)})
+	for p.session.seeking {
+		p.session.Slice()
+	}
+	if q := p.session.sequence(); q.Earlier != api.EarlierComing {
+		t.Errorf("just arrived, the sequence begins at %v because of %d", q.From, q.Earlier)
+	}
+	p.goTo(10 * sim.Second)
+	if q := p.session.sequence(); q.Earlier != api.EarlierForgotten || q.Total < 150_000 || j.Digest() != digest {
+		t.Errorf("at the end there are %v packets from %v on, because of %d", q.Total, q.From, q.Earlier)
+	}
+}
+
+// Of a large network the journal has one node, also from before it was picked.
+func TestFollowedNodeIsRecalled(t *testing.T) {
+	p := newPage(t)
+	p.open(sim.Second, api.Setting{Name: "n", Value: "2001"})
+	p.order(api.Command{Verb: api.Watch, Span: int64(sim.Second)})
+	for _, c := range []struct {
+		node, packets int
+		lanes         []uint32
+	}{{5, 6, []uint32{5, 4, 6}}, {0, 3, []uint32{0, 1}}} { // node 0 sends as it starts
+		p.order(api.Command{Verb: api.Inspect, Node: c.node})
+		if q := p.session.sequence(); q.Earlier != api.EarlierComing || q.Total != 0 {
+			t.Errorf("node %d, just picked: %v packets, and nothing earlier because of %d", c.node, q.Total, q.Earlier)
+		}
+		p.goTo(sim.Second)
+		if q := p.session.sequence(); q.Earlier != 0 || len(q.ID) != c.packets || !slices.Equal(q.Lanes, c.lanes) {
+			t.Errorf("node %d: %d packets from %v on, in the lanes %v", c.node, len(q.ID), q.From, q.Lanes)
+		}
+	}
+}
