@@ -27,6 +27,7 @@ const sequenceSeconds = 8
 type window struct {
 	span, until int64
 	hidden      uint64
+	lanes       bool // there is a diagram
 }
 
 // span is the stretch of time shown, whether the view is open or not.
@@ -113,10 +114,18 @@ func roundUp(at int64) int64 {
 func watch(m Model, effects []Effect) (Model, []Effect) {
 	want := window{}
 	if m.Panel == Sequence && m.Opened.Lab != "" && !m.Opening {
-		want = window{m.span(), m.Until, m.Hidden}
+		want = window{m.span(), m.Until, m.Hidden, m.hasLanes()}
 	}
 	if want == m.Watched {
 		return m, effects
+	}
+	if want.span > 0 && m.Watched.span > 0 && want.lanes != m.Watched.lanes {
+		// The button that had the keys is gone.
+		next := "first-lane"
+		if want.lanes {
+			next = "diagram"
+		}
+		effects = append(effects, Focus{next})
 	}
 	m.Watched = want
 	return m, append(effects, command(api.Command{Verb: api.Watch, Span: want.span, At: want.until, Hide: want.hidden}))

@@ -71,7 +71,7 @@ var (
 	wSequenceTitle = api.Text{En: "Sequence: time runs down", Zh: "时序图：时间自上而下"}
 	wSequenceCrowd = api.Text{En: "%s nodes are too many for a lane each. Pick one, on the stage or here, to see what it sends and receives.", Zh: "节点有 %s 个，不能每个都画一条竖线。请在网络图上或在这里选一个节点，看它收发了什么。"}
 	wFirstLane     = api.Text{En: "Begin with %s", Zh: "先看 %s"}
-	wPacketsOf     = api.Text{En: "Only the packets of %s", Zh: "只画 %s 收发的包"}
+	wPacketsOf     = api.Text{En: "Packets of %s", Zh: "只画 %s 收发的包"}
 	wSpan          = api.Text{En: "Window", Zh: "时间窗"}
 	wSpanAuto      = api.Text{En: "Auto", Zh: "自动"}
 	wSpanAutoIs    = api.Text{En: "Auto: it follows the speed", Zh: "自动：随播放速度调整"}

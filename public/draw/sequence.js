@@ -2,7 +2,7 @@
 // or a few of a crowd have; time runs down, packets slant from lane to lane. All of it comes
 // from the journal; nothing is known of the future. Fetched when its panel first opens.
 
-import { describePassage } from "./names.js";
+import { describePassage, nodeName } from "./names.js";
 import { fold, placeAt, unfold } from "./sequencecrowd.js";
 import { handle } from "./sequencehands.js";
 import { headAt, laneTitle, onLanes } from "./sequenceheads.js";
@@ -48,6 +48,7 @@ export class SequenceView {
     this.events = events;
     this.canvas = document.createElement("canvas");
     this.canvas.style.cssText = "display:block;position:absolute;inset:0;width:100%;height:100%;touch-action:none";
+    this.canvas.id = "diagram";
     this.canvas.tabIndex = 0;
     this.canvas.setAttribute("role", "application");
     host.append(this.canvas);
@@ -242,7 +243,7 @@ export class SequenceView {
   #hover(id, band, head = -1) {
     this.canvas.style.cursor = id || band >= 0 || head >= 0 ? "pointer" : "default";
     const { data, scene } = this;
-    this.canvas.title = scene && data && band >= 0 ? `${laneTitle(scene, data, data.band_a[band])} ↔ ${laneTitle(scene, data, data.band_b[band])}. ${say(words.folded)}` : this.#describe(id);
+    this.canvas.title = scene && data && band >= 0 ? `${laneTitle(scene, data, data.band_a[band])} ↔ ${laneTitle(scene, data, data.band_b[band])}. ${say(words.folded)}` : scene && head >= 0 ? nodeName(scene, head) : this.#describe(id);
     if (id === this.hover) return;
     this.hover = id;
     this.invalidate();

@@ -29,7 +29,7 @@ export const laneTitle = (scene, q, lane) => (!q.others ? nodeName(scene, lane) 
 /** @param {CanvasRenderingContext2D} c its font is set @param {Theme} theme @param {Scene} scene @param {Frame} q @param {Box} box */
 export function drawLanes(c, theme, scene, q, box) {
   const nodes = q.others ? [...q.lanes] : Array.from({ length: scene.nodes }, (_, i) => i);
-  const top = Math.max(box.top, timeY(box, 0));
+  const top = q.others ? box.top : Math.max(box.top, timeY(box, 0)); // names in two rows need their lanes close by
   c.strokeStyle = theme.edge;
   c.lineWidth = 1;
   c.beginPath();

@@ -31,6 +31,18 @@ func TestCardsAndSequence(t *testing.T) {
 	tab.Wait(`document.querySelector("#panel .fields") && document.documentElement.dataset.panel === "inspect"`)
 }
 
+// TestSequenceOfACrowd: it asks for a node, and the keyboard goes on from that one to the next.
+func TestSequenceOfACrowd(t *testing.T) {
+	tab := chromium(t).Open(browser.Serve(t) + "#gossip/rumor?n=100")
+	opened(tab, "gossip/rumor")
+	tab.Click("#tab-sequence")
+	tab.Wait(`grapevine.sequence?.data?.others === 100`)
+	tab.Click("#first-lane")
+	tab.Wait(`grapevine.sequence.data?.id.length > 0 && document.activeElement.id === "diagram"`)
+	tab.Press(kb.ArrowUp, "n")
+	tab.Wait(`grapevine.sequence.data?.centre > 0 && grapevine.sequence.data.lanes.includes(0)`)
+}
+
 // TestTransportFitsPhones: all of it is on the screen, also beside the longest speed.
 func TestTransportFitsPhones(t *testing.T) {
 	site := browser.Serve(t)

@@ -130,6 +130,9 @@ func (h *history) does(w *lab.World, e *sim.Event, l *lane) {
 	case sim.KindStart:
 		if e.At > 0 {
 			h.mark(e, api.MarkStart)
+			if !l.isDown { // it crashed before the journal begins
+				l.isDown, l.down = true, h.begins
+			}
 		}
 		h.close(e, l)
 	case sim.KindPause:
@@ -254,8 +257,9 @@ func repeats(a, b []byte) bool {
 	return false
 }
 
-// now are the doings of some nodes that last, as if they ended at an instant.
-func (h *history) now(nodes []sim.NodeID, at sim.Time, visit func(doing)) {
+// now are the doings of some nodes that last, as if they ended now.
+func (h *history) now(net *sim.Network, nodes []sim.NodeID, visit func(doing)) {
+	at := net.Now()
 	for _, node := range nodes {
 		l := h.lanes[node]
 		if l.doing != 0 {
@@ -266,6 +270,8 @@ func (h *history) now(nodes []sim.NodeID, at sim.Time, visit func(doing)) {
 		}
 		if l.isDown {
 			visit(doing{node, l.down, at, api.DoingDown})
+		} else if !net.Up(node) && net.Journal.Level() == sim.All { // since before the journal begins
+			visit(doing{node, h.begins, at, api.DoingDown})
 		}
 	}
 }

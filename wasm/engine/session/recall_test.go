@@ -74,3 +74,19 @@ func TestFollowedNodeIsRecalled(t *testing.T) {
 		}
 	}
 }
+
+// A node is drawn as down also where its crash is older than the journal.
+func TestCrashBeforeTheJournal(t *testing.T) {
+	p := newPage(t)
+	p.open(0)
+	p.order(api.Command{Verb: api.Act, Do: "crash node/8-9"})
+	p.goTo(50 * sim.Millisecond)
+	j := &p.session.play.World.Net.Journal
+	j.Keep(sim.Count)
+	j.Keep(sim.All)
+	p.order(api.Command{Verb: api.Act, Do: "restart node/8"})
+	p.order(api.Command{Verb: api.Watch, Span: int64(sim.Second)})
+	if q := p.session.sequence(); q.From == 0 || !slices.Equal(q.SpanNode, []uint32{8, 9}) || !slices.Equal(q.SpanFrom, []float64{q.From, q.From}) {
+		t.Errorf("from %v on, the nodes %v are down since %v", q.From, q.SpanNode, q.SpanFrom)
+	}
+}

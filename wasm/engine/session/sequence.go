@@ -121,7 +121,7 @@ func (q *sequence) spans() (spans []doing) {
 	for _, d := range h.doings[first:] {
 		take(d)
 	}
-	h.now(q.lanes.nodes, q.session.play.World.Net.Now(), take)
+	h.now(q.session.play.World.Net, q.lanes.nodes, take)
 	return spans
 }
 
