@@ -102,6 +102,7 @@ type Journal struct {
 	counts  [kinds]uint64
 	bytes   uint64
 	kept    []chunk // in order; none is empty
+	spare   []chunk // emptied, to be used again: garbage would make every jump slower
 	after   EventID // of what came after this event, all that the level asks for is kept
 	since   Time    // the instant of that event
 	ahead   EventID // and up to this one, where it lies beyond the present
@@ -218,7 +219,7 @@ func (j *Journal) WalkOn(after EventID, visit func(*Event)) {
 // save keeps the totals; the events themselves stay where they are.
 func (j *Journal) save() Journal {
 	kept := *j
-	kept.kept = nil
+	kept.kept, kept.spare = nil, nil
 	return kept
 }
 
@@ -227,7 +228,7 @@ func (j *Journal) load(kept *Journal) {
 	j.ahead = max(j.ahead, j.total)
 	j.total, j.latest, j.digest, j.counts, j.bytes = kept.total, kept.latest, kept.digest, kept.counts, kept.bytes
 	if j.total > j.ahead {
-		j.kept = nil
+		j.forget(0, len(j.kept))
 	}
 	if j.total > j.ahead || j.total < j.after {
 		j.beginHere()

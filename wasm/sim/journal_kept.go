@@ -69,10 +69,24 @@ func (j *Journal) repeats(e *Event, wanted bool) bool {
 	return false
 }
 
+// forget gives up the chunks from one place to before another.
+func (j *Journal) forget(from, to int) {
+	for _, c := range j.kept[from:to] {
+		j.reuse(c)
+	}
+	j.kept = slices.Delete(j.kept, from, to)
+}
+
+func (j *Journal) reuse(c chunk) {
+	if c.ends != nil {
+		j.spare = append(j.spare, chunk{c.events[:0], c.ends[:0], c.payloads[:0]})
+	}
+}
+
 func (j *Journal) forgetAfter(id EventID) {
 	j.ahead = id
 	n := j.chunkOf(id)
-	j.kept = slices.Delete(j.kept, n+1, len(j.kept))
+	j.forget(n+1, len(j.kept))
 	if n < 0 {
 		return
 	}
@@ -95,10 +109,13 @@ func (j *Journal) keep(e *Event, payload []byte) {
 	c.ends = append(c.ends, uint32(len(c.payloads)))
 }
 
-// room is an empty chunk; in a journal that is full, of the memory of one that had to go.
+// room is an empty chunk.
 func (j *Journal) room() chunk {
-	if old := j.trim(); old.ends != nil {
-		return chunk{old.events[:0], old.ends[:0], old.payloads[:0]}
+	j.trim()
+	if n := len(j.spare) - 1; n >= 0 {
+		c := j.spare[n]
+		j.spare = slices.Delete(j.spare, n, n+1)
+		return c
 	}
 	c := chunk{events: make([]Event, 0, chunkEvents), ends: make([]uint32, 0, chunkEvents)}
 	if n := len(j.kept); n > 0 { // payloads are mostly like those before
@@ -127,8 +144,8 @@ func (j *Journal) Full() bool {
 	return events-oldEvents >= leastEvents && bytes-oldBytes > maxJournalBytes-2*maxChunkPayloads
 }
 
-// trim brings the journal within its limit, and returns memory that it has no more use for.
-func (j *Journal) trim() (spare chunk) {
+// trim brings the journal within its limit.
+func (j *Journal) trim() {
 	bytes, _ := j.size(max(j.total, j.ahead))
 	_, events := j.size(j.total)
 	for bytes > maxJournalBytes {
@@ -142,16 +159,16 @@ func (j *Journal) trim() (spare chunk) {
 			if end := first.events[len(first.events)-1]; end.ID > j.after {
 				j.after, j.since = end.ID, end.At
 			}
-			if j.kept = slices.Delete(j.kept, 0, 1); first.ends != nil {
-				spare = first
-			}
+			j.forget(0, 1)
 		default:
 			c := &j.kept[slices.IndexFunc(j.kept, func(c chunk) bool { return c.ends != nil })]
-			spare, *c = *c, chunk{events: slices.Clone(c.events)}
-			bytes += c.bytes() - spare.bytes()
+			bare := chunk{events: slices.Clone(c.events)}
+			bytes += bare.bytes() - c.bytes()
+			j.reuse(*c)
+			*c = bare
 		}
+		j.spare = slices.Delete(j.spare, 0, max(0, len(j.spare)-1)) // more would be beyond the limit
 	}
-	return spare
 }
 
 // prepend takes over what another journal of the same run has of the time before this one begins.

@@ -257,7 +257,11 @@ func TestJournalForgets(t *testing.T) {
 			last = e.ID
 			return true
 		})
-		if bytes, kept := j.size(j.total); bytes > maxJournalBytes+2*maxChunkPayloads || kept < c.least || !j.Full() {
+		bytes, kept := j.size(j.total)
+		for _, c := range j.spare {
+			bytes += c.bytes()
+		}
+		if bytes > maxJournalBytes+2*maxChunkPayloads || kept < c.least || !j.Full() {
 			t.Errorf("%s: %d events are kept in %d bytes, expected %d at least", c.name, kept, bytes, c.least)
 		}
 		if _, ok := j.Find(last - 1); ok {

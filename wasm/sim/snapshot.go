@@ -127,6 +127,7 @@ func (n *Network) Recall(from *Snapshot) {
 	n.AfterEvent = nil
 	for j.total < later.after && n.Advance(present.Now, 1) == Budget {
 	}
+	later.spare, j.spare = j.spare, nil
 	later.prepend(j)
 	n.Load(present)
 	n.Forget(present)
