@@ -22,9 +22,9 @@ const words = {
 /** Why there is nothing earlier, by Sequence.earlier. */
 const earlier = [
   null,
-  { en: "The journal is full. Go back in time for more.", zh: "事件记录已满。要看更早的，请把时间拖回去。" },
+  { en: "The journal is full. For more, go back.", zh: "事件记录已满，更早的请拖回去看。" },
   { en: "Earlier events are being played again…", zh: "正在重放更早的事件……" },
-  { en: "Followed from here on. Play again for more.", zh: "从这里才开始记录。要看更早的，请从头播放。" },
+  { en: "Kept from here on. For more, play again.", zh: "从这里才开始记录，更早的请重播。" },
 ];
 
 /**
@@ -79,7 +79,7 @@ export function paint(c, theme, view, box, w, h) {
   else if (data.bins) write(c, theme, words.dense[language()].replace("%d", data.total.toLocaleString("en")), w / 2, foot);
   else if (data.total === 0 && !data.earlier) sentence(data.others ? words.quiet : words.empty, middle, (box.top + box.bottom) / 2);
   const why = earlier[data.earlier];
-  if (why) sentence(why, w / 2, ordered ? box.top + 10 : Math.max(box.top, timeY(box, data.from) - 24) + 10);
+  if (why) sentence(why, middle, ordered ? box.top + 10 : Math.max(box.top, timeY(box, data.from) - 24) + 10);
   return bands;
 }
 

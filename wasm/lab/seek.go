@@ -171,29 +171,29 @@ func (p *Play) SeekFrom(t sim.Time) error {
 	return nil
 }
 
-// Recall plays the stretch again that lies before where the journal begins, if Recalls. That
+// Refill plays the stretch again that lies before where the journal begins, if CanRefill. That
 // takes as long as the longest seek. The play stays where it is.
 //
 // A journal begins late after a jump in a run that is longer than it has room for, and
 // when it is told to follow another node.
-func (p *Play) Recall() {
-	if !p.Recalls() {
+func (p *Play) Refill() {
+	if !p.CanRefill() {
 		return
 	}
 	net := p.World.Net
 	if i := p.keys.beforeJournal(net); i >= 0 {
-		net.Recall(p.keys.frames[i].Snapshot)
+		net.Refill(p.keys.frames[i].Snapshot)
 		return
 	}
 	twin, err := p.Lab.Build(p.Values, p.seed)
 	if err != nil {
 		panic("lab: a world that was built before cannot be built again: " + err.Error())
 	}
-	net.RecallStart(twin.Net)
+	net.RefillStart(twin.Net)
 }
 
-// Recalls reports whether the journal has room for more of the past, and Recall can give it some.
-func (p *Play) Recalls() bool {
+// CanRefill reports whether the journal has room for more of the past, and Refill can give it some.
+func (p *Play) CanRefill() bool {
 	net, frames := p.World.Net, p.keys.frames
 	if after, _ := net.Journal.Begins(); after == 0 || len(frames) == 0 || net.Journal.Full() {
 		return false

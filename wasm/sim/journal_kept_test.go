@@ -63,7 +63,7 @@ func TestJournalForks(t *testing.T) {
 }
 
 // A journal that begins late is given the rest, and nobody else notices.
-func TestRecall(t *testing.T) {
+func TestRefill(t *testing.T) {
 	levels(t, func(t *testing.T, build func(string) *Network) {
 		n, whole := build(trouble), play(build(trouble), 100*Millisecond)
 		n.Journal.Keep(Follow, 5)
@@ -74,13 +74,13 @@ func TestRecall(t *testing.T) {
 		heard := 0
 		n.AfterEvent, n.Journal.OnEvent = func() { heard++ }, func(*Event) { heard++ }
 		for _, from := range slices.Backward(frames) {
-			n.Recall(from)
+			n.Refill(from)
 			if after, _ := n.Journal.Begins(); uint64(after) != from.Events() {
 				t.Fatalf("the journal begins after event %d, expected %d", after, from.Events())
 			}
 		}
-		n.RecallStart(build(trouble))
-		sameJournal(t, "recalled", n, whole)
+		n.RefillStart(build(trouble))
+		sameJournal(t, "refilled", n, whole)
 		if heard > 0 || n.AfterEvent == nil || n.Journal.OnEvent == nil {
 			t.Errorf("%d events were told again, or none will be", heard)
 		}

@@ -113,10 +113,10 @@ func (n *Network) Load(s *Snapshot) {
 // Events is the journal's Total at the snapshot's instant.
 func (s *Snapshot) Events() uint64 { return s.journal.Total() }
 
-// Recall gives the journal what happened between a snapshot and where it Begins, as far as
+// Refill gives the journal what happened between a snapshot and where it Begins, as far as
 // there is room, by playing that again. Then the network is where it was, and neither
 // OnEvent nor AfterEvent has heard of it.
-func (n *Network) Recall(from *Snapshot) {
+func (n *Network) Refill(from *Snapshot) {
 	j := &n.Journal
 	if from.journal.total >= j.after {
 		return
@@ -134,9 +134,9 @@ func (n *Network) Recall(from *Snapshot) {
 	*j, n.AfterEvent = later, afterEvent
 }
 
-// RecallStart is Recall for what the nodes did as they started, where no snapshot is older.
+// RefillStart is Refill for what the nodes did as they started, where no snapshot is older.
 // twin is the same network built once more, which has not begun.
-func (n *Network) RecallStart(twin *Network) {
+func (n *Network) RefillStart(twin *Network) {
 	twin.Journal.level, twin.Journal.watched = n.Journal.level, n.Journal.watched
 	twin.Advance(0, 0)
 	if twin.Journal.total >= n.Journal.after {

@@ -211,7 +211,7 @@ func (s *Session) doSave(c api.Command) error {
 	if !is {
 		return fmt.Errorf("save: expected journal, measures or curves, got %q", c.Do)
 	}
-	for c.Do == "journal" && s.recall() {
+	for c.Do == "journal" && s.refill() {
 	}
 	s.send(api.File{Frame: "file", Name: save.name, Bytes: save.write(s.play)})
 	return nil

@@ -20,7 +20,7 @@
 //	               cards.go with board.go, inspect.go, sequence.go, moments.go, catalogue.go
 //	history.go     the journal as the sequence view needs it, lineage.go what led to an event,
 //	               lanes.go which nodes of many it shows
-//	recall.go      fills the journal after a jump
+//	refill.go      fills the journal after a jump
 //	story.go       what became of one message
 //	scout.go       plays the run ahead, for its end and its moments
 //	search.go      plays other runs like it, to answer a visitor's question: when a check was bound

@@ -145,7 +145,7 @@ func (s *Session) Slice() int64 {
 			s.report()
 		}
 	}
-	if s.readsJournal() && s.recall() {
+	if s.readsJournal() && s.refill() {
 		wait = 0
 	}
 	// Where the visitor's own play hurries, no scout is ahead of it for long.

@@ -56,7 +56,7 @@ func TestJumpsInALongRun(t *testing.T) {
 }
 
 // Of a large network the journal has one node, also from before it was picked.
-func TestFollowedNodeIsRecalled(t *testing.T) {
+func TestFollowedNodeIsRefilled(t *testing.T) {
 	p := newPage(t)
 	p.open(sim.Second, api.Setting{Name: "n", Value: "2001"})
 	p.order(api.Command{Verb: api.Watch, Span: int64(sim.Second)})

@@ -12,14 +12,14 @@ func (s *Session) readsJournal() bool {
 	return reads && !s.seeking && s.config.Clock() >= s.stays
 }
 
-// recall gives the journal one more stretch of the past that it lacks, and reports whether
+// refill gives the journal one more stretch of the past that it lacks, and reports whether
 // there was one. A seek does not wait for that: it would take many times as long.
-func (s *Session) recall() bool {
-	if !s.play.Recalls() {
+func (s *Session) refill() bool {
+	if !s.play.CanRefill() {
 		return false
 	}
-	s.play.Recall()
-	if !s.play.Recalls() { // who reads it does so from its beginning: once is enough
+	s.play.Refill()
+	if !s.play.CanRefill() { // who reads it does so from its beginning: once is enough
 		s.touch()
 		s.report()
 	}
@@ -31,7 +31,7 @@ func (s *Session) recall() bool {
 func (s *Session) reread() {
 	j := &s.play.World.Net.Journal
 	after, _ := j.Begins()
-	if after < s.begins && s.readsJournal() && s.play.Recalls() {
+	if after < s.begins && s.readsJournal() && s.play.CanRefill() {
 		return // there is more to come
 	}
 	if after < s.begins || after > s.begins && j.Level() != sim.All {
@@ -47,7 +47,7 @@ func (s *Session) reread() {
 // earlier says why the journal has nothing older.
 func (s *Session) earlier() uint8 {
 	switch j := &s.play.World.Net.Journal; {
-	case s.play.Recalls():
+	case s.play.CanRefill():
 		return api.EarlierComing
 	case j.Level() != sim.All && !j.Full():
 		return api.EarlierUnkept
