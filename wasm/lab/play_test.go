@@ -290,3 +290,22 @@ func TestConfigure(t *testing.T) {
 		t.Error("a world that was built anew keeps another journal")
 	}
 }
+
+// Refill leaves the play where it is, also when that has moved on between two stretches.
+func TestRefill(t *testing.T) {
+	for _, keepers := range []string{"true", "false"} {
+		p, whole := open(t, 1, Setting{"keepers", keepers}), open(t, 1, Setting{"keepers", keepers})
+		shorten(p)
+		journal := &advance(p, 100*sim.Millisecond).World.Net.Journal
+		journal.Keep(sim.All)
+		p.Refill()
+		for advance(p, 110*sim.Millisecond); p.CanRefill(); {
+			p.Refill()
+		}
+		same(t, standing(p), standing(advance(whole, 110*sim.Millisecond)), "refilled, keepers %s", keepers)
+		if _, ok := journal.Find(1); !ok {
+			t.Errorf("keepers %s: the first event is missing", keepers)
+		}
+		same(t, standing(advance(p, 200*sim.Millisecond)), standing(advance(whole, 200*sim.Millisecond)), "played on, keepers %s", keepers)
+	}
+}

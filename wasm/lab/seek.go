@@ -28,6 +28,9 @@ type keyframes struct {
 	every  uint64 // steps between two, at least; 0: not known yet
 	begun  bool
 	spared int // bytes: no more than this since Spare was called; 0: it was not
+	// present is where Refill comes back to. It serves again while the play stands still:
+	// a new image costs twice as much as the stretch that is played.
+	present *sim.Snapshot
 }
 
 type keyframe struct {
@@ -117,6 +120,14 @@ func (k *keyframes) thin(net *sim.Network) {
 // forgetAfter drops the keyframes of a future that will not come to pass.
 func (k *keyframes) forgetAfter(net *sim.Network, t sim.Time) {
 	k.drop(net, func(f keyframe) bool { return f.Now > t })
+	k.forgetPresent(net)
+}
+
+func (k *keyframes) forgetPresent(net *sim.Network) {
+	if k.present != nil {
+		net.Forget(k.present)
+		k.present = nil
+	}
 }
 
 func (k *keyframes) drop(net *sim.Network, which func(keyframe) bool) {
@@ -180,16 +191,29 @@ func (p *Play) Refill() {
 	if !p.CanRefill() {
 		return
 	}
-	net := p.World.Net
-	if i := p.keys.beforeJournal(net); i >= 0 {
-		net.Refill(p.keys.frames[i].Snapshot)
+	k, net := &p.keys, p.World.Net
+	i := k.beforeJournal(net)
+	if i < 0 {
+		p.refillStart()
 		return
 	}
+	if k.present == nil || k.present.Steps != net.Steps() || k.present.Now != net.Now() {
+		k.forgetPresent(net)
+		k.present = net.Save()
+	}
+	if net.Refill(k.frames[i].Snapshot, k.present); !p.CanRefill() {
+		k.forgetPresent(net)
+	}
+}
+
+// refillStart is the last stretch: the first keyframe is of nodes that have started.
+func (p *Play) refillStart() {
+	p.keys.forgetPresent(p.World.Net)
 	twin, err := p.Lab.Build(p.Values, p.seed)
 	if err != nil {
 		panic("lab: a world that was built before cannot be built again: " + err.Error())
 	}
-	net.RefillStart(twin.Net)
+	p.World.Net.RefillStart(twin.Net)
 }
 
 // CanRefill reports whether the journal has room for more of the past, and Refill can give it some.

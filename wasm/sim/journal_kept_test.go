@@ -74,7 +74,7 @@ func TestRefill(t *testing.T) {
 		heard := 0
 		n.AfterEvent, n.Journal.OnEvent = func() { heard++ }, func(*Event) { heard++ }
 		for _, from := range slices.Backward(frames) {
-			n.Refill(from)
+			n.Refill(from, n.Save())
 			if after, _ := n.Journal.Begins(); uint64(after) != from.Events() {
 				t.Fatalf("the journal begins after event %d, expected %d", after, from.Events())
 			}

@@ -114,14 +114,14 @@ func (n *Network) Load(s *Snapshot) {
 func (s *Snapshot) Events() uint64 { return s.journal.Total() }
 
 // Refill gives the journal what happened between a snapshot and where it Begins, as far as
-// there is room, by playing that again. Then the network is where it was, and neither
-// OnEvent nor AfterEvent has heard of it.
-func (n *Network) Refill(from *Snapshot) {
+// there is room, by playing that again. Then it loads present, which must be a snapshot of
+// now. Neither OnEvent nor AfterEvent hears of it.
+func (n *Network) Refill(from, present *Snapshot) {
 	j := &n.Journal
 	if from.journal.total >= j.after {
 		return
 	}
-	present, later, afterEvent := n.Save(), *j, n.AfterEvent
+	later, afterEvent := *j, n.AfterEvent
 	j.kept, j.OnEvent = nil, nil
 	n.Load(from)
 	n.AfterEvent = nil
@@ -130,7 +130,6 @@ func (n *Network) Refill(from *Snapshot) {
 	later.spare, j.spare = j.spare, nil
 	later.prepend(j)
 	n.Load(present)
-	n.Forget(present)
 	*j, n.AfterEvent = later, afterEvent
 }
 
