@@ -22,6 +22,7 @@
 //	               lanes.go which nodes of many it shows
 //	refill.go      fills the journal after a jump
 //	story.go       what became of one message
+//	why.go         the answer to "why?"
 //	scout.go       plays the run ahead, for its end and its moments
 //	search.go      plays other runs like it, to answer a visitor's question: when a check was bound
 //	               to fail (odds.go), or how it could fail (hunt.go). A trial (trial.go) is one such
