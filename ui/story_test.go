@@ -37,6 +37,10 @@ func TestStory(t *testing.T) {
 	if strings.Count(b.html(), `class="ahead"`) != 1 || !strings.Contains(b.html(), "Still to come:</li>") {
 		t.Error("what lies ahead is not told apart")
 	}
+	b.send(api.Inspection{Message: &api.MessageReport{Number: 32, Since: 4_000_000}})
+	if !strings.Contains(b.html(), "room back to 4.000 s") || strings.Contains(b.html(), "nobody speaks of") {
+		t.Error("a story that the journal has forgotten counts as one that never was")
+	}
 	b.send(TypeNode{" #7 "}, PickText{})
 	if b.m.Message != 7 || b.m.NodeLost {
 		t.Error("a message cannot be asked for by its number")

@@ -22,7 +22,7 @@ func viewMessage(m *Model) *Node {
 	case story == nil:
 		section.add(el("p.quiet", m.say(wWaiting)))
 		return section
-	case len(story.Events) == 0:
+	case len(story.Events) == 0 && story.Since == 0:
 		section.add(el("p.quiet", m.say(wNoStory, m.Message)))
 		return section
 	}
@@ -30,6 +30,9 @@ func viewMessage(m *Model) *Node {
 		section.add(el("p", Attr{"key", "fate"}, el("span.fate", fate), " ", askWhy(m, api.Question{About: api.AboutMessage, Number: uint64(m.Message)}, wWhy)))
 	}
 	section.add(viewWhy(m, api.AboutMessage, uint64(m.Message)))
+	if story.Since > 0 {
+		section.add(el("p.quiet", Attr{"key", "since"}, m.say(wStorySince, formatMicros(story.Since))))
+	}
 	list, ahead := el("ol.events"), false
 	for _, e := range story.Events {
 		if e.At > m.now() && !ahead {

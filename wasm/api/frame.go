@@ -240,6 +240,8 @@ type MessageReport struct {
 	// Events are those that are about it, oldest first, also those that lie ahead after
 	// going back.
 	Events []EventReport `cbor:"events"`
+	// Since, if not 0, is the instant before which events may be missing: the journal is full.
+	Since int64 `cbor:"since,omitempty"`
 }
 
 // Odds tell how likely it was, from some instants of the run on, that a check would

@@ -61,6 +61,9 @@ func (t *story) report(s *Session) *api.MessageReport {
 		}
 	})
 	r.Events = t.told
+	if after, at := w.Net.Journal.Begins(); w.Net.Journal.Full() && (len(t.told) == 0 || sim.EventID(t.told[0].ID) > after) {
+		r.Since = int64(at)
+	}
 	if t.trace.Way != nil {
 		for _, node := range t.trace.Way() {
 			r.Way = append(r.Way, int(node))

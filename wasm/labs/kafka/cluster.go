@@ -39,6 +39,7 @@ type cluster struct {
 	unfenced []bool  // brokers that may lead, or might at some time
 	surveyed *survey // the last one
 
+	asked       bool  // the run is played to answer "why?"
 	lostRecords []int // as lost last found them
 
 	outside []client.Address // where the bridge lets programs reach the brokers

@@ -16,14 +16,18 @@ type write struct {
 	repeated  bool // it had the record there already, and wrote nothing
 }
 
-// maxLooked is of how many records a run writes that down. Of later ones it knows what
-// their producers are told.
-const maxLooked = 20_000
+// Of how many records a run writes that down, and one that is played to answer "why?": to
+// read the logs doubles the time that a record takes. Of later ones a run knows what their
+// producers are told.
+const (
+	maxLooked      = 1000
+	maxLookedAsked = 200_000
+)
 
 // written writes down which records a leader has just made a note of.
 func (w *cluster) written(member, topic int, e *broker.Event) {
 	l := &w.history
-	if l.looked >= maxLooked {
+	if l.looked >= maxLooked && !w.asked || l.looked >= maxLookedAsked {
 		return
 	}
 	l.looked += int(e.To - e.From + 1)

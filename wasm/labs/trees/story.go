@@ -139,16 +139,19 @@ func (g *group) read(e *sim.Event) plumtree.Message {
 // the one before.
 func (s *story) findWays() {
 	var from [2][]sim.NodeID // by node: who brought this message, and that before, +1
+	var told [2][]bool       // it has passed it on: to the sender, too, a copy may come back
 	for i := range from {
-		from[i] = make([]sim.NodeID, len(s.g.nodes))
+		from[i], told[i] = make([]sim.NodeID, len(s.g.nodes)), make([]bool, len(s.g.nodes))
 	}
 	s.g.net.Journal.WalkOn(0, func(e *sim.Event) {
 		if e.Kind != sim.KindDeliver || uint8(e.Code) != kindMessage {
 			return
 		}
 		number := s.g.read(e).Number
-		if i := s.number - number; number > 0 && i <= 1 && from[i][e.Node] == 0 {
-			from[i][e.Node] = e.Peer + 1
+		if i := s.number - number; number > 0 && i <= 1 {
+			if told[i][e.Peer] = true; from[i][e.Node] == 0 && !told[i][e.Node] {
+				from[i][e.Node] = e.Peer + 1
+			}
 		}
 	})
 	ways := [2][]bool{}

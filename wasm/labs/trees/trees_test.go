@@ -209,3 +209,26 @@ func TestCountsAreTrue(t *testing.T) {
 		}
 	}
 }
+
+// A message's way to any node begins at its sender, also where a copy comes back to that.
+func TestWaysBeginAtTheSender(t *testing.T) {
+	g := open(t, 1, nil, "n", "1000")
+	g.net.Journal.Keep(sim.All)
+	g.run(25 * sim.Second)
+	var sender []sim.NodeID
+	for node := sim.NodeID(3); node < 1000; node += 73 {
+		trace := g.traceTo(3, node)
+		g.net.Journal.WalkOn(0, func(e *sim.Event) { trace.Tell(e) })
+		if way := trace.Way(); len(way) > 1 {
+			if sender == nil {
+				sender = way[:1]
+			}
+			if way[0] != sender[0] || len(way) > 50 {
+				t.Errorf("#3 came to node %d from %d in %d hops, and to another from %d", node, way[0], len(way), sender[0])
+			}
+		}
+	}
+	if sender == nil {
+		t.Error("#3 has come to nobody")
+	}
+}
