@@ -67,10 +67,10 @@ func updateInspect(m Model, msg Msg) (Model, []Effect) {
 	case Trace:
 		return trace(m, msg.Number)
 	case AskOdds:
-		m.Panel, m.Odds = Measures, &api.Odds{}
+		m.Panel, m.Odds, m.OddsStopped = Measures, &api.Odds{}, false
 		return m, []Effect{command(api.Command{Verb: api.AskOdds, Play: true})}
 	case StopOdds:
-		m.Odds = nil
+		m.OddsStopped = true
 		return m, []Effect{command(api.Command{Verb: api.AskOdds})}
 	case AskHunt:
 		m.Hunt = api.Hunt{Check: msg.Check}
@@ -135,9 +135,13 @@ func trace(m Model, number int) (Model, []Effect) {
 	if number >= 0 && !m.picksLanes() {
 		m.Panel = Inspect
 	}
-	m.forgetWhy()
 	m.Message, m.Story = number, nil
-	return m, []Effect{command(api.Command{Verb: api.Trace, Message: number}), m.selection()}
+	effects := []Effect{command(api.Command{Verb: api.Trace, Message: number}), m.selection()}
+	if m.Answer != nil { // the focus may be on a number in it
+		effects = append(effects, Focus{"story"})
+	}
+	m.forgetWhy()
+	return m, effects
 }
 
 // follow keeps the sequence view open: it has a line for the packet.

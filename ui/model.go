@@ -75,6 +75,7 @@ type Model struct {
 	Compared     *api.Compared // with that run
 	Hunt         api.Hunt      // for a run in which a check fails; Hunt.Check is "" while nobody asks
 	Odds         *api.Odds     // nil: nobody has asked
+	OddsStopped  bool          // they stay as far as they have come
 	Story        *api.MessageReport
 	Span         int64  // of the sequence view, in microseconds; 0: as the speed has it
 	Until        int64  // the instant at which it ends, 0 for the present

@@ -83,7 +83,7 @@ func TestOddsAreTold(t *testing.T) {
 	}
 	b.m.Opened.Run.Params = []api.Setting{{Name: "k", Value: "2"}}
 	b.send(api.Odds{Rounds: 5, Chances: []api.Chance{{At: 0, Runs: 5, Failed: 5}, {At: 6, Runs: 5, Failed: 5}}})
-	if html := b.html(); !strings.Contains(html, "Luck plays no part") || !strings.Contains(html, "how it is set: k: 2.") || strings.Contains(html, "<meter") {
+	if html := b.html(); !strings.Contains(html, "it has failed in all") || !strings.Contains(html, "how it is set: k: 2.") || strings.Contains(html, "<meter") {
 		t.Error("the page does not say that the settings alone decide, or draws bars that are all alike")
 	}
 	b.send(api.Odds{Rounds: 5, Chances: []api.Chance{{At: 0, Runs: 5, Failed: 3}, {At: 6, Runs: 5, Failed: 3}}})

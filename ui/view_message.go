@@ -14,7 +14,7 @@ func viewMessage(m *Model) *Node {
 	if m.Story != nil && m.Story.Node != "" {
 		heading = m.say(wWhatBecameAt, m.Message, m.Story.Node)
 	}
-	section := el("section.story", Attr{"key", "story"},
+	section := el("section.story", Attr{"key", "story"}, Attr{"id", "story"}, Attr{"tabindex", "-1"},
 		el("div.heading", el("h3", heading),
 			el("button.plain", Attr{"type", "button"}, on("click", Trace{-1}), m.say(wUnpick))))
 	story := m.Story

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -23,7 +24,10 @@ func viewOdds(m *Model) *Node {
 	for _, c := range o.Chances {
 		runs += c.Runs
 	}
-	if runs < all {
+	if runs < all && m.OddsStopped {
+		how = wOddsFew
+		section.add(el("p", Attr{"key", "told"}, m.say(wOddsStopped, runs, all), " ", el("button.plain", Attr{"type", "button"}, on("click", AskOdds{}), m.say(wTryAgain))))
+	} else if runs < all {
 		how = wOddsSoFar
 		section.add(el("p", Attr{"key", "told"}, m.say(wOddsRuns, runs, all), m.rate(o.Rate), " ", el("button.plain", Attr{"type", "button"}, on("click", StopOdds{}), m.say(wStop))))
 	} else {
@@ -67,13 +71,16 @@ func (m *Model) settled(o *api.Odds) []*Node {
 	for _, s := range m.Opened.Run.Params {
 		set = append(set, m.setting(m.lab(), s.Name, s.Value))
 	}
+	if loss := m.value("loss"); loss != "" && loss != "0%" && !slices.Contains(m.Opened.Run.Params, api.Setting{Name: "loss", Value: loss}) {
+		set = append(set, m.setting(m.lab(), "loss", loss)) // a fault, though the lab begins with it
+	}
 	if m.hasCode() {
 		what = m.say(wOddsCode)
 	} else if len(set) > 0 {
 		what += m.say(wColon) + strings.Join(set, m.say(wListSep))
 	}
 	at := o.Chances[len(o.Chances)-1].At
-	return []*Node{{Text: m.say(wOddsAlways) + what + m.say(wFullStop) + " " + m.say(wOddsShown) + " "},
+	return []*Node{{Text: m.say(wOddsAlways, o.Rounds) + what + m.say(wFullStop) + " " + m.say(wOddsShown) + " "},
 		el("button.number", Attr{"type", "button"}, attr("title", m.say(wVisit)), on("click", Visit{at}), formatMicros(at)), {Text: m.say(wFullStop)}}
 }
 

@@ -11,7 +11,7 @@ import (
 
 // updateWhy asks a question; the one that is open, it closes.
 func updateWhy(m Model, q api.Question) (Model, []Effect) {
-	if m.asks(q) {
+	if m.asks(q) && q.About != api.AboutCheck { // whose answer is not beside its button
 		return closeWhy(m)
 	}
 	m.Question, m.Answer = q, nil
@@ -31,17 +31,17 @@ func closeWhy(m Model) (Model, []Effect) {
 // forgetWhy is for when the run is another, or something else is looked at.
 func (m *Model) forgetWhy() { m.Question, m.Answer = api.Question{}, nil }
 
-// asks reports whether a question is open as it would be asked now, and in sight.
+// asks reports whether a question is open as it would be asked now.
 func (m *Model) asks(q api.Question) bool {
 	current := m.Answer == nil || m.Answer.At == m.Status.Now || q.About == api.AboutEvent
-	return m.Question == q && current && (m.Panel == Measures || m.Panel == Inspect)
+	return m.Question == q && current
 }
 
 func whyID(q api.Question) string { return "why-" + string(q.About) + strconv.FormatUint(q.Number, 10) }
 
 // askWhy is the button that asks, beside what is asked about.
 func askWhy(m *Model, q api.Question, label api.Text) *Node {
-	return el("button.number.why", attr("id", whyID(q)), Attr{"type", "button"}, truth("aria-expanded", m.asks(q)), on("click", AskWhy{q}), m.say(label))
+	return el("button.number.why", attr("id", whyID(q)), Attr{"type", "button"}, when(q.About != api.AboutCheck, truth("aria-expanded", m.asks(q))), on("click", AskWhy{q}), m.say(label))
 }
 
 // askWhyFailed asks it of the check that the verdict tells of.

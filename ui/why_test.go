@@ -67,3 +67,12 @@ func TestTakeBack(t *testing.T) {
 		t.Error("a run with one action more counts as one with fewer")
 	}
 }
+
+func TestStoppedOddsStay(t *testing.T) {
+	b := newBrowser(t)
+	b.status(api.Status{Finished: true, Checks: []api.Check{{Name: "kept", State: "failed"}}})
+	b.send(AskOdds{}, api.Odds{Rounds: 100, Chances: []api.Chance{{At: 1, Runs: 8, Failed: 2}}}, StopOdds{})
+	if html := b.html(); !strings.Contains(html, "Stopped after 8 of 100 runs.") || !strings.Contains(html, "25 %") {
+		t.Error("what was found until Stop is gone")
+	}
+}

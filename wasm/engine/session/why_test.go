@@ -50,8 +50,9 @@ func TestWhy(t *testing.T) {
 	}
 }
 
-// A record's story has the logs before its producer hears of them, and each time that it was written.
-func TestStoryBeforeTheAcknowledgement(t *testing.T) {
+// A story has what no producer hears of: the logs before the acknowledgement, a second write, a
+// crash where nobody acknowledges.
+func TestStoryWithoutAnAcknowledgement(t *testing.T) {
 	for _, c := range []struct {
 		link   string
 		at     int64
@@ -60,6 +61,7 @@ func TestStoryBeforeTheAcknowledgement(t *testing.T) {
 	}{
 		{"queue/kafka-replicas?partitions=1&seed=1&do=5s+cut+broker/2", 6_500_000, 8, []string{"broker/0 has #8 in its log", "broker/1 has #8 in its log"}},
 		{"queue/idempotence?idempotent=false&seed=1", 7_001_000, 12, []string{"broker/0 has #12 in its log", "broker/0 has #12 in its log"}},
+		{"queue/zeromq?seed=1&do=1.13s+crash+pull/0", 2_000_000, 2, []string{"push/0 ", "pull/0 gets a packet with #2", "pull/0 crashes, and #2 is gone"}},
 	} {
 		s, latest := visit(t, c.link)
 		s.Command(api.Command{Verb: api.Seek, At: c.at})

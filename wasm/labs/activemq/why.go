@@ -218,7 +218,7 @@ func (w *world) came(past *lab.Past, number int) sim.Time {
 	}
 	// Of a topic without durable subscribers the broker tells nothing: its packet has to do.
 	e := past.First(nil, func(e *sim.Event) bool {
-		return e.Kind == sim.KindDeliver && e.Peer == w.producerOf(number) && messages.Carries(past, e, number)
+		return e.Kind == sim.KindDeliver && e.Peer == w.producerOf(number) && messages.Carries(past.World().Net, e, number)
 	})
 	if e == nil || messages.Crash(past, w.broker(), w.connectedAt(e.Peer, w.All[number].Sent), e.At) != nil {
 		return 0

@@ -22,6 +22,9 @@ func (w *cluster) checkKept() lab.Check {
 				}
 				return lab.Say("%d of %d acknowledged records are there", "%[2]d 条已确认的记录中，%[1]d 条都在", s.there, w.history.Acked)
 			}
+			if s.held != nil {
+				return lab.Say("%d of %d records that count as sent are in no leader's log, the first is #%d", "%[2]d 条算作已发出的记录中，有 %[1]d 条不在主副本的日志里，第一条是 #%[3]d", s.lost, w.history.Acked, s.firstLost)
+			}
 			if s.away == s.lost { // a broker that comes back may still have them
 				return lab.Say("%d of %d acknowledged records are out of reach, the first is #%d: their partitions have no leader", "%[2]d 条已确认的记录中，有 %[1]d 条读不到，第一条是 #%[3]d：它们的分区没有主副本", s.lost, w.history.Acked, s.firstLost)
 			}

@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/lab"
 )
 
@@ -8,7 +9,11 @@ func (w *cluster) metrics() []lab.Metric {
 	l := &w.history
 	metrics := l.Sending()
 	if w.plan.losses {
-		metrics = append(metrics, lab.Metric{Name: "lost", Label: lab.Text{En: "acknowledged, then lost", Zh: "确认之后又丢了"}, Value: float64(len(w.lost()))})
+		lost := len(w.lost())
+		if w.plan.produce.Acks == client.AcksNone && w.over() { // until then some are on their way
+			lost = w.survey().lost
+		}
+		metrics = append(metrics, lab.Metric{Name: "lost", Label: lab.Text{En: "acknowledged, then lost", Zh: "确认之后又丢了"}, Value: float64(lost)})
 	}
 	metrics = append(metrics, l.Reading()...)
 	metrics = append(metrics, lab.Metric{Name: "copies", Label: lab.Text{En: "read at a second offset", Zh: "在另一个偏移量又读到"}, Value: float64(l.Copies)})

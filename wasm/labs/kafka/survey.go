@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"grapevine/protocols/kafka/broker"
+	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/labs/messages"
 )
 
@@ -12,11 +13,12 @@ type survey struct {
 	there      int    // acknowledged records that are at their offset
 	lost       int    // that are not, and were not deleted as too old
 	firstLost  int
-	away       int      // of the lost: their partition has no leader, so nobody can read them
-	unread     []int    // records that a group has read, where something else is now, or nothing
-	replaced   int      // that compaction took away: later ones with their keys are there
-	expired    []int    // acknowledged records that were deleted as too old before a group had read them, once for each
-	leaderless []string // partitions
+	away       int          // of the lost: their partition has no leader, so nobody can read them
+	unread     []int        // records that a group has read, where something else is now, or nothing
+	replaced   int          // that compaction took away: later ones with their keys are there
+	expired    []int        // acknowledged records that were deleted as too old before a group had read them, once for each
+	leaderless []string     // partitions
+	held       map[int]bool // where nothing is acknowledged: the records in the logs; nil if some log has deleted any
 }
 
 // survey looks through the logs, once for each instant that it is asked about.
@@ -26,12 +28,34 @@ func (w *cluster) survey() *survey {
 	}
 	s := &survey{step: w.net.Steps()}
 	w.surveyed = s
+	if w.plan.produce.Acks == client.AcksNone && !w.compacts() {
+		s.held = map[int]bool{}
+	}
 	for topic, name := range w.plan.topics {
 		for part := range w.plan.settings.Partitions {
 			w.surveyPartition(s, topic, name, part)
 		}
 	}
+	if s.held != nil {
+		w.surveyUnacked(s)
+	}
 	return s
+}
+
+// surveyUnacked counts records whose producers wait for no acknowledgement, and so know no
+// offsets: such a record counts as written wherever it is.
+func (w *cluster) surveyUnacked(s *survey) {
+	for number := range w.history.All {
+		switch {
+		case w.history.All[number].Fate != messages.Acked:
+		case s.held[number]:
+			s.there++
+		default:
+			if s.lost++; s.lost == 1 {
+				s.firstLost = number
+			}
+		}
+	}
 }
 
 // surveyPartition compares one partition with what is known of it.
@@ -42,7 +66,14 @@ func (w *cluster) surveyPartition(s *survey, topic int, name string, part int32)
 	if leader == nil {
 		s.leaderless = append(s.leaderless, name+"-"+itoa(part))
 	} else {
-		leader.look(&state, state.Start, state.End, func(r logRecord) { held[r.offset] = r.number })
+		leader.look(&state, state.Start, state.End, func(r logRecord) {
+			if held[r.offset] = r.number; s.held != nil {
+				s.held[r.number] = true
+			}
+		})
+	}
+	if state.Start > 0 {
+		s.held = nil
 	}
 	latest := w.latestOfKeys(topic, part)
 	for number := range l.All {

@@ -21,6 +21,12 @@ func (w *cluster) trace(number int) lab.Trace {
 	if lost {
 		t.Fate = lab.Text{En: "lost: it was acknowledged, and its partition's leader does not have it", Zh: "丢了：曾经确认过，但现在的主副本没有它"}
 	}
+	if m := &w.history.All[number]; m.Fate == messages.Acked && m.Offset < 0 && m.Done == 0 {
+		t.Fate = lab.Text{En: "counts as sent, without an acknowledgement, and is not worked on yet", Zh: "算作已发出（没有确认），还没有处理"}
+		if w.over() && w.survey().held != nil && !w.survey().held[number] {
+			t.Fate = lab.Text{En: "lost: it counts as sent, and no leader has it", Zh: "丢了：算作已发出，主副本那里却没有它"}
+		}
+	}
 	var copies []*logsWith
 	for _, at := range w.writesOf(number) {
 		t.Place += fmt.Sprintf("%d/%d/%d ", at.topic, at.partition, at.offset)

@@ -237,6 +237,17 @@ func (w *cluster) whyCheck(past *lab.Past, name string) lab.Causes {
 				}
 			}
 		}
+	case "kept", "read-stays":
+		s := w.survey()
+		number := s.firstLost
+		if name == "read-stays" && s.unread != nil {
+			number = slices.Min(s.unread)
+		}
+		for _, at := range w.writesOf(number) { // whatever else has become of it
+			if b, _ := w.leader(w.plan.topics[at.topic], at.partition); b == nil {
+				return w.leaderless(past, at.where())
+			}
+		}
 	case "key-order":
 		return w.overtaken(past, w.history.FirstScattered(), true)
 	case "in-order":

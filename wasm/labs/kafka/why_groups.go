@@ -189,7 +189,11 @@ func (w *cluster) whyBehind(past *lab.Past, at write, group int, leader sim.Node
 		last := past.Last(nil, func(e *sim.Event) bool { return changes(e) && slices.Contains(members, e.Node) })
 		switch {
 		case last == nil:
-			return lab.At(0, "no consumer of the group %s has been given partition %s yet", "消费者组 %s 里还没有人分到分区 %s", w.history.Groups[group], where).Because(w.apart(past, owner, now, now))
+			var apart lab.Causes
+			for _, member := range members {
+				apart = lab.All(apart, w.apart(past, member, now, now))
+			}
+			return lab.At(0, "no consumer of the group %s has been given partition %s yet", "消费者组 %s 里还没有人分到分区 %s", w.history.Groups[group], where).Because(apart)
 		case last.Code != noteAssigned:
 			return lab.At(last.At, "partition %s has no owner in the group", "分区 %s 在组里暂时没有人负责", where).Because(past.Event(last))
 		}
@@ -198,7 +202,15 @@ func (w *cluster) whyBehind(past *lab.Past, at write, group int, leader sim.Node
 	name := w.net.Name(owner)
 	if causes := lab.At(0, "%s, which reads partition %s, gets nothing from its leader", "负责分区 %[2]s 的 %[1]s 从主副本那里读不到东西", name, where).
 		OnlyBecause(past.Between(owner, leader, now, now)); causes != nil {
-		return causes
+		var others lab.Causes
+		for _, other := range members {
+			apart := past.Between(other, leader, now, now)
+			if apart == nil {
+				return causes
+			}
+			others = lab.All(others, lab.If(other != owner, apart))
+		}
+		return lab.All(causes, lab.At(0, "no other member of its group can take over", "组里也没有别的成员能接手").OnlyBecause(others))
 	}
 	if work := past.Last(nil, lab.Noted(owner, noteTaken, noteRead)); work != nil && work.Code == noteTaken {
 		if number, _, _ := unpack(work.Value); number != at.number {

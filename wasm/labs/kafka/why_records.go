@@ -117,7 +117,7 @@ func (w *cluster) whyAcked(past *lab.Past, number int) lab.Causes {
 		return nil
 	}
 	if w.plan.produce.Acks == client.AcksNone {
-		return lab.At(m.Settled, "it waits for no acknowledgement", "它不等确认").Because(past.Setting("acks"))
+		return lab.At(m.Settled, "its producer waits for no acknowledgement", "生产者不等确认").Because(past.Setting("acks"))
 	}
 	writes := w.writesOf(number)
 	if writes == nil {
@@ -176,11 +176,11 @@ func (w *cluster) sentAgain(past *lab.Past, again write) lab.Causes {
 // whyUnwritten is why no leader has a record.
 func (w *cluster) whyUnwritten(past *lab.Past, number int) lab.Causes {
 	m := &w.history.All[number]
-	hindered := w.hindered(past, number, past.Now())
-	switch {
-	case m.Fate == messages.Acked:
+	if m.Fate == messages.Acked { // it was sent once, then
+		hindered := w.hindered(past, number, min(past.Now(), m.Settled+w.plan.link.Delay+w.plan.link.Jitter))
 		return lab.All(lab.At(m.Sent, "#%d has reached no broker", "#%d 没有到达任何代理", number).Because(hindered), w.whyAcked(past, number))
-	case hindered != nil:
+	}
+	if hindered := w.hindered(past, number, past.Now()); hindered != nil {
 		return hindered
 	}
 	return lab.At(m.Sent, "#%d is still with its producer, or on its way to the leader", "#%d 还在生产者那里，或正在发往主副本的路上", number)
@@ -232,8 +232,15 @@ func (w *cluster) hinderedAt(past *lab.Past, number int, part int32, until sim.T
 	case leads == nil:
 		return nil
 	default:
-		return lab.At(m.Sent, "%s does not get through to %s, the leader of partition %s", "%[1]s 联系不上分区 %[3]s 的主副本 %[2]s", w.net.Name(producer), w.net.Name(leads.Node), w.where(int(m.Topic), part)).
-			OnlyBecause(past.Between(producer, leads.Node, m.Sent, until))
+		unreached := func(leader sim.NodeID) lab.Causes {
+			return lab.At(m.Sent, "%s does not get through to %s, which it knows as the leader of partition %s", "%[1]s 联系不上它所知的分区 %[3]s 的主副本 %[2]s", w.net.Name(producer), w.net.Name(leader), w.where(int(m.Topic), part)).
+				OnlyBecause(past.Between(producer, leader, m.Sent, until))
+		}
+		// A producer goes on with the former leader until it has asked anew.
+		if former := past.Last(leads, w.ofPartition(at, sim.Nobody, noteLeads)); former != nil && leads.At > m.Sent-w.plan.patience {
+			return lab.Or(unreached(leads.Node), unreached(former.Node))
+		}
+		return unreached(leads.Node)
 	}
 }
 

@@ -76,13 +76,13 @@ func Bad(past *lab.Past, number int, setting string) lab.Causes {
 
 // Carries says whether an event is the sending, the arrival or the death of a packet in which
 // a message of a History begins.
-func Carries(past *lab.Past, e *sim.Event, number int) bool {
+func Carries(net *sim.Network, e *sim.Event, number int) bool {
 	id := e.ID
 	if e.Kind == sim.KindDeliver || e.Kind == sim.KindDrop {
 		id = e.Cause
 	} else if e.Kind != sim.KindSend {
 		return false
 	}
-	payload, _ := past.World().Net.Journal.Payload(id)
+	payload, _ := net.Journal.Payload(id)
 	return bytes.Contains(payload, []byte("#"+strconv.Itoa(number)+"."))
 }

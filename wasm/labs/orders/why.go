@@ -96,7 +96,7 @@ func (c *Call) TimedOut(setting string) lab.Causes {
 func (c *Call) travels(what lab.Text, from, to sim.NodeID, sent sim.Time, there lab.Causes) lab.Causes {
 	switch held := c.Held(from, to, sent, c.Until); {
 	case held != nil:
-		return lab.At(sent, "%s does not get through to %s", "%s没能送到 %s", what, c.name(to)).Because(held)
+		return lab.At(sent, "%s is held up or lost on its way to %s", "%s在发往 %s 的路上受阻或丢失", what, c.name(to)).Because(held)
 	case there != nil && c.Until >= sent+c.Link.Delay:
 		return there
 	case c.Until <= sent+c.longest():

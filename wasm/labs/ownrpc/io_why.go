@@ -117,7 +117,7 @@ func (w *ioWorld) whyStage(past *lab.Past, number, stage int, client sim.NodeID,
 			what, sender, receiver = lab.Say("the answer to #%d", "#%d 的应答", number), server, client
 		}
 		if causes = way.Held(sender, receiver, from, until); causes != nil {
-			return lab.At(from, "%s does not get through to %s", "%s没能送到 %s", what, w.net.Name(receiver)).Because(causes)
+			return lab.At(from, "%s is held up or lost on its way to %s", "%s在发往 %s 的路上受阻或丢失", what, w.net.Name(receiver)).Because(causes)
 		}
 		return lab.At(from, "%s is on its way for %v", "%s在路上走了 %v", what, until-from).Because(past.Setting("delay"))
 	case ioQueries:

@@ -251,5 +251,8 @@ func (w *world) trace(number int) lab.Trace {
 	if number < 0 || number >= len(w.All) {
 		return lab.Trace{}
 	}
+	if slices.Max(w.All[number].ReadBy[:]) > 1 {
+		return lab.Trace{Fate: lab.Text{En: "worked on more than once", Zh: "被处理了不止一次"}}
+	}
 	return lab.Trace{Fate: fateNames[w.fate(number)]}
 }

@@ -106,7 +106,10 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteReturned:
 		return text("gets #%d back: no queue wants it", "收到退回的 #%d：没有队列要它")
 	case noteRefused:
-		return text("is told that #%d was refused", "得知 #%d 被拒绝")
+		if w.plan.insists {
+			return text("gets no confirm for #%d, and is going to publish it again", "没有得到 #%d 的确认，准备重新发布")
+		}
+		return text("gets no confirm for #%d: it was refused, or the connection has ended", "没有得到 #%d 的确认：它被拒绝了，或者连接断了")
 	case noteBegins:
 		return text("begins to work on #%d", "开始处理 #%d")
 	case noteDone:

@@ -202,24 +202,3 @@ func (w *world) peer(e *end, p zeromq.Pipe) string {
 	}
 	return "?"
 }
-
-// drop writes down that a socket has thrown a message away.
-func (w *world) drop(number int) {
-	for len(w.dropped) <= number {
-		w.dropped = append(w.dropped, false)
-	}
-	if number >= 0 {
-		w.dropped[number] = true
-	}
-}
-
-// trace knows the fate that only a socket can give.
-func (w *world) trace(number int) lab.Trace {
-	switch {
-	case number < 0 || number >= len(w.dropped) || !w.dropped[number] || w.Missing(&w.All[number]) == 0:
-		return w.Trace(number)
-	case w.All[number].Done > 0:
-		return lab.Trace{Fate: lab.Text{En: "worked on by some, and thrown away by a socket for others", Zh: "有的接收者处理了，给别人的那份被套接字丢掉了"}}
-	}
-	return lab.Trace{Fate: lab.Text{En: "thrown away by a socket", Zh: "被套接字丢掉"}}
-}

@@ -51,7 +51,7 @@ func (w *world) apart(past *lab.Past, id sim.NodeID, readers []sim.NodeID, from,
 // carrier is the first packet in which a message has left for one of some nodes; nil if none has.
 func carrier(past *lab.Past, number int, to []sim.NodeID) *sim.Event {
 	return past.First(nil, func(e *sim.Event) bool {
-		return e.Kind == sim.KindSend && slices.Contains(to, e.Peer) && messages.Carries(past, e, number)
+		return e.Kind == sim.KindSend && slices.Contains(to, e.Peer) && messages.Carries(past.World().Net, e, number)
 	})
 }
 
@@ -173,7 +173,7 @@ func (w *world) whyGone(past *lab.Past, number int, readers []sim.NodeID) lab.Ca
 
 func arrival(past *lab.Past, sent *sim.Event, number int) *sim.Event {
 	return past.First(sent, func(e *sim.Event) bool {
-		return e.Kind == sim.KindDeliver && e.Node == sent.Peer && messages.Carries(past, e, number)
+		return e.Kind == sim.KindDeliver && e.Node == sent.Peer && messages.Carries(past.World().Net, e, number)
 	})
 }
 
