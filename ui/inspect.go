@@ -67,10 +67,10 @@ func updateInspect(m Model, msg Msg) (Model, []Effect) {
 	case Trace:
 		return trace(m, msg.Number)
 	case AskOdds:
-		m.Panel, m.Odds = Measures, &api.Odds{}
+		m.Panel, m.Odds, m.OddsStopped = Measures, &api.Odds{}, false
 		return m, []Effect{command(api.Command{Verb: api.AskOdds, Play: true})}
 	case StopOdds:
-		m.Odds = nil
+		m.OddsStopped = true
 		return m, []Effect{command(api.Command{Verb: api.AskOdds})}
 	case AskHunt:
 		m.Hunt = api.Hunt{Check: msg.Check}
@@ -114,7 +114,9 @@ func updateInspect(m Model, msg Msg) (Model, []Effect) {
 }
 
 func pickNode(m Model, node int) (Model, []Effect) {
-	m.Panel = Inspect
+	if !m.picksLanes() {
+		m.Panel = Inspect
+	}
 	m.NodeText, m.NodeLost = "", false
 	if m.Pairing && m.Node >= 0 && node != m.Node {
 		m.Second, m.Pairing = node, false
@@ -130,12 +132,16 @@ func pickNode(m Model, node int) (Model, []Effect) {
 
 // trace has the story of a message told, beside whatever else is picked.
 func trace(m Model, number int) (Model, []Effect) {
-	if number >= 0 {
+	if number >= 0 && !m.picksLanes() {
 		m.Panel = Inspect
 	}
-	m.forgetWhy()
 	m.Message, m.Story = number, nil
-	return m, []Effect{command(api.Command{Verb: api.Trace, Message: number}), m.selection()}
+	effects := []Effect{command(api.Command{Verb: api.Trace, Message: number}), m.selection()}
+	if m.Answer != nil { // the focus may be on a number in it
+		effects = append(effects, Focus{"story"})
+	}
+	m.forgetWhy()
+	return m, effects
 }
 
 // follow keeps the sequence view open: it has a line for the packet.

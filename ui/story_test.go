@@ -37,6 +37,10 @@ func TestStory(t *testing.T) {
 	if strings.Count(b.html(), `class="ahead"`) != 1 || !strings.Contains(b.html(), "Still to come:</li>") {
 		t.Error("what lies ahead is not told apart")
 	}
+	b.send(api.Inspection{Message: &api.MessageReport{Number: 32, Since: 4_000_000}})
+	if !strings.Contains(b.html(), "room back to 4.000 s") || strings.Contains(b.html(), "nobody speaks of") {
+		t.Error("a story that the journal has forgotten counts as one that never was")
+	}
 	b.send(TypeNode{" #7 "}, PickText{})
 	if b.m.Message != 7 || b.m.NodeLost {
 		t.Error("a message cannot be asked for by its number")
@@ -79,7 +83,7 @@ func TestOddsAreTold(t *testing.T) {
 	}
 	b.m.Opened.Run.Params = []api.Setting{{Name: "k", Value: "2"}}
 	b.send(api.Odds{Rounds: 5, Chances: []api.Chance{{At: 0, Runs: 5, Failed: 5}, {At: 6, Runs: 5, Failed: 5}}})
-	if html := b.html(); !strings.Contains(html, "Luck plays no part") || !strings.Contains(html, "how it is set: k: 2.") || strings.Contains(html, "<meter") {
+	if html := b.html(); !strings.Contains(html, "it has failed in all") || !strings.Contains(html, "how it is set: k: 2.") || strings.Contains(html, "<meter") {
 		t.Error("the page does not say that the settings alone decide, or draws bars that are all alike")
 	}
 	b.send(api.Odds{Rounds: 5, Chances: []api.Chance{{At: 0, Runs: 5, Failed: 3}, {At: 6, Runs: 5, Failed: 3}}})

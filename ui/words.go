@@ -71,7 +71,9 @@ var (
 
 	// The sequence view.
 	wSequenceTitle = api.Text{En: "Sequence: time runs down", Zh: "时序图：时间自上而下"}
-	wSequenceCrowd = api.Text{En: "The sequence view has a lane for each node, and room for %d. Choose fewer nodes.", Zh: "时序图为每个节点画一条竖线，最多 %d 条。请减少节点数。"}
+	wSequenceCrowd = api.Text{En: "%s nodes are too many for a lane each. Pick one, on the stage or here, to see what it sends and receives.", Zh: "节点有 %s 个，不能每个都画一条竖线。请在网络图上或在这里选一个节点，看它收发了什么。"}
+	wFirstLane     = api.Text{En: "Begin with %s", Zh: "先看 %s"}
+	wPacketsOf     = api.Text{En: "Packets of %s", Zh: "只画 %s 收发的包"}
 	wSpan          = api.Text{En: "Window", Zh: "时间窗"}
 	wSpanAuto      = api.Text{En: "Auto", Zh: "自动"}
 	wSpanAutoIs    = api.Text{En: "Auto: it follows the speed", Zh: "自动：随播放速度调整"}
@@ -87,6 +89,7 @@ var (
 	wSaveSequence  = api.Text{En: "Save this diagram as an SVG file", Zh: "把这张图存为 SVG 文件"}
 	wShowKinds     = api.Text{En: "Packets shown", Zh: "显示的数据包"}
 	wLineage       = api.Text{En: "Thick: led to it. Blue: follows from it. Pale: neither.", Zh: "粗线：前因。蓝色：后果。淡色：无关。"}
+	wLineageHere   = api.Text{En: "Thick: led to it. Blue: follows from it. Ways through other nodes are not known.", Zh: "粗线：前因。蓝色：后果。经过其他节点的因果没有记录。"}
 	wWayOf         = api.Text{En: "Heavy: its events, and the packets that caused them.", Zh: "醒目的是它的经历，以及带来这些经历的数据包。"}
 	wShowWay       = api.Text{En: "Zoom there", Zh: "放大到这里"}
 	wFollowing     = api.Text{En: "The way of #%d", Zh: "#%d 的经历"}
@@ -180,21 +183,24 @@ var (
 	wNotHunted    = api.Text{En: "None of %d runs breaks it, whatever the seed, crashes or cuts.", Zh: "试了 %d 次，换种子、崩溃、断网，都没有一次做不到。"}
 	wOdds         = api.Text{En: "When was it decided?", Zh: "从哪一刻起注定如此？"}
 	wOddsRuns     = api.Text{En: "Played on with other luck: %d of %d runs.", Zh: "正在换运气继续运行：%d / %d 次。"}
+	wOddsStopped  = api.Text{En: "Stopped after %d of %d runs.", Zh: "已停止，运行了 %d / %d 次。"}
 	wRate         = api.Text{En: " %d a second.", Zh: "每秒 %d 次。"}
 	wStop         = api.Text{En: "Stop", Zh: "停止"}
 	wOddsAt       = api.Text{En: "At %s: ", Zh: "在 %s："}
-	wOddsAlways   = api.Text{En: "From the beginning. Luck plays no part, and no fault is needed: it fails in every run. What decides is ", Zh: "从一开始就注定如此。与运气无关，也不需要什么故障：每次运行都失败。起决定作用的是"}
+	wOddsAlways   = api.Text{En: "From the beginning: with other luck, and without the script's faults, it has failed in all %d runs. What decides is ", Zh: "从一开始就是这样：换了运气、去掉操作记录里的故障，%d 次运行全都失败。起决定作用的是"}
 	wOddsLuck     = api.Text{En: "Luck decides: from the beginning on it fails in %d %% of the runs.", Zh: "看运气：从一开始，就有 %d%% 的运行会失败。"}
 	wOddsSettings = api.Text{En: "how it is set", Zh: "设置"}
 	wOddsCode     = api.Text{En: "the nodes' program", Zh: "节点上的程序"}
 	wOddsShown    = api.Text{En: "It shows at", Zh: "结果显现于"}
-	wOddsSure     = api.Text{En: "Luck plays no part: before that it never fails, and afterwards always.", Zh: "与运气无关：在此之前一次也不失败，在此之后每次都失败。"}
+	wOddsSure     = api.Text{En: "With other luck it has failed in none of the runs from before that, and in all from then on.", Zh: "换了运气再试：从此前开始的一次也没失败，从此刻开始的每次都失败。"}
 	wOddsShare    = api.Text{En: "Share of runs in which it fails", Zh: "失败的运行所占比例"}
+	wOddsFew      = api.Text{En: "The bars show how often the check has failed, in fewer than the %d runs from each instant that were planned.", Zh: "横条是检验失败的比例。每个时刻原定运行 %d 次，现在还不够。"}
 	wOddsSoFar    = api.Text{En: "The bars show how often the check has failed so far, in few runs yet: they will change. In the end there are %d runs from each instant, with other luck and without the faults still to come.", Zh: "还在统计：横条是目前为止检验失败的比例，运行次数还少，比例会变。最后，每个时刻都会换运气继续运行 %d 次，并去掉之后才会发生的故障。"}
 	wOddsHow      = api.Text{En: "From each instant the run was played on %d times, with other luck and without the faults still to come. The bars show how often the check failed.", Zh: "从每个时刻起，换运气继续运行 %d 次，并去掉之后才会发生的故障。横条表示检验失败的比例。"}
 	wWhatBecame   = api.Text{En: "What became of #%d", Zh: "#%d 的经历"}
 	wAhead        = api.Text{En: "Still to come:", Zh: "之后才发生的："}
 	wWhatBecameAt = api.Text{En: "#%d at %s", Zh: "#%d 在 %s 的经历"}
+	wStorySince   = api.Text{En: "The journal has room back to %s. For what came before, go back in time.", Zh: "日志只存得下 %s 以后的事。要看更早的，请把时间拖回去。"}
 	wNoStory      = api.Text{En: "Until now nobody speaks of #%d.", Zh: "到这一刻为止，还没有 #%d 的记录。"}
 	wVisit        = api.Text{En: "Go to this instant", Zh: "跳到这一刻"}
 	wTrace        = api.Text{En: "What became of it", Zh: "看它的经历"}

@@ -4,6 +4,7 @@ import (
 	"math"
 	"runtime"
 	"slices"
+	"sort"
 
 	"grapevine/wasm/sim"
 )
@@ -15,6 +16,7 @@ const (
 	leastPlaying     = 10     // steps for each that could have been made while a keyframe was taken
 	maxKeyframeBytes = 32 << 20
 	maxImageBytes    = 32 << 20 // of other networks
+	maxFollowSteps   = 500_000  // that are played again at once for the few events of one node
 )
 
 // keyframes are snapshots along the way, so that seeking replays at most the
@@ -26,6 +28,9 @@ type keyframes struct {
 	every  uint64 // steps between two, at least; 0: not known yet
 	begun  bool
 	spared int // bytes: no more than this since Spare was called; 0: it was not
+	// present is where Refill comes back to. It serves again while the play stands still:
+	// a new image costs twice as much as the stretch that is played.
+	present *sim.Snapshot
 }
 
 type keyframe struct {
@@ -115,6 +120,14 @@ func (k *keyframes) thin(net *sim.Network) {
 // forgetAfter drops the keyframes of a future that will not come to pass.
 func (k *keyframes) forgetAfter(net *sim.Network, t sim.Time) {
 	k.drop(net, func(f keyframe) bool { return f.Now > t })
+	k.forgetPresent(net)
+}
+
+func (k *keyframes) forgetPresent(net *sim.Network) {
+	if k.present != nil {
+		net.Forget(k.present)
+		k.present = nil
+	}
 }
 
 func (k *keyframes) drop(net *sim.Network, which func(keyframe) bool) {
@@ -167,6 +180,63 @@ func (p *Play) SeekFrom(t sim.Time) error {
 	}
 	p.curves.moveTo(p.Now(), p.World.Net.Steps() > 0)
 	return nil
+}
+
+// Refill plays the stretch again that lies before where the journal begins, if CanRefill. That
+// takes as long as the longest seek. The play stays where it is.
+//
+// A journal begins late after a jump in a run that is longer than it has room for, and
+// when it is told to follow another node.
+func (p *Play) Refill() {
+	if !p.CanRefill() {
+		return
+	}
+	k, net := &p.keys, p.World.Net
+	i := k.beforeJournal(net)
+	if i < 0 {
+		p.refillStart()
+		return
+	}
+	if k.present == nil || k.present.Steps != net.Steps() || k.present.Now != net.Now() {
+		k.forgetPresent(net)
+		k.present = net.Save()
+	}
+	if net.Refill(k.frames[i].Snapshot, k.present); !p.CanRefill() {
+		k.forgetPresent(net)
+	}
+}
+
+// refillStart is the last stretch: the first keyframe is of nodes that have started.
+func (p *Play) refillStart() {
+	p.keys.forgetPresent(p.World.Net)
+	twin, err := p.Lab.Build(p.Values, p.seed)
+	if err != nil {
+		panic("lab: a world that was built before cannot be built again: " + err.Error())
+	}
+	p.World.Net.RefillStart(twin.Net)
+}
+
+// CanRefill reports whether the journal has room for more of the past, and Refill can give it some.
+func (p *Play) CanRefill() bool {
+	net, frames := p.World.Net, p.keys.frames
+	if after, _ := net.Journal.Begins(); after == 0 || len(frames) == 0 || net.Journal.Full() {
+		return false
+	}
+	if level := net.Journal.Level(); level != sim.Follow {
+		return level == sim.All
+	}
+	// In a large population that may take too long, or too much memory: the present is saved meanwhile.
+	i, until := p.keys.beforeJournal(net), net.Steps()
+	if i+1 < len(frames) {
+		until = min(until, frames[i+1].Steps)
+	}
+	return 2*net.Footprint() <= maxKeyframeBytes && (i < 0 || until-frames[i].Steps <= maxFollowSteps)
+}
+
+// beforeJournal is the place of the latest keyframe before the journal begins, -1 for none.
+func (k *keyframes) beforeJournal(net *sim.Network) int {
+	after, _ := net.Journal.Begins()
+	return sort.Search(len(k.frames), func(i int) bool { return k.frames[i].Events() >= uint64(after) }) - 1
 }
 
 // rebuild makes the world anew and gives it the script as it now is. The old

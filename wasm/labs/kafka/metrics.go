@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/lab"
 )
 
@@ -8,7 +9,11 @@ func (w *cluster) metrics() []lab.Metric {
 	l := &w.history
 	metrics := l.Sending()
 	if w.plan.losses {
-		metrics = append(metrics, lab.Metric{Name: "lost", Label: lab.Text{En: "acknowledged, then lost", Zh: "确认之后又丢了"}, Value: float64(len(w.lost()))})
+		lost := len(w.lost())
+		if w.plan.produce.Acks == client.AcksNone && w.over() { // until then some are on their way
+			lost = w.survey().lost
+		}
+		metrics = append(metrics, lab.Metric{Name: "lost", Label: lab.Text{En: "acknowledged, then lost", Zh: "确认之后又丢了"}, Value: float64(lost)})
 	}
 	metrics = append(metrics, l.Reading()...)
 	metrics = append(metrics, lab.Metric{Name: "copies", Label: lab.Text{En: "read at a second offset", Zh: "在另一个偏移量又读到"}, Value: float64(l.Copies)})
@@ -26,7 +31,7 @@ func (w *cluster) world(checks ...lab.Check) *lab.World {
 	world := &lab.World{
 		Net: w.net, End: w.plan.end,
 		State: w.state, Inspect: w.inspect, Card: w.card, Remains: w.remains, Talk: w.talk, Doing: doing, Say: w.say, Adds: w.adds, Quiet: w.quiet, Trace: w.trace,
-		Why:     lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyRecord, Check: w.whyCheck},
+		Why:     lab.Reasons{Begin: func() { w.asked = true }, Event: w.whyEvent, Node: w.whyNode, Message: w.whyRecord, Check: w.whyCheck},
 		Metrics: w.metrics, Checks: checks,
 		Curves:   w.history.Curves(),
 		Kinds:    w.shownKinds(),
