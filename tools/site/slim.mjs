@@ -1,5 +1,5 @@
-// Makes a program of Go's a tenth smaller to download. It does the same, but its stack
-// traces name functions only, no lines.
+// Makes a program of Go's a tenth smaller to download, and faster (jumps.mjs). It does the
+// same, but its stack traces name functions only, no lines.
 //
 //   node slim.mjs PROGRAM TO
 //
@@ -9,7 +9,10 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { number, Reader } from "./binary.mjs";
+import { straightened } from "./jumps.mjs";
 
+const codeSection = 10;
 const dataSection = 11;
 const maxZeros = 1024; // between two pieces that become one
 
@@ -22,37 +25,15 @@ export function slim(program) {
     const start = input.at;
     const section = input.byte();
     const end = input.number() + input.at;
-    if (section === dataSection) {
-      const body = written(joined(read(input)));
-      out.push(Buffer.from([dataSection, ...number(body.length)]), body);
+    if (section === codeSection || section === dataSection) {
+      const body = section === codeSection ? straightened(program.subarray(input.at, end)) : written(joined(read(input)));
+      out.push(Buffer.from([section, ...number(body.length)]), body);
     } else {
       out.push(program.subarray(start, end));
     }
     input.at = end;
   }
   return Buffer.concat(out);
-}
-
-class Reader {
-  /** @param {Buffer} bytes @param {number} at */
-  constructor(bytes, at) {
-    this.bytes = bytes;
-    this.at = at;
-  }
-
-  byte() {
-    return this.bytes[this.at++];
-  }
-
-  /** A number in LEB128, without a sign. */
-  number() {
-    let value = 0;
-    for (let unit = 1; ; unit *= 128) {
-      const byte = this.byte();
-      value += (byte & 127) * unit;
-      if (byte < 128) return value;
-    }
-  }
 }
 
 /** The pieces as Go writes them: all in memory 0, each at a constant address below 2 GB. @param {Reader} input */
@@ -93,13 +74,6 @@ function joined(pieces) {
 function written(pieces) {
   const parts = pieces.flatMap(({ at, bytes }) => [Buffer.from([0, 0x41, ...signed(at), 0x0b, ...number(bytes.length)]), bytes]);
   return Buffer.concat([Buffer.from(number(pieces.length)), ...parts]);
-}
-
-/** @param {number} value */
-function number(value) {
-  const bytes = [];
-  for (; value >= 128; value = Math.floor(value / 128)) bytes.push((value % 128) | 128);
-  return [...bytes, value];
 }
 
 /** A number that has a sign, which is the highest bit of the last seven. @param {number} value not below 0 */
