@@ -32,7 +32,8 @@ export function straightened(section) {
 function straight(input, end) {
   /** @type {Buffer[]} */
   const out = [];
-  let copied = input.at;
+  const begin = input.at;
+  let copied = begin;
   const replace = (/** @type {number} */ from, /** @type {number} */ to, /** @type {number[]} */ bytes) => {
     out.push(input.bytes.subarray(copied, from), Buffer.from(bytes));
     copied = to;
@@ -52,6 +53,7 @@ function straight(input, end) {
     const at = input.at;
     const code = input.byte();
     const numbers = operands(code, input);
+    if (!numbers) return input.bytes.subarray(begin, (input.at = end)); // of a later Go: as it is, it works
     if (code === op.block || code === op.loop || code === op.if) {
       depth++;
       if (code === op.loop && blocks.length === 0) loop = depth;
@@ -72,15 +74,17 @@ function straight(input, end) {
   return Buffer.concat([...out, input.bytes.subarray(copied, end)]);
 }
 
-/** Reads on to the next instruction. @param {number} code @param {Reader} input */
+/** Reads on to the next instruction; null: this one is not known. @param {number} code @param {Reader} input */
 function operands(code, input) {
   const numbers = [];
-  for (let left = count(code, input); left > 0; left--) numbers.push(input.number());
+  const all = count(code, input);
+  if (all < 0) return null;
+  for (let left = all; left > 0; left--) numbers.push(input.number());
   if (code === 0x43 || code === 0x44) input.at += code === 0x43 ? 4 : 8; // a float
   return numbers;
 }
 
-/** How many numbers an instruction has, of those that Go writes. @param {number} code @param {Reader} input */
+/** How many numbers an instruction has, of those that Go writes; -1 for others. @param {number} code @param {Reader} input */
 function count(code, input) {
   const among = (/** @type {number} */ first, /** @type {number} */ last) => code >= first && code <= last;
   if (among(0x43, 0xc4) || among(0x00, 0x01) || among(0x1a, 0x1b) || code === 0x05 || code === op.end || code === 0x0f) return 0;
@@ -90,5 +94,5 @@ function count(code, input) {
   const more = code === 0xfc ? input.number() : Infinity;
   if (more <= 7) return 0; // from floats to whole numbers
   if (more === 10 || more === 11) return 12 - more; // memory.copy, memory.fill
-  throw new Error(`jumps.mjs: an instruction 0x${code.toString(16)}, which Go has not written so far: add it to count`);
+  return -1;
 }

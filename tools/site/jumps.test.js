@@ -16,6 +16,7 @@ test("jumps forwards are plain branches, and those backwards keep to the table",
   assert.deepEqual(straightened(before), after);
 });
 
-test("an instruction that is not known stops the build", () => {
-  assert.throws(() => straightened(section([0xfd, 0], end)), /0xfd/);
+test("a function with an instruction that is not known stays as it is", () => {
+  const unknown = section(loop, block, block, [0x20, 0, 0x0e, 1, 0, 1], end, jump(1, 1), end, [0xfd, 0], end, end);
+  assert.deepEqual(straightened(unknown), unknown);
 });
