@@ -277,10 +277,10 @@ async function boot() {
   await runPage();
 }
 
-/** A tab that was clicked before the page could hear it; "": none. */
+/** A tab, or Present, that was clicked before the page could hear it; "": none. */
 let early = "";
 const remember = (/** @type {Event} */ { target }) => {
-  early = (target instanceof Element && target.closest(".tab")?.id) || early;
+  early = (target instanceof Element && target.closest(".tab, #present")?.id) || early;
 };
 addEventListener("click", remember);
 running.then(() => {

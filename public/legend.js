@@ -6,7 +6,7 @@ import { say } from "./draw/theme.js";
 import { make } from "./element.js";
 
 /** @typedef {import("./draw/frames.js").Text} Text */
-/** @typedef {{mark?: string, color?: string, look?: string, label: Text}} Sign a cell on the cards */
+/** @typedef {import("./draw/frames.js").Sign} Sign */
 /**
  * @typedef {object} Run
  * @property {import("./draw/frames.js").State[] | null} states

@@ -48,6 +48,8 @@ func formatMetric(m api.Metric, lang Lang) string {
 		return say(lang, wCycles, fixed(m.Value, 2))
 	case "ratio":
 		return say(lang, wPercent, fixed(100*m.Value, 1))
+	case "%":
+		return say(lang, wPercent, fixed(m.Value, 1))
 	case "bytes":
 		return formatBytes(m.Value)
 	}

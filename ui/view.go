@@ -54,7 +54,7 @@ func viewHead(m *Model) []*Node {
 			attr("aria-label", m.say(wFoldLeft)), attr("title", m.say(wFoldLeft)), on("click", FoldLeft{}), icon("menu")),
 		el("h1", m.say(wName)),
 		viewTitle(m),
-		el("button.plain.desktop", Attr{"type", "button"}, truth("aria-pressed", m.Present), on("click", Presented{}), m.say(present)),
+		el("button.plain.desktop", Attr{"id", "present"}, Attr{"type", "button"}, truth("aria-pressed", m.Present), on("click", Presented{}), m.say(present)),
 		el("button.plain", Attr{"type", "button"}, attr("lang", otherLang), on("click", SetLang{other}), m.say(wOtherLang)),
 		viewTheme(m),
 		el("button.plain", Attr{"id", "help-open"}, Attr{"type", "button"}, truth("aria-expanded", m.Help), attr("aria-label", m.say(wHelp)), attr("title", m.say(wHelp)), on("click", AskHelp{}), "?"),

@@ -176,7 +176,7 @@ var (
 	wAtTheEnd     = api.Text{En: "It is decided when the run ends.", Zh: "运行结束时才有结论。"}
 	wNotSeen      = api.Text{En: "It has not happened yet.", Zh: "还没有出现过。"}
 	wSoFar        = api.Text{En: "Not yet: %s", Zh: "还没做到：%s"}
-	wHunt         = api.Text{En: "Find a run that breaks it", Zh: "找一次做不到的运行"}
+	wHunt         = api.Text{En: "Find a run that breaks it", Zh: "找一个反例"}
 	wHunting      = api.Text{En: "Other seeds, then faults: %d runs tried.", Zh: "换种子、加故障，已试 %d 次。"}
 	wHunted       = api.Text{En: "Found after %d runs:", Zh: "试了 %d 次后找到："}
 	wOpenIt       = api.Text{En: "open it", Zh: "打开这次运行"}

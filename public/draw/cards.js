@@ -5,7 +5,7 @@
 
 import { cardsPlan } from "./cardplan.js";
 import { messageOf } from "./cells.js";
-import { laneOf, lanesPlan } from "./laneplan.js";
+import { laneOf, lanesOnScreen } from "./laneplan.js";
 import { DOWN, PAUSED, STATE_MASK } from "./frames.js";
 import { nodeName, roleOf } from "./names.js";
 import { bareHeightOfRow, describeRow, drawRow, heightOfRow, leastGap, rowGap, shareHeight, sizesAt, widthOfRow } from "./rows.js";
@@ -165,16 +165,16 @@ export class Cards {
     if (this.rows.length === 0) return null;
     if (this.forms.length === 0) this.#measure(scene, theme, [...this.rows.keys()]);
     const wanted = scene.roles.map((_, i) => this.forms[i] ?? { w: 1, h: 1 });
-    if (scene.layout === "lanes") return lanesPlan(scene, wanted, w, h, theme.scale);
+    if (scene.layout === "lanes") return lanesOnScreen(scene, wanted, w, h, theme.scale);
     const plan = cardsPlan(scene, wanted, w, h, theme.scale, this.lines);
     this.lines = plan?.cards?.lines ?? null;
     return plan;
   }
 
-  /** A card in words, "" for none. @param {number} node */
-  describe(node) {
+  /** A card in words, "" for none. @param {number} node @param {import("./frames.js").Sign[]} signs */
+  describe(node, signs = []) {
     const board = this.boards[node];
-    return [art && board ? art.describeBoard(board) : "", ...(this.rows[node] ?? []).map(describeRow)].filter(Boolean).join("; ");
+    return [art && board ? art.describeBoard(board) : "", ...(this.rows[node] ?? []).map((row) => describeRow(row, signs))].filter(Boolean).join("; ");
   }
 
   /**

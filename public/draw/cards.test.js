@@ -197,6 +197,8 @@ test("a row in words", () => {
   const cell = (text, look = 0) => [text, "", "", look, 0, 0];
   Object.assign(globalThis, { document: { documentElement: { lang: "en" } } });
   assert.equal(describeRow({ label, form: "strip", cells: [cell("a"), cell("b", 2)], more: 3 }), "threads: a, b (waiting), +3");
+  const signs = [{ color: "pink", look: "lit", label: { en: "the answer to another order", zh: "" } }];
+  assert.equal(describeRow({ label, form: "strip", cells: [["#10", "", "pink", 1, 0, 0], cell("b", 1)] }, signs), "threads: #10 (the answer to another order), b (now)");
   assert.equal(describeRow({ label, form: "tail", cells: [cell("a"), cell("b")], more: 3 }), "threads: +3, a, b");
   assert.equal(describeRow({ label, form: "tail", cells: [cell("", 2), cell(""), cell("", 2)] }), "threads: 2 × waiting");
   assert.equal(describeRow({ label, form: "table", cells: [cell("17", 1), cell("add")] }), "threads: 17 = add (now)");

@@ -8,6 +8,7 @@
 /** @typedef {{name: string, first: number, count: number}} Role */
 /** @typedef {{id: string, label: Text, shape: string, color: string}} State */
 /** @typedef {{id: string, label: Text, mark: string, color: string, unused?: boolean}} Kind */
+/** @typedef {{mark?: string, color?: string, look?: string, label: {en: string, zh: string}}} Sign a cell on the cards */
 /**
  * @typedef {object} Scene
  * @property {"scene"} frame
@@ -16,6 +17,7 @@
  * @property {string} layout "ring", "tree", "radial", "columns", "fork", "pairs" or "lanes"
  * @property {State[]} states
  * @property {Kind[]} kinds
+ * @property {Sign[]} [signs]
  * @property {Uint32Array} edge_from
  * @property {Uint32Array} edge_to
  */

@@ -93,3 +93,14 @@ export function lanesPlan(scene, wanted, w, h, scale) {
   const lines = { tall: false, bands: lanes.map(({ roles }) => roles), lines: lanes.map(() => 1), zoom: 1, gap: between };
   return { x, y, r: 0, spacing: 1000, lx: null, ly: null, captions, grid: null, cards: { w: cw, h: ch, ways: [], zoom: 1, stageW: w, stageH: h, lines } };
 }
+
+/**
+ * The same for a screen whose letters are enlarged: cards in the usual size say more than large dots.
+ * @type {typeof lanesPlan}
+ */
+export function lanesOnScreen(scene, wanted, w, h, scale) {
+  const large = lanesPlan(scene, wanted, w, h, scale);
+  if (large.cards || scale === 1) return large;
+  const small = lanesPlan(scene, wanted.map((size) => ({ w: size.w / scale, h: size.h / scale, whole: (size.whole ?? 0) / scale })), w, h, 1);
+  return small.cards ? { ...small, cards: { ...small.cards, zoom: 1 / scale } } : large;
+}

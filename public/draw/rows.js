@@ -271,8 +271,10 @@ const looks = {
   [FADED]: { en: "faded", zh: "已变淡" },
 };
 
-/** A row in words, for those who do not see it. @param {Row} row */
-export function describeRow(row) {
+const lookNames = ["", "lit", "hatched", "crossed", "faded"];
+
+/** A row in words, for those who do not see it: what a cell means as the legend says, or else how it looks. @param {Row} row @param {import("./frames.js").Sign[]} signs */
+export function describeRow(row, signs = []) {
   const label = say(row.label);
   /** @type {string[]} */
   const parts = [];
@@ -281,7 +283,8 @@ export function describeRow(row) {
   if (row.form === "gauge") parts.push(gaugeText(row.cells[0]));
   for (let i = 0; row.form !== "gauge" && i < row.cells.length; i++) {
     const cell = row.cells[i];
-    const look = say(looks[/** @type {keyof typeof looks} */ (cell[3])]);
+    const meanings = signs.filter(({ mark, color, look }) => !mark && color === cell[2] && (look ?? "") === lookNames[cell[3]]);
+    const look = say(meanings.length === 1 ? meanings[0].label : looks[/** @type {keyof typeof looks} */ (cell[3])]);
     let text = cellText(cell);
     if (row.form === "table") text += ` = ${cellText(row.cells[++i] ?? ["", "", "", 0, 0, 0])}`;
     if (text) parts.push(look ? `${text} (${look})` : text);

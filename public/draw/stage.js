@@ -263,7 +263,7 @@ export class Stage {
   /** @param {"node" | "packet" | "none"} kind @param {number} id */
   #pick(kind, id) {
     const { scene, picture } = this;
-    if (scene && picture && kind === "node") this.say(describeNode(scene, picture, id, this.cards.describe(id)));
+    if (scene && picture && kind === "node") this.say(describeNode(scene, picture, id, this.cards.describe(id, scene.signs)));
     if (scene && picture && kind === "packet") this.say(describeFlight(scene, picture, picture.id.indexOf(id)));
     this.events.onpick(kind, id);
     this.invalidate();
@@ -278,7 +278,7 @@ export class Stage {
     const from = hand.focus >= 0 ? hand.focus : this.selection.node;
     const next = from < 0 ? 0 : neighbourInDirection(this.#arranged(scene), from, dx, dy);
     hand.focus = next >= 0 ? next : from;
-    this.say(describeNode(scene, picture, hand.focus, this.cards.describe(hand.focus)));
+    this.say(describeNode(scene, picture, hand.focus, this.cards.describe(hand.focus, scene.signs)));
     this.invalidate();
   }
 

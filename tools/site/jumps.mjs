@@ -19,6 +19,7 @@ const op = { block: 0x02, loop: 0x03, if: 0x04, end: 0x0b, br: 0x0c, brIf: 0x0d,
 export function straightened(section) {
   const input = new Reader(section, 0);
   const functions = input.number();
+  /** @type {Buffer[]} */
   const out = [Buffer.from(number(functions))];
   for (let left = functions; left > 0; left--) {
     const end = input.number() + input.at;

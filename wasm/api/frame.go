@@ -165,7 +165,7 @@ type Metric struct {
 	Label Text    `cbor:"label"`
 	Of    *Text   `cbor:"of,omitempty"` // whose figure it is: a column, where several are compared
 	Value float64 `cbor:"value"`
-	Unit  string  `cbor:"unit"` // "", "us", "cycles", "bytes", "ratio"
+	Unit  string  `cbor:"unit"` // "", "us", "cycles", "bytes", "ratio", "%"
 }
 
 // Check is one claim and how it stands.

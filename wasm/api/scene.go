@@ -17,6 +17,8 @@ type Scene struct {
 	States []State `cbor:"states"`
 	// Kinds is the table that Picture.Kinds indexes.
 	Kinds []Kind `cbor:"kinds"`
+	// Signs are those of Opened: who cannot see a cell is told what it means.
+	Signs []Sign `cbor:"signs,omitempty"`
 	// EdgeFrom and EdgeTo are the lasting connections (a tree's branches,
 	// each node's neighbours), node indices pairwise; empty when everybody
 	// may talk to everybody. At most 20,000.

@@ -69,7 +69,7 @@ func (s *Session) signs() (signs []api.Sign) {
 
 func (s *Session) scene() *api.Scene {
 	w := s.play.World
-	sc := &api.Scene{Frame: "scene", Nodes: w.Net.Nodes(), Roles: s.roles(), Layout: s.play.Lab.Layout}
+	sc := &api.Scene{Frame: "scene", Nodes: w.Net.Nodes(), Roles: s.roles(), Layout: s.play.Lab.Layout, Signs: s.signs()}
 	if w.Layout != "" {
 		sc.Layout = w.Layout
 	}

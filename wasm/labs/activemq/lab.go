@@ -34,7 +34,7 @@ var ActiveMQ = lab.Lab{
 			lab.Text{En: "How many messages a consumer is sent before it acknowledges one. ActiveMQ's own default is 1,000.", Zh: "消费者还没确认时，代理最多先发给它几条。ActiveMQ 的默认值是 1000。"}),
 		lab.IntParam("workers", 1, 1, 20, lab.Text{En: "Threads", Zh: "线程数"},
 			lab.Text{En: "On how many messages a consumer works at a time, if it has so many.", Zh: "消费者同时处理几条消息（手上有那么多的话）。"}),
-		lab.IntParam("refuse", 0, 0, 1000, lab.Text{En: "Bad messages", Zh: "坏消息"},
+		lab.IntParam("refuse", 0, 0, 1000, lab.Text{En: "One bad message in", Zh: "每几条有一条坏消息"},
 			lab.Text{En: "Of so many messages, one cannot be worked on: it is answered by a NACK. 0: none.", Zh: "每几条里有一条无法处理，消费者以 NACK 应答。0 表示没有。"}),
 		lab.BoolParam("persistent", true, lab.Text{En: "Persistent", Zh: "持久消息"},
 			lab.Text{En: "Whether messages outlast the broker. By STOMP they do not, unless they say persistent:true.", Zh: "代理重启后消息是否还在。用 STOMP 时，只有写明 persistent:true 的才在。"}),

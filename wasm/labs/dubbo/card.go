@@ -118,9 +118,9 @@ func (w *world) providerRows(s *provider) []lab.Row {
 		}
 		done.Cells = append(done.Cells, cell)
 	}
-	rows := []lab.Row{threads, works, done}
+	rows := []lab.Row{done, works, threads} // the last are the first to go where room is short
 	if len(s.waiting) > 0 {
-		rows = slices.Insert(rows, 1, lab.Row{Label: lab.Text{En: "queue", Zh: "排队"}, Cells: []lab.Cell{{Text: lab.Plain(strconv.Itoa(len(s.waiting))), Color: lab.Yellow}}})
+		rows = append(rows, lab.Row{Label: lab.Text{En: "queue", Zh: "排队"}, Cells: []lab.Cell{{Text: lab.Plain(strconv.Itoa(len(s.waiting))), Color: lab.Yellow}}})
 	}
 	if s.listing.Standing() != registry.Listed {
 		rows = slices.Insert(rows, 0, lab.Row{Cells: []lab.Cell{{Text: lab.Text{En: "not listed", Zh: "不在列表上"}, Color: lab.Pink}}})

@@ -60,7 +60,7 @@ func (w *world) clientRows(c *clientNode) []lab.Row {
 		}
 		bytes.Cells = []lab.Cell{{Text: lab.Plain(fmt.Sprint(n)), Color: lab.Yellow, Value: int64(n), Max: int64(most)}}
 	}
-	return []lab.Row{{Cells: []lab.Cell{{Text: lab.Plain(c.framework.name), Color: c.framework.color}}}, call, told, why, bytes}
+	return []lab.Row{{Cells: []lab.Cell{{Text: lab.Plain(c.framework.name), Color: c.framework.color}}}, bytes, told, call, why} // the last are the first to go where room is short
 }
 
 // each is how many bytes an order has taken so far, to and fro, on the average.

@@ -111,19 +111,19 @@ func buildRumor(v lab.Values, seed uint64) (*lab.World, error) {
 				Value: residueByTraffic(l, per(p.updates, int64(cfg.Sites)))})
 		}
 	}
-	allowed := allowedResidue(cfg)
+	allowed, expected := allowedResidue(cfg), residueFeedback(cfg.K)*float64(cfg.Sites)
 	w.Checks = []lab.Check{
 		{Name: "hears", Kind: lab.Finally,
 			Claim: lab.Text{
-				En: "No more than twice as many never hear as the theory of feedback expects.",
-				Zh: "永远听不到的节点，不超过“有反馈”理论预期的两倍。"},
+				En: "No more than twice as many never hear as the theory of feedback expects, plus two.",
+				Zh: "永远听不到的节点，不超过“有反馈”理论预期的两倍再加 2。"},
 			Holds: func() bool { return p.living-p.knowing <= allowed },
 			Detail: func() lab.Text {
 				if p.knowing == p.living {
-					return lab.Say("all %d heard; by the theory up to %d may miss it", "%d 个节点全都听到了；按理论，最多会漏掉 %d 个", p.living, allowed)
+					return lab.Say("all %d heard; by the theory of feedback %.1f miss it on average", "%d 个节点全都听到了；按“有反馈”的理论，平均会漏掉 %.1f 个", p.living, expected)
 				}
-				return lab.Say("%d of %d never heard (%s); by the theory up to %d may miss it", "%[2]d 个节点中有 %[1]d 个没听到（%[3]s）；按理论，最多会漏掉 %[4]d 个",
-					p.living-p.knowing, p.living, p.deaf(), allowed)
+				return lab.Say("%d of %d never heard (%s); by the theory of feedback %.1f miss it on average", "%[2]d 个节点中有 %[1]d 个没听到（%[3]s）；按“有反馈”的理论，平均是 %.1[4]f 个",
+					p.living-p.knowing, p.living, p.deaf(), expected)
 			}},
 		{Name: "quiet", Kind: lab.Finally,
 			Claim: lab.Text{

@@ -112,3 +112,16 @@ func (w *cluster) checkDisjoint() lab.Check {
 	return lab.None("one-owner", lab.Always, lab.Text{En: "In a generation, each partition has one owner.", Zh: "在同一代里，每个分区只分给一个消费者。"},
 		"partitions with two owners: %d", "同时分给两个消费者的分区：%d 个", func() int { return w.history.shared })
 }
+
+// whenAllRead has a lab's first check, which makes its verdict, say more than its claim where it
+// has found nothing and every group has read all.
+func (w *cluster) whenAllRead(c lab.Check, says func() lab.Text) lab.Check {
+	found := c.Detail
+	c.Detail = func() lab.Text {
+		if said := found(); said.En != "" || w.history.Unread > 0 || w.history.Acked == 0 {
+			return said
+		}
+		return says()
+	}
+	return c
+}

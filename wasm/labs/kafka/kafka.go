@@ -130,19 +130,11 @@ func buildKafka(v lab.Values, seed uint64) (*lab.World, error) {
 	world := w.world(w.history.CheckOrder(), w.history.CheckKeyOrder(), w.checkInTime(), w.checkCopies(), w.checkKept())
 	if groups > 1 { // each rises as high as the others: here the first and the last
 		world.Curves = append(world.Curves[:2], w.readBy(w.groupName(0), lab.Blue), w.readBy(w.groupName(consumers-1), lab.Pink))
-		world.Checks[0].Detail = w.eachGroup(world.Checks[0].Detail)
+		world.Checks[0] = w.whenAllRead(world.Checks[0], func() lab.Text {
+			return lab.Say("each of the %d groups has worked on all %d records, those of a partition in their order", "%d 个消费者组各自都处理了全部 %d 条记录，分区之内顺序不变", groups, w.history.Acked)
+		})
 	}
 	return world, nil
-}
-
-// eachGroup has a verdict that has nothing to complain of say what each group has got.
-func (w *cluster) eachGroup(found func() lab.Text) func() lab.Text {
-	return func() lab.Text {
-		if said := found(); said.En != "" || w.history.Unread > 0 || w.history.Acked == 0 {
-			return said
-		}
-		return lab.Say("each of the %d groups has worked on all %d records, those of a partition in their order", "%d 个消费者组各自都处理了全部 %d 条记录，分区之内顺序不变", len(w.history.Groups), w.history.Acked)
-	}
 }
 
 // readBy is how much a group has worked on.

@@ -56,5 +56,8 @@ func buildPTP(v lab.Values, seed uint64) (*lab.World, error) {
 		link:       lab.Physics(v),
 		brokerRows: queueRows,
 	})
-	return w.world(w.history.CheckOnce(), w.checkAllRead(), w.history.CheckOrder(), w.checkKept()), nil
+	once := w.whenAllRead(w.history.CheckOnce(), func() lab.Text {
+		return lab.Say("all %d records were worked on, and none twice", "%d 条记录全部处理了，没有一条处理两次", w.history.Acked)
+	})
+	return w.world(once, w.checkAllRead(), w.history.CheckOrder(), w.checkKept()), nil
 }
