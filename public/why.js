@@ -49,7 +49,7 @@ export class Why {
 
   /** @param {Clause} clause */
   line({ at, text, depth, and }) {
-    const line = make("li", `depth-${Math.min(depth, 3)}`, make("b", "", say(and ? words.and : words.because)), ` ${say(text)} `);
+    const line = make("li", `depth-${Math.min(depth, 6)}`, make("b", "", say(and ? words.and : words.because)), ` ${say(text)} `);
     if (!at) return line;
     const there = make("button", "number time", seconds(at));
     there.title = say(words.visit);

@@ -54,6 +54,9 @@ func askWhyFailed(m *Model) *Node {
 	return nil
 }
 
+// maxWhyDepth is how far the style sheet indents.
+const maxWhyDepth = 6
+
 // viewWhyCheck is the answer about a check, which begins a panel: the verdict asks from outside.
 func viewWhyCheck(m *Model) *Node { return viewWhy(m, api.AboutCheck, m.Question.Number) }
 
@@ -85,7 +88,7 @@ func viewWhy(m *Model, about api.Subject, number uint64) *Node {
 		if c.And {
 			join = wAndBecause
 		}
-		entry := el("li", attr("class", "depth-"+strconv.Itoa(min(c.Depth, 3))), el("b", m.say(join)), " ", linked(m.Lang, m.say(c.Text)))
+		entry := el("li", attr("class", "depth-"+strconv.Itoa(min(c.Depth, maxWhyDepth))), el("b", m.say(join)), " ", linked(m.Lang, m.say(c.Text)))
 		if c.At > 0 {
 			entry.add(" ", el("button.number.time", Attr{"type", "button"}, attr("title", m.say(wVisit)), on("click", Visit{c.At}), formatMicros(c.At)))
 		}
