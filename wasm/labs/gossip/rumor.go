@@ -111,7 +111,7 @@ func buildRumor(v lab.Values, seed uint64) (*lab.World, error) {
 				Value: residueByTraffic(l, per(p.updates, int64(cfg.Sites)))})
 		}
 	}
-	allowed, expected := allowedResidue(cfg), residueFeedback(cfg.K)*float64(cfg.Sites)
+	allowed, expected := allowedResidue(cfg), expectedResidue(cfg)
 	w.Checks = []lab.Check{
 		{Name: "hears", Kind: lab.Finally,
 			Claim: lab.Text{

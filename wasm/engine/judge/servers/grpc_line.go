@@ -1,6 +1,7 @@
 package servers
 
 import (
+	"encoding/binary"
 	"fmt"
 	"strconv"
 	"strings"
@@ -87,12 +88,26 @@ func (l *grpcLine) wait(found func(grpc.Event) bool, what string) error {
 			return err
 		}
 		if l.fed == len(l.came) {
+			l.passOverSettings()
 			if err := l.more(what); err != nil {
 				return err
 			}
 		}
 		l.machine.Receive(noTime, l.came[l.fed:])
 		l.fed = len(l.came)
+	}
+}
+
+// passOverSettings leaves out of an answer what is left of the handshake, and may come before
+// the question or after it: a server that has said no more has not begun to answer.
+func (l *grpcLine) passOverSettings() {
+	const settings, windowUpdate = 4, 8
+	for b := l.came[l.talk.begin:]; len(b) >= frameHead && (b[3] == settings || b[3] == windowUpdate); b = l.came[l.talk.begin:] {
+		size := frameHead + int(binary.BigEndian.Uint32(b)>>8)
+		if size > len(b) {
+			return
+		}
+		l.talk.begin += size
 	}
 }
 
