@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"math"
 	"net/url"
 	"slices"
 	"strings"
@@ -103,7 +104,7 @@ func same(t *testing.T, where string, end api.Status) {
 }
 
 // crashes counts the crashes that have happened. A lab's own script may hold
-// more, which a visitor's first action makes forgotten.
+// more that are to come.
 func crashes(s api.Status) (n int) {
 	for _, a := range s.Script {
 		if a.At <= s.Now && strings.HasPrefix(a.Do, "crash ") {
@@ -141,7 +142,7 @@ func TestVisitByMouse(t *testing.T) {
 			run.Until("went one event on", func(s api.Status) bool { return s.Events != paused.Events }) // from the end to the first
 
 			const crashed = 2
-			own := crashes(run.Status())
+			own, planned := crashes(run.Status()), len(run.Status().Script)
 			for i := range crashed {
 				crash(t, tab, run, own+i+1)
 			}
@@ -154,8 +155,8 @@ func TestVisitByMouse(t *testing.T) {
 			run.Until("went back to the beginning", func(s api.Status) bool { return s.Now == 0 && !s.Seeking })
 
 			end := run.Finish()
-			if crashes(end) != own+crashed {
-				t.Errorf("the script is %v in the end, expected %d crashes in it", end.Script, own+crashed)
+			if len(end.Script) != planned+crashed {
+				t.Errorf("the script is %v in the end, expected the lab's %d actions and %d crashes", end.Script, planned, crashed)
 			}
 			if got := fragment(tab); got != end.Link {
 				t.Errorf("the address bar holds %s, and the run is %s", got, end.Link)
@@ -209,10 +210,11 @@ func crash(t *testing.T, tab *browser.Tab, run *live.Run, want int) {
 	}
 	tab.Wait(`document.querySelector("#panel .actions button:not([aria-disabled])")?.textContent === "Crash"`)
 	tab.Click("#panel .actions button")
-	run.Until("had a node crash", func(s api.Status) bool { return crashes(s) == want })
+	after := run.Until("had a node crash", func(s api.Status) bool { return crashes(s) == want })
+	after.Now = math.MaxInt64 // the address has those to come, too
 	tab.Wait(fmt.Sprintf(`grapevine.stage.picture.states[%d] & 0x80`, node))
-	if text, _ := url.QueryUnescape(fragment(tab)); strings.Count(text, "crash ") != want {
-		t.Errorf("the address bar holds %q, expected %d crashes in it", text, want)
+	if text, _ := url.QueryUnescape(fragment(tab)); strings.Count(text, "crash ") != crashes(after) {
+		t.Errorf("the address bar holds %q, expected %d crashes in it", text, crashes(after))
 	}
 }
 
@@ -271,7 +273,7 @@ func TestVisitByKeyboard(t *testing.T) {
 			run.Until("went one event on", func(s api.Status) bool { return s.Events != paused.Events }) // from the end to the first
 			tab.Press(kb.ArrowRight, kb.Enter)
 			tab.Wait(`grapevine.stage.selection.node >= 0`)
-			own := crashes(run.Status())
+			own, planned := crashes(run.Status()), len(run.Status().Script)
 			tabTo(t, tab, "#panel .actions button")
 			tab.Press(kb.Enter)
 			run.Until("had a node crash", func(s api.Status) bool { return crashes(s) == own+1 })
@@ -286,8 +288,8 @@ func TestVisitByKeyboard(t *testing.T) {
 			tab.Press("r")
 			run.Until("plays from the beginning", func(s api.Status) bool { return s.Playing })
 			end := run.Finish()
-			if crashes(end) != own+1 {
-				t.Errorf("the script is %v in the end, expected %d crashes in it", end.Script, own+1)
+			if len(end.Script) != planned+1 {
+				t.Errorf("the script is %v in the end, expected the lab's %d actions and a crash", end.Script, planned)
 			}
 			same(t, "by keyboard", end)
 		})
