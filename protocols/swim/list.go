@@ -100,6 +100,10 @@ func (h *hearing) step() bool {
 	case Type(h.waits[0]) == States:
 		r.at = 1
 		h.head.read(&r)
+	case Type(h.waits[0]) == labelled && (len(h.waits) < 2 || len(h.waits) <= 2+int(h.waits[1])):
+		// memberlist writes the label by itself. What it writes next to a stream that was
+		// ended is answered by a reset, which takes the reason with it.
+		return false
 	default:
 		r.wrong = unexpected(Type(h.waits[0]), "a list of members")
 	}

@@ -63,6 +63,9 @@ func TestStreamsHearWhatIsWrong(t *testing.T) {
 			t.Errorf("%q is answered with %q, expected %q", said, got, want)
 		}
 	}
+	if got := ask(m, 2, []byte("\xf4\x04prod")); len(got) > 0 {
+		t.Errorf("a label is answered with %q before its message has come", got)
+	}
 	user := appendUint(appendText([]byte{byte(user), 0x81}, "UserMsgLen"), 5)
 	if got := ask(m, 1, append(user, "hello"...)); len(got) > 0 {
 		t.Errorf("a user's message is answered with %q, expected nothing", got)
