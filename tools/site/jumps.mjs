@@ -9,11 +9,21 @@
 // and each jump, also that of an "if", as "i32.const N  local.set 0  br LOOP": through the
 // table, which no processor foresees well and no browser takes out. But the block of a jump
 // forwards is still open, so a plain "br" gets there. Nothing else reads local 0.
-// Jumps backwards and goroutines that go on still take the table.
+//
+// The table keeps only the places that need it: where a jump backwards ends, and where a
+// goroutine goes on. A browser keeps values in registers across all others.
 
 import { number, Reader } from "./binary.mjs";
+import { op, operands } from "./instructions.mjs";
 
-const op = { block: 0x02, loop: 0x03, if: 0x04, end: 0x0b, br: 0x0c, brIf: 0x0d, brTable: 0x0e, get: 0x20, set: 0x21, const: 0x41, isZero: 0x45 };
+const noResult = 0x40;
+
+// Go's own stack pointer is global 0, and a function keeps a copy in local 1.
+const beforeCall = [op.get, 1, op.const, 8, op.subtract];
+// A call returns 1 if its goroutine has stopped: then all callers return, too.
+const afterCall = [op.getGlobal, 0, op.set, 1, op.brIf];
+
+/** Bytes in the place of others. @typedef {{from: number, to: number, bytes: number[]}} Edit */
 
 /** The section of the code, with such jumps. @param {Buffer} section without its size */
 export function straightened(section) {
@@ -23,77 +33,93 @@ export function straightened(section) {
   const out = [Buffer.from(number(functions))];
   for (let left = functions; left > 0; left--) {
     const end = input.number() + input.at;
-    const body = straight(input, end);
+    const begin = input.at;
+    const body = edited(section, begin, end, editsOf(input, end));
     out.push(Buffer.from(number(body.length)), body);
+    input.at = end;
   }
   return Buffer.concat(out);
 }
 
-/** One function. @param {Reader} input @param {number} end */
-function straight(input, end) {
-  /** @type {Buffer[]} */
-  const out = [];
-  const begin = input.at;
-  let copied = begin;
-  const replace = (/** @type {number} */ from, /** @type {number} */ to, /** @type {number[]} */ bytes) => {
-    out.push(input.bytes.subarray(copied, from), Buffer.from(bytes));
-    copied = to;
-  };
-  const follows = (/** @type {number} */ at, /** @type {number[]} */ ...bytes) => bytes.every((byte, i) => input.bytes[at + i] === byte);
+/** @param {Buffer} bytes @param {number} begin @param {number} end @param {Edit[]} edits in their order */
+function edited(bytes, begin, end, edits) {
+  const parts = edits.flatMap((edit, i) => [bytes.subarray(edits[i - 1]?.to ?? begin, edit.from), Buffer.from(edit.bytes)]);
+  return Buffer.concat([...parts, bytes.subarray(edits.at(-1)?.to ?? begin, end)]);
+}
 
+/** What is to be changed in one function. A block is known by its depth. @param {Reader} input @param {number} end */
+function editsOf(input, end) {
+  const follows = (/** @type {number} */ at, /** @type {number[]} */ bytes) => bytes.every((byte, i) => input.bytes[at + i] === byte);
   for (let locals = input.number(); locals > 0; locals--) {
     input.number(); // how many
     input.byte(); // of which type
   }
+  /** @type {Edit[]} */
+  const edits = [];
+  /** @type {Table | undefined} */
+  let table;
+  let loop = { at: 0, depth: -1 }; // around the table
   let depth = 0; // of blocks, loops and ifs
-  let loop = -1; // the depth of that around the table
-  let open = 0; // the depth of the innermost of the table's blocks that has not ended
-  /** @type {number[]} by the value of local 0: the depth of its block */
-  let blocks = [];
+  let open = 0; // the innermost of the table's blocks that has not ended
+  let before = op.end; // the last instruction
   while (input.at < end) {
     const at = input.at;
     const code = input.byte();
     const numbers = operands(code, input);
-    if (!numbers) return input.bytes.subarray(begin, (input.at = end)); // of a later Go: as it is, it works
+    if (!numbers) return []; // of a later Go: as it is, it works
+    if (code === op.brIf && !table) return []; // it has none, or is straight already
     if (code === op.block || code === op.loop || code === op.if) {
       depth++;
-      if (code === op.loop && blocks.length === 0) loop = depth;
+      if (code === op.loop && !table) loop = { at, depth };
     } else if (code === op.end) {
+      // A goroutine goes on after a call, or, when it has recovered, before that of its deferred functions.
+      let next = input.at;
+      while (input.bytes[next] === op.nothing) next++;
+      if (depth === open && (before === op.brIf || follows(next, beforeCall))) table?.needed.add(depth);
       open = Math.min(open, --depth);
-    } else if (code === op.brTable && blocks.length === 0 && follows(at - 2, op.get, 0)) {
+    } else if (code === op.brTable && !table && follows(at - 2, [op.get, 0])) {
       open = depth;
-      blocks = numbers.map((outwards) => open - outwards);
-      // Nor does a call need the table.
-      const called = [op.isZero, op.brIf, ...number(numbers[0]), op.get, 0];
-      if (!follows(at - called.length, ...called)) replace(at, at, called);
-    } else if (code === op.const && follows(input.at, op.set, 0, op.br)) {
+      table = { from: at - 2, to: input.at, depth, blocks: numbers.map((outwards) => depth - outwards), needed: new Set([depth]), loops: false };
+    } else if (code === op.const && table && follows(input.at, [op.set, 0, op.br])) {
       input.at += 3;
-      const block = blocks[numbers[0]];
-      if (depth - input.number() === loop && block <= open) replace(at, input.at, [op.br, ...number(depth - block)]);
+      if (depth - input.number() !== loop.depth) return [];
+      const block = table.blocks[numbers[0]];
+      if (block <= open) {
+        edits.push({ from: at, to: input.at, bytes: [op.br, ...number(depth - block)] });
+      } else {
+        table.needed.add(block);
+        table.loops = true;
+      }
+    } else if (code === op.call && table && depth > open && follows(input.at, afterCall)) {
+      // Within an "if", Go calls only for a panic or a larger stack, and those always stop the
+      // goroutine. A browser that knows this saves no registers for them.
+      const from = input.at;
+      input.at += afterCall.length;
+      input.number();
+      edits.push({ from, to: input.at, bytes: [op.return] });
     }
+    before = code;
   }
-  return Buffer.concat([...out, input.bytes.subarray(copied, end)]);
+  if (!table) return [];
+  const noLoop = loop.depth > 0 && !table.loops ? [{ from: loop.at, to: loop.at + 1, bytes: [op.block] }] : [];
+  return [...noLoop, { from: table.from, to: table.to, bytes: shortened(table) }, ...edits];
 }
 
-/** Reads on to the next instruction; null: this one is not known. @param {number} code @param {Reader} input */
-function operands(code, input) {
-  const numbers = [];
-  const all = count(code, input);
-  if (all < 0) return null;
-  for (let left = all; left > 0; left--) numbers.push(input.number());
-  if (code === 0x43 || code === 0x44) input.at += code === 0x43 ? 4 : 8; // a float
-  return numbers;
-}
+/**
+ * @typedef {object} Table
+ * @property {number} from
+ * @property {number} to
+ * @property {number} depth
+ * @property {number[]} blocks by the value of local 0
+ * @property {Set<number>} needed the blocks that are left by the table
+ * @property {boolean} loops there is a jump backwards
+ */
 
-/** How many numbers an instruction has, of those that Go writes; -1 for others. @param {number} code @param {Reader} input */
-function count(code, input) {
-  const among = (/** @type {number} */ first, /** @type {number} */ last) => code >= first && code <= last;
-  if (among(0x43, 0xc4) || among(0x00, 0x01) || among(0x1a, 0x1b) || code === 0x05 || code === op.end || code === 0x0f) return 0;
-  if (among(op.block, op.if) || among(op.br, op.brIf) || among(op.get, 0x24) || among(0x3f, 0x42) || code === 0x10) return 1;
-  if (among(0x28, 0x3e) || code === 0x11) return 2; // loads, stores, call_indirect
-  if (code === op.brTable) return input.number() + 1;
-  const more = code === 0xfc ? input.number() : Infinity;
-  if (more <= 7) return 0; // from floats to whole numbers
-  if (more === 10 || more === 11) return 12 - more; // memory.copy, memory.fill
-  return -1;
+/** The table's instructions. A call goes past them, and a place that is not needed is a trap. @param {Table} table */
+function shortened({ depth, blocks, needed }) {
+  const outwards = blocks.map((block) => (needed.has(block) ? depth - block + 1 : 0));
+  return [
+    op.get, 0, op.isZero, op.brIf, 0,
+    op.block, noResult, op.get, 0, op.brTable, ...number(blocks.length - 1), ...outwards.flatMap(number), op.end, op.unreachable,
+  ];
 }

@@ -9,12 +9,23 @@ import (
 
 func main() {
 	fmt.Println(deep(10_000, new(int)))
+	fmt.Println(valueOf(nil))
 	defer func() {
 		fmt.Println("recovered:", recover())
 		pc, file, line, _ := runtime.Caller(0)
 		fmt.Println(runtime.FuncForPC(pc).Name(), file, line)
 	}()
 	panic("as planned")
+}
+
+// valueOf returns -1 for nil, by way of the panic that the compiler has put there.
+func valueOf(p *int) (value int) {
+	defer func() {
+		if recover() != nil {
+			value = -1
+		}
+	}()
+	return *p
 }
 
 // deep returns n, one step on each frame of the stack.

@@ -1,0 +1,31 @@
+// The instructions of WebAssembly that Go writes.
+
+/** @typedef {import("./binary.mjs").Reader} Reader */
+
+export const op = {
+  unreachable: 0x00, nothing: 0x01, block: 0x02, loop: 0x03, if: 0x04, end: 0x0b, br: 0x0c, brIf: 0x0d, brTable: 0x0e,
+  return: 0x0f, call: 0x10, get: 0x20, set: 0x21, getGlobal: 0x23, const: 0x41, isZero: 0x45, subtract: 0x6b,
+};
+
+/** Reads on to the next instruction; null: this one is not known. @param {number} code @param {Reader} input */
+export function operands(code, input) {
+  const numbers = [];
+  const all = count(code, input);
+  if (all < 0) return null;
+  for (let left = all; left > 0; left--) numbers.push(input.number());
+  if (code === 0x43 || code === 0x44) input.at += code === 0x43 ? 4 : 8; // a float
+  return numbers;
+}
+
+/** How many numbers an instruction has, of those that Go writes; -1 for others. @param {number} code @param {Reader} input */
+function count(code, input) {
+  const among = (/** @type {number} */ first, /** @type {number} */ last) => code >= first && code <= last;
+  if (among(0x43, 0xc4) || among(0x00, 0x01) || among(0x1a, 0x1b) || code === 0x05 || code === op.end || code === 0x0f) return 0;
+  if (among(op.block, op.if) || among(op.br, op.brIf) || among(op.get, 0x24) || among(0x3f, 0x42) || code === 0x10) return 1;
+  if (among(0x28, 0x3e) || code === 0x11) return 2; // loads, stores, call_indirect
+  if (code === op.brTable) return input.number() + 1;
+  const more = code === 0xfc ? input.number() : Infinity;
+  if (more <= 7) return 0; // from floats to whole numbers
+  if (more === 10 || more === 11) return 12 - more; // memory.copy, memory.fill
+  return -1;
+}
