@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"grapevine/protocols/dubbo"
+	"grapevine/protocols/dubbo/triple"
 	"grapevine/protocols/http1"
 	"grapevine/protocols/machine"
 )
@@ -62,6 +63,9 @@ func NewJSON(programs Programs, offer Offer) *Conn {
 			}
 			return c.notFound(i)
 		})
+	}
+	if p, ok := programs.(*triple.Conn); ok {
+		p.Beside(new(described).takes)
 	}
 	return c
 }

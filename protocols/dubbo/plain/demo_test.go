@@ -39,17 +39,17 @@ func TestDemo(t *testing.T) {
 		}
 	}
 	// Programs with a .proto speak gRPC to Triple.
-	const reflection, nameless = "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo", "/helloworld.Greeter/sayHello"
+	const chat, nameless = "/chat.Chat/Join", "/helloworld.Greeter/sayHello"
 	client, server := grpc.NewClient(grpc.Config{}), NewJSON(triple.NewServer(triple.Config{}), offer)
 	for method, want := range map[string]string{"/greet.GreetService/Greet": "\x0a\x08Hello me", "/helloworld.Greeter/SayHello": "\x0a\x08Hello me", "/demo.DemoService/SayHello": "\x0a\x08Hello me",
 		nameless:                  "\x0a\x06Hello ",
-		reflection:                "Service not found:grpc.reflection.v1.ServerReflection; this provider has grapevine.Orders, version 1.0.0",
+		chat:                      "Service not found:chat.Chat; this provider has grapevine.Orders, version 1.0.0",
 		"/greet.TeaService/Greet": "Service not found:greet.TeaService; this provider has grapevine.Orders, version 1.0.0"} {
 		call, err := client.Call(0, method, grpc.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if method == reflection { // its clients wait for an answer, and the stream stays open
+		if method == chat { // its clients wait for an answer, and the stream stays open
 			call.Send(grpc.Raw("\x3a\x00"))
 		} else if method == nameless {
 			call.SendLast(grpc.Raw(""))

@@ -18,7 +18,8 @@
 // Dubbo 3 takes these commands at a port of its own, 22222. JSON is taken as Triple's
 // specification has it: a list holds all arguments, anything else is the only one.
 //
-// Generic calls of programs may have JSON for arguments, too.
+// Generic calls of programs may have JSON for arguments, too. At Triple's port, gRPC's
+// reflection tells programs such as grpcurl of the services that have a .proto.
 //
 // Left out: telnet's other commands, and JSON over HTTP/2.
 package plain

@@ -21,6 +21,7 @@ type Conn struct {
 	open    map[uint64]*call
 	events  []dubbo.Event
 	missing func(*dubbo.Invocation) string
+	beside  func(now int64, e grpc.Event) bool
 }
 
 // call is what an end knows of one.
@@ -59,6 +60,10 @@ func newConn(make func(grpc.Config) *grpc.Conn, config Config) *Conn {
 // provider lacks for one, "" if nothing. Their messages need not be Triple's, nor ever end.
 // By the same it answers gRPC's health checks.
 func (c *Conn) Exports(missing func(*dubbo.Invocation) string) { c.missing = missing }
+
+// Beside lets services of gRPC share a provider's end: takes is shown the events of every
+// call first, and says whether the call is one of theirs.
+func (c *Conn) Beside(takes func(now int64, e grpc.Event) bool) { c.beside = takes }
 
 // Call sends a request. Returned tells how it ended. Errors: dubbo.ErrClosed,
 // *dubbo.TooLong, and http2.ErrTooManyStreams. Nothing was sent then.
@@ -165,7 +170,7 @@ func (c *Conn) happened(e grpc.Event) {
 		c.tell(dubbo.Event{Kind: dubbo.Ended, Err: e.Err})
 		return
 	}
-	if e.Call == nil {
+	if e.Call == nil || c.beside != nil && c.beside(c.now, e) {
 		return
 	}
 	if c.missing != nil && (e.Call.Method == healthCheck || e.Call.Method == healthWatch) {
