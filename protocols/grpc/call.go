@@ -45,6 +45,8 @@ type Call struct {
 	peerEncoding string // of what it receives
 	refused      string // the HTTP status for a request that is no gRPC
 	subtype      bool   // the request's messages are of the kind that Config adds
+
+	request *Request // what came of a request that is no gRPC, if somebody takes it
 }
 
 // State returns where the call is.

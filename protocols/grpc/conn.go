@@ -55,6 +55,7 @@ type Conn struct {
 	config Config
 	client bool
 	now    int64
+	take   func(*Request) // nil: what is no gRPC is refused
 
 	calls    []*Call // those that are not over, in no particular order
 	byStream map[uint32]*Call

@@ -11,7 +11,8 @@ import (
 // data takes a piece of a call's body. It is handed out by nextMessage.
 func (c *Conn) data(call *Call, e http2.Event) {
 	switch {
-	case call.refused != "" || call.state == Over: // nobody reads it
+	case call.refused != "" || call.state == Over: // it has no messages, or nobody reads them
+		c.collect(call, e.Bytes)
 		c.http.Consume(call.stream, len(e.Bytes))
 		e.Bytes = nil
 	case call.held:

@@ -62,10 +62,7 @@ func (c *Conn) called(e http2.Event) {
 		call.refused = "415"
 	}
 	if call.refused != "" {
-		c.add(call)
-		if e.End {
-			c.peerEnds(call, e)
-		}
+		c.notGRPC(call, httpMethod, e)
 		return
 	}
 	metadata, good := readMetadata(e.Fields)
@@ -194,17 +191,4 @@ func (c *Conn) sendTrailers(call *Call) {
 		c.http.Reset(call.stream, http2.NoError)
 	}
 	c.remove(call)
-}
-
-// refuse answers a request that is no gRPC, in words that a browser shows.
-func (c *Conn) refuse(call *Call) {
-	body := "This is a gRPC server. It takes POST requests of content-type " + contentType + ".\n"
-	f := []http2.HeaderField{{Name: ":status", Value: call.refused}, {Name: "content-type", Value: "text/plain; charset=utf-8"}}
-	if c.http.SendHeaders(call.stream, f, false) != nil {
-		c.remove(call)
-		return
-	}
-	if call.write([]byte(body), true); !call.waiting {
-		c.remove(call)
-	}
 }

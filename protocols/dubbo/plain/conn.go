@@ -6,6 +6,7 @@ import (
 
 	"grapevine/protocols/dubbo"
 	"grapevine/protocols/dubbo/triple"
+	"grapevine/protocols/grpc"
 	"grapevine/protocols/http1"
 	"grapevine/protocols/machine"
 )
@@ -37,6 +38,10 @@ type Conn struct {
 	busy     bool // a call is being worked on
 	ended    bool
 	told     bool
+
+	// Requests by HTTP/2 that are no gRPC: those not yet read, and those being worked on, by their streams.
+	requests []*grpc.Request
+	working  map[uint64]*web
 }
 
 // person is how somebody writes calls.
@@ -66,6 +71,8 @@ func NewJSON(programs Programs, offer Offer) *Conn {
 	}
 	if p, ok := programs.(*triple.Conn); ok {
 		p.Beside(new(described).takes)
+		p.TakeRequests(func(r *grpc.Request) { c.requests = append(c.requests, r) })
+		c.working = map[uint64]*web{}
 	}
 	return c
 }
@@ -127,6 +134,9 @@ func (c *Conn) whoIs(b []byte) person {
 func (c *Conn) Poll() (dubbo.Event, bool) {
 	for c.person == nil && !c.ended {
 		e, ok := c.Programs.Poll()
+		if !ok {
+			return c.requested()
+		}
 		if e.Kind == dubbo.Called {
 			fromGSON(&e.Invocation)
 			if r, ok := demo(&e.Invocation); ok {
@@ -157,10 +167,8 @@ func (c *Conn) Poll() (dubbo.Event, bool) {
 		if call == nil {
 			continue
 		}
-		if r, ok := demo(call); ok {
-			c.out = append(c.out, c.person.result(r, 0)...)
-		} else if text := c.notFound(call); text != "" {
-			c.out = append(c.out, c.person.refusal(dubbo.ServiceNotFound, text)...)
+		if answer, ok := c.atOnce(c.person, call); ok {
+			c.out = append(c.out, answer...)
 		} else {
 			c.busy = true
 			return dubbo.Event{Kind: dubbo.Called, Invocation: *call, Bytes: n}, true
@@ -171,6 +179,35 @@ func (c *Conn) Poll() (dubbo.Event, bool) {
 		return dubbo.Event{Kind: dubbo.Ended}, true
 	}
 	return dubbo.Event{}, false
+}
+
+// requested returns the next call that has come by HTTP/2 and is no gRPC.
+func (c *Conn) requested() (dubbo.Event, bool) {
+	for len(c.requests) > 0 {
+		w := &web{request: c.requests[0]}
+		c.requests = c.requests[1:]
+		call, _ := w.read(message(w.request))
+		if call == nil {
+			continue
+		}
+		if _, ok := c.atOnce(w, call); !ok {
+			id := uint64(w.request.Stream())
+			c.working[id] = w
+			return dubbo.Event{Kind: dubbo.Called, ID: id, Invocation: *call, Bytes: len(w.request.Body)}, true
+		}
+	}
+	return dubbo.Event{}, false
+}
+
+// atOnce answers a person's call, if the provider has no work with it.
+func (c *Conn) atOnce(p person, call *dubbo.Invocation) (answer string, ok bool) {
+	if r, ok := demo(call); ok {
+		return p.result(r, 0), true
+	}
+	if text := c.notFound(call); text != "" {
+		return p.refusal(dubbo.ServiceNotFound, text), true
+	}
+	return "", false
 }
 
 // notFound is what Triple's providers say to a call for what they do not offer; "": they
@@ -190,6 +227,11 @@ func (c *Conn) notFound(i *dubbo.Invocation) string {
 
 // Reply answers a call.
 func (c *Conn) Reply(now int64, id uint64, r dubbo.Result) {
+	if w := c.working[id]; w != nil {
+		delete(c.working, id)
+		w.result(r, 0)
+		return
+	}
 	if c.person == nil {
 		c.Programs.Reply(now, id, r)
 		return
@@ -199,6 +241,11 @@ func (c *Conn) Reply(now int64, id uint64, r dubbo.Result) {
 
 // Refuse answers a call that did not come as far as its method.
 func (c *Conn) Refuse(now int64, id uint64, s dubbo.Status, text string) {
+	if w := c.working[id]; w != nil {
+		delete(c.working, id)
+		w.refusal(s, text)
+		return
+	}
 	if c.person == nil {
 		c.Programs.Refuse(now, id, s, text)
 		return

@@ -16,10 +16,11 @@
 //
 // Telnet's answers are those of Dubbo 2.7 (InvokeTelnetHandler, ListTelnetHandler).
 // Dubbo 3 takes these commands at a port of its own, 22222. JSON is taken as Triple's
-// specification has it: a list holds all arguments, anything else is the only one.
+// specification has it: a list holds all arguments, anything else is the only one. It may
+// come by HTTP/1.1 or by HTTP/2; who asks to change from one to the other stays with the first.
 //
 // Generic calls of programs may have JSON for arguments, too. At Triple's port, gRPC's
 // reflection tells programs such as grpcurl of the services that have a .proto.
 //
-// Left out: telnet's other commands, and JSON over HTTP/2.
+// Left out: telnet's other commands.
 package plain

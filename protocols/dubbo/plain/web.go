@@ -8,6 +8,7 @@ import (
 
 	"grapevine/protocols/dubbo"
 	"grapevine/protocols/dubbo/hessian"
+	"grapevine/protocols/grpc"
 	"grapevine/protocols/grpc/protobuf"
 	"grapevine/protocols/http1"
 )
@@ -16,11 +17,12 @@ import (
 type web struct {
 	reader http1.Reader
 	last   bool
-	fields string // of the answer
+	fields string // of the answer, beside its type
 	proto  bool   // the messages are those of a .proto, with one text each
-}
 
-const isJSON = "Content-Type: application/json\r\n"
+	// request has come by HTTP/2. Its answer goes there, and not into the connection's bytes.
+	request *grpc.Request
+}
 
 func (w *web) next(in []byte) (call *dubbo.Invocation, answer string, n int, err error) {
 	if w.last {
@@ -41,13 +43,29 @@ func (w *web) next(in []byte) (call *dubbo.Invocation, answer string, n int, err
 	if m.Method == "OPTIONS" {
 		return nil, http1.Preflight(&m), n, nil
 	}
-	if w.fields = isJSON; m.Get("origin") != "" {
-		w.fields += http1.AnyOrigin
+	if w.fields = ""; m.Get("origin") != "" {
+		w.fields = http1.AnyOrigin
 	}
+	call, answer = w.read(&m)
+	return call, answer, n, nil
+}
+
+// message is a request of HTTP/2 in the words of HTTP/1.1.
+func message(r *grpc.Request) *http1.Message {
+	m := &http1.Message{Body: r.Body}
+	for _, f := range r.Fields {
+		m.Fields = append(m.Fields, http1.Field{Name: f.Name, Value: f.Value})
+	}
+	m.Method, m.Path = m.Get(":method"), m.Get(":path")
+	return m
+}
+
+// read finds the call in a request, or answers what is none.
+func (w *web) read(m *http1.Message) (call *dubbo.Invocation, answer string) {
 	at, query, _ := strings.Cut(m.Path, "?")
 	path := strings.Split(strings.Trim(at, "/"), "/")
 	if len(path) != 2 {
-		return nil, w.failure(404, "the path is "+at+", expected /service/method"), n, nil
+		return nil, w.failure(404, "the path is "+at+", expected /service/method")
 	}
 	i := &dubbo.Invocation{Service: path[0], Method: path[1], Version: m.Get("tri-service-version"), Group: m.Get("tri-service-group")}
 	kind, _, _ := strings.Cut(m.Get("content-type"), ";")
@@ -60,26 +78,26 @@ func (w *web) next(in []byte) (call *dubbo.Invocation, answer string, n int, err
 	case w.proto: // Dubbo's library for Node
 		for r := protobuf.Read(m.Body); r.Next(); {
 			if r.Tag != 1<<3|protobuf.Bytes {
-				return nil, w.failure(415, "the message has other fields than a first text: only such can be read without its .proto"), n, nil
+				return nil, w.failure(415, "the message has other fields than a first text: only such can be read without its .proto")
 			}
 			i.Arguments = []hessian.Value{hessian.Text(r.Text())}
 		}
 	case isForm && len(m.Body) > 0 && (m.Body[0] == '[' || m.Body[0] == '{'): // curl -d calls everything a form
-		return nil, w.failure(415, "the body is JSON, and the content-type says that it is a form: add -H 'Content-Type: application/json'"), n, nil
+		return nil, w.failure(415, "the body is JSON, and the content-type says that it is a form: add -H 'Content-Type: application/json'")
 	case isForm:
 		i.Arguments = fields(query + "&" + string(m.Body))
 	case kind != "application/json":
-		return nil, w.failure(415, "the content-type is "+kind+", expected application/json"), n, nil
+		return nil, w.failure(415, "the content-type is "+kind+", expected application/json")
 	case len(m.Body) > 0:
 		value, err := parse(string(m.Body))
 		if err != nil {
-			return nil, w.failure(400, "the body is no JSON: "+err.Error()), n, nil
+			return nil, w.failure(400, "the body is no JSON: "+err.Error())
 		}
 		if i.Arguments = value.Items; value.Kind != hessian.ListKind {
 			i.Arguments = []hessian.Value{value}
 		}
 	}
-	return i, "", n, nil
+	return i, ""
 }
 
 // fields reads what stands behind an address or in a form, name=tea&count=2: the fields
@@ -110,9 +128,9 @@ func (w *web) result(r dubbo.Result, _ int64) string {
 		return w.failure(500, dubbo.Message(r.Value))
 	}
 	if w.proto {
-		return http1.Response(200, strings.Replace(w.fields, "json", "proto", 1), string(protobuf.AppendString(nil, 1, r.Value.Text)))
+		return w.respond(200, "application/proto", string(protobuf.AppendString(nil, 1, r.Value.Text)))
 	}
-	return http1.Response(200, w.fields, format(r.Value))
+	return w.respond(200, "application/json", format(r.Value))
 }
 
 func (w *web) refusal(s dubbo.Status, text string) string {
@@ -124,5 +142,13 @@ func (w *web) refusal(s dubbo.Status, text string) string {
 
 // failure is an error as Dubbo's ErrorResponse has it.
 func (w *web) failure(status int, text string) string {
-	return http1.Response(status, w.fields, format(hessian.MapOf("", hessian.Text("message"), hessian.Text(text), hessian.Text("status"), hessian.Text(strconv.Itoa(status)))))
+	return w.respond(status, "application/json", format(hessian.MapOf("", hessian.Text("message"), hessian.Text(text), hessian.Text("status"), hessian.Text(strconv.Itoa(status)))))
+}
+
+func (w *web) respond(status int, kind, body string) string {
+	if w.request != nil {
+		w.request.Answer(status, kind, body)
+		return ""
+	}
+	return http1.Response(status, "Content-Type: "+kind+"\r\n"+w.fields, body)
 }

@@ -65,6 +65,9 @@ func (c *Conn) Exports(missing func(*dubbo.Invocation) string) { c.missing = mis
 // call first, and says whether the call is one of theirs.
 func (c *Conn) Beside(takes func(now int64, e grpc.Event) bool) { c.beside = takes }
 
+// TakeRequests has a provider's end hand on what is no gRPC, JSON for instance.
+func (c *Conn) TakeRequests(take func(*grpc.Request)) { c.grpc.TakeRequests(take) }
+
 // Call sends a request. Returned tells how it ended. Errors: dubbo.ErrClosed,
 // *dubbo.TooLong, and http2.ErrTooManyStreams. Nothing was sent then.
 func (c *Conn) Call(now int64, i dubbo.Invocation, o dubbo.Options) (id uint64, err error) {
