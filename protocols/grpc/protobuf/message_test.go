@@ -128,6 +128,9 @@ func TestRegistry(t *testing.T) {
 	if g.Symbol("grpc.health.v1.HealthCheckResponse.ServingStatus") == nil || g.Symbol("no.such") != nil || g.File("no") != nil {
 		t.Error("an enum is not found, or what is not there is")
 	}
+	if files := g.Symbol("grapevine.shop.v1.Item.count"); len(files) == 0 || files[0].Name != "grapevine/shop/v1/shop.proto" || g.Symbol("grapevine.shop.v1.Item.colour") != nil {
+		t.Errorf("a field is in %v, or one that is not there is found", files)
+	}
 	var none *protobuf.Registry
 	if none.Message("x") != nil || none.Method("x") != nil {
 		t.Error("no registry knows something")

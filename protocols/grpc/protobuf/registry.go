@@ -1,6 +1,10 @@
 package protobuf
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
 
 // A Registry finds files, types and methods by name.
 type Registry struct {
@@ -77,11 +81,15 @@ func (g *Registry) File(name string) []*File {
 	return closure
 }
 
-// Symbol returns the file in which a full name is defined, and those it
-// depends on; nil if nobody defines it.
+// Symbol returns the file in which a full name is defined, a field's too, and
+// those it depends on; nil if nobody defines it.
 func (g *Registry) Symbol(name string) []*File {
 	if f := g.bySymbol[name]; f != nil {
 		return g.File(f.Name)
+	}
+	dot := strings.LastIndexByte(name, '.')
+	if m := g.messages[name[:max(dot, 0)]]; m != nil && slices.ContainsFunc(m.Fields, func(f FieldType) bool { return f.Name == name[dot+1:] }) {
+		return g.Symbol(m.Name)
 	}
 	return nil
 }
