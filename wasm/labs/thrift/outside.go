@@ -61,8 +61,14 @@ func (v *visitor) look() {
 	}
 	if v.seen = enough; enough && known {
 		v.told = v.server.advise(transport, protocol)
+	} else if enough && isZlib(v.first) {
+		v.told = true
+		v.server.say(v.server.expects() + ", and a program packs its calls by TZlibTransport: take that out of the program")
 	}
 }
+
+// isZlib says whether a stream begins with zlib's header (RFC 1950).
+func isZlib(b []byte) bool { return b[0] == 0x78 && (int(b[0])<<8|int(b[1]))%31 == 0 }
 
 // Closed says that no more will come. As Apache's servers do, ours still answers what
 // has come: netcat and its like say so behind a call, and wait.
@@ -94,9 +100,14 @@ func (k *serverNode) advise(transport thrift.Transport, protocol wire.Protocol) 
 		came = protocolClasses[protocol] + " over " + came
 		setting = "protocol=" + protocol.String() + " " + setting
 	}
-	k.say(fmt.Sprintf("%s expects %s over %s, and a program speaks %s to it: change the program, or give the bridge %s",
-		w.net.Name(w.server(k.member)), protocolClasses[expected], transportClasses[heard], came, setting))
+	k.say(fmt.Sprintf("%s, and a program speaks %s to it: change the program, or give the bridge %s", k.expects(), came, setting))
 	return true
+}
+
+// expects says how the server speaks.
+func (k *serverNode) expects() string {
+	w := k.w
+	return fmt.Sprintf("%s expects %s over %s", w.net.Name(w.server(k.member)), protocolClasses[w.plan.protocol(k.member)], transportClasses[w.plan.heard])
 }
 
 // say tells whoever runs the bridge something.
