@@ -217,6 +217,8 @@ func (c *Conn) notFound(i *dubbo.Invocation) string {
 	switch {
 	case !c.isTriple:
 		return ""
+	case mayGreet(i) && !strings.HasPrefix(i.Method, "$"):
+		return i.Method + " of " + i.Service + " takes one text, or an object with one"
 	case i.Service != o.Service || i.Version != "" && i.Version != o.Version || i.Group != "":
 		return "Service not found:" + i.Service + "; this provider has " + o.Service + ", version " + o.Version
 	case !strings.HasPrefix(i.Method, "$") && !slices.Contains(o.Methods, i.Method):

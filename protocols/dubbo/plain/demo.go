@@ -14,6 +14,7 @@ var greeters = []struct{ service, method, answer string }{
 	{"DemoService", "sayHello", ""},
 	{"DemoService", "hello", ""},
 	{"GreetingsService", "sayHi", ""},
+	{"GreetingService", "sayHello", ""},
 	{"GreetService", "Greet", "greeting"},
 	{"ExampleService", "Say", "sentence"},
 	{"Greeter", "sayHello", "message"},
@@ -39,9 +40,9 @@ func demo(call *dubbo.Invocation) (r dubbo.Result, ok bool) {
 			continue
 		}
 		name := i.Arguments[0]
-		isObject := name.Kind == hessian.MapKind && len(name.Items) == 2 // name=dubbo
+		isObject := name.Kind == hessian.MapKind
 		if isObject {
-			name = name.Items[1]
+			name = onlyField(name)
 		}
 		switch name.Kind {
 		case hessian.StringKind:
@@ -57,4 +58,20 @@ func demo(call *dubbo.Invocation) (r dubbo.Result, ok bool) {
 		return r, true
 	}
 	return r, false
+}
+
+// onlyField is the value of an object's one field, beside the class that Java's tools add.
+// Of none it is the empty text, which a .proto's messages leave out; of several, null.
+func onlyField(object hessian.Value) hessian.Value {
+	value, found := hessian.Text(""), false
+	for i := 0; i+1 < len(object.Items); i += 2 {
+		if object.Items[i].Text == "class" {
+			continue
+		}
+		if found {
+			return hessian.Value{}
+		}
+		value, found = object.Items[i+1], true
+	}
+	return value
 }

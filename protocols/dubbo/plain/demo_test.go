@@ -1,6 +1,7 @@
 package plain
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -63,6 +64,22 @@ func TestDemo(t *testing.T) {
 	web := talk(NewJSON(triple.NewServer(triple.Config{}), offer), []byte("POST /org.apache.dubbo.samples.DemoService/sayHello HTTP/1.1\r\nContent-Type: application/json\r\nContent-Length: 9\r\n\r\n[\"dubbo\"]"))
 	if !strings.HasSuffix(web, "\r\n\r\n\"Hello dubbo\"") {
 		t.Errorf("by JSON the answer is %q", web)
+	}
+}
+
+// TestGreetings: an empty text is left out of a message, and Java's tools add the class.
+// Who sends what no greeter takes is not told that the service is missing.
+func TestGreetings(t *testing.T) {
+	for _, c := range []struct{ kind, body, want string }{
+		{"proto", "", "\x0a\x06Hello "},
+		{"json", `{}`, `{"greeting":"Hello "}`},
+		{"json", `{"class":"greet.GreetRequest","name":"me"}`, `{"greeting":"Hello me"}`},
+		{"json", `["a","b"]`, `{"message":"Greet of greet.GreetService takes one text, or an object with one","status":"404"}`},
+	} {
+		request := fmt.Sprintf("POST /greet.GreetService/Greet HTTP/1.1\r\nContent-Type: application/%s\r\nContent-Length: %d\r\n\r\n%s", c.kind, len(c.body), c.body)
+		if got := talk(NewJSON(triple.NewServer(triple.Config{}), offer), []byte(request)); !strings.HasSuffix(got, "\r\n\r\n"+c.want) {
+			t.Errorf("to %q the answer is %q, expected %q", c.body, got, c.want)
+		}
 	}
 }
 

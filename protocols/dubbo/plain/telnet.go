@@ -73,9 +73,11 @@ func (t *telnet) choose(service string) string {
 	return "No such service " + service
 }
 
-// is says whether a person means the service: its short name will do.
+// is says whether a person means the service: its short name will do, and so will
+// the one with the version, as ls tells it.
 func (t *telnet) is(service string) bool {
 	full := t.offer.Service
+	service = strings.TrimSuffix(service, ":"+t.offer.Version)
 	return strings.EqualFold(service, full) || strings.EqualFold(service, full[strings.LastIndexByte(full, '.')+1:])
 }
 
@@ -85,11 +87,14 @@ func (t *telnet) invoke(text string) (*dubbo.Invocation, string) {
 	if !ok || !ends {
 		return nil, "Invalid parameters, format: service.method(args)"
 	}
+	method = strings.TrimSpace(method)
 	i := &dubbo.Invocation{Service: t.offer.Service, Method: method}
 	if dot := strings.LastIndexByte(method, '.'); dot >= 0 {
 		i.Service, i.Method = method[:dot], method[dot+1:]
 		if t.is(i.Service) {
 			i.Service = t.offer.Service
+		} else if name, _, _ := strings.Cut(i.Service, ":"); mayGreet(&dubbo.Invocation{Service: name, Method: i.Method}) {
+			i.Service = name // greeters have every version
 		}
 	}
 	list, err := parse("[" + arguments + "]")

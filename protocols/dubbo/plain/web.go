@@ -76,6 +76,7 @@ func (w *web) read(m *http1.Message) (call *dubbo.Invocation, answer string) {
 	case m.Method == "GET":
 		i.Arguments = fields(query)
 	case w.proto: // Dubbo's library for Node
+		i.Arguments = []hessian.Value{hessian.Text("")} // which a message leaves out
 		for r := protobuf.Read(m.Body); r.Next(); {
 			if r.Tag != 1<<3|protobuf.Bytes {
 				return nil, w.failure(415, "the message has other fields than a first text: only such can be read without its .proto")
