@@ -7,6 +7,7 @@
 import { alone, link, locked, setTheme, stands, starts, still } from "./asked.js";
 import { Bar } from "./bar.js";
 import { addressOf, Caption } from "./caption.js";
+import { passTurns } from "./clicker.js";
 import { encodeCommand } from "./draw/commands.js";
 import { decode, decodeBulk, frameName } from "./draw/frames.js";
 import { Stage } from "./draw/stage.js";
@@ -165,6 +166,16 @@ function listen() {
   offer(tellFirst);
   // The run is in the fragment, and a new fragment alone does not load a page.
   addEventListener("hashchange", () => location.reload());
+  addEventListener("beforeprint", nameForPaper);
+  passTurns();
+}
+
+/** A lab that has never been in view has no picture: on paper, words say what it would play. */
+function nameForPaper() {
+  const host = el("poster");
+  if (!host || stage.picture || host.hasChildNodes()) return;
+  new Poster(host, { file: null, still, show: route }).name(labs.get(link.split("?")[0]), link);
+  addEventListener("afterprint", () => host.replaceChildren(), { once: true });
 }
 
 const rest = new Rest(el("stage"), {

@@ -12,7 +12,7 @@
 // or the lab's frame is.
 
 import { folderOf, heightOf, heights, isOn, linkOf, plain } from "./attributes.js";
-import { sheet } from "./element.js";
+import { make, sheet } from "./element.js";
 
 export { linkOf };
 
@@ -46,6 +46,8 @@ const words = {
     zh: 'grapevine-lab：start 应为运行中的时刻，例如 start="2.5s"。有误的是：',
   },
 };
+
+const pageKeys = new Map([["PageUp", 33], ["PageDown", 34]]);
 
 const Base = globalThis.HTMLElement ?? class {};
 
@@ -124,6 +126,9 @@ class GrapevineLab extends Base {
   #hear({ source, data }) {
     if (!source || source !== this.frame?.contentWindow || data?.context !== "grapevine") return;
     this.dispatchEvent(new CustomEvent(String(data.event), { detail: data }));
+    // Slides listen for keys, some by their old numbers.
+    const keyCode = data.event === "key" && pageKeys.get(data.key);
+    if (keyCode) this.dispatchEvent(new KeyboardEvent("keydown", { key: data.key, code: data.key, keyCode, bubbles: true, composed: true, cancelable: true }));
   }
 
   /** Shows what stands inside the element, if the page's policy forbids the frame. @param {SecurityPolicyViolationEvent} violation */
@@ -196,7 +201,8 @@ class GrapevineLab extends Base {
     this.#dress(`
       :host { contain: content; ${height ? `min-height: 240px; height: ${height};` : `min-height: ${least}px; max-width: 100%; aspect-ratio: 4 / 3;`} }
       iframe { display: block; width: 720px; min-width: 100%; max-width: 100%; height: 100%; min-height: inherit; border: 0; color-scheme: normal; }
-      p { margin: 0; padding: 16px; font: 14px/1.5 system-ui, sans-serif; border: 1px solid currentColor; }`);
+      p { margin: 0; padding: 16px; font: 14px/1.5 system-ui, sans-serif; border: 1px solid currentColor; }
+      @media not print { slot { display: none; } }`);
     const run = linkOf((name) => this.getAttribute(name));
     if ("wrong" in run) {
       const message = document.createElement("p");
@@ -205,8 +211,10 @@ class GrapevineLab extends Base {
       shadow.replaceChildren(message);
       return;
     }
+    const title = `${words.title[lang]}: ${this.getAttribute("lab")}`;
     if (!this.wanted) {
-      shadow.replaceChildren();
+      // Printing waits for no frame: paper gets the link inside, or else the lab's name.
+      shadow.replaceChildren(make("slot", "", title));
       return;
     }
     const query = new URLSearchParams({ lang });
@@ -217,7 +225,7 @@ class GrapevineLab extends Base {
     if (isOn(this.getAttribute("locked"))) query.set("locked", "");
     const frame = document.createElement("iframe");
     frame.allow = show === "all" ? "fullscreen; clipboard-write" : "fullscreen";
-    frame.title = `${words.title[lang]}: ${this.getAttribute("lab")}`;
+    frame.title = title;
     const src = new URL(show === "all" ? "index.html" : "embed.html", folderOf(this.getAttribute("base") ?? here));
     // It keeps its own origin, for its worker, may open the full page and save a
     // file: nothing else. Within the course's own site a sandbox would hold nothing.

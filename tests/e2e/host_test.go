@@ -164,6 +164,48 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
+// TestRemoteControl: after a click on a lab, Page Down still turns the slides around it.
+func TestRemoteControl(t *testing.T) {
+	site, _ := plainServer(t, browser.Built(t, "site"))
+	tab := around(t, site, samples(t, site)+"events.html")
+	tab.Wait(`last("ready")`)
+	tab.Script(`globalThis.keys = [], document.addEventListener("keydown", (e) => keys.push(e.key + " " + e.keyCode)), "set"`)
+	click := func() {
+		tab.Click("grapevine-lab")
+		tab.Wait(`document.activeElement === lab`)
+	}
+	click()
+	tab.Press(kb.PageUp)
+	tab.Wait(`keys.join() === "PageUp 33" && document.activeElement === document.body`)
+
+	// reveal.js greets the frames of a slide, and takes orders as JSON.
+	tab.Script(`addEventListener("message", ({ data }) => typeof data === "string" && data.includes("method") && keys.push(data)),
+		lab.frame.contentWindow.postMessage("slide:start", "*"), lab.link()`)
+	click()
+	tab.Press(kb.PageDown)
+	tab.Wait(`keys.join() === 'PageUp 33,{"method":"next"}'`)
+}
+
+// TestOnPaper: a lab that has never been in view is not printed as a blank.
+func TestOnPaper(t *testing.T) {
+	site, _ := plainServer(t, browser.Built(t, "site"))
+	tab := around(t, site, samples(t, site)+"events.html")
+	tab.Wait(`last("ready")`)
+	tab.Script(`document.body.insertAdjacentHTML("beforeend", '<div style="height: 9000px"></div><grapevine-lab id="far" lab="gossip/rumor"><a href="#">Rumours</a></grapevine-lab>'), "set"`)
+	if got := tab.Script(`far.firstChild.assignedSlot?.textContent + ", on the screen: " + far.firstChild.checkVisibility()`); got != "Grapevine lab: gossip/rumor, on the screen: false" {
+		t.Errorf("the element holds %q for paper", got)
+	}
+
+	tab = around(t, site, site+"course-sample.html")
+	tab.Script(`document.body.insertAdjacentHTML("beforeend", '<div style="height: 9000px"></div><iframe id="far" src="embed.html?autoplay#gossip/rumor?n=20"></iframe>'), "set"`)
+	tab.Wait(`heard.some((m) => m.event === "ready" && m.source === far.contentWindow)`)
+	for _, c := range []struct{ event, want string }{{"beforeprint", "Rumor mongeringNodes 20"}, {"afterprint", ""}} {
+		if got := tab.Script(`far.contentWindow.dispatchEvent(new Event("` + c.event + `")), far.contentDocument.getElementById("poster").textContent`); got != c.want {
+			t.Errorf("at %s the stage says %q, expected %q", c.event, got, c.want)
+		}
+	}
+}
+
 // TestLocked: the visitor plays the run, and whatever would change it says why not.
 func TestLocked(t *testing.T) {
 	site := browser.Serve(t)
