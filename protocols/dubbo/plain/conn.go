@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"grapevine/protocols/dubbo"
+	"grapevine/protocols/dubbo/triple"
+	"grapevine/protocols/grpc"
 	"grapevine/protocols/http1"
 	"grapevine/protocols/machine"
 )
@@ -36,6 +38,10 @@ type Conn struct {
 	busy     bool // a call is being worked on
 	ended    bool
 	told     bool
+
+	// Requests by HTTP/2 that are no gRPC: those not yet read, and those being worked on, by their streams.
+	requests []*grpc.Request
+	working  map[uint64]*web
 }
 
 // person is how somebody writes calls.
@@ -62,6 +68,11 @@ func NewJSON(programs Programs, offer Offer) *Conn {
 			}
 			return c.notFound(i)
 		})
+	}
+	if p, ok := programs.(*triple.Conn); ok {
+		p.Beside(new(described).takes)
+		p.TakeRequests(func(r *grpc.Request) { c.requests = append(c.requests, r) })
+		c.working = map[uint64]*web{}
 	}
 	return c
 }
@@ -123,6 +134,9 @@ func (c *Conn) whoIs(b []byte) person {
 func (c *Conn) Poll() (dubbo.Event, bool) {
 	for c.person == nil && !c.ended {
 		e, ok := c.Programs.Poll()
+		if !ok {
+			return c.requested()
+		}
 		if e.Kind == dubbo.Called {
 			fromGSON(&e.Invocation)
 			if r, ok := demo(&e.Invocation); ok {
@@ -153,10 +167,8 @@ func (c *Conn) Poll() (dubbo.Event, bool) {
 		if call == nil {
 			continue
 		}
-		if r, ok := demo(call); ok {
-			c.out = append(c.out, c.person.result(r, 0)...)
-		} else if text := c.notFound(call); text != "" {
-			c.out = append(c.out, c.person.refusal(dubbo.ServiceNotFound, text)...)
+		if answer, ok := c.atOnce(c.person, call); ok {
+			c.out = append(c.out, answer...)
 		} else {
 			c.busy = true
 			return dubbo.Event{Kind: dubbo.Called, Invocation: *call, Bytes: n}, true
@@ -169,6 +181,35 @@ func (c *Conn) Poll() (dubbo.Event, bool) {
 	return dubbo.Event{}, false
 }
 
+// requested returns the next call that has come by HTTP/2 and is no gRPC.
+func (c *Conn) requested() (dubbo.Event, bool) {
+	for len(c.requests) > 0 {
+		w := &web{request: c.requests[0]}
+		c.requests = c.requests[1:]
+		call, _ := w.read(message(w.request))
+		if call == nil {
+			continue
+		}
+		if _, ok := c.atOnce(w, call); !ok {
+			id := uint64(w.request.Stream())
+			c.working[id] = w
+			return dubbo.Event{Kind: dubbo.Called, ID: id, Invocation: *call, Bytes: len(w.request.Body)}, true
+		}
+	}
+	return dubbo.Event{}, false
+}
+
+// atOnce answers a person's call, if the provider has no work with it.
+func (c *Conn) atOnce(p person, call *dubbo.Invocation) (answer string, ok bool) {
+	if r, ok := demo(call); ok {
+		return p.result(r, 0), true
+	}
+	if text := c.notFound(call); text != "" {
+		return p.refusal(dubbo.ServiceNotFound, text), true
+	}
+	return "", false
+}
+
 // notFound is what Triple's providers say to a call for what they do not offer; "": they
 // do. Those of dubbo:// have words of their own (dubbo.NotExported).
 func (c *Conn) notFound(i *dubbo.Invocation) string {
@@ -176,6 +217,8 @@ func (c *Conn) notFound(i *dubbo.Invocation) string {
 	switch {
 	case !c.isTriple:
 		return ""
+	case mayGreet(i) && !strings.HasPrefix(i.Method, "$"):
+		return i.Method + " of " + i.Service + " takes one text, or an object with one"
 	case i.Service != o.Service || i.Version != "" && i.Version != o.Version || i.Group != "":
 		return "Service not found:" + i.Service + "; this provider has " + o.Service + ", version " + o.Version
 	case !strings.HasPrefix(i.Method, "$") && !slices.Contains(o.Methods, i.Method):
@@ -186,6 +229,11 @@ func (c *Conn) notFound(i *dubbo.Invocation) string {
 
 // Reply answers a call.
 func (c *Conn) Reply(now int64, id uint64, r dubbo.Result) {
+	if w := c.working[id]; w != nil {
+		delete(c.working, id)
+		w.result(r, 0)
+		return
+	}
 	if c.person == nil {
 		c.Programs.Reply(now, id, r)
 		return
@@ -195,6 +243,11 @@ func (c *Conn) Reply(now int64, id uint64, r dubbo.Result) {
 
 // Refuse answers a call that did not come as far as its method.
 func (c *Conn) Refuse(now int64, id uint64, s dubbo.Status, text string) {
+	if w := c.working[id]; w != nil {
+		delete(c.working, id)
+		w.refusal(s, text)
+		return
+	}
 	if c.person == nil {
 		c.Programs.Refuse(now, id, s, text)
 		return

@@ -1,6 +1,7 @@
 package plain
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -39,17 +40,17 @@ func TestDemo(t *testing.T) {
 		}
 	}
 	// Programs with a .proto speak gRPC to Triple.
-	const reflection, nameless = "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo", "/helloworld.Greeter/sayHello"
+	const chat, nameless = "/chat.Chat/Join", "/helloworld.Greeter/sayHello"
 	client, server := grpc.NewClient(grpc.Config{}), NewJSON(triple.NewServer(triple.Config{}), offer)
 	for method, want := range map[string]string{"/greet.GreetService/Greet": "\x0a\x08Hello me", "/helloworld.Greeter/SayHello": "\x0a\x08Hello me", "/demo.DemoService/SayHello": "\x0a\x08Hello me",
 		nameless:                  "\x0a\x06Hello ",
-		reflection:                "Service not found:grpc.reflection.v1.ServerReflection; this provider has grapevine.Orders, version 1.0.0",
+		chat:                      "Service not found:chat.Chat; this provider has grapevine.Orders, version 1.0.0",
 		"/greet.TeaService/Greet": "Service not found:greet.TeaService; this provider has grapevine.Orders, version 1.0.0"} {
 		call, err := client.Call(0, method, grpc.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if method == reflection { // its clients wait for an answer, and the stream stays open
+		if method == chat { // its clients wait for an answer, and the stream stays open
 			call.Send(grpc.Raw("\x3a\x00"))
 		} else if method == nameless {
 			call.SendLast(grpc.Raw(""))
@@ -63,6 +64,22 @@ func TestDemo(t *testing.T) {
 	web := talk(NewJSON(triple.NewServer(triple.Config{}), offer), []byte("POST /org.apache.dubbo.samples.DemoService/sayHello HTTP/1.1\r\nContent-Type: application/json\r\nContent-Length: 9\r\n\r\n[\"dubbo\"]"))
 	if !strings.HasSuffix(web, "\r\n\r\n\"Hello dubbo\"") {
 		t.Errorf("by JSON the answer is %q", web)
+	}
+}
+
+// TestGreetings: an empty text is left out of a message, and Java's tools add the class.
+// Who sends what no greeter takes is not told that the service is missing.
+func TestGreetings(t *testing.T) {
+	for _, c := range []struct{ kind, body, want string }{
+		{"proto", "", "\x0a\x06Hello "},
+		{"json", `{}`, `{"greeting":"Hello "}`},
+		{"json", `{"class":"greet.GreetRequest","name":"me"}`, `{"greeting":"Hello me"}`},
+		{"json", `["a","b"]`, `{"message":"Greet of greet.GreetService takes one text, or an object with one","status":"404"}`},
+	} {
+		request := fmt.Sprintf("POST /greet.GreetService/Greet HTTP/1.1\r\nContent-Type: application/%s\r\nContent-Length: %d\r\n\r\n%s", c.kind, len(c.body), c.body)
+		if got := talk(NewJSON(triple.NewServer(triple.Config{}), offer), []byte(request)); !strings.HasSuffix(got, "\r\n\r\n"+c.want) {
+			t.Errorf("to %q the answer is %q, expected %q", c.body, got, c.want)
+		}
 	}
 }
 
