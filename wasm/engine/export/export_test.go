@@ -3,6 +3,7 @@ package export_test
 import (
 	"encoding/csv"
 	"encoding/json"
+	"fmt"
 	"math"
 	"regexp"
 	"strings"
@@ -26,13 +27,27 @@ func played(t *testing.T, id string) *lab.Play {
 	return p
 }
 
-// ShiViz reads each event by this expression unless told otherwise. A node's own part
-// of its clock counts its events, and what it receives has happened after what was sent.
-func TestShiViz(t *testing.T) {
-	log := string(export.ShiViz(played(t, "queue/ptp")))
+// uploaded are the events that ShiViz finds in a file: each with its words, its node and
+// its clock. It takes the first two lines for settings, and empty ones for its defaults.
+func uploaded(t *testing.T, file []byte) [][]string {
+	t.Helper()
+	log, defaults := strings.CutPrefix(string(file), "\n\n")
+	if !defaults {
+		t.Fatalf("ShiViz would take these lines for its settings: %.60q", file)
+	}
 	events := regexp.MustCompile(`(?P<event>.*)\n(?P<host>\S*) (?P<clock>{.*})`).FindAllStringSubmatch(log, -1)
-	if len(events) < 100 || len(events)*2 != strings.Count(log, "\n") {
+	if len(events) == 0 || len(events)*2 != strings.Count(log, "\n") {
 		t.Fatalf("%d events in %d lines", len(events), strings.Count(log, "\n"))
+	}
+	return events
+}
+
+// A node's own part of its clock counts its events, and what it receives has happened
+// after what was sent.
+func TestShiViz(t *testing.T) {
+	events := uploaded(t, export.ShiViz(played(t, "queue/ptp")))
+	if len(events) < 100 || events[0][2] == "journal" {
+		t.Fatalf("%d events of a whole run, beginning with %q", len(events), events[0][0])
 	}
 	own := map[string]int{}
 	merged := false
@@ -56,6 +71,33 @@ func TestShiViz(t *testing.T) {
 		t.Error("nobody learns of anybody")
 	}
 }
+
+// A file that is not the whole run says so in its first event, where ShiViz shows it.
+func TestShiVizSaysWhatIsLeftOut(t *testing.T) {
+	for _, level := range []sim.Level{sim.All, sim.Follow, sim.Count} {
+		net := sim.New(1)
+		net.AddRole("clock", 1, clock{})
+		net.Journal.Keep(level, 0)
+		net.Advance(sim.Forever, 1_000_000) // more than a journal has room for
+		after, at := net.Journal.Begins()
+		want := fmt.Sprintf("%v the journal begins here: the run's first %d events are left out", at, after)
+		if level != sim.All {
+			want = "in a network this large the journal keeps only the events of a node that is picked"
+		}
+		first := uploaded(t, export.ShiViz(&lab.Play{World: &lab.World{Net: net}}))[0]
+		if !strings.HasSuffix(first[1], want) || first[2] != "journal" {
+			t.Errorf("level %d: the first event is %q, expected %q", level, first[0], want)
+		}
+	}
+}
+
+// clock is a node that does nothing but wake.
+type clock struct{}
+
+func (clock) Start(ctx *sim.Ctx)             { ctx.After(1, 0) }
+func (clock) Wake(ctx *sim.Ctx, _ sim.Timer) { ctx.After(1, 0) }
+func (clock) Deliver(*sim.Ctx, sim.Packet)   {}
+func (clock) Crash(int)                      {}
 
 func TestTables(t *testing.T) {
 	p := played(t, "gossip/rumor")

@@ -10,68 +10,84 @@ import (
 )
 
 // ShiViz returns the journal as ShiViz reads it by default: for each event a line of
-// words, then the node and its vector clock. Left out are timers, disks and whatever the
-// journal has forgotten.
+// words, then the node and its vector clock. Timers and disks are left out. If the journal
+// lacks a part of the run, a first event says so, of a node that is called "journal".
 func ShiViz(p *lab.Play) []byte {
-	w := p.World
-	clocks := make([][]uint32, w.Net.Nodes())
+	net := p.World.Net
+	out := []byte("\n\n") // ShiViz takes a file's first two lines for its settings: empty ones are the defaults
+	if lacks := leftOut(&net.Journal); lacks != "" {
+		out = append(out, lacks+"\njournal {\"journal\": 1}\n"...)
+	}
+	clocks := make([][]uint32, net.Nodes())
 	sent := map[sim.EventID][]uint32{} // the senders' clocks, of packets under way
-	var out []byte
-	w.Net.Journal.WalkOn(0, func(e *sim.Event) {
-		words := ""
+	net.Journal.WalkOn(0, func(e *sim.Event) {
 		switch e.Kind {
-		case sim.KindSend:
-			words = "sends " + p.Lab.KindName(uint8(e.Code)).En + " to " + w.Net.Name(e.Peer)
 		case sim.KindCopy:
 			sent[e.ID] = sent[e.Cause]
-			return
 		case sim.KindDrop:
 			delete(sent, e.Cause)
-			return
-		case sim.KindDeliver:
-			words = "receives " + p.Lab.KindName(uint8(e.Code)).En + " from " + w.Net.Name(e.Peer)
-		case sim.KindNote:
-			if w.Say != nil {
-				words = w.Say(e).En
-			}
-		case sim.KindStart, sim.KindCrash, sim.KindPause, sim.KindResume:
-			words = e.Kind.String()
 		}
+		words := inWords(p, e)
 		if words == "" {
 			return
 		}
-		clock := clocks[e.Node]
-		if clock == nil {
-			clock = make([]uint32, len(clocks))
-			clocks[e.Node] = clock
+		if clocks[e.Node] == nil {
+			clocks[e.Node] = make([]uint32, len(clocks))
 		}
-		for i, n := range sent[e.Cause] {
-			if e.Kind == sim.KindDeliver {
+		clock := clocks[e.Node]
+		if e.Kind == sim.KindDeliver {
+			for i, n := range sent[e.Cause] {
 				clock[i] = max(clock[i], n)
 			}
-		}
-		if e.Kind == sim.KindDeliver {
 			delete(sent, e.Cause)
 		}
 		clock[e.Node]++
 		if e.Kind == sim.KindSend {
 			sent[e.ID] = slices.Clone(clock)
 		}
-		out = append(out, e.At.String()+" "+strings.ReplaceAll(words, "\n", " ")+"\n"+w.Net.Name(e.Node)+" {"...)
-		first := true
-		for i, n := range clock {
-			if n == 0 {
-				continue
-			}
-			if !first {
-				out = append(out, ", "...)
-			}
-			first = false
-			out = strconv.AppendQuote(out, w.Net.Name(sim.NodeID(i)))
-			out = append(out, ": "...)
-			out = strconv.AppendUint(out, uint64(n), 10)
-		}
-		out = append(out, "}\n"...)
+		out = append(out, e.At.String()+" "+words+"\n"+net.Name(e.Node)+" "...)
+		out = appendClock(out, net, clock)
 	})
 	return out
+}
+
+// leftOut says what a journal lacks of its run; "" if it has all.
+func leftOut(j *sim.Journal) string {
+	switch after, at := j.Begins(); {
+	case j.Level() != sim.All:
+		return at.String() + " in a network this large the journal keeps only the events of a node that is picked"
+	case after > 0:
+		return at.String() + " the journal begins here: the run's first " + strconv.FormatUint(uint64(after), 10) + " events are left out"
+	}
+	return ""
+}
+
+// inWords is an event's line; "" for one that is left out.
+func inWords(p *lab.Play, e *sim.Event) string {
+	switch w := p.World; e.Kind {
+	case sim.KindSend:
+		return "sends " + p.Lab.KindName(uint8(e.Code)).En + " to " + w.Net.Name(e.Peer)
+	case sim.KindDeliver:
+		return "receives " + p.Lab.KindName(uint8(e.Code)).En + " from " + w.Net.Name(e.Peer)
+	case sim.KindNote:
+		if w.Say != nil {
+			return strings.ReplaceAll(w.Say(e).En, "\n", " ")
+		}
+	case sim.KindStart, sim.KindCrash, sim.KindPause, sim.KindResume:
+		return e.Kind.String()
+	}
+	return ""
+}
+
+// appendClock appends a vector clock as a line of JSON, without the nodes that stand at 0.
+func appendClock(out []byte, net *sim.Network, clock []uint32) []byte {
+	before := "{"
+	for node, n := range clock {
+		if n > 0 {
+			out = strconv.AppendQuote(append(out, before...), net.Name(sim.NodeID(node)))
+			out = strconv.AppendUint(append(out, ": "...), uint64(n), 10)
+			before = ", "
+		}
+	}
+	return append(out, "}\n"...)
 }
