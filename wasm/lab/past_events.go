@@ -51,7 +51,9 @@ func (p *Past) Told(e *sim.Event) Causes {
 	case sim.KindCrash, sim.KindPause, sim.KindResume:
 		return doneTo(e.Kind.String(), node, e.At)
 	case sim.KindRule, sim.KindOrder:
-		return p.action(e)
+		if a := p.Action(e); a != nil {
+			return done(a, "")
+		}
 	case sim.KindLost:
 		return At(e.At, "%s loses %d bytes that were not safe on its disk yet", "%s 丢掉了 %d 字节还没落盘的数据", node, e.Size)
 	case sim.KindRead, sim.KindWrite, sim.KindSync, sim.KindDevice:

@@ -141,15 +141,36 @@ func latest(causes Causes) Causes {
 	return causes[max(len(causes)-most, 0):]
 }
 
-// action is the script's action that an event records: the journal has only its length.
-func (p *Past) action(e *sim.Event) Causes {
-	for _, a := range p.play.World.Net.Script() {
-		if a.At == e.At && len(a.Text) == int(e.Size) {
-			return done(&a, "")
+// Action is the script's action that a rule's or an order's event records; nil for any
+// other event. The journal has only the length of its text: among those of one instant and
+// one length, the order tells.
+func (p *Past) Action(e *sim.Event) *sim.Action {
+	alike := func(f *sim.Event) bool {
+		return (f.Kind == sim.KindRule || f.Kind == sim.KindOrder) && f.Size == e.Size
+	}
+	if !alike(e) {
+		return nil
+	}
+	earlier := 0
+	for f := p.Find(e.ID - 1); f != nil && f.At == e.At; f = p.Find(f.ID - 1) {
+		if alike(f) {
+			earlier++
+		}
+	}
+	script := p.play.World.Net.Script()
+	for i := range script {
+		if a := &script[i]; a.At == e.At && len(a.Text) == int(e.Size) && !slices.Contains(nodeVerbs, a.Verb()) {
+			if earlier == 0 {
+				return a
+			}
+			earlier--
 		}
 	}
 	return nil
 }
+
+// nodeVerbs are the actions that the journal records as events of their own kinds, one for each node.
+var nodeVerbs = []string{"crash", "restart", "pause", "resume"}
 
 // doneTo puts into words what has befallen a node.
 func doneTo(verb, node string, at sim.Time) Causes {

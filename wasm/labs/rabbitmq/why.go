@@ -220,21 +220,22 @@ func (w *world) unbound(past *lab.Past, number int, at sim.Time) lab.Causes {
 	if w.became[number].stray {
 		return lab.At(w.All[number].Sent, "#%d has the routing key “%s”, and fits no binding", "#%d 的路由键是“%s”，不符合任何绑定", number, w.plan.topology.lost).Because(past.Setting("strays"))
 	}
-	causes := byOrder(past, at, " unbind ", " delete-")
+	causes := byOrder(past, at, "unbind", "delete-")
 	if sent := w.about(past, nil, number, noteSent, noteUrgent, noteGathers); sent != nil {
 		causes = lab.All(messages.Ordered(past, sent), causes)
 	}
 	return lab.At(0, "#%d fits no binding", "#%d 不符合任何绑定", number).Because(causes)
 }
 
-// byOrder is the last order until an instant that has one of these words.
-func byOrder(past *lab.Past, until sim.Time, words ...string) lab.Causes {
+// byOrder is the last order until an instant whose first word begins with one of these;
+// the last of all if there are none.
+func byOrder(past *lab.Past, until sim.Time, verbs ...string) lab.Causes {
 	return past.Told(past.Last(nil, func(e *sim.Event) bool {
 		if e.Kind != sim.KindOrder || e.At > until {
 			return false
 		}
-		told := past.Told(e)
-		return told != nil && slices.ContainsFunc(words, func(word string) bool { return strings.Contains(told[0].Text.En, word) })
+		a := past.Action(e)
+		return a != nil && (verbs == nil || slices.ContainsFunc(verbs, func(verb string) bool { return strings.HasPrefix(a.Args()[0], verb) }))
 	}))
 }
 
@@ -255,7 +256,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		return past.Setting("rollbacks")
 	case noteTrouble:
 		if w.plan.brokers == 1 {
-			return byOrder(past, e.At, "send ")
+			return byOrder(past, e.At)
 		}
 		return w.masterless(past, e.Node, e.At)
 	}
@@ -339,7 +340,7 @@ func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) l
 	case reasons[rabbitmq.DeliveryLimit]:
 		return lab.At(e.At, "#%d has come back more often than its queue allows", "#%d 重新入队的次数超过了队列的限制", number).Because(cannot, past.Setting("type"))
 	}
-	return byOrder(past, e.At, " delete-")
+	return byOrder(past, e.At, "delete-")
 }
 
 // whyNode is why a node is in its state.

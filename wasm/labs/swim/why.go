@@ -2,7 +2,6 @@ package swim
 
 import (
 	"slices"
-	"strings"
 
 	"grapevine/protocols/swim"
 	"grapevine/wasm/lab"
@@ -151,17 +150,12 @@ func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 // joins is the order or the restart with which a node last set out to join, before an event
 // or now; nil for one that has been a member from the beginning.
 func joins(past *lab.Past, node sim.NodeID, before *sim.Event) *sim.Event {
-	net := past.World().Net
 	return past.Last(before, func(e *sim.Event) bool {
 		if e.Node != node || e.Kind != sim.KindOrder {
 			return e.Node == node && e.Kind == sim.KindStart && e.Value > 0
 		}
-		for _, a := range net.Script() {
-			if a.At == e.At && len(a.Text) == int(e.Size) && slices.Contains(strings.Fields(a.Text), "join") {
-				return true
-			}
-		}
-		return false
+		a := past.Action(e)
+		return a != nil && slices.Contains(a.Args(), "join")
 	})
 }
 
