@@ -16,8 +16,8 @@ type Cause struct {
 	Causes Causes
 }
 
-// Causes brought something about together. Nil says that none is known: whatever takes
-// Causes passes over that, so answers are put together without asking.
+// Causes brought something about together. Nil says that none is known. Every function here
+// accepts nil, so an answer is put together without tests for it.
 //
 //	lab.At(t, "%s takes %s for dead", "%s 认为 %s 已崩溃", a, b).Because(past.Silence(x, y, t), past.Setting("timeout"))
 type Causes []Cause
@@ -45,6 +45,9 @@ func (c Causes) OnlyBecause(causes ...Causes) Causes {
 	}
 	return c.Because(causes...)
 }
+
+// Explained reports whether the first of these causes has its own.
+func (c Causes) Explained() bool { return len(c) > 0 && c[0].Causes != nil }
 
 // All are causes side by side, each once.
 func All(causes ...Causes) (all Causes) {
@@ -84,7 +87,7 @@ type Clause struct {
 	At    sim.Time
 	Text  Text
 	Depth int
-	And   bool // it is one more cause of what the last clause of this depth was one of
+	And   bool // it has the same effect as the last clause of this depth
 }
 
 // maxClauses is how long an answer is at most.

@@ -16,6 +16,15 @@ type Standing struct {
 	At     sim.Time // when it was decided
 }
 
+// Found is what speaks against the check: Detail once it has failed, and before that what
+// it finds now, if it does not hold.
+func (s *Standing) Found() Text {
+	if s.State != Failed && s.Check.Detail != nil && !s.Check.Holds() {
+		return s.Check.Detail()
+	}
+	return s.Detail
+}
+
 // None is the check that nothing bad has happened: that count is 0. found says,
 // in both languages, what was counted; where nothing was, the claim says it all.
 func None(name string, kind CheckKind, claim Text, found, foundZh string, count func() int) Check {

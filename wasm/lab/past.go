@@ -13,13 +13,13 @@ import (
 type Past struct {
 	play  *Play
 	until sim.Time
-	steps uint64 // of the network, until then
+	steps uint64 // how many the network takes until then
 
 	states  []uint8
 	since   []sim.Event   // by node: the event with which its state began
 	broken  []sim.EventID // by check: the event with which it failed
-	touched []sim.Event   // of the step under way: for each of its nodes, the event that says most
-	depth   int           // of the causes being looked for
+	touched []sim.Event   // in the step under way: one for each node that has had any
+	depth   int           // how many causes deep the present search is
 }
 
 // Recall begins to play the run again, as far as it has come but not beyond an instant.
@@ -61,7 +61,7 @@ func (p *Past) Now() sim.Time { return p.play.Now() }
 // World is that of the run as it was played again.
 func (p *Past) World() *World { return p.play.World }
 
-// see keeps of each node's events in a step the first, or else the last note.
+// see keeps one of each node's events in a step: its last note, or its first event if it has none.
 func (p *Past) see(e *sim.Event) {
 	switch last := len(p.touched) - 1; {
 	case int(e.Node) >= len(p.states):
@@ -72,6 +72,7 @@ func (p *Past) see(e *sim.Event) {
 	}
 }
 
+// afterStep notes whose state the step has changed, and which checks it has broken.
 func (p *Past) afterStep() {
 	w := p.play.World
 	for i := range p.touched {
@@ -93,71 +94,11 @@ func (p *Past) afterStep() {
 	p.touched = p.touched[:0]
 }
 
-// Find is the event with this ID; nil if the journal does not reach there.
-func (p *Past) Find(id sim.EventID) *sim.Event {
-	if e, ok := p.play.World.Net.Journal.Find(id); ok {
-		return &e
-	}
-	return nil
-}
-
-// Step is the arrival, the timer or the order on account of which a node said or sent
-// something; an empty event if the journal does not reach there.
-func (p *Past) Step(e *sim.Event) *sim.Event {
-	if step := p.Find(e.Cause); step != nil {
-		return step
-	}
-	return new(sim.Event)
-}
-
-// Last is the latest event before one, or of all if that is nil, of which is says yes;
-// nil if there is none.
-func (p *Past) Last(before *sim.Event, is func(*sim.Event) bool) (found *sim.Event) {
-	p.play.World.Net.Journal.Walk(func(e *sim.Event) bool {
-		if (before == nil || e.ID < before.ID) && is(e) {
-			found = e
-		}
-		return found == nil
-	})
-	return found
-}
-
-// First is the earliest event after one, or of all if that is nil, of which is says yes;
-// nil if there is none.
-func (p *Past) First(after *sim.Event, is func(*sim.Event) bool) (found *sim.Event) {
-	p.play.World.Net.Journal.Walk(func(e *sim.Event) bool {
-		if after != nil && e.ID <= after.ID {
-			return false
-		}
-		if is(e) {
-			found = e
-		}
-		return true
-	})
-	return found
-}
-
-// Noted tells the notes with one of these codes, of a node or of any if it is sim.Nobody:
-// for Last and First.
-func Noted(node sim.NodeID, codes ...uint16) func(*sim.Event) bool {
-	return func(e *sim.Event) bool {
-		if e.Kind != sim.KindNote || node != sim.Nobody && e.Node != node {
-			return false
-		}
-		for _, code := range codes {
-			if e.Code == code {
-				return true
-			}
-		}
-		return false
-	}
-}
-
 // WhyNode is why a node is in its present state.
 func (p *Past) WhyNode(node sim.NodeID) Causes {
 	w := p.play.World
 	if !w.Net.Up(node) || w.Net.Paused(node) {
-		return p.Stopped(node, p.Now(), p.Now())
+		return p.StoppedNow(node)
 	}
 	since := &p.since[node]
 	if w.Why.Node != nil {
@@ -203,22 +144,18 @@ func (p *Past) WhyMessage(number int) Causes {
 // or the first node that it names.
 func (p *Past) WhyCheck(place int) Causes {
 	w, s := p.play.World, &p.play.Checks()[place]
-	found := s.Detail
 	switch {
 	case s.State == Held:
 		return nil
-	case s.State == Failed:
-	case s.Check.Holds():
+	case s.State == Undecided && s.Check.Holds():
 		return At(0, "it holds now, but the run is not over: it could still be broken", "此刻是成立的，但运行还没结束，之后仍可能不成立")
-	case s.Check.Detail != nil:
-		found = s.Check.Detail()
 	}
 	if w.Why.Check != nil {
 		if causes := w.Why.Check(p, s.Check.Name); causes != nil {
 			return causes
 		}
 	}
-	words := strings.FieldsFunc(found.En, func(r rune) bool { return strings.ContainsRune(" ,:;().'", r) })
+	words := strings.FieldsFunc(s.Found().En, func(r rune) bool { return strings.ContainsRune(" ,:;().'", r) })
 	for _, word := range words {
 		if number, err := strconv.Atoi(word[1:]); err == nil && word[0] == '#' && w.Trace != nil {
 			return p.WhyMessage(number)
@@ -239,6 +176,7 @@ func (p *Past) WhyCheck(place int) Causes {
 // that lead in a circle end there.
 const maxDepth = 10
 
+// deeper looks for causes one level down; nil beyond maxDepth.
 func (p *Past) deeper(find func() Causes) Causes {
 	if p.depth == maxDepth {
 		return nil
@@ -247,5 +185,3 @@ func (p *Past) deeper(find func() Causes) Causes {
 	defer func() { p.depth-- }()
 	return find()
 }
-
-var forgotten = Causes{{Text: Text{En: "of something that lies further back than the journal reaches", Zh: "更早的事，日志里已经查不到了"}}}

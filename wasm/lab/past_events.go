@@ -122,6 +122,9 @@ func (p *Past) Journalled(e *sim.Event) Causes {
 	return p.Event(cause)
 }
 
+// forgotten stands for a cause that the journal has lost.
+var forgotten = Causes{{Text: Text{En: "of something that lies further back than the journal reaches", Zh: "更早的事，日志里已经查不到了"}}}
+
 // noteOf is the last that a node said on account of an event, before another one.
 func (p *Past) noteOf(step *sim.Event, before sim.EventID) (note *sim.Event) {
 	for id := step.ID + 1; id < before; id++ {
@@ -139,14 +142,12 @@ func (p *Past) noteOf(step *sim.Event, before sim.EventID) (note *sim.Event) {
 // sentBefore is the first sending of a segment that a stream sends once more, nil for any
 // other packet.
 func (p *Past) sentBefore(e *sim.Event) (first *sim.Event) {
-	w := p.play.World
 	segment := func(e *sim.Event) (sim.Segment, bool) {
-		payload, _ := w.Net.Journal.Payload(e.ID)
-		g, ok := sim.ParseSegment(payload)
+		g, ok := p.Segment(e)
 		return g, ok && (len(g.Data) > 0 || g.Flags.Has(sim.SYN))
 	}
 	g, ok := segment(e)
-	if !ok || w.Talk == nil {
+	if !ok || p.play.World.Talk == nil {
 		return nil
 	}
 	return p.First(nil, func(other *sim.Event) bool {

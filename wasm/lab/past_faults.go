@@ -33,13 +33,16 @@ func (p *Past) Setting(name string) Causes {
 	return nil
 }
 
-// Stopped are the crashes and pauses that kept a node from running at any instant from one
-// until another.
+// Stopped are the latest crashes and pauses that kept a node from running at any instant
+// from one until another.
 func (p *Past) Stopped(node sim.NodeID, from, until sim.Time) Causes {
 	return latest(p.suffered(node, from, until, "crash", "pause"))
 }
 
-// Crashes are those of them that took its memory.
+// StoppedNow is the crash or the pause that keeps a node from running now; nil if it runs.
+func (p *Past) StoppedNow(node sim.NodeID) Causes { return p.Stopped(node, p.Now(), p.Now()) }
+
+// Crashes is Stopped without the pauses, and with every crash.
 func (p *Past) Crashes(node sim.NodeID, from, until sim.Time) Causes {
 	return p.suffered(node, from, until, "crash")
 }
@@ -102,14 +105,15 @@ func (p *Past) losses(a, b sim.NodeID, from, until sim.Time) Causes {
 		}
 		return e.At >= from
 	})
-	said := At(first, "the network loses %d packets between %s and %s, by chance", "网络碰巧丢了 %[2]s 与 %[3]s 之间的 %[1]d 个数据包", lost, net.Name(a), net.Name(b))
-	switch lost {
-	case 0:
+	if lost == 0 {
 		return nil
-	case 1:
-		said[0].Text.En = strings.Replace(said[0].Text.En, "1 packets", "a packet", 1)
 	}
-	return said.Because(p.chance("lose", a, b, from, until), p.chance("lose", b, a, from, until))
+	packets := Say("%d packets", "%d 个数据包", lost)
+	if lost == 1 {
+		packets.En = "a packet"
+	}
+	return At(first, "the network loses %s between %s and %s, by chance", "网络碰巧丢了 %[2]s 与 %[3]s 之间的 %[1]s", packets, net.Name(a), net.Name(b)).
+		Because(p.chance("lose", a, b, from, until), p.chance("lose", b, a, from, until))
 }
 
 // chance is what lets the network "lose" or "duplicate" some of a sender's packets: the

@@ -80,11 +80,11 @@ func askAll(t *testing.T, preset string, past *lab.Past) {
 		code uint16
 	}
 	seen := map[sort]bool{}
-	past.Last(nil, func(e *sim.Event) bool {
+	w.Net.Journal.Walk(func(e *sim.Event) bool {
 		if s := (sort{e.Kind, e.Code}); !seen[s] && e.Kind < sim.KindRead {
 			seen[s] = true
 			hold(fmt.Sprintf("%+v", *e), past.Event(e), e.At, true)
 		}
-		return false
+		return true
 	})
 }

@@ -65,10 +65,7 @@ func answer(t *testing.T, question string) string {
 		if i < 0 {
 			t.Fatalf("%s: no such check", question)
 		}
-		s := p.Checks()[i]
-		if subject, causes = s.Detail, past.WhyCheck(i); s.State == lab.Undecided && s.Check.Detail != nil {
-			subject = s.Check.Detail()
-		}
+		subject, causes = p.Checks()[i].Found(), past.WhyCheck(i)
 	case "message":
 		number, _ := strconv.Atoi(name)
 		subject, causes = p.World.Trace(number).Fate, past.WhyMessage(number)

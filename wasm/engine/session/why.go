@@ -65,12 +65,10 @@ func (i *inquiry) begin(p *lab.Play) {
 		a.Subject = text(lab.Say("#%d: %s", "#%d：%s", q.Number, p.World.Trace(int(q.Number)).Fate))
 	case api.AboutCheck:
 		s := &p.Checks()[q.Number]
-		found := s.Detail
 		if s.State == lab.Failed {
 			until = s.At
-		} else if s.Check.Detail != nil && !s.Check.Holds() {
-			found = s.Check.Detail()
 		}
+		found := s.Found()
 		if found.En == "" {
 			found = s.Check.Claim
 		}
@@ -108,9 +106,7 @@ func (i *inquiry) causes() lab.Causes {
 		return nil
 	}
 	// Of a packet a visitor asks how it ended.
-	if end := past.First(e, func(end *sim.Event) bool {
-		return end.Cause == e.ID && (end.Kind == sim.KindDeliver || end.Kind == sim.KindDrop)
-	}); end != nil {
+	if end := past.Fate(e); end != nil {
 		e = end
 	}
 	if told := past.Told(e); told != nil {

@@ -85,10 +85,8 @@ func (w *world) client(node sim.NodeID) messages.Client {
 
 // about is the last of these notes about a message before an event, or of all if that is nil.
 func (w *world) about(past *lab.Past, before *sim.Event, number int, codes ...uint16) *sim.Event {
-	is, end := lab.Noted(sim.Nobody, codes...), w.broker()+sim.NodeID(w.plan.consumers+w.plan.subscribers)
-	return past.Last(before, func(e *sim.Event) bool {
-		return is(e) && int(int32(e.Value)) == number && e.Node >= w.first && e.Node <= end
-	})
+	end := w.broker() + 1 + sim.NodeID(w.plan.consumers+w.plan.subscribers)
+	return past.Last(before, messages.About(w.first, end, number, codes...))
 }
 
 // whyMessage is why a message has its fate.
@@ -124,7 +122,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 
 // unreceipted is what keeps the receipt for a message that the broker has from its producer.
 func (w *world) unreceipted(past *lab.Past, number int) lab.Causes {
-	kept := w.push.Latest(past.Now(), func(s *messages.Step) bool { return s.Is == messages.Keeps && s.Number == number })
+	kept := w.push.Kept(number, past.Now())
 	if kept == nil || w.All[number].Fate != messages.Waiting {
 		return nil
 	}
@@ -175,7 +173,7 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 	came := w.came(past, number)
 	if came == 0 {
 		causes := w.push.Unreached(past, number, producer, w.broker(), m.Sent, now)
-		if waits := past.Last(nil, lab.Noted(w.broker(), noteWaits)); w.stuck > 0 && causes[0].Causes == nil {
+		if waits := past.Last(nil, lab.Noted(w.broker(), noteWaits)); w.stuck > 0 && !causes.Explained() {
 			return lab.At(0, "the broker takes nothing more for now", "代理暂时不再接收消息").Because(past.Event(waits))
 		}
 		return lab.All(causes, lab.If(!w.plan.receipts && messages.Severed(w.net, producer, w.broker(), m.Sent, now),
@@ -189,15 +187,10 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 		if queue > 0 {
 			all = b.Subscriber(subscriberName(queue-1), durableName)
 		}
-		for _, held := range all {
-			if n, ok := w.Number(held.Body); ok && n == number {
-				q.Held, q.Given = true, held.Given
-				break
-			}
-			if !held.Given {
-				q.Ahead++
-			}
-		}
+		q.Locate(len(all), func(i int) (is, given bool) {
+			n, ok := w.Number(all[i].Body)
+			return ok && n == number, all[i].Given
+		})
 	}
 	if causes := w.push.Unworked(past, number, q); causes != nil {
 		return lab.All(causes, w.swept(past, number, queue))
@@ -210,7 +203,7 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 
 // came is when the broker last took a message; 0 if it has not.
 func (w *world) came(past *lab.Past, number int) sim.Time {
-	if kept := w.push.Latest(past.Now(), func(s *messages.Step) bool { return s.Is == messages.Keeps && s.Number == number }); kept != nil {
+	if kept := w.push.Kept(number, past.Now()); kept != nil {
 		return kept.At
 	}
 	if w.plan.consumers > 0 || w.stuck > 0 && w.All[number].Fate == messages.Waiting {
@@ -239,7 +232,7 @@ func (w *world) swept(past *lab.Past, number, queue int) lab.Causes {
 	if freed == nil || w.plan.ack != stomp.AckClient {
 		return nil
 	}
-	sweeps := past.Last(nil, func(e *sim.Event) bool { return e.At <= freed.At && lab.Noted(freed.Peer, noteSweeps)(e) })
+	sweeps := past.Last(nil, lab.During(0, freed.At, lab.Noted(freed.Peer, noteSweeps)))
 	return lab.At(freed.At, "the broker counts #%d as consumed, and forgets it", "代理把 #%d 算作已消费，删掉了它", number).OnlyBecause(past.Event(sweeps))
 }
 
@@ -300,7 +293,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteReturned:
 		for queue := range 1 + w.plan.subscribers { // it may be in several: the one whose consumer has gone
 			if w.push.Step(messages.Frees, number, queue, e.At) == nil {
-				if causes := w.push.Returned(past, number, queue, w.takers(queue), e.At); causes != nil && causes[0].Causes != nil {
+				if causes := w.push.Returned(past, number, queue, w.takers(queue), e.At); causes.Explained() {
 					return causes
 				}
 			}

@@ -49,8 +49,7 @@ func (w *world) client(node sim.NodeID) messages.Client {
 
 // last is the last of these notes about an order before an event, or of all if that is nil.
 func last(past *lab.Past, before *sim.Event, order int, codes ...uint16) *sim.Event {
-	is := lab.Noted(sim.Nobody, codes...)
-	return past.Last(before, func(e *sim.Event) bool { return is(e) && orders.Noted(e) == order })
+	return past.Last(before, orders.About(sim.Nobody, order, codes...))
 }
 
 // whyOrder is why the order with a number has its fate.
@@ -79,7 +78,7 @@ func (w *world) whyWaits(past *lab.Past, n int) lab.Causes {
 	o, now := &w.book.All[n], past.Now()
 	customer, call := sim.NodeID(o.Client), last(past, nil, n, notePlaces, noteAgain)
 	if call == nil || w.state(customer) == orders.Waits && len(w.node(customer).find(serviceShop)) == 0 {
-		return lab.Or(w.unfound(past, customer, now), w.unfound(past, customer, o.Begun), past.Stopped(customer, now, now))
+		return lab.Or(w.unfound(past, customer, now), w.unfound(past, customer, o.Begun), past.StoppedNow(customer))
 	}
 	shop := sim.NodeID(call.Value >> 32)
 	causes := lab.At(call.At, "%s calls %s, and has no answer yet", "%s 调用 %s，还没有得到应答", w.net.Name(customer), w.net.Name(shop)).
@@ -102,7 +101,7 @@ func (w *world) atShop(past *lab.Past, node sim.NodeID, n int) lab.Causes {
 		return lab.At(wrote.At, "%s has written #%d, and waits for the queue to confirm it", "%s 已经写出 #%d，在等队列确认", name, n+1).Because(w.push.Hindered(past, node, w.queue(), wrote.At, now))
 	}
 	if s.jobs[i].until > now || w.net.Paused(node) {
-		return lab.At(0, "%s is still at work on #%d", "%s 还在处理 #%d", name, n+1).Because(lab.Or(past.Stopped(node, now, now), past.Setting("work")))
+		return messages.AtWork(0, name, n+1).Because(lab.Or(past.StoppedNow(node), past.Setting("work")))
 	}
 	return lab.At(0, "%s cannot write #%d into the queue", "%s 没法把 #%d 写进队列", name, n+1).Because(w.push.Apart(past, node))
 }
@@ -113,15 +112,9 @@ func (w *world) whyUnpacked(past *lab.Past, n int) lab.Causes {
 	if kept := w.push.Step(messages.Keeps, n+1, 0, now); kept != nil {
 		q := messages.Queue{Broker: w.queue(), Consumers: []sim.NodeID{w.warehouse()}}
 		if broker := w.trade(w.queue()).(*queue).broker; broker != nil {
-			for _, held := range broker.Queue(queueName) {
-				if w.written(held.Body) == n {
-					q.Held, q.Given = true, held.Given && w.net.Up(w.queue())
-					break
-				}
-				if !held.Given {
-					q.Ahead++
-				}
-			}
+			all := broker.Queue(queueName)
+			q.Locate(len(all), func(i int) (is, given bool) { return w.written(all[i].Body) == n, all[i].Given })
+			q.Given = q.Given && w.net.Up(w.queue())
 		}
 		if causes := w.push.Unworked(past, n+1, q); causes != nil {
 			return causes
@@ -214,7 +207,7 @@ func (w *world) whyOrderNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
 		}
 		return past.Event(past.Last(e, func(b *sim.Event) bool { return lab.Noted(e.Node, noteTakes)(b) && b.Value == e.Value }))
 	case noteKeeps:
-		if start := past.Find(e.Cause); start != nil && start.Kind == sim.KindStart {
+		if start := past.Step(e); start.Kind == sim.KindStart {
 			return lab.At(e.At, "it finds it there, and no ACK for it", "它在磁盘上找到了这份订单，却没有对应的确认").Because(past.Told(start))
 		}
 		return past.Event(last(past, e, n, noteWrites))
@@ -254,9 +247,7 @@ func (w *world) delivered(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	keeps := w.push.Steps(messages.Keeps, n+1, 0, got.At)
 	if gets := w.push.Steps(messages.Gets, n+1, 0, got.At); len(gets) > 1 && len(keeps) >= len(gets) {
 		kept := keeps[len(gets)-1]
-		second := past.Last(e, func(b *sim.Event) bool {
-			return b.At <= kept.At && lab.Noted(sim.Nobody, noteWrites)(b) && orders.Noted(b) == n
-		})
+		second := past.Last(e, lab.During(0, kept.At, orders.About(sim.Nobody, n, noteWrites)))
 		if second == nil {
 			return nil
 		}

@@ -120,7 +120,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 	case c != nil:
 		return orders.Rests(past, w.pairs[c.member].finished)
 	case r != nil && r.knows:
-		if came := past.Last(nil, func(e *sim.Event) bool { return e.Kind == sim.KindDeliver && e.Node == node }); came != nil {
+		if came := past.Last(nil, lab.OfKind(node, sim.KindDeliver)); came != nil {
 			return w.reading(past, came)
 		}
 	case r != nil:
@@ -139,11 +139,12 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		result = codec.Wrong
 	}
 	var first *sim.Event
-	past.Last(nil, func(e *sim.Event) bool {
-		if lab.Noted(sim.Nobody, noteReads)(e) && codec.Result(e.Value) == result && (first == nil || e.At < first.At || e.Node < first.Node) {
+	reads := lab.Noted(sim.Nobody, noteReads)
+	w.net.Journal.Walk(func(e *sim.Event) bool {
+		if reads(e) && codec.Result(e.Value) == result && (first == nil || e.At < first.At || e.Node < first.Node) {
 			first = e
 		}
-		return false
+		return true
 	})
 	return past.Event(first)
 }

@@ -18,7 +18,7 @@ type miss struct {
 }
 
 func (w *world) reasons() lab.Reasons {
-	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+	return lab.Reasons{Event: orders.OfNotes(w.whyNote), Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
 }
 
 // call is one that a consumer has made, as it stands at an instant.
@@ -30,7 +30,7 @@ func (w *world) call(past *lab.Past, o openCall, until sim.Time) *orders.Call {
 	if refused := c.First(orders.About(c.Server, o.order, noteRefuses)); refused != nil && c.Began == nil {
 		c.Began, c.Done = refused, refused
 	}
-	if w.plan.queue > 0 && w.working(past, c.Server, min(o.sent+w.plan.link.Delay, until)) >= w.plan.threads {
+	if w.plan.queue > 0 && w.working(c.Server, min(o.sent+w.plan.link.Delay, until)) >= w.plan.threads {
 		c.Queued = lab.At(0, "%s waits in the queue of %s, whose threads are all busy", "%s 在 %s 的等待队列里：线程都在忙", orders.Name(o.order), w.net.Name(c.Server)).
 			Because(past.Setting("threads"), c.Work)
 		if came := o.sent + w.plan.link.Delay; came <= until && c.Held(c.Client, c.Server, o.sent, came) == nil {
@@ -41,8 +41,8 @@ func (w *world) call(past *lab.Past, o openCall, until sim.Time) *orders.Call {
 }
 
 // working is how many threads of a provider were at work at an instant.
-func (w *world) working(past *lab.Past, provider sim.NodeID, at sim.Time) (n int) {
-	past.Last(nil, func(e *sim.Event) bool {
+func (w *world) working(provider sim.NodeID, at sim.Time) (n int) {
+	w.net.Journal.Walk(func(e *sim.Event) bool {
 		switch {
 		case e.Node != provider || e.At > at:
 		case e.Kind == sim.KindNote && e.Code == noteStarts:
@@ -50,9 +50,9 @@ func (w *world) working(past *lab.Past, provider sim.NodeID, at sim.Time) (n int
 		case e.Kind == sim.KindNote && e.Code != noteRefuses:
 			n--
 		case e.Kind == sim.KindStart:
-			return true
+			return false
 		}
-		return false
+		return true
 	})
 	return n
 }
@@ -101,11 +101,7 @@ func (w *world) strategy(past *lab.Past) lab.Causes {
 	return past.Setting("retries")
 }
 
-func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
-	n := orders.Noted(e)
-	if e.Kind != sim.KindNote || n < 0 {
-		return nil
-	}
+func (w *world) whyNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	switch e.Code {
 	case noteOrders:
 		return orders.Next(past, e)
@@ -113,7 +109,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		if causes := w.missed(past, n, e.Cause); causes != nil {
 			return lab.All(causes, w.strategy(past))
 		}
-		if knows := w.knows(past, e.Node, e); knows == nil || knows.Value == 0 {
+		if knows := past.LastInLife(e, e.Node, noteKnows); knows == nil || knows.Value == 0 {
 			return lab.At(e.At, "it has no provider to ask", "它没有服务提供者可以调用").Because(w.alone(past, e.Node, e, e.At))
 		}
 	case noteNobody:
@@ -121,7 +117,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteStray:
 		return w.stray(past, e, int(e.Value>>32))
 	case noteKnows:
-		if before := w.knows(past, e.Node, e); before != nil && before.Value > e.Value {
+		if before := past.LastInLife(e, e.Node, noteKnows); before != nil && before.Value > e.Value {
 			return w.shrunk(past, e)
 		}
 		return past.Event(past.Last(e, lab.Noted(sim.Nobody, noteListed)))
@@ -134,7 +130,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 			return lab.At(e.At, "%s has waited in the queue, and a thread is free now", "%s 一直在排队，现在有线程空出来了", orders.Name(n)).Because(past.Setting("threads"))
 		}
 	case noteExecutes:
-		return orders.Worked(past, e, orders.Begun(past, e).At, n, w.work(past, e.Node))
+		return orders.Executed(past, e, w.work(past, e.Node))
 	case noteTwice:
 		if s := w.plan.cluster.Strategy; s == cluster.Forking || s == cluster.Broadcast {
 			return lab.At(0, "the consumer sends each order to several providers, and none knows of the others", "服务消费者把每份订单发给多个服务提供者，而它们互不知情").Because(past.Setting("cluster"))
@@ -152,18 +148,9 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	return nil
 }
 
-// knows is a consumer's last note about its list before an event, in that life.
-func (w *world) knows(past *lab.Past, consumer sim.NodeID, before *sim.Event) *sim.Event {
-	is := lab.Noted(consumer, noteKnows)
-	if e := past.Last(before, func(e *sim.Event) bool { return is(e) || e.Kind == sim.KindStart && e.Node == consumer }); e != nil && is(e) {
-		return e
-	}
-	return nil
-}
-
 // alone is why a consumer's list is empty.
 func (w *world) alone(past *lab.Past, consumer sim.NodeID, before *sim.Event, at sim.Time) lab.Causes {
-	if knows := w.knows(past, consumer, before); knows != nil {
+	if knows := past.LastInLife(before, consumer, noteKnows); knows != nil {
 		return lab.All(past.Event(knows), lab.At(knows.At, "it believes an empty list", "它相信了空列表").Because(past.Setting("protect")))
 	}
 	causes := past.Silence(consumer, w.registryID(), at)
@@ -191,7 +178,7 @@ func (w *world) shrunk(past *lab.Past, e *sim.Event) lab.Causes {
 
 // stray is why a consumer calls a provider that has left.
 func (w *world) stray(past *lab.Past, e *sim.Event, provider int) lab.Causes {
-	left := lastOrder(past, w.provider(provider), e)
+	left := past.Last(e, lab.OfKind(w.provider(provider), sim.KindOrder))
 	if left == nil {
 		return nil
 	}
@@ -200,17 +187,12 @@ func (w *world) stray(past *lab.Past, e *sim.Event, provider int) lab.Causes {
 		return lab.All(past.Told(left), lab.At(0, "the registry has not heard of it", "注册中心还不知道这件事").OnlyBecause(past.Between(w.provider(provider), w.registryID(), left.At, e.At)))
 	}
 	causes := past.Between(e.Node, w.registryID(), off.At, e.At)
-	if knows := w.knows(past, e.Node, e); w.plan.cluster.KeepWhenEmpty && knows != nil && knows.Value == 1 {
+	if knows := past.LastInLife(e, e.Node, noteKnows); w.plan.cluster.KeepWhenEmpty && knows != nil && knows.Value == 1 {
 		causes = lab.All(causes, past.Setting("protect"))
 	} else if !w.plan.watch {
 		causes = lab.All(causes, lab.At(0, "it learns of changes only when it asks", "它只有去查询时才得知变化").Because(past.Setting("follow"), past.Setting("refresh")))
 	}
 	return lab.All(past.Told(off).Because(past.Told(left)), lab.At(0, "%s still goes by its old list", "%s 用的还是旧列表", w.net.Name(e.Node)).Because(causes))
-}
-
-// lastOrder is the script's last order to a provider before an event, or of all.
-func lastOrder(past *lab.Past, provider sim.NodeID, before *sim.Event) *sim.Event {
-	return past.Last(before, func(e *sim.Event) bool { return e.Kind == sim.KindOrder && e.Node == provider })
 }
 
 func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
@@ -235,8 +217,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	if i := slices.IndexFunc(open, func(c openCall) bool { return c.order == n }); i >= 0 {
 		return lab.All(w.call(past, open[i], past.Now()).Unanswered(), past.Event(past.Last(nil, orders.About(sim.Nobody, n, noteElsewhere, noteRefused))))
 	}
-	causes := w.missed(past, n, 0)
-	return lab.At(0, "it is put aside, to be tried again later", "它被先放在一边，稍后再试").Because(causes, past.Setting("cluster"))
+	return lab.At(0, "it is put aside, to be tried again later", "它被先放在一边，稍后再试").Because(w.missed(past, n, 0), past.Setting("cluster"))
 }
 
 func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.Causes {
@@ -249,7 +230,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 	case state == orders.Apart && c != nil:
 		return w.alone(past, node, nil, now)
 	case state == orders.Apart && w.left[p.member] >= 0:
-		return past.Told(lastOrder(past, node, nil))
+		return past.Told(past.Last(nil, lab.OfKind(node, sim.KindOrder)))
 	case state == orders.Apart:
 		return lab.At(0, "the registry has not confirmed its registration", "注册中心还没有确认它的注册").Because(past.Silence(node, w.registryID(), now))
 	case c != nil:
@@ -257,7 +238,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 	case p != nil:
 		return orders.Unasked()
 	}
-	return lab.At(0, "the registry only keeps the list: calls do not pass through it", "注册中心只管列表，调用并不经过它")
+	return orders.KeepsList()
 }
 
 func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {

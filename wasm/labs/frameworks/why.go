@@ -7,25 +7,21 @@ import (
 )
 
 func (w *world) reasons() lab.Reasons {
-	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+	return lab.Reasons{Event: orders.OfNotes(w.whyNote), Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
 }
 
 // call is a lane's last attempt at an order before an event, or of all, as it stands at an instant.
 func (w *world) call(past *lab.Past, lane, order int, before *sim.Event, until sim.Time) *orders.Call {
 	c := &orders.Call{Way: orders.Way{Past: past, Link: w.plan.link}, Order: order, Client: sim.NodeID(lane), Server: w.server(lane),
 		Sent: w.lanes[lane].book.All[order].Begun, Until: until, Work: past.Setting("work")}
-	again := orders.About(c.Client, order, noteAgain)
-	if e := past.Last(before, func(e *sim.Event) bool { return again(e) && e.At <= until }); e != nil {
+	if e := past.Last(before, lab.During(0, until, orders.About(c.Client, order, noteAgain))); e != nil {
 		c.Sent = e.At
 	}
 	return c.Follow(noteStarts, noteExecutes, noteTwice)
 }
 
-func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
-	lane, n := int(e.Node)%len(frameworks), orders.Noted(e)
-	if e.Kind != sim.KindNote || n < 0 {
-		return nil
-	}
+func (w *world) whyNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
+	lane := int(e.Node) % len(frameworks)
 	client, server := sim.NodeID(lane), w.server(lane)
 	switch e.Code {
 	case noteOrders:
@@ -38,7 +34,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		return lab.At(e.At, "the connection ends before the answer comes", "应答还没到，连接就断了").OnlyBecause(orders.Broken(past, client, server, e))
 	case noteExecutes:
-		return orders.Worked(past, e, orders.Begun(past, e).At, n, past.Setting("work"))
+		return orders.Executed(past, e, past.Setting("work"))
 	case noteTwice:
 		return orders.Twice(past.Event(past.Last(orders.Begun(past, e), orders.About(client, n, noteAgain))))
 	case noteStops:

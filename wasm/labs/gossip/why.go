@@ -16,14 +16,14 @@ type hop struct {
 	from, to sim.NodeID
 }
 
-// hopOf is the packet on account of which a node noted something, and the event from which
-// on to look back for what its sender knew; nil if there was none, or it is forgotten.
+// hopOf is the packet that made a node note something, and its sending: what the sender knew
+// lies before that event. It is nil if no packet did, or the journal has forgotten it.
 func hopOf(past *lab.Past, note *sim.Event) (hop, *sim.Event) {
 	if note == nil {
 		return hop{}, nil
 	}
-	step := past.Find(note.Cause)
-	if step == nil || step.Kind != sim.KindDeliver {
+	step := past.Step(note)
+	if step.Kind != sim.KindDeliver {
 		return hop{}, nil
 	}
 	h := hop{step.At, step.Peer, step.Node}
@@ -69,8 +69,8 @@ type search struct {
 	since   sim.Time // what was lost before does not count
 }
 
-// astray are the copies for some nodes that are on their way, or else were lost: those for
-// the first of the nodes, and the latest of them.
+// astray tells of one copy for some nodes that is on its way, and of one that was lost. Of
+// several, that for the node which is named first counts.
 func (s search) astray(nodes ...sim.NodeID) (coming, lost lab.Causes) {
 	net := s.past.World().Net
 	rank := make(map[sim.NodeID]int, len(nodes)) // from 1; only looked up
@@ -87,7 +87,7 @@ func (s search) astray(nodes ...sim.NodeID) (coming, lost lab.Causes) {
 		return true
 	})
 	if from, to := net.Name(next.From), net.Name(next.To); next.ID != 0 && next.Why == sim.Alive {
-		coming = lab.At(next.Sent, "a copy from %s is still on its way to %s", "%s 发给 %s 的那一份还在路上", from, to).Because(stoppedNow(s.past, next.To))
+		coming = lab.At(next.Sent, "a copy from %s is still on its way to %s", "%s 发给 %s 的那一份还在路上", from, to).Because(s.past.StoppedNow(next.To))
 		if slices.ContainsFunc(net.FaultsBetween(next.From, next.To, next.Sent, next.Sent), func(a sim.Action) bool { return a.Verb() == "slow" }) {
 			coming = coming.Because(s.past.Between(next.From, next.To, next.Sent, next.Sent))
 		}
@@ -168,8 +168,7 @@ func cutOff(past *lab.Past, node sim.NodeID, has func(sim.NodeID) bool, asks boo
 	return lab.At(0, "%s is cut off from all that have it", "%s 与已经收到的节点全都不通", net.Name(node)).Because(past.Between(one, node, past.Now(), past.Now()))
 }
 
-// allStopped are the crashes and pauses of some nodes if none of them runs now, but for the
-// first two; nil if one does.
+// allStopped is why none of some nodes runs now, told of the first two; nil if one does.
 func allStopped(past *lab.Past, is func(sim.NodeID) bool) (causes lab.Causes) {
 	net := past.World().Net
 	for node := range sim.NodeID(net.Nodes()) {
@@ -178,17 +177,13 @@ func allStopped(past *lab.Past, is func(sim.NodeID) bool) (causes lab.Causes) {
 		case net.Up(node) && !net.Paused(node):
 			return nil
 		case len(causes) < 2:
-			causes = lab.All(causes, stoppedNow(past, node))
+			causes = lab.All(causes, past.StoppedNow(node))
 		}
 	}
 	return causes
 }
 
-func stoppedNow(past *lab.Past, node sim.NodeID) lab.Causes {
-	return past.Stopped(node, past.Now(), past.Now())
-}
-
-// firstNode is the first of which is says yes among those that have not crashed.
+// firstNode is the first node that is up and passes a test.
 func firstNode(net *sim.Network, is func(sim.NodeID) bool) (sim.NodeID, bool) {
 	for node := range sim.NodeID(net.Nodes()) {
 		if net.Up(node) && is(node) {

@@ -85,7 +85,11 @@ func (b *backed) unopposed(past *lab.Past, before *sim.Event) lab.Causes {
 	} else if ends := expires + sim.Time(r.Dormant); at >= ends {
 		keepers = lab.At(ends, "those that kept it dormant forget it, too", "保管节点也把它忘掉了").Because(past.Setting("tau2"))
 	}
-	return lab.All(lab.At(expires, "the death certificate expires", "死亡证书到期").Because(past.Setting("tau1")), keepers)
+	return lab.All(expiry(past, expires), keepers)
+}
+
+func expiry(past *lab.Past, at sim.Time) lab.Causes {
+	return lab.At(at, "the death certificate expires", "死亡证书到期").Because(past.Setting("tau1"))
 }
 
 func (b *backed) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
@@ -106,7 +110,7 @@ func (b *backed) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteReturns:
 		return lab.All(b.whyOld(past, e.Node, &sim.Event{ID: e.ID + 1, At: e.At}), b.unopposed(past, e))
 	case noteSleeps:
-		return lab.All(lab.At(e.At, "the death certificate expires", "死亡证书到期").Because(past.Setting("tau1")),
+		return lab.All(expiry(past, e.At),
 			lab.At(0, "it is one of the retention sites", "它是保管节点之一").Because(past.Setting("keepers")))
 	case noteAwakens:
 		if sent == nil {
@@ -124,7 +128,7 @@ func (b *backed) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		return causes
 	case noteQuiet:
-		if step := past.Find(e.Cause); sent != nil && uint8(step.Code) == kindVerdict {
+		if sent != nil && uint8(past.Step(e).Code) == kindVerdict {
 			return lab.At(e.At, "%s answers that it has heard already, and that is one useless contact too many", "%s 反馈说早就知道了，无效联系的次数满了", name(h.from)).Because(past.Setting("k"))
 		}
 	case noteSettledAll:
@@ -158,7 +162,7 @@ func (b *backed) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Caus
 
 // whyLacks is why what was written or deleted last has not come to a node.
 func (b *backed) whyLacks(past *lab.Past, node sim.NodeID) lab.Causes {
-	if stopped := stoppedNow(past, node); stopped != nil {
+	if stopped := past.StoppedNow(node); stopped != nil {
 		return stopped
 	}
 	has := func(other sim.NodeID) bool {
@@ -168,11 +172,9 @@ func (b *backed) whyLacks(past *lab.Past, node sim.NodeID) lab.Causes {
 	if cancels := past.Last(nil, lab.Noted(node, noteCancels)); cancels != nil && cancels.At >= b.ordered {
 		return past.Event(cancels)
 	}
-	if stopped := allStopped(past, has); stopped != nil {
-		return lab.At(0, "no running node has it", "运行中的节点都没有它").Because(stopped)
-	}
-	if _, kept := firstNode(past.World().Net, has); !kept {
-		return lab.At(0, "no running node has it", "运行中的节点都没有它").Because(past.Event(past.Last(nil, lab.Noted(sim.Nobody, noteCancels))))
+	stopped := allStopped(past, has)
+	if _, kept := firstNode(past.World().Net, has); !kept || stopped != nil {
+		return lab.At(0, "no running node has it", "运行中的节点都没有它").Because(lab.Or(stopped, past.Event(past.Last(nil, lab.Noted(sim.Nobody, noteCancels)))))
 	}
 	s := search{past, func(kind uint8, payload []byte) bool {
 		return (kind == kindRumor || kind == kindAnswer) && versionIn(payload, theKey) == b.latest

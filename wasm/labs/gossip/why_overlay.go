@@ -29,7 +29,7 @@ func (m *multicast) firstMissed(node sim.NodeID) (id int) {
 	return id
 }
 
-// gets tells the notes with which a node, or anybody, comes to have a message.
+// gets is the test for the notes with which a node, or anybody, comes to have a message.
 func gets(node sim.NodeID, id int) func(*sim.Event) bool {
 	is := lab.Noted(node, noteSends, noteHears)
 	return func(e *sim.Event) bool {
@@ -71,7 +71,7 @@ func (m *multicast) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.C
 	case state == stateOutside:
 		return lab.At(0, "the messages are for the first members only", "消息只发给排在前面的成员").Because(past.Setting("group"))
 	case m.messages == 0:
-		return lab.At(0, "the source has sent nothing yet", "源头还没有发过消息").Because(stoppedNow(past, 0))
+		return lab.At(0, "the source has sent nothing yet", "源头还没有发过消息").Because(past.StoppedNow(0))
 	case state == stateHeard:
 		return m.wayOf(past, past.Last(nil, gets(node, m.messages-1)), m.messages-1)
 	}
@@ -100,7 +100,7 @@ func (m *multicast) whyLacks(past *lab.Past, node sim.NodeID, id int) lab.Causes
 	if had := past.Last(nil, gets(node, id)); had != nil {
 		return lacks.Because(lab.At(had.At, "%s hears it, but keeps it only in memory", "%s 听到过，但只记在内存里", name).Because(past.LastCrash(node, past.Now())))
 	}
-	if stopped := stoppedNow(past, node); stopped != nil {
+	if stopped := past.StoppedNow(node); stopped != nil {
 		return lacks.Because(stopped)
 	}
 	s := search{past, func(_ uint8, payload []byte) bool {

@@ -113,7 +113,7 @@ func (p *population) whyRemoved(past *lab.Past, note *sim.Event) lab.Causes {
 
 // whyDeaf is why a site has not heard.
 func (p *population) whyDeaf(past *lab.Past, node sim.NodeID) lab.Causes {
-	if stopped := stoppedNow(past, node); stopped != nil {
+	if stopped := past.StoppedNow(node); stopped != nil {
 		return stopped
 	}
 	name, c := p.net.Name(node), &p.config
@@ -122,7 +122,7 @@ func (p *population) whyDeaf(past *lab.Past, node sim.NodeID) lab.Causes {
 	if crash := past.LastCrash(node, past.Now()); crash != nil {
 		if heard := past.Last(nil, lab.Noted(node, noteHeard)); heard != nil {
 			forgot, s.since = lab.At(heard.At, "%s hears it, but keeps it only in memory", "%s 听到过，但只记在内存里", name).Because(crash), heard.At
-		} else if past.Find(1) == nil {
+		} else if !past.Whole() {
 			forgot = lab.At(0, "%s has come back knowing nothing", "%s 重启后什么都不记得", name).Because(crash)
 		}
 	}
@@ -194,7 +194,7 @@ func (p *population) stuckInViews(s search, node sim.NodeID) lab.Causes {
 		from, to := p.net.Name(h.from), p.net.Name(h.to)
 		switch {
 		case coming == nil && p.is(gossip.Infective)(h.from) && !p.hasPassed(h):
-			coming = lab.At(0, "%s spreads it, and has not come to %s yet", "%s 正在传播，还没轮到 %s", from, to).Because(stoppedNow(past, h.from))
+			coming = lab.At(0, "%s spreads it, and has not come to %s yet", "%s 正在传播，还没轮到 %s", from, to).Because(past.StoppedNow(h.from))
 		case stuck == nil && !p.knows(h.from):
 			stuck = lab.At(0, "%s, which knows %s, has forgotten the news", "认识 %[2]s 的 %[1]s 已经忘了消息", from, to).Because(past.LastCrash(h.from, past.Now()))
 		}
@@ -244,7 +244,7 @@ func (p *population) whySilent(past *lab.Past) lab.Causes {
 
 // whySpreads is why a site has not lost interest.
 func (p *population) whySpreads(past *lab.Past, node sim.NodeID) lab.Causes {
-	causes, name := stoppedNow(past, node), p.net.Name(node)
+	causes, name := past.StoppedNow(node), p.net.Name(node)
 	last := past.Last(nil, func(e *sim.Event) bool {
 		return (e.Kind == sim.KindDrop || e.Kind == sim.KindDeliver) && (e.Node == node || e.Peer == node)
 	})

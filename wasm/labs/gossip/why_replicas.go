@@ -87,7 +87,7 @@ func (r *replicas) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Ca
 	switch note := past.Last(nil, lab.Noted(node, noteCurrent, noteWrite)); {
 	case note != nil && note.Code == noteCurrent:
 		return past.WhyEvent(note)
-	case note != nil || past.Find(1) == nil:
+	case note != nil || !past.Whole():
 		return past.Event(note)
 	}
 	return lab.At(0, "nothing has been written since the run began", "运行开始以来还没有写入过")
@@ -108,7 +108,7 @@ func (r *replicas) whyLacks(past *lab.Past, node sim.NodeID, key int, v gossip.V
 		s.since = write.At
 	}
 	_, kept := firstNode(net, has)
-	switch stopped := stoppedNow(past, node); {
+	switch stopped := past.StoppedNow(node); {
 	case c.noTies && mine.Counter == v.Counter:
 		return lacks.Because(lab.At(0, "its own value has the same counter: neither counts as newer, so it keeps its own", "它自己的值计数相同，分不出新旧，于是守着自己的").
 			Because(past.Told(wrote(mine)), past.Told(write), past.Setting("tiebreak")))

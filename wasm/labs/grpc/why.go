@@ -9,7 +9,7 @@ import (
 )
 
 func (w *world) reasons() lab.Reasons {
-	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+	return lab.Reasons{Event: orders.OfNotes(w.whyNote), Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
 }
 
 // call is the one at a place of the history, as it stands at an instant.
@@ -43,12 +43,9 @@ func (w *world) reads(past *lab.Past, client sim.NodeID, place int) lab.Causes {
 	return lab.At(0, "%s is still reading what has come of %s", "%s 还在读 %s 已收到的消息", w.net.Name(client), orders.Name(place)).Because(past.Setting("read"))
 }
 
-// whyEvent: the notes about connections have a server's number where the others have a call's place.
-func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
-	n := orders.Noted(e)
-	if e.Kind != sim.KindNote || n < 0 {
-		return nil
-	}
+// whyNote is why a node says something. n is a call's place in the history, or, in the notes
+// about connections, a server's number.
+func (w *world) whyNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	switch e.Code {
 	case noteCalls:
 		return orders.Next(past, e)
@@ -100,7 +97,7 @@ func (w *world) whyEnds(past *lab.Past, e *sim.Event, place int) lab.Causes {
 		if end := past.First(nil, func(f *sim.Event) bool { return ends(f) && f.Cause == e.Cause }); end != nil {
 			return past.Event(end)
 		}
-		return past.Event(past.Last(e, func(f *sim.Event) bool { return ends(f) && f.At >= r.begun }))
+		return past.Event(past.Last(e, lab.During(r.begun, e.At, ends)))
 	}
 	return past.Event(past.Last(e, orders.About(sim.Nobody, place, noteServed)))
 }
@@ -125,8 +122,7 @@ func (w *world) whyClosed(past *lab.Past, e *sim.Event, member int) lab.Causes {
 
 // closing is the note since which a server takes no connections, before an event or now.
 func (w *world) closing(past *lab.Past, server sim.NodeID, before *sim.Event) *sim.Event {
-	is := lab.Noted(server, noteShuts, noteOpens)
-	if e := past.Last(before, func(e *sim.Event) bool { return is(e) || e.Kind == sim.KindStart && e.Node == server }); e != nil && is(e) && e.Code == noteShuts {
+	if e := past.LastInLife(before, server, noteShuts, noteOpens); e != nil && e.Code == noteShuts {
 		return e
 	}
 	return nil
@@ -215,7 +211,7 @@ func (w *world) pace(past *lab.Past, place int) lab.Causes {
 	return past.Setting("read")
 }
 
-// whyCheck leaves the others to the call that they name.
+// whyCheck knows two checks. The others name a call, whose fate lab.Past explains.
 func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	switch {
 	case name == "nobody-hangs" && w.hangs() > 0:

@@ -63,7 +63,7 @@ func (w *cluster) noted(node sim.NodeID, codes ...uint16) func(*sim.Event) bool 
 	return func(e *sim.Event) bool { return is(e) && e.Node >= w.first && e.Node < end }
 }
 
-// ofPartition tells a node's notes about a partition, or anybody's.
+// ofPartition is the test for a node's notes about a partition, or anybody's.
 func (w *cluster) ofPartition(p partitionID, node sim.NodeID, codes ...uint16) func(*sim.Event) bool {
 	is := w.noted(node, codes...)
 	return func(e *sim.Event) bool {

@@ -99,17 +99,17 @@ func (w *cluster) whyAgain(past *lab.Past, e *sim.Event) lab.Causes {
 	return lab.All(
 		lab.At(first.At, "%s has worked on #%d, but no commit of that reaches the broker", "%s 处理完了 #%d，但这个进度没有提交到代理", name, number).
 			Because(w.apart(past, first.Node, began, e.At), past.Setting("commit")),
-		w.resumes(past, e, "%s goes on from the last offset that was committed", "%s 从最后提交的偏移量接着读"))
+		w.resumes(past, e))
 }
 
 // resumes says how the consumer of a note has begun with the record's partition, and why it had to.
-func (w *cluster) resumes(past *lab.Past, e *sim.Event, en, zh string) lab.Causes {
+func (w *cluster) resumes(past *lab.Past, e *sim.Event) lab.Causes {
 	number, partition, _ := unpack(e.Value)
 	assigned := past.Last(e, w.ofPartition(partitionID{w.history.All[number].Topic, partition}, e.Node, noteAssigned))
 	if assigned == nil {
 		return nil
 	}
-	return lab.At(assigned.At, en, zh, w.net.Name(e.Node)).Because(past.WhyEvent(assigned))
+	return lab.At(assigned.At, "%s goes on from the last offset that was committed", "%s 从最后提交的偏移量接着读", w.net.Name(e.Node)).Because(past.WhyEvent(assigned))
 }
 
 // whyUnread is why a group has not worked on a record that was written.
@@ -167,9 +167,7 @@ func (w *cluster) whyMissed(past *lab.Past, at write, subscriber sim.NodeID) lab
 	if note == nil || w.plan.fresh == nil || !w.plan.fresh(int(subscriber-w.consumerID(0))) {
 		return nil
 	}
-	back := past.First(note, func(e *sim.Event) bool {
-		return e.Node == subscriber && (e.Kind == sim.KindStart || e.Kind == sim.KindOrder)
-	})
+	back := past.First(note, lab.OfKind(subscriber, sim.KindStart, sim.KindOrder))
 	if back == nil {
 		return nil
 	}

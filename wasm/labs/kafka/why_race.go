@@ -49,5 +49,5 @@ func (r *race) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes
 	case r.state(node) == stateIdle:
 		return lab.At(0, "its disk has done all that it was given", "交给磁盘的事都做完了")
 	}
-	return past.Event(past.Last(nil, func(e *sim.Event) bool { return e.Node == node && e.Kind == sim.KindDevice }))
+	return past.Event(past.Last(nil, lab.OfKind(node, sim.KindDevice)))
 }

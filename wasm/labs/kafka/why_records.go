@@ -52,7 +52,7 @@ func (w *cluster) whyRecord(past *lab.Past, number int) lab.Causes {
 	return past.Event(past.Last(nil, w.ofRecord(number, noteRead)))
 }
 
-// ofRecord tells anybody's notes about a record.
+// ofRecord is the test for anybody's notes about a record.
 func (w *cluster) ofRecord(number int, codes ...uint16) func(*sim.Event) bool {
 	is := w.noted(sim.Nobody, codes...)
 	return func(e *sim.Event) bool { return is(e) && int(e.Value>>32) == number }
@@ -220,8 +220,7 @@ func (w *cluster) hinderedAt(past *lab.Past, number int, part int32, until sim.T
 	m, producer := &w.history.All[number], w.producerOf(number)
 	at := partitionID{m.Topic, part}
 	last := func(codes ...uint16) *sim.Event {
-		is := w.ofPartition(at, sim.Nobody, codes...)
-		return past.Last(nil, func(e *sim.Event) bool { return e.At <= until && is(e) })
+		return past.Last(nil, lab.During(0, until, w.ofPartition(at, sim.Nobody, codes...)))
 	}
 	leader, _ := w.leader(w.plan.topics[m.Topic], part)
 	switch refused, leads := last(noteRefused, noteAppended), last(noteLeads); {
@@ -284,9 +283,7 @@ func (w *cluster) uncommitted(past *lab.Past, at write, leader *brokerNode, stat
 func (w *cluster) whyAborted(past *lab.Past, number int) lab.Causes {
 	m, producer := &w.history.All[number], w.producerOf(number)
 	causes := past.Stopped(producer, m.Sent, m.Settled)
-	if order := past.Last(nil, func(e *sim.Event) bool {
-		return e.Kind == sim.KindOrder && e.Node == producer && e.At >= m.Sent && e.At <= m.Settled
-	}); causes == nil && order != nil {
+	if order := past.Last(nil, lab.During(m.Sent, m.Settled, lab.OfKind(producer, sim.KindOrder))); causes == nil && order != nil {
 		causes = past.Told(order)
 	} else if causes == nil && w.plan.aborts > 0 {
 		causes = past.Setting("aborts")

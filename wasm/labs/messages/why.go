@@ -21,11 +21,18 @@ func Setting(past *lab.Past, name string) lab.Causes {
 	return set
 }
 
+// About is the test for the notes about a message by the nodes from first to before end:
+// other systems may share the network, and their notes the codes.
+func About(first, end sim.NodeID, number int, codes ...uint16) func(*sim.Event) bool {
+	is := lab.Noted(sim.Nobody, codes...)
+	return func(e *sim.Event) bool {
+		return is(e) && int(int32(e.Value)) == number && e.Node >= first && e.Node < end
+	}
+}
+
 // Crash is a node's first from one instant until another; nil if there is none.
 func Crash(past *lab.Past, node sim.NodeID, from, until sim.Time) *sim.Event {
-	return past.First(nil, func(e *sim.Event) bool {
-		return e.Kind == sim.KindCrash && e.Node == node && e.At >= from && e.At <= until
-	})
+	return past.First(nil, lab.During(from, until, lab.OfKind(node, sim.KindCrash)))
 }
 
 // Severed says whether a crash, a pause or a cut has parted two nodes at any instant from one until
@@ -35,9 +42,9 @@ func Severed(net *sim.Network, a, b sim.NodeID, from, until sim.Time) bool {
 	return slices.ContainsFunc(faults, func(f sim.Action) bool { return f.Verb() == "crash" || f.Verb() == "pause" || f.Verb() == "cut" })
 }
 
-// Started is when a node's life began that it has at an instant.
+// Started is when a node last started, until an instant.
 func Started(past *lab.Past, node sim.NodeID, at sim.Time) sim.Time {
-	if e := past.Last(nil, func(e *sim.Event) bool { return e.Kind == sim.KindStart && e.Node == node && e.At <= at }); e != nil {
+	if e := past.Last(nil, lab.During(0, at, lab.OfKind(node, sim.KindStart))); e != nil {
 		return e.At
 	}
 	return 0
@@ -45,7 +52,7 @@ func Started(past *lab.Past, node sim.NodeID, at sim.Time) sim.Time {
 
 // Ordered is the order of the script that an event follows at once; nil if it does not.
 func Ordered(past *lab.Past, e *sim.Event) lab.Causes {
-	if step := past.Find(e.Cause); step != nil && step.Kind == sim.KindOrder {
+	if step := past.Step(e); step.Kind == sim.KindOrder {
 		return past.Told(step)
 	}
 	return nil
@@ -72,6 +79,21 @@ func Progress(past *lab.Past, made, of int) lab.Causes {
 // Bad is why nobody can work on a message; a parameter makes some so.
 func Bad(past *lab.Past, number int, setting string) lab.Causes {
 	return lab.At(0, "#%d is one of the bad messages", "#%d 是一条无法处理的坏消息", number).Because(past.Setting(setting))
+}
+
+// OnItsWay says that a message has left for a node, and nothing has stopped it.
+func OnItsWay(sent sim.Time, number int, to string) lab.Causes {
+	return lab.At(sent, "#%d is on its way to %s", "#%d 正在去 %s 的路上", number, to)
+}
+
+// AtWork says that a node is not done with a message yet.
+func AtWork(since sim.Time, node string, number int) lab.Causes {
+	return lab.At(since, "%s is still at work on #%d", "%s 还在处理 #%d", node, number)
+}
+
+// Unfinished says that a crash has taken a message from the node that had got it.
+func Unfinished(past *lab.Past, got sim.Time, number int, crash *sim.Event) lab.Causes {
+	return lab.At(got, "%s gets #%d, and does not finish it", "%s 收到 #%d，却没有处理完", past.World().Net.Name(crash.Node), number).Because(past.Told(crash))
 }
 
 // Carries says whether an event is the sending, the arrival or the death of a packet in which

@@ -39,6 +39,31 @@ type Queue struct {
 	Ahead       int  // messages that wait before it
 }
 
+// Locate sets Held, Given and Ahead if the queue has the message asked about. It has so
+// many; at says of each, from the front on, whether it is that one and whether it is given out.
+func (q *Queue) Locate(count int, at func(i int) (is, given bool)) {
+	ahead := 0
+	for i := range count {
+		switch is, given := at(i); {
+		case is:
+			q.Held, q.Given, q.Ahead = true, given, ahead
+			return
+		case !given:
+			ahead++
+		}
+	}
+}
+
+// Kept is the last time until an instant that any queue took a message; nil if none has.
+func (p *Push) Kept(number int, until sim.Time) *Step {
+	return p.Latest(until, func(s *Step) bool { return s.Is == Keeps && s.Number == number })
+}
+
+// Queued puts such a step into words.
+func (p *Push) Queued(kept *Step) lab.Causes {
+	return lab.At(kept.At, "%s puts #%d into its queue", "%s 把 #%d 放进队列", p.Net.Name(kept.Node), kept.Number)
+}
+
 // Hindered is what has stood between a client and a broker from one instant until another,
 // by way of the broker to which it was connected.
 func (p *Push) Hindered(past *lab.Past, client, broker sim.NodeID, from, until sim.Time) lab.Causes {
@@ -82,15 +107,13 @@ func (p *Push) Closed(past *lab.Past, s *Step) lab.Causes {
 
 // left is an order that has made a client say good-bye.
 func left(past *lab.Past, client sim.NodeID, from, until sim.Time) lab.Causes {
-	return past.Told(past.Last(nil, func(e *sim.Event) bool {
-		return e.Kind == sim.KindOrder && e.Node == client && e.At >= from && e.At <= until
-	}))
+	return past.Told(past.Last(nil, lab.During(from, until, lab.OfKind(client, sim.KindOrder))))
 }
 
 // Apart is why a client has no connection now; nil if it has one.
 func (p *Push) Apart(past *lab.Past, node sim.NodeID) lab.Causes {
 	c, now, name := p.Client(node), past.Now(), p.Net.Name(node)
-	if stopped := past.Stopped(node, now, now); stopped != nil || c.Open {
+	if stopped := past.StoppedNow(node); stopped != nil || c.Open {
 		return stopped
 	}
 	if c.Comes > now {
@@ -116,7 +139,7 @@ func (p *Push) Unreached(past *lab.Past, number int, sender, broker sim.NodeID, 
 		causes = lab.Or(causes, p.Apart(past, sender), p.shut(past, broker, until))
 	}
 	if causes == nil {
-		return lab.At(sent, "#%d is on its way to %s", "#%d 正在去 %s 的路上", number, p.Net.Name(broker))
+		return OnItsWay(sent, number, p.Net.Name(broker))
 	}
 	return lab.At(sent, "#%d does not get from %s to %s", "#%d 没能从 %s 送到 %s", number, p.Net.Name(sender), p.Net.Name(broker)).Because(causes)
 }
@@ -137,7 +160,7 @@ func (p *Push) Unworked(past *lab.Past, number int, q Queue) lab.Causes {
 		if q.Ahead > 0 {
 			waits = lab.At(0, "#%d waits at %s, behind %d more", "#%d 在 %s 排队，前面还有 %d 条", number, broker, q.Ahead)
 		}
-		return waits.Because(lab.Or(past.Stopped(q.Broker, now, now), p.shut(past, q.Broker, now), p.Untaken(past, q)))
+		return waits.Because(lab.Or(past.StoppedNow(q.Broker), p.shut(past, q.Broker, now), p.Untaken(past, q)))
 	case give == nil || !q.Held && freed == nil:
 		return nil
 	}
@@ -145,8 +168,8 @@ func (p *Push) Unworked(past *lab.Past, number int, q Queue) lab.Causes {
 	switch {
 	case !broken:
 		return undone
-	case q.Held && past.Stopped(q.Broker, now, now) != nil:
-		return lab.All(undone, past.Stopped(q.Broker, now, now))
+	case q.Held && past.StoppedNow(q.Broker) != nil:
+		return lab.All(undone, past.StoppedNow(q.Broker))
 	case q.Held && p.Heartbeat == 0:
 		return lab.All(undone, lab.At(0, "%s waits for the acknowledgement: without heartbeats it misses nobody", "%s 一直在等确认：没有心跳，它发现不了对方已经不在", broker).Because(past.Setting("heartbeat")))
 	case q.Held && !slices.ContainsFunc(q.Consumers, func(node sim.NodeID) bool { return Severed(p.Net, node, q.Broker, give.At, now) }):
@@ -171,8 +194,7 @@ func (p *Push) inHand(past *lab.Past, node sim.NodeID, number int) lab.Causes {
 }
 
 func (p *Push) atWork(past *lab.Past, node sim.NodeID, number int) lab.Causes {
-	return lab.At(0, "%s is still at work on #%d", "%s 还在处理 #%d", p.Net.Name(node), number).
-		Because(lab.Or(past.Stopped(node, past.Now(), past.Now()), p.Client(node).Pace(past)))
+	return AtWork(0, p.Net.Name(node), number).Because(lab.Or(past.StoppedNow(node), p.Client(node).Pace(past)))
 }
 
 // Untaken is why a queue's consumers take nothing from it now.
@@ -202,8 +224,8 @@ func (p *Push) deaf(past *lab.Past, client, broker sim.NodeID) lab.Causes {
 		OnlyBecause(p.Hindered(past, client, broker, past.Now(), past.Now()))
 }
 
-// Undone is what has come of a message until an instant that a broker has sent to one of some
-// consumers and has no acknowledgement of. broken: more than time stands in its way.
+// Undone is why, until an instant, a broker has no acknowledgement of a message that it has
+// given to one of some consumers. broken says that a fault is to blame, and not only time.
 func (p *Push) Undone(past *lab.Past, give *Step, consumers []sim.NodeID, until sim.Time) (_ lab.Causes, broken bool) {
 	number, broker := give.Number, p.Net.Name(give.Node)
 	if give.Peer != sim.Nobody {
@@ -211,7 +233,7 @@ func (p *Push) Undone(past *lab.Past, give *Step, consumers []sim.NodeID, until 
 	}
 	if got := p.Step(Gets, number, give.Queue, until); got != nil && got.At >= give.At && slices.Contains(consumers, got.Node) {
 		causes := p.unacknowledged(past, got, give.Node, until)
-		return causes, causes[0].Causes != nil
+		return causes, causes.Explained()
 	}
 	var causes lab.Causes
 	for _, node := range consumers {
@@ -242,7 +264,7 @@ func (p *Push) unacknowledged(past *lab.Past, got *Step, broker sim.NodeID, unti
 	case done != nil:
 		return lab.At(done.At, "%s is done with #%d, but its acknowledgement does not reach %s", "%s 处理完了 #%d，确认却没有到达 %s", name, number, p.Net.Name(broker)).Because(lab.Or(causes, left(past, got.Node, got.At, until)))
 	case crash != nil:
-		return lab.At(got.At, "%s gets #%d, and does not finish it", "%s 收到 #%d，却没有处理完", name, number).Because(past.Told(crash))
+		return Unfinished(past, got.At, number, crash)
 	}
 	return lab.At(got.At, "%s gets #%d, and does not acknowledge it in time", "%s 收到 #%d，却没有及时确认", name, number).Because(lab.Or(causes, left(past, got.Node, got.At, until)))
 }
@@ -268,7 +290,7 @@ func (p *Push) Delivered(past *lab.Past, got *Step, sender sim.NodeID) lab.Cause
 	if len(gets) < 2 {
 		var kept lab.Causes
 		if len(keeps) > 0 {
-			kept = lab.At(keeps[0].At, "%s puts #%d into its queue", "%s 把 #%d 放进队列", p.Net.Name(keeps[0].Node), number)
+			kept = p.Queued(keeps[0])
 		}
 		return lab.At(got.At, "%s gets #%d from %s", "%[1]s 收到 %[3]s 推送的 #%[2]d", name, number, p.Net.Name(got.Peer)).Because(kept)
 	}

@@ -5,108 +5,24 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// Call is one attempt of a call, as far as it had come at an instant: from it all labs
-// about calls answer "why is there no answer?". What keeps its bytes is in why_way.go.
-type Call struct {
-	Way
-	Order          int
-	Client, Server sim.NodeID
-	Sent, Until    sim.Time
-	// Began and Done are when the server took it up, and answered; nil: not until then.
-	Began, Done *sim.Event
-	// Slack is how long a server needs anyway before it takes up what has come.
-	Slack sim.Time
-	// Work is why the server takes its time; Queued what keeps a request that has come from
-	// being taken up, and Unread an answer, as far as the lab knows.
-	Work, Queued, Unread lab.Causes
-	// Kept is why a request that is known to have come is not taken up: it goes before all faults.
-	Kept lab.Causes
-}
+// The answers to "why?" that all labs about calls give alike. Why a call has no answer is in
+// why_call.go, what keeps its bytes in why_way.go, why a connection ends in why_connection.go.
 
-// About tells a node's notes about an order, or anybody's: for Past.Last and Past.First.
+// About is lab.Noted for the notes about one order.
 func About(node sim.NodeID, order int, codes ...uint16) func(*sim.Event) bool {
 	is := lab.Noted(node, codes...)
 	return func(e *sim.Event) bool { return is(e) && Noted(e) == order }
 }
 
-// First is the first event of which is says yes, from when the call was sent until it is
-// looked at.
-func (c *Call) First(is func(*sim.Event) bool) *sim.Event {
-	return c.Past.First(nil, func(e *sim.Event) bool { return e.At >= c.Sent && e.At <= c.Until && is(e) })
-}
-
-// Follow finds Began and Done, of a server that says when it begins, and sets a timer then.
-func (c *Call) Follow(begins uint16, ends ...uint16) *Call {
-	if c.Began = c.First(About(c.Server, c.Order, begins)); c.Began != nil {
-		ended := About(c.Server, c.Order, ends...)
-		c.Done = c.First(func(e *sim.Event) bool { return ended(e) && c.Past.Step(e).Cause == c.Began.Cause })
-	}
-	return c
-}
-
-// Unanswered is why the client has no answer yet, and what lies in store for it.
-func (c *Call) Unanswered() lab.Causes {
-	causes := c.stands()
-	if c.Done != nil || c.cut(c.Client, c.Server, c.Sent) != nil || c.Past.Crashes(c.Client, c.Sent, c.Until) != nil {
-		return causes
-	}
-	return lab.All(causes, lab.At(0, "an answer would not get back now", "现在就算应答也送不回去").OnlyBecause(c.cut(c.Server, c.Client, c.Until)))
-}
-
-// stands is where the call is, and why there.
-func (c *Call) stands() lab.Causes {
-	name, server := Name(c.Order), c.name(c.Server)
-	switch crashed := c.Past.Crashes(c.Client, c.Sent, c.Until); {
-	case crashed != nil:
-		return lab.At(crashed[0].At, "nobody waits for %s any more", "已经没有人在等 %s 了", name).Because(crashed[:1])
-	case c.Began == nil && c.Kept != nil:
-		return c.Kept
-	case c.Began == nil:
-		return c.travels(lab.Say("the request for %s", "%s 的请求", name), c.Client, c.Server, c.Sent, c.Queued)
-	case c.Done != nil:
-		return c.travels(lab.Say("the answer to %s", "%s 的应答", name), c.Server, c.Client, c.Done.At, c.Unread)
-	}
-	if crashed := c.Past.Crashes(c.Server, c.Began.At, c.Until); crashed != nil {
-		return lab.At(c.Began.At, "%s begins %s, and never answers", "%s 开始处理 %s，却没能应答", server, name).Because(crashed[:1])
-	}
-	return lab.At(c.Began.At, "%s has begun %s, and is not done yet", "%s 已开始处理 %s，但还没做完", server, name).
-		Because(c.Work, c.Past.Stopped(c.Server, c.Began.At, c.Until))
-}
-
-// Overdue is why the client has no answer in time: also by what took time before.
-func (c *Call) Overdue() (causes lab.Causes) {
-	name, server := Name(c.Order), c.name(c.Server)
-	if c.Began != nil && c.Began.At-c.Sent > c.longest()+c.Slack {
-		causes = lab.At(c.Began.At, "%s gets to %s only after %v", "过了 %[3]v，%[1]s 才开始处理 %[2]s", server, name, c.Began.At-c.Sent).
-			OnlyBecause(c.Held(c.Client, c.Server, c.Sent, c.Began.At), c.Queued)
-	}
-	if c.Done != nil && c.Done.At > c.Began.At && c.Done.At+c.longest() >= c.Until { // too late for any answer
-		causes = lab.All(causes, Worked(c.Past, c.Done, c.Began.At, c.Order, c.Work))
-	}
-	return lab.All(causes, c.stands())
-}
-
-// TimedOut is why a client gives an attempt up, by the setting of this name.
-func (c *Call) TimedOut(setting string) lab.Causes {
-	return lab.At(c.Until, "%s has waited %v for the answer to %s, in vain", "%s 等了 %v，仍没有 %s 的应答", c.name(c.Client), c.Until-c.Sent, Name(c.Order)).
-		Because(c.Overdue(), c.Past.Setting(setting))
-}
-
-// travels is why a request or an answer has not been taken yet.
-func (c *Call) travels(what lab.Text, from, to sim.NodeID, sent sim.Time, there lab.Causes) lab.Causes {
-	switch held := c.Held(from, to, sent, c.Until); {
-	case held != nil:
-		return lab.At(sent, "%s is held up or lost on its way to %s", "%s在发往 %s 的路上受阻或丢失", what, c.name(to)).Because(held)
-	case there != nil && c.Until >= sent+c.Link.Delay:
-		return there
-	case c.Until <= sent+c.longest():
-		setting := "delay"
-		if c.Link.Jitter > c.Link.Delay {
-			setting = "jitter"
+// OfNotes makes a lab.Reasons.Event of what a lab knows about its notes. Other events, and
+// notes about orders from outside, are left to the journal.
+func OfNotes(why func(past *lab.Past, note *sim.Event, order int) lab.Causes) func(*lab.Past, *sim.Event) lab.Causes {
+	return func(past *lab.Past, e *sim.Event) lab.Causes {
+		if e.Kind != sim.KindNote || Noted(e) < 0 {
+			return nil
 		}
-		return lab.At(sent, "%s is still on its way to %s", "%s还在去 %s 的路上", what, c.name(to)).Because(c.Past.Setting(setting))
+		return why(past, e, Noted(e))
 	}
-	return lab.At(sent, "%s has not been taken by %s", "%s还没有被 %s 接收", what, c.name(to))
 }
 
 // Worked is why a server is done with an order at an event, and no sooner.
@@ -117,6 +33,11 @@ func Worked(past *lab.Past, done *sim.Event, began sim.Time, order int, work lab
 
 // Begun is the step in which the timer was set that has led to a note.
 func Begun(past *lab.Past, e *sim.Event) *sim.Event { return past.Step(past.Step(e)) }
+
+// Executed is Worked for a server's note that comes when the timer of its work runs out.
+func Executed(past *lab.Past, note *sim.Event, work lab.Causes) lab.Causes {
+	return Worked(past, note, Begun(past, note).At, Noted(note), work)
+}
 
 // Next is why a program makes a call; nil if the script has asked for it.
 func Next(past *lab.Past, e *sim.Event) lab.Causes {
@@ -139,6 +60,11 @@ func Unasked() lab.Causes {
 	return lab.At(0, "it works only when it is called, and has no call in hand", "它只在被调用时才工作，现在手上没有调用")
 }
 
+// KeepsList is why a registry has nothing to do.
+func KeepsList() lab.Causes {
+	return lab.At(0, "the registry only keeps the list: calls do not pass through it", "注册中心只管列表，调用并不经过它")
+}
+
 // Awaits is why a client waits, by what its call does.
 func Awaits(order int, since sim.Time, causes lab.Causes) lab.Causes {
 	return lab.At(since, "it waits for the answer to %s", "它在等 %s 的应答", Name(order)).Because(causes)
@@ -152,7 +78,7 @@ func Twice(again lab.Causes) lab.Causes {
 // Forgot is the crash by which a registry has lost its list, if it was started again after
 // one event, which may be nil, and before another.
 func Forgot(past *lab.Past, registry sim.NodeID, after, before *sim.Event) lab.Causes {
-	start := past.Last(before, func(e *sim.Event) bool { return e.Kind == sim.KindStart && e.Node == registry })
+	start := past.Last(before, lab.OfKind(registry, sim.KindStart))
 	if start == nil || start.Value == 0 || after != nil && after.ID > start.ID {
 		return nil
 	}

@@ -36,6 +36,11 @@ func (w Way) Held(from, to sim.NodeID, sent, until sim.Time) (causes lab.Causes)
 	return lab.All(causes, past.Stopped(to, min(sent+w.Link.Delay, until), until))
 }
 
+// HeldUp says so of a request or an answer, with what Held finds; nil if that finds nothing.
+func (w Way) HeldUp(what lab.Text, from, to sim.NodeID, sent, until sim.Time) lab.Causes {
+	return lab.At(sent, "%s is held up or lost on its way to %s", "%s在发往 %s 的路上受阻或丢失", what, w.name(to)).OnlyBecause(w.Held(from, to, sent, until))
+}
+
 // cut is what stops all messages in one direction at an instant.
 func (w Way) cut(from, to sim.NodeID, at sim.Time) lab.Causes {
 	if w.Datagrams {
@@ -62,7 +67,7 @@ func (w Way) Lost(from, to sim.NodeID, sent, until sim.Time) (first, last *sim.E
 			return e.At >= sent || !w.Datagrams
 		}
 		packet := w.Past.Step(e)
-		g, _ := segment(w.Past, packet)
+		g, _ := w.Past.Segment(packet)
 		has := func(h sim.Segment) bool { return g.SequenceNumber-h.SequenceNumber < uint32(len(h.Data)) }
 		switch syn := !w.Datagrams && g.Flags.Has(sim.SYN); {
 		case w.Port != 0 && g.SourcePort != w.Port && g.DestinationPort != w.Port:
@@ -78,65 +83,4 @@ func (w Way) Lost(from, to sim.NodeID, sent, until sim.Time) (first, last *sim.E
 		return true
 	})
 	return first, last
-}
-
-func segment(past *lab.Past, packet *sim.Event) (sim.Segment, bool) {
-	payload, _ := past.World().Net.Journal.Payload(packet.ID)
-	return sim.ParseSegment(payload)
-}
-
-// dialled is the client's last attempt to connect before an event, or of all.
-func dialled(past *lab.Past, client, server sim.NodeID, before *sim.Event) *sim.Event {
-	return past.Last(before, func(e *sim.Event) bool {
-		if e.Kind != sim.KindSend || e.Node != client || e.Peer != server {
-			return false
-		}
-		g, ok := segment(past, e)
-		return ok && g.Flags.Has(sim.SYN)
-	})
-}
-
-// Broken is the fault by which a client's connection has ended, at an event.
-func Broken(past *lab.Past, client, server sim.NodeID, e *sim.Event) lab.Causes {
-	dial := dialled(past, client, server, e)
-	if dial == nil {
-		return nil
-	}
-	if crashed := past.Crashes(server, dial.At, e.At); crashed != nil {
-		return lab.At(crashed[0].At, "%s loses its connections", "%s 上的连接都没有了", past.World().Net.Name(server)).Because(crashed[:1])
-	}
-	// A packet or two that were lost just before end no connection.
-	const patience = 3 * sim.Second
-	if silence := past.Silence(client, server, e.At); silence != nil && (silence[0].At == 0 || e.At-silence[0].At >= patience) {
-		return silence
-	}
-	return nil
-}
-
-// Dialling is why a client has no connection though it has asked for one since an event;
-// nil if it has not.
-func Dialling(past *lab.Past, client, server sim.NodeID, since *sim.Event) lab.Causes {
-	dial, net := dialled(past, client, server, nil), past.World().Net
-	if dial == nil || dial.ID < since.ID {
-		return nil
-	}
-	causes := past.Between(client, server, dial.At, past.Now())
-	if causes == nil {
-		causes = lab.At(0, "a handshake has to go there and back", "握手要一去一回").Because(past.Setting("delay"))
-	}
-	return lab.At(dial.At, "%s dials %s, and is not connected yet", "%s 正在连接 %s，还没有连上", net.Name(client), net.Name(server)).Because(causes)
-}
-
-// Unconnected is why a client has no connection since an event.
-func Unconnected(past *lab.Past, client, server sim.NodeID, since *sim.Event) lab.Causes {
-	dialling := Dialling(past, client, server, since)
-	switch {
-	case since.Kind == sim.KindNote:
-		return lab.All(past.Event(since), dialling)
-	case since.Kind != sim.KindStart:
-		return lab.All(lab.At(since.At, "its connection ends", "它的连接断了").Because(Broken(past, client, server, since)), dialling)
-	case dialling == nil:
-		return lab.At(since.At, "it has only just started, and has not dialled yet", "它刚启动，还没有发起连接")
-	}
-	return dialling
 }

@@ -120,7 +120,7 @@ func (w *world) whyMany(past *lab.Past) (causes lab.Causes) {
 	})
 	slices.SortStableFunc(types, func(a, b string) int { return counts[b] - counts[a] })
 	for _, kind := range types[:min(len(types), 3)] {
-		if past.Find(1) != nil {
+		if past.Whole() {
 			causes = lab.All(causes, lab.At(0, "%[2]d of them have the type %[1]s", "其中类型为 %s 的有 %d 条", kind, counts[kind]))
 		}
 	}
@@ -173,7 +173,7 @@ func (w *world) whyLacks(past *lab.Past, node sim.NodeID, number int) lab.Causes
 	if drop != nil {
 		return lab.All(w.lost(past, drop), lab.At(0, "no later message brings #%d to %s", "之后再没有消息把 #%d 带给 %s", number, name).Because(w.draft(past)))
 	}
-	if past.Find(1) == nil {
+	if !past.Whole() {
 		return nil
 	}
 	return lab.All(w.sends(w.asking(past, &w.ops[number-1])),

@@ -99,7 +99,7 @@ func (w *calls) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		if before := last(noteRan); before != nil {
 			return w.whyTwice(past, before, e, place)
 		}
-		return orders.Worked(past, e, orders.Begun(past, e).At, place, w.work(past, &w.history[place]))
+		return orders.Executed(past, e, w.work(past, &w.history[place]))
 	case noteReplies:
 		return past.Event(last(noteRan))
 	case noteRepeats, noteIgnores:
@@ -225,7 +225,7 @@ func (w *calls) unreturned(past *lab.Past, place int) lab.Causes {
 		return c.Unanswered()
 	}
 	if w.callers.Member(o.caller).tasks[o.task].step != suspended {
-		return lab.All(stubWorks(past, place), past.Stopped(client, now, now))
+		return lab.All(stubWorks(past, place), past.StoppedNow(client))
 	}
 	causes := c.Unanswered()
 	if forever := w.plan.client.TimeoutMicros == w.plan.client.MaxTimeoutMicros; forever && past.Between(client, c.Server, c.Sent, now) != nil {
@@ -270,7 +270,7 @@ func (w *calls) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 	return orders.Rests(past, w.progress[client.member].calls == w.plan.each*w.plan.tasks)
 }
 
-// whyCheck leaves the others to the call that they name.
+// whyCheck knows two checks. The others name a call, whose fate lab.Past explains.
 func (w *calls) whyCheck(past *lab.Past, name string) lab.Causes {
 	switch name {
 	case "returns":

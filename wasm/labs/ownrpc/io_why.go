@@ -55,14 +55,12 @@ func (w *ioWorld) crowded(past *lab.Past, t *ioTally, c ioCrowd) lab.Causes {
 
 // noRoom is why a server turns connections away.
 func (w *ioWorld) noRoom(past *lab.Past, t *ioTally) lab.Causes {
-	switch c := t.whenFull; {
-	case !c.noMemory:
+	c := t.whenFull
+	if !c.noMemory {
 		return lab.At(c.at, "its queue of connections is full", "排队的连接已达上限").Because(w.crowded(past, t, ioCrowd{at: c.at, queued: c.queued}), past.Setting("backlog"))
-	case t.model == ioThreads:
-		return lab.At(c.at, "its memory is used up", "它的内存用完了").Because(
-			lab.At(c.at, "each connection has a thread, and each of the %d threads a stack", "每个连接一个线程，%d 个线程各占一块栈", c.threads).Because(past.Setting("model"), past.Setting("stack")), past.Setting("memory"))
 	}
-	return lab.At(t.whenFull.at, "its memory is used up", "它的内存用完了").Because(past.Setting("memory"))
+	stacks := lab.At(c.at, "each connection has a thread, and each of the %d threads a stack", "每个连接一个线程，%d 个线程各占一块栈", c.threads).Because(past.Setting("model"), past.Setting("stack"))
+	return lab.At(c.at, "its memory is used up", "它的内存用完了").Because(lab.If(t.model == ioThreads, stacks), past.Setting("memory"))
 }
 
 // The stages of a request.
@@ -116,10 +114,7 @@ func (w *ioWorld) whyStage(past *lab.Past, number, stage int, client sim.NodeID,
 		if stage == ioReturns {
 			what, sender, receiver = lab.Say("the answer to #%d", "#%d 的应答", number), server, client
 		}
-		if causes = way.Held(sender, receiver, from, until); causes != nil {
-			return lab.At(from, "%s is held up or lost on its way to %s", "%s在发往 %s 的路上受阻或丢失", what, w.net.Name(receiver)).Because(causes)
-		}
-		return lab.At(from, "%s is on its way for %v", "%s在路上走了 %v", what, until-from).Because(past.Setting("delay"))
+		return lab.Or(way.HeldUp(what, sender, receiver, from, until), lab.At(from, "%s is on its way for %v", "%s在路上走了 %v", what, until-from).Because(past.Setting("delay")))
 	case ioQueries:
 		return lab.At(from, "#%d waits %v for the database", "#%d 等数据库等了 %v", number, until-from).Because(causes, past.Setting("wait"))
 	}

@@ -186,15 +186,14 @@ func (w *registryWorld) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) l
 	case k != nil && state == registryStale:
 		return lab.At(0, "it has run for less than a lease: some servers may not have been heard yet", "它启动还不到一个租约期，可能还有服务器没来注册").Because(orders.Forgot(past, keeper, nil, nil), past.Setting("lease"))
 	case k != nil:
-		return lab.At(0, "the registry only keeps the list: calls do not pass through it", "注册中心只管列表，调用并不经过它")
+		return orders.KeepsList()
 	case state == registryStale:
 		return past.Event(past.Last(nil, lab.Noted(node, noteKnows, noteMissed)))
 	case state == registryUnlisted:
-		unconfirmed := lab.At(0, "the registry has not confirmed that it is listed", "注册中心还没有确认它在列表上").Because(past.Silence(node, keeper, now))
 		if standing := s.listing.Standing(); standing != registry.Leaving && standing != registry.Gone {
-			return unconfirmed
+			return lab.At(0, "the registry has not confirmed that it is listed", "注册中心还没有确认它在列表上").Because(past.Silence(node, keeper, now))
 		}
-		return past.Told(past.Last(nil, func(e *sim.Event) bool { return e.Kind == sim.KindOrder && e.Node == node }))
+		return past.Told(past.Last(nil, lab.OfKind(node, sim.KindOrder)))
 	case state == registryBusy && c != nil:
 		return orders.Awaits(c.open[0].errand-1, c.open[0].begun, w.whyMessage(past, c.open[0].errand))
 	case state == registryBusy:

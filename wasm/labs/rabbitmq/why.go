@@ -41,10 +41,7 @@ func (w *world) client(node sim.NodeID) (is messages.Client) {
 
 // about is the last of these notes about a message before an event, or of all if that is nil.
 func (w *world) about(past *lab.Past, before *sim.Event, number int, codes ...uint16) *sim.Event {
-	is := lab.Noted(sim.Nobody, codes...)
-	return past.Last(before, func(e *sim.Event) bool {
-		return is(e) && int(int32(e.Value)) == number && e.Node >= w.first && e.Node < w.consumerID(w.plan.consumers)
-	})
+	return past.Last(before, messages.About(w.first, w.consumerID(w.plan.consumers), number, codes...))
 }
 
 // argument is what the lab's queues are declared with; nil if they have no such argument.
@@ -87,21 +84,10 @@ func (w *world) queueOf(number, id int) messages.Queue {
 }
 
 func (w *world) find(q *messages.Queue, all []rabbitmq.Held, number int) {
-	ahead := 0
-	for _, m := range all {
-		if n, ok := w.Number(m.Body); ok && n == number {
-			q.Held, q.Given, q.Ahead = true, m.Given, ahead
-			return
-		}
-		if !m.Given {
-			ahead++
-		}
-	}
-}
-
-// kept is the last time until an instant that any queue took a message; nil if none has.
-func (w *world) kept(number int, until sim.Time) *messages.Step {
-	return w.push.Latest(until, func(s *messages.Step) bool { return s.Is == messages.Keeps && s.Number == number })
+	q.Locate(len(all), func(i int) (is, given bool) {
+		n, ok := w.Number(all[i].Body)
+		return ok && n == number, all[i].Given
+	})
 }
 
 // whyMessage is why a message has its fate.
@@ -131,9 +117,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 		if crash := messages.Crash(past, w.producerOf(number), m.Sent, m.Settled); crash != nil {
 			return lab.At(crash.At, "its producer forgets #%d before any queue has it", "#%d 还没进队列，生产者就把它忘了", number).Because(past.Told(crash))
 		}
-		return lab.Or(last(noteRefused), past.Event(past.Last(nil, func(e *sim.Event) bool {
-			return e.At == m.Settled && lab.Noted(w.producerOf(number), noteTrouble)(e)
-		})))
+		return lab.Or(last(noteRefused), past.Event(past.Last(nil, lab.During(m.Settled, m.Settled, lab.Noted(w.producerOf(number), noteTrouble)))))
 	}
 	return w.whyUnqueued(past, number)
 }
@@ -155,8 +139,12 @@ func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 		return lab.At(0, "its producer has to publish #%d again", "生产者得重新发布 #%d", number).Because(past.Event(refusal))
 	}
 	causes := w.push.Unreached(past, number, producer, master, m.Sent, now)
-	return lab.All(causes, lab.If(m.Fate == messages.Acked && !w.plan.confirms && messages.Severed(w.net, producer, master, m.Sent, now),
-		lab.At(m.Sent, "its producer waits for no confirm, and publishes nothing again", "生产者不等确认，也就不会重发").Because(messages.Setting(past, "confirms"))))
+	return lab.All(causes, lab.If(m.Fate == messages.Acked && !w.plan.confirms && messages.Severed(w.net, producer, master, m.Sent, now), unconfirmed(past, m.Sent)))
+}
+
+// unconfirmed is why a producer does not make up for a message that was lost.
+func unconfirmed(past *lab.Past, at sim.Time) lab.Causes {
+	return lab.At(at, "its producer waits for no confirm, and publishes nothing again", "生产者不等确认，也就不会重发").Because(messages.Setting(past, "confirms"))
 }
 
 // whyUnworked is why a message that queues have got is not done in all of them.
@@ -171,7 +159,7 @@ func (w *world) whyUnworked(past *lab.Past, number int) lab.Causes {
 		}
 		q := w.queueOf(number, id)
 		return lab.Or(w.push.Unworked(past, number, q), lab.If(!w.copies(), w.whyForgotten(past, number, past.Now())),
-			lab.At(0, "its queue is out of service", "它所在的队列现在不可用").OnlyBecause(past.Stopped(q.Broker, past.Now(), past.Now()), w.shut(past, q.Broker, past.Now())))
+			lab.At(0, "its queue is out of service", "它所在的队列现在不可用").OnlyBecause(past.StoppedNow(q.Broker), w.shut(past, q.Broker, past.Now())))
 	}
 	return nil
 }
@@ -194,7 +182,7 @@ func (w *world) whyRounds(past *lab.Past, number int) lab.Causes {
 
 // whyForgotten is why a crash has cost a message; nil if its broker has had none since it took it.
 func (w *world) whyForgotten(past *lab.Past, number int, until sim.Time) lab.Causes {
-	kept := w.kept(number, until)
+	kept := w.push.Kept(number, until)
 	if kept == nil {
 		return nil
 	}
@@ -267,7 +255,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 }
 
 func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Causes {
-	kept := w.kept(number, e.At)
+	kept := w.push.Kept(number, e.At)
 	switch e.Code {
 	case noteSent, noteUrgent, noteGathers:
 		return messages.Sends(past, e)
@@ -275,7 +263,7 @@ func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Cau
 		if kept == nil {
 			return past.Event(w.about(past, e, number, noteNowhere))
 		}
-		return lab.At(kept.At, "%s puts #%d into its queue", "%s 把 #%d 放进队列", w.net.Name(kept.Node), number)
+		return w.push.Queued(kept)
 	case noteNowhere:
 		return lab.All(w.unbound(past, number, e.At), lab.If(!w.plan.mandatory,
 			lab.At(0, "its producer has not asked to get such messages back", "生产者没有要求退回这样的消息").Because(past.Setting("mandatory"))))
@@ -303,7 +291,7 @@ func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Cau
 		}
 		for id := range w.queues { // it may be in several: the one whose consumer has gone
 			if freed := w.push.Step(messages.Frees, number, id, e.At); freed == nil || w.plan.brokers > 1 {
-				if causes := w.push.Returned(past, number, id, w.queueOf(number, id).Consumers, e.At); causes != nil && causes[0].Causes != nil {
+				if causes := w.push.Returned(past, number, id, w.queueOf(number, id).Consumers, e.At); causes.Explained() {
 					return causes
 				}
 			}
@@ -352,7 +340,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 	case p != nil && w.Waiting[p.member] > 0:
 		number := w.Unsettled(p.member)[0]
 		waits := lab.At(w.All[number].Sent, "it waits to hear that #%d is safe", "它在等 #%d 的确认", number)
-		if kept := w.kept(number, now); kept != nil {
+		if kept := w.push.Kept(number, now); kept != nil {
 			return waits.Because(w.push.Hindered(past, node, kept.Node, kept.At, now), past.SlowDisk(kept.Node, kept.At, now), w.uncopied(past, kept))
 		}
 		return waits.Because(w.whyMessage(past, number))

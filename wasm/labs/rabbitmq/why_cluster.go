@@ -28,10 +28,10 @@ func (w *world) unheard(past *lab.Past, hearer, speaker sim.NodeID, at sim.Time)
 	return lab.Or(w.stops(past, speaker, at), past.Between(hearer, speaker, at, at), past.Between(hearer, speaker, from, at))
 }
 
-// stops is the order to which a broker has stopped in its life at an instant; nil if it has not.
+// stops is why a broker is shutting down at an instant, as it was told to; nil if it is not.
 func (w *world) stops(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes {
 	born := messages.Started(past, broker, at)
-	return past.Event(past.Last(nil, func(e *sim.Event) bool { return e.At >= born && e.At <= at && lab.Noted(broker, noteStops)(e) }))
+	return past.Event(past.Last(nil, lab.During(born, at, lab.Noted(broker, noteStops))))
 }
 
 // alone is what has kept a broker from the others.
@@ -44,8 +44,8 @@ func (w *world) alone(past *lab.Past, broker sim.NodeID, at sim.Time) (causes la
 
 // shut is why a broker that runs serves nobody at an instant; nil if it does, or does not run.
 func (w *world) shut(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes {
-	born, is := messages.Started(past, broker, at), lab.Noted(broker, noteRuns, notePauses, noteStops, noteAgain, noteBroken)
-	last := past.Last(nil, func(e *sim.Event) bool { return e.At >= born && e.At <= at && is(e) })
+	born := messages.Started(past, broker, at)
+	last := past.Last(nil, lab.During(born, at, lab.Noted(broker, noteRuns, notePauses, noteStops, noteAgain, noteBroken)))
 	switch {
 	case past.Stopped(broker, at, at) != nil:
 	case last == nil && w.plan.brokers > 1:
@@ -124,7 +124,7 @@ func (w *world) whyClusterNote(past *lab.Past, e *sim.Event) lab.Causes {
 
 // whyLost is why no queue has a message any more.
 func (w *world) whyLost(past *lab.Past, e *sim.Event, number int) lab.Causes {
-	kept := w.kept(number, e.At)
+	kept := w.push.Kept(number, e.At)
 	if kept == nil {
 		return nil
 	}
@@ -145,5 +145,5 @@ func (w *world) whyLost(past *lab.Past, e *sim.Event, number int) lab.Causes {
 			lab.If(!w.plan.cluster.Policy.SyncAutomatically, lab.At(0, "older messages are not copied to it", "旧消息不会复制给它").Because(past.Setting("sync"))), past.Event(promoted))
 	}
 	return lab.All(lab.At(kept.At, "%s takes #%d, and %s gets no copy of it", "%s 收下 #%d，%s 却没有得到副本", master, number, name).Because(past.Between(kept.Node, e.Node, kept.At, e.At)), past.Event(promoted),
-		lab.If(!w.plan.confirms, lab.At(0, "its producer waits for no confirm, and publishes nothing again", "生产者不等确认，也就不会重发").Because(past.Setting("confirms"))))
+		lab.If(!w.plan.confirms, unconfirmed(past, 0)))
 }

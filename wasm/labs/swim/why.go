@@ -14,7 +14,7 @@ func (g *group) reasons() lab.Reasons {
 	return lab.Reasons{Event: g.whyEvent, Node: g.whyNode, Message: g.whySuspicion, Check: g.whyCheck}
 }
 
-// about tells the notes of a member, or of anybody, about a node.
+// about is the test for the notes of a member, or of anybody, about a node.
 func about(by, node sim.NodeID, codes ...uint16) func(*sim.Event) bool {
 	is := lab.Noted(by, codes...)
 	return func(e *sim.Event) bool { return is(e) && e.Value == int64(node) }
@@ -31,7 +31,7 @@ func (g *group) noteIn(past *lab.Past, number int, codes ...uint16) *sim.Event {
 	})
 }
 
-// overloaded is that a node was, at any instant from one until another.
+// overloaded says that a node was overloaded at some instant from one until another; nil if it was not.
 func overloaded(past *lab.Past, node sim.NodeID, from, until sim.Time) lab.Causes {
 	is := lab.Noted(node, noteBusy, noteCalm)
 	last := past.Last(nil, func(e *sim.Event) bool {
@@ -99,7 +99,7 @@ func (g *group) unrefuted(past *lab.Past, number int, member sim.NodeID, until s
 	if objects := g.noteIn(past, number, noteRefutes); objects != nil && objects.At <= until {
 		return lab.At(objects.At, "%s objects, but %s has not heard that", "%s 反驳了，%s 却还没听到", g.net.Name(s.node), g.net.Name(member)).Because(hindered)
 	}
-	if s.objected && past.Find(1) == nil {
+	if s.objected && !past.Whole() {
 		return nil // the journal has forgotten when
 	}
 	if stopped := past.Stopped(s.node, until, until); stopped != nil {
@@ -111,7 +111,7 @@ func (g *group) unrefuted(past *lab.Past, number int, member sim.NodeID, until s
 func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	if e.Kind == sim.KindSend && uint8(e.Code) == kindPing {
 		// Who is overloaded also pings for others when a timer lets it read.
-		if step := past.Find(e.Cause); step != nil && step.Kind == sim.KindWake && overloaded(past, e.Node, e.At, e.At) == nil && past.Last(e, func(n *sim.Event) bool {
+		if past.Step(e).Kind == sim.KindWake && overloaded(past, e.Node, e.At, e.At) == nil && past.Last(e, func(n *sim.Event) bool {
 			return n.Cause == e.Cause && n.Kind == sim.KindNote && n.Code == noteAsks
 		}) == nil {
 			return lab.At(0, "%s probes one member a period", "%s 每个周期探测一个成员", g.net.Name(e.Node))
@@ -243,9 +243,7 @@ func (g *group) whyThinks(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 		return past.Event(own)
 	}
 	number := g.suspicionAt(node, since)
-	step := past.Last(nil, func(s *sim.Event) bool {
-		return s.At == since && s.Node == member && (s.Kind == sim.KindDeliver || s.Kind == sim.KindWake)
-	})
+	step := past.Last(nil, lab.During(since, since, lab.OfKind(member, sim.KindDeliver, sim.KindWake)))
 	switch {
 	case step != nil && step.Kind == sim.KindDeliver:
 		return lab.At(since, "a packet from %s brings it the word", "%s 发来的数据包捎来了这个消息", g.net.Name(step.Peer)).Because(past.Event(g.noteIn(past, number, codes...)))
@@ -258,8 +256,7 @@ func (g *group) whyThinks(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 
 func (g *group) whyCheck(past *lab.Past, name string) lab.Causes {
 	if name == "no-false-alarm" {
-		is := lab.Noted(sim.Nobody, noteDeclares)
-		return past.Event(past.Last(nil, func(e *sim.Event) bool { return is(e) && e.At == g.tally.wrongAt }))
+		return past.Event(past.Last(nil, lab.During(g.tally.wrongAt, g.tally.wrongAt, lab.Noted(sim.Nobody, noteDeclares))))
 	}
 	// The one that the verdict names comes first.
 	who, _, _ := g.odd()
@@ -281,7 +278,7 @@ func (g *group) whyListed(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 	apart := between(past, member, node, now, now)
 	switch {
 	case !g.joined[node]:
-		why := lab.At(0, "word of that has not reached it yet", "消息还没有传到它").Because(past.Stopped(member, now, now), overloaded(past, member, now, now))
+		why := lab.At(0, "word of that has not reached it yet", "消息还没有传到它").Because(past.StoppedNow(member), overloaded(past, member, now, now))
 		if gone := past.Last(nil, lab.Noted(node, noteGone)); g.net.Up(node) {
 			why = lab.All(past.Told(gone), why)
 		} else if seen := g.seen[node]; seen.faulty > 0 {
@@ -289,7 +286,7 @@ func (g *group) whyListed(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 		} else if seen.suspect > 0 {
 			why = lab.At(0, "%s is only suspected, and still has time to object", "%s 只是疑似故障，反驳的时限还没到", whom).Because(past.Event(g.noteIn(past, g.latest[node], noteSuspects)), past.Setting("suspicion"))
 		} else {
-			why = lab.All(past.Stopped(node, now, now), lab.At(0, "no probe of it has run out yet", "对它的探测还没有哪次以失败结束"))
+			why = lab.All(past.StoppedNow(node), lab.At(0, "no probe of it has run out yet", "对它的探测还没有哪次以失败结束"))
 		}
 		return lab.At(0, "%s still has %s on its list", "%s 的列表里还有 %s", who, whom).Because(why)
 	case e.State != swim.Unknown && e.Addr != g.addrs[node]:

@@ -7,7 +7,7 @@ import (
 )
 
 func (w *world) reasons() lab.Reasons {
-	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
+	return lab.Reasons{Event: orders.OfNotes(w.whyNote), Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
 }
 
 func (w *world) serverFor(client sim.NodeID) sim.NodeID {
@@ -46,7 +46,7 @@ func (w *world) ordered(client sim.NodeID, e *sim.Event) bool {
 	return orders.Noted(e) >= 0 && w.book.All[orders.Noted(e)].Client == int(client)
 }
 
-// unread tells the notes in which a server cannot read what a client has sent.
+// unread is the test for the notes in which a server cannot read what a client has sent.
 func (w *world) unread(past *lab.Past, client sim.NodeID) func(*sim.Event) bool {
 	is := lab.Noted(w.serverFor(client), noteRejected, notePuzzled)
 	return func(e *sim.Event) bool { return is(e) && past.Step(e).Peer == client }
@@ -59,11 +59,7 @@ func (w *world) work(past *lab.Past, n int) lab.Causes {
 	return past.Setting("work")
 }
 
-func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
-	n := orders.Noted(e)
-	if e.Kind != sim.KindNote || n < 0 {
-		return nil
-	}
+func (w *world) whyNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	switch e.Code {
 	case noteCalls:
 		return orders.Next(past, e)
@@ -89,7 +85,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 			return lab.At(e.At, "the connection's one thread is done with the call before", "这条连接唯一的线程刚做完前一次调用")
 		}
 	case noteExecutes:
-		return orders.Worked(past, e, orders.Begun(past, e).At, n, w.work(past, n))
+		return orders.Executed(past, e, w.work(past, n))
 	case noteBug:
 		return lab.At(0, "its program has a bug that shows at one call in %d", "它的程序有错，每 %d 次调用出错一次", w.plan.bugs).Because(past.Setting("bugs"))
 	case noteSoldOut:
@@ -163,7 +159,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 		return orders.Awaits(client.order, w.book.All[client.order].Begun, w.call(past, client.order, past.Now()).Unanswered())
 	case state == orders.Apart:
 		causes := orders.Unconnected(past, node, w.serverFor(node), since)
-		if since.Kind == sim.KindDeliver && w.plan.heard != w.plan.transport && causes[0].Causes == nil {
+		if since.Kind == sim.KindDeliver && w.plan.heard != w.plan.transport && !causes.Explained() {
 			causes[0].Causes = past.Event(past.Last(since, w.unread(past, node)))
 		}
 		return causes
@@ -185,7 +181,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 	return orders.Unasked()
 }
 
-// whyCheck leaves "known" to the order that it names.
+// whyCheck knows all checks but "known". That one names an order, whose fate lab.Past explains.
 func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	switch name {
 	case "own-answer":

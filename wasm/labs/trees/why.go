@@ -15,7 +15,7 @@ func (g *group) reasons() lab.Reasons {
 	return lab.Reasons{Event: g.whyEvent, Node: g.whyNode, Message: g.whyMessage, Check: g.whyCheck}
 }
 
-// of tells the notes about a message, of a node or of anybody.
+// of is the test for the notes about a message, of a node or of anybody.
 func of(node sim.NodeID, number plumtree.Number, code uint16) func(*sim.Event) bool {
 	is := lab.Noted(node, code)
 	return func(e *sim.Event) bool { return is(e) && plumtree.Number(e.Value>>32) == number }
@@ -137,8 +137,7 @@ func (g *group) whyTwice(past *lab.Past, e *sim.Event) lab.Causes {
 }
 
 func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
-	step, number := past.Find(e.Cause), plumtree.Number(e.Value>>32)
-	byTimer := step != nil && step.Kind == sim.KindWake
+	byTimer, number := past.Step(e).Kind == sim.KindWake, plumtree.Number(e.Value>>32)
 	switch {
 	case e.Kind == sim.KindSend && byTimer && uint8(e.Code) == kindShuffle:
 		return lab.At(0, "from time to time %s exchanges some of those it knows", "%s 定期与别的节点交换一部分备用节点", g.net.Name(e.Node)).Because(past.Setting("shuffle"))
@@ -215,7 +214,7 @@ func (g *group) whyLacks(past *lab.Past, node sim.NodeID, number plumtree.Number
 	lacks := lab.At(0, "%s does not have #%d", "%s 没有 #%d", g.net.Name(node), number)
 	switch {
 	case g.net.Paused(node):
-		return lacks.Because(past.Stopped(node, now, now))
+		return lacks.Because(past.StoppedNow(node))
 	case n.from > number:
 		return lacks.Because(lab.At(0, "it has begun anew since, and old messages are not handed on", "它此后重新启动过，而旧消息不会补发").Because(past.Stopped(node, g.messages[number].at, now)))
 	case n.tree.State(number) == plumtree.Announced:
@@ -251,7 +250,7 @@ func (g *group) around(node sim.NodeID, number plumtree.Number) (without []sim.N
 
 // stuck is why no word of a message has come to a node.
 func (g *group) stuck(past *lab.Past, node sim.NodeID, number plumtree.Number) lab.Causes {
-	name, now, sent := g.net.Name, past.Now(), g.messages[number].at
+	name, sent := g.net.Name, g.messages[number].at
 	without, place, border := g.around(node, number)
 	nearer := func(a, b sim.NodeID) bool { return place[a] > 0 && (b == sim.Nobody || place[a] < place[b]) }
 
@@ -268,7 +267,7 @@ func (g *group) stuck(past *lab.Past, node sim.NodeID, number plumtree.Number) l
 	var coming lab.Causes
 	if next.To != sim.Nobody {
 		coming = lab.At(next.Sent, "it has come as far as %s, whose %s has not reached %s", "它只传到了 %s，后者发出的 %s 还没到 %s", name(next.From), [...]string{"GOSSIP", "IHAVE"}[next.Kind], name(next.To)).
-			Because(past.Stopped(next.To, now, now))
+			Because(past.StoppedNow(next.To))
 		if len(g.net.FaultsBetween(next.From, next.To, next.Sent, next.Sent)) > 0 {
 			coming = coming.Because(past.Between(next.From, next.To, next.Sent, next.Sent))
 		}

@@ -20,8 +20,7 @@ func (w *world) senderOf(number int) sim.NodeID { return w.senderID(int(w.All[nu
 
 // about is the last of these notes about a message before an event, or of all if that is nil.
 func (w *world) about(past *lab.Past, before *sim.Event, number int, codes ...uint16) *sim.Event {
-	is := lab.Noted(sim.Nobody, codes...)
-	return past.Last(before, func(e *sim.Event) bool { return is(e) && int(int32(e.Value)) == number && w.has(e.Node) })
+	return past.Last(before, messages.About(w.first, w.receiverID(w.plan.receivers), number, codes...))
 }
 
 // has says whether a node is one of these programs: others may share the network.
@@ -77,7 +76,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 // inSocket is why a message is still with a program on its way to some receivers; nil if it is not.
 func (w *world) inSocket(past *lab.Past, number int, readers []sim.NodeID) lab.Causes {
 	for id := w.first; w.has(id); id++ {
-		n, name := w.node(id), w.net.Name(id)
+		n := w.node(id)
 		if n == nil || !w.net.Up(id) || n.place == receiver && !slices.Contains(readers, id) {
 			continue
 		}
@@ -89,15 +88,19 @@ func (w *world) inSocket(past *lab.Past, number int, readers []sim.NodeID) lab.C
 				peer, known := w.peerOf(e, p)
 				switch {
 				case n.place == receiver && slices.Contains(w.numbers(p.In), number):
-					return lab.At(0, "#%d waits in the socket of %s", "#%d 在 %s 的套接字里排队", number, name).Because(w.atWork(past, id))
+					return w.queued(number, id).Because(w.atWork(past, id))
 				case n.place == receiver || !slices.Contains(w.numbers(p.Out), number):
 				case !known || slices.Contains(readers, peer) || w.node(peer).place == proxy:
-					return lab.At(0, "#%d waits in the socket of %s", "#%d 在 %s 的套接字里排队", number, name).Because(w.stalled(past, id, e, p))
+					return w.queued(number, id).Because(w.stalled(past, id, e, p))
 				}
 			}
 		}
 	}
 	return nil
+}
+
+func (w *world) queued(number int, id sim.NodeID) lab.Causes {
+	return lab.At(0, "#%d waits in the socket of %s", "#%d 在 %s 的套接字里排队", number, w.net.Name(id))
 }
 
 // peerOf is whom a socket has a queue for; false: nobody that is known.
@@ -111,9 +114,9 @@ func (w *world) peerOf(e *end, p zeromq.Pipe) (sim.NodeID, bool) {
 
 // atWork says what keeps a receiver from taking a message now; nil if nothing does.
 func (w *world) atWork(past *lab.Past, id sim.NodeID) lab.Causes {
-	n, stopped := w.node(id), past.Stopped(id, past.Now(), past.Now())
+	n, stopped := w.node(id), past.StoppedNow(id)
 	if number, ok := w.Number(n.job); ok && n.works && w.net.Up(id) {
-		return lab.At(n.since, "%s is still at work on #%d", "%s 还在处理 #%d", w.net.Name(id), number).Because(lab.Or(stopped, messages.Pace(past, n.member == 0 && w.plan.slow > 1)))
+		return messages.AtWork(n.since, w.net.Name(id), number).Because(lab.Or(stopped, messages.Pace(past, n.member == 0 && w.plan.slow > 1)))
 	}
 	return stopped
 }
@@ -141,10 +144,10 @@ func (w *world) stalled(past *lab.Past, id sim.NodeID, e *end, p zeromq.Pipe) la
 // whyGone is why some receivers have not read a message that no socket has.
 func (w *world) whyGone(past *lab.Past, number int, readers []sim.NodeID) lab.Causes {
 	m, now, from := &w.All[number], past.Now(), w.senderOf(number)
+	drops := messages.About(w.first, w.receiverID(w.plan.receivers), number, noteDrops)
 	if drop := past.First(nil, func(e *sim.Event) bool {
-		peer := sim.NodeID(e.Value>>32&0xffffff) - 1
-		return lab.Noted(sim.Nobody, noteDrops)(e) && w.has(e.Node) && int(int32(e.Value)) == number && zeromq.Reason(e.Value>>56) != zeromq.Late &&
-			(!w.has(peer) || w.node(peer).place != receiver || slices.Contains(readers, peer))
+		peer, reason := dropped(e)
+		return drops(e) && reason != zeromq.Late && (!w.has(peer) || w.node(peer).place != receiver || slices.Contains(readers, peer))
 	}); drop != nil {
 		return past.Event(drop)
 	}
@@ -184,7 +187,7 @@ func (w *world) whyUnarrived(past *lab.Past, sent *sim.Event, number int) lab.Ca
 	came := arrival(past, sent, number)
 	if came != nil {
 		if crash := messages.Crash(past, sent.Peer, came.At, now); crash != nil {
-			return lab.All(lab.At(came.At, "%s gets #%d, and does not finish it", "%s 收到 #%d，却没有处理完", to, number).Because(past.Told(crash)), alone)
+			return lab.All(messages.Unfinished(past, came.At, number, crash), alone)
 		}
 	}
 	causes := past.Between(sent.Node, sent.Peer, sent.At, now)
@@ -198,7 +201,7 @@ func (w *world) whyUnarrived(past *lab.Past, sent *sim.Event, number int) lab.Ca
 	case came != nil && w.node(sent.Peer).place == receiver:
 		return lab.At(came.At, "the socket of %s has not read #%d from its connection yet", "%s 的套接字还没有从连接里读出 #%d", to, number).Because(w.atWork(past, sent.Peer))
 	}
-	return lab.At(sent.At, "#%d is on its way to %s", "#%d 正在去 %s 的路上", number, to)
+	return messages.OnItsWay(sent.At, number, to)
 }
 
 // unsubscribed is why a publisher has no subscription of some receivers at an instant.
@@ -277,13 +280,19 @@ func (w *world) nameless(past *lab.Past, e *sim.Event, number int) lab.Causes {
 	return lab.At(e.At, "%s is not connected", "%s 没有连上", w.net.Name(dealer)).Because(lab.Or(past.Between(e.Node, dealer, 0, e.At), early(past)))
 }
 
+// dropped is what a noteDrops says beside the message's number: for whom it was, and why it went.
+func dropped(note *sim.Event) (peer sim.NodeID, reason zeromq.Reason) {
+	return sim.NodeID(note.Value>>32&0xffffff) - 1, zeromq.Reason(note.Value >> 56)
+}
+
 // whyDropped is why a socket throws a message away.
 func (w *world) whyDropped(past *lab.Past, e *sim.Event, number int) lab.Causes {
 	peers := w.readers(-1)
-	if peer := sim.NodeID(e.Value>>32&0xffffff) - 1; w.has(peer) {
+	peer, reason := dropped(e)
+	if w.has(peer) {
 		peers = []sim.NodeID{peer}
 	}
-	switch zeromq.Reason(e.Value >> 56) {
+	switch reason {
 	case zeromq.Full:
 		return lab.All(lab.At(e.At, "this socket drops rather than wait when a queue is at its mark", "队列到了 HWM，这种套接字不等待，直接丢").Because(past.Setting("hwm")),
 			lab.Or(w.apart(past, e.Node, peers, e.At, e.At), w.slower(past, e, peers)))
@@ -344,7 +353,7 @@ func (w *world) whyNode(past *lab.Past, id sim.NodeID, _ *sim.Event) lab.Causes 
 	case n.closed:
 		for _, p := range n.ends[0].socket.Look() {
 			if left := w.numbers(p.Out); len(left) > 0 {
-				return lab.All(lab.At(0, "#%d waits in the socket of %s", "#%d 在 %s 的套接字里排队", left[0], w.net.Name(id)).Because(w.stalled(past, id, n.ends[0], p)),
+				return lab.All(w.queued(left[0], id).Because(w.stalled(past, id, n.ends[0], p)),
 					lab.At(0, "a closed socket lets its program exit only when all is sent", "套接字关闭后，要等消息发完，程序才能退出").Because(past.Setting("linger")))
 			}
 		}
@@ -364,7 +373,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	switch name {
 	case "exits":
 		id, _ := w.net.Named(w.hanging()[0])
-		return lab.Or(past.Stopped(id, past.Now(), past.Now()), w.whyNode(past, id, nil))
+		return lab.Or(past.StoppedNow(id), w.whyNode(past, id, nil))
 	case "own-answer":
 		return past.Event(past.First(nil, lab.Noted(sim.Nobody, noteWrong)))
 	}
