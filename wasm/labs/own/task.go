@@ -17,6 +17,8 @@ type task interface {
 	// told hears of every request that is over.
 	told(o *op)
 	checks() []lab.Check
+	// why is why one of these does not hold; see why_checks.go.
+	why(w *world, past *lab.Past, check string) lab.Causes
 	metrics() []lab.Metric
 }
 
@@ -58,12 +60,26 @@ func (noTask) metrics() []lab.Metric { return nil }
 type fault struct {
 	count int
 	first lab.Text
+	clue  clue                     // of the first
 	all   func(count int) lab.Text // says of what there are so many; nil: of faults
+}
+
+// clue is what a task's fault is about: the answer to "why?" begins there.
+type clue struct {
+	shownBy  *op   // the request whose answer has shown it
+	messages []int // the numbers that its words name; a program may have made them up
 }
 
 func (f *fault) add(what lab.Text) {
 	if f.count++; f.count == 1 {
 		f.first = what
+	}
+}
+
+// show adds a fault that the answer to a request has shown, about the messages with these numbers.
+func (f *fault) show(by *op, what lab.Text, messages ...int) {
+	if f.add(what); f.count == 1 {
+		f.clue = clue{shownBy: by, messages: messages}
 	}
 }
 

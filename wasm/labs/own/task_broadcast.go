@@ -50,18 +50,18 @@ func (t *broadcast) told(o *op) {
 		if bytes.Contains(o.answer, []byte(`"messages":{}`)) {
 			why = lab.Text{En: ". A Set is no list: send [...set]", Zh: "。Set 不是数组，要写成 [...set]"}
 		}
-		t.mute.add(lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh})
+		t.mute.show(o, lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh})
 		return
 	}
 	slices.Sort(has.Messages)
 	for i, m := range has.Messages {
 		if i > 0 && m == has.Messages[i-1] {
-			t.more.add(lab.Say("n/%d has #%d more than once", "n/%d 把 #%d 记了不止一次", o.node, m))
+			t.more.show(o, lab.Say("n/%d has #%d more than once", "n/%d 把 #%d 记了不止一次", o.node, m), m)
 		}
 	}
 	for i, sent := range t.sent {
 		if _, found := slices.BinarySearch(has.Messages, i+1); sent && !found {
-			t.lost.add(lab.Say("n/%d does not have #%d", "n/%d 没有 #%d", o.node, i+1))
+			t.lost.show(o, lab.Say("n/%d does not have #%d", "n/%d 没有 #%d", o.node, i+1), i+1)
 		}
 	}
 }

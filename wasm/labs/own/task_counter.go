@@ -51,9 +51,9 @@ func (t *counter) told(o *op) {
 	switch {
 	case o.fate == unknown: // the check "answered" tells who is to blame
 	case o.fate != answered || !o.read(&is) || is.Value == nil:
-		t.wrong.add(lab.Say("n/%d does not say its value: %s", "n/%d 没说它的值：%s", o.node, inWords(o.answer)))
+		t.wrong.show(o, lab.Say("n/%d does not say its value: %s", "n/%d 没说它的值：%s", o.node, inWords(o.answer)))
 	case *is.Value < t.sum || *is.Value > t.sum+t.maybe:
-		t.wrong.add(lab.Say("n/%d says %d, and %d were added", "n/%d 说是 %d，实际加了 %d", o.node, *is.Value, t.sum))
+		t.wrong.show(o, lab.Say("n/%d says %d, and %d were added", "n/%d 说是 %d，实际加了 %d", o.node, *is.Value, t.sum))
 	}
 }
 

@@ -24,7 +24,7 @@ func (*echo) ask(number int, _ func(int) int) any {
 func (e *echo) told(o *op) {
 	var answer echoed
 	if o.fate == answered && (!o.read(&answer) || answer.Type != "echo_ok" || answer.Echo != o.asked.(echoed).Echo) {
-		e.wrong.add(lab.Say("#%d asked for %q and got %s", "#%d 要的是 %q，得到的是 %s", o.number, o.asked.(echoed).Echo, inWords(o.answer)))
+		e.wrong.show(o, lab.Say("#%d asked for %q and got %s", "#%d 要的是 %q，得到的是 %s", o.number, o.asked.(echoed).Echo, inWords(o.answer)), o.number)
 	}
 }
 

@@ -1,10 +1,10 @@
 package own
 
 import (
+	"encoding/json"
+
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
-
-	"encoding/json"
 )
 
 // ids: each request gets an ID that no other ever gets.
@@ -28,11 +28,11 @@ func (t *ids) told(o *op) {
 		ID json.RawMessage `json:"id"`
 	}
 	if !o.read(&answer) || len(answer.ID) == 0 {
-		t.twice.add(lab.Say("the answer to #%d has no id: %s", "#%d 的应答里没有 id：%s", o.number, inWords(o.answer)))
+		t.twice.show(o, lab.Say("the answer to #%d has no id: %s", "#%d 的应答里没有 id：%s", o.number, inWords(o.answer)), o.number)
 		return
 	}
 	if before := t.given[string(answer.ID)]; before > 0 {
-		t.twice.add(lab.Say("#%d and #%d both got the ID %s", "#%d 和 #%d 得到了同一个 ID：%s", before, o.number, answer.ID))
+		t.twice.show(o, lab.Say("#%d and #%d both got the ID %s", "#%d 和 #%d 得到了同一个 ID：%s", before, o.number, answer.ID), before, o.number)
 	}
 	t.given[string(answer.ID)] = o.number
 }

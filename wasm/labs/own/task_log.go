@@ -109,15 +109,15 @@ func (t *logs) told(o *op) {
 			Offset *int `json:"offset"`
 		}
 		if !o.read(&got) || got.Offset == nil {
-			t.wrong.add(lab.Say("the answer to #%d has no offset: %s", "#%d 的应答里没有 offset：%s", o.number, inWords(o.answer)))
+			t.wrong.show(o, lab.Say("the answer to #%d has no offset: %s", "#%d 的应答里没有 offset：%s", o.number, inWords(o.answer)), o.number)
 			return
 		}
 		t.sent[asked.Key] = append(t.sent[asked.Key], record{*got.Offset, asked.Msg, o.ended})
-		t.place(asked.Key, *got.Offset, asked.Msg)
+		t.place(o, asked.Key, *got.Offset, asked.Msg)
 	case polling:
 		got, ok := polled(o)
 		if !ok {
-			t.wrong.add(lab.Say("a poll was answered without msgs: %s", "poll 的应答里没有 msgs：%s", inWords(o.answer)))
+			t.wrong.show(o, lab.Say("a poll was answered without msgs: %s", "poll 的应答里没有 msgs：%s", inWords(o.answer)))
 			return
 		}
 		for i := range logKeys {
@@ -141,23 +141,23 @@ func (t *logs) listed(o *op, keys []string) {
 		Offsets map[string]int `json:"offsets"`
 	}
 	if !o.read(&got) || got.Offsets == nil {
-		t.wrong.add(lab.Say("the answer to #%d has no offsets: %s", "#%d 的应答里没有 offsets：%s", o.number, inWords(o.answer)))
+		t.wrong.show(o, lab.Say("the answer to #%d has no offsets: %s", "#%d 的应答里没有 offsets：%s", o.number, inWords(o.answer)), o.number)
 		return
 	}
 	for _, key := range keys {
 		if says, last := got.Offsets[key], t.committed[key]; says > last {
-			t.wrong.add(lab.Say("n/%d says that log %s was read up to offset %d, and clients have committed %d at most", "n/%d 说日志 %s 已读到偏移量 %d，可客户端最多只提交到 %d", o.node, key, says, last))
+			t.wrong.show(o, lab.Say("n/%d says that log %s was read up to offset %d, and clients have committed %d at most", "n/%d 说日志 %s 已读到偏移量 %d，可客户端最多只提交到 %d", o.node, key, says, last))
 		}
 	}
 }
 
 // place notes what stands at an offset: nothing else ever may.
-func (t *logs) place(key string, offset, message int) {
+func (t *logs) place(o *op, key string, offset, message int) {
 	if t.at[key] == nil {
 		t.at[key] = map[int]int{}
 	}
 	if before, taken := t.at[key][offset]; taken && before != message {
-		t.wrong.add(lab.Say("in log %s, #%d and #%d have the same offset, %d", "在日志 %s 中，#%d 和 #%d 的偏移量相同，都是 %d", key, before, message, offset))
+		t.wrong.show(o, lab.Say("in log %s, #%d and #%d have the same offset, %d", "在日志 %s 中，#%d 和 #%d 的偏移量相同，都是 %d", key, before, message, offset), before, message)
 		return
 	}
 	t.at[key][offset] = message
@@ -168,17 +168,17 @@ func (t *logs) look(o *op, key string, from int, list [][2]int) {
 	last := from - 1
 	for i, entry := range list {
 		if i == 0 && entry[0] < from {
-			t.wrong.add(lab.Say("a poll of log %s from offset %d on got offset %d", "从偏移量 %[2]d 起读取日志 %[1]s，却得到了偏移量 %[3]d", key, from, entry[0]))
+			t.wrong.show(o, lab.Say("a poll of log %s from offset %d on got offset %d", "从偏移量 %[2]d 起读取日志 %[1]s，却得到了偏移量 %[3]d", key, from, entry[0]))
 		} else if entry[0] <= last {
-			t.wrong.add(lab.Say("a poll of log %s got offset %d after %d", "读取日志 %s 时，偏移量 %d 排在 %d 之后", key, entry[0], last))
+			t.wrong.show(o, lab.Say("a poll of log %s got offset %d after %d", "读取日志 %s 时，偏移量 %d 排在 %d 之后", key, entry[0], last))
 		}
 		last = entry[0]
-		t.place(key, entry[0], entry[1])
+		t.place(o, key, entry[0], entry[1])
 	}
 	for _, r := range t.sent[key] {
 		skipped := r.offset >= from && r.known <= o.began && (r.offset <= last || o.number == 0 && len(list) == 0)
 		if skipped && !slices.ContainsFunc(list, func(entry [2]int) bool { return entry[0] == r.offset }) {
-			t.lost.add(lab.Say("n/%d does not have #%d, which was taken at offset %d of log %s", "n/%d 没有 #%d，它已写入日志 %[4]s 的偏移量 %[3]d", o.node, r.message, r.offset, key))
+			t.lost.show(o, lab.Say("n/%d does not have #%d, which was taken at offset %d of log %s", "n/%d 没有 #%d，它已写入日志 %[4]s 的偏移量 %[3]d", o.node, r.message, r.offset, key), r.message)
 		}
 	}
 }

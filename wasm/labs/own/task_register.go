@@ -131,7 +131,7 @@ func (t *register) judge() bool {
 	said := lab.Say("#%d asked “%s” and got “%s” at %v: after all answers before it, a single copy of the data could not say that",
 		"#%d 请求“%s”，在 %[4]v 得到“%[3]s”：结合之前的所有应答，单一副本不可能这样回答", o.number, inWords(o.body), inWords(o.answer), o.ended)
 	before := latest(ends[:first], o.asked.(access).Key)
-	t.wrong.add(lab.Text{En: said.En + before.En, Zh: said.Zh + before.Zh})
+	t.wrong.show(o, lab.Text{En: said.En + before.En, Zh: said.Zh + before.Zh}, o.number)
 	return false
 }
 

@@ -12,9 +12,10 @@ import (
 // what was aborted, or what another was only half done with.
 type transactions struct {
 	noTask
-	past   []*op
-	judged int
-	wrong  fault
+	past    []*op
+	judged  int
+	wrong   fault
+	misread int // the value, if the first fault is that one was read; else 0
 }
 
 type txn struct {
@@ -65,7 +66,7 @@ func (t *transactions) judge() bool {
 	if t.judged == len(t.past) {
 		return t.wrong.count == 0
 	}
-	t.judged, t.wrong = len(t.past), fault{}
+	t.judged, t.wrong, t.misread = len(t.past), fault{}, 0
 	writes := map[int]write{} // only looked up
 	for _, o := range t.past {
 		list := o.asked.(txn).Txn
@@ -87,7 +88,7 @@ func (t *transactions) judge() bool {
 			continue
 		}
 		if !o.read(&got) || len(got.Txn) != len(o.asked.(txn).Txn) {
-			t.wrong.add(lab.Say("the answer to #%d does not have its reads and writes: %s", "#%d 的应答里没有它的读写操作：%s", o.number, inWords(o.answer)))
+			t.wrong.show(o, lab.Say("the answer to #%d does not have its reads and writes: %s", "#%d 的应答里没有它的读写操作：%s", o.number, inWords(o.answer)), o.number)
 			continue
 		}
 		for i, m := range got.Txn {
@@ -102,22 +103,28 @@ func (t *transactions) judge() bool {
 		}
 	}
 	if found := circle(readings); found != nil {
-		t.wrong.add(inACircle(found))
+		t.wrong.show(found[0], inACircle(found), found[0].number, found[1].number)
 	}
 	return t.wrong.count == 0
 }
 
 // read judges what a transaction has read.
 func (t *transactions) read(o *op, m micro, writes map[int]write) {
-	w, written := writes[*m.value]
-	switch {
+	var what lab.Text
+	switch w, written := writes[*m.value]; {
 	case !written:
-		t.wrong.add(lab.Say("#%d has read %d, which nobody wrote", "#%d 读到了 %d，可谁也没写过", o.number, *m.value))
+		what = lab.Say("#%d has read %d, which nobody wrote", "#%d 读到了 %d，可谁也没写过", o.number, *m.value)
 	case w.by == o:
+		return
 	case w.by.fate == refused:
-		t.wrong.add(lab.Say("#%d has read %d, which #%d wrote, and #%[3]d was aborted", "#%d 读到了 %d，是 #%d 写的，而 #%[3]d 已经中止", o.number, *m.value, w.by.number))
+		what = lab.Say("#%d has read %d, which #%d wrote, and #%[3]d was aborted", "#%d 读到了 %d，是 #%d 写的，而 #%[3]d 已经中止", o.number, *m.value, w.by.number)
 	case w.replace:
-		t.wrong.add(lab.Say("#%d has read %d, which #%d wrote and then replaced: it saw a transaction half done", "#%d 读到了 %d，是 #%d 写了又改掉的：它看到了做到一半的事务", o.number, *m.value, w.by.number))
+		what = lab.Say("#%d has read %d, which #%d wrote and then replaced: it saw a transaction half done", "#%d 读到了 %d，是 #%d 写了又改掉的：它看到了做到一半的事务", o.number, *m.value, w.by.number)
+	default:
+		return
+	}
+	if t.wrong.show(o, what, o.number); t.wrong.count == 1 {
+		t.misread = *m.value
 	}
 }
 

@@ -10,8 +10,8 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// Why a request has its answer, or none. What the code means nobody here knows: all that is
-// told is which message it had got when it sent another, and what was in them. The checks
+// Why a request has its answer, or none. Nothing here understands the student's code: all that
+// is told is which message it had got when it sent another, and what was in them. The checks
 // are in why_checks.go.
 
 // body is that of the packet which an event sends, delivers or drops.
@@ -128,9 +128,7 @@ func (w *world) answerTo(past *lab.Past, o *op) *sim.Event {
 }
 
 func (w *world) asking(past *lab.Past, o *op) *sim.Event {
-	return past.Last(nil, func(e *sim.Event) bool {
-		return e.Kind == sim.KindSend && e.At == o.began && e.Node == sim.NodeID(o.client)
-	})
+	return past.Last(nil, lab.During(o.began, o.began, lab.OfKind(sim.NodeID(o.client), sim.KindSend)))
 }
 
 // troubles are the first packets that were lost, and mistakes that were made, on account of
@@ -180,7 +178,10 @@ func (w *world) whyRequest(past *lab.Past, o *op) lab.Causes {
 	}
 	name := w.net.Name(node)
 	hindered := past.Between(sim.NodeID(o.client), node, o.began, until)
-	fate := past.First(last, func(e *sim.Event) bool { return e.Cause == last.ID && e.At <= until && e.Kind != sim.KindCopy })
+	fate := past.Fate(last)
+	if fate != nil && fate.At > until {
+		fate = nil
+	}
 	var waits lab.Causes
 	switch {
 	case o.quiet:
@@ -191,7 +192,7 @@ func (w *world) whyRequest(past *lab.Past, o *op) lab.Causes {
 		waits = lab.At(last.At, "a message from %s has not reached %s yet: %s", "%s 发给 %s 的消息还没有到：%s", w.net.Name(last.Node), w.net.Name(last.Peer), w.gist(last)).
 			Because(past.Between(last.Node, last.Peer, last.At, until))
 	case w.state(node) == stateWrong:
-		waits = past.Told(past.Last(nil, func(e *sim.Event) bool { return e.At <= until && lab.Noted(node, noteMistake)(e) }))
+		waits = past.Told(past.Last(nil, lab.During(0, until, lab.Noted(node, noteMistake))))
 	case troubles == nil && hindered == nil:
 		waits = lab.At(fate.At, "the last that comes of it is that %s gets: %s", "它引起的最后一件事是 %s 收到：%s", w.net.Name(last.Peer), w.gist(last))
 	}
@@ -223,7 +224,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		return lab.At(0, "at the beginning the nodes are told who their neighbours are", "一开始，各节点会得知自己的邻居是谁")
 	case e.Kind == sim.KindDeliver:
-		if sent := past.Find(e.Cause); sent != nil && sent.Kind == sim.KindSend {
+		if sent := past.Step(e); sent.Kind == sim.KindSend {
 			return lab.All(w.ledTo(past, e), past.Stopped(e.Node, sim.Time(sent.Value), e.At-1))
 		}
 	case note && e.Code != noteProgram, e.Kind == sim.KindSend:

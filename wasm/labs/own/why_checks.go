@@ -2,76 +2,101 @@ package own
 
 import (
 	"bytes"
-	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"grapevine/protocols/maelstrom"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
-// Which requests, answers and lost packets broke a task's rule. A verdict is only words, and
-// names the requests that it is about: the answers begin with those.
+// Which requests, answers and lost packets broke a task's rule. Each answer begins with the
+// clue that the check has kept of its first fault.
 
-var numbered = regexp.MustCompile(`#\d+`)
-
-func (w *world) whyCheck(past *lab.Past, name string) (causes lab.Causes) {
-	var verdict string
-	for _, c := range past.World().Checks {
-		if c.Name == name {
-			verdict = c.Detail().En
-		}
-	}
-	var named []*op
-	for _, word := range numbered.FindAllString(verdict, -1) {
-		if number, _ := strconv.Atoi(word[1:]); number >= 1 && number <= len(w.ops) {
-			named = append(named, &w.ops[number-1])
-		}
-	}
-	var node, number int
-	scans := func(form string, into ...any) bool {
-		_, err := fmt.Sscanf(verdict, form, into...)
-		return err == nil
-	}
-	switch {
-	case name == "no-mistake":
+func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
+	switch name {
+	case "no-mistake":
 		return w.whyMistake(past)
-	case name == "answered":
+	case "answered":
 		return w.whySilent(past)
-	case name == "budget":
+	case "budget":
 		return w.whyMany(past)
-	case name == "served":
-		for i := range w.ops {
-			if strings.HasPrefix(verdict, "no "+kindOf(&w.ops[i])+" ") {
-				return w.request(past, &w.ops[i])
-			}
-		}
-	case name == "all" && scans("n/%d does not have #%d", &node, &number):
-		return w.whyLacks(past, w.nodeID(node), number)
-	case name == "once" && scans("n/%d has #%d", &node, &number):
-		return w.whyTwice(past, w.nodeID(node), number)
-	case name == "one-copy" && named != nil:
-		return lab.All(w.whyRequest(past, named[0]), w.untold(past, named[0]))
-	case name == "committed" && scans("#%d has read %d", &node, &number):
-		return w.whyRead(past, named[0], number)
-	case name == "sum" || name == "offsets" || name == "kept":
-		if causes = w.overwritten(past, named); causes != nil {
-			return causes
+	case "served":
+		return w.whyUnserved(past)
+	}
+	return w.task.why(w, past, name)
+}
+
+func (e *echo) why(w *world, past *lab.Past, _ string) lab.Causes {
+	return w.follow(past, e.wrong.clue)
+}
+
+func (t *ids) why(w *world, past *lab.Past, _ string) lab.Causes {
+	return w.follow(past, t.twice.clue)
+}
+
+func (t *broadcast) why(w *world, past *lab.Past, check string) lab.Causes {
+	if c := t.more.clue; check == "once" {
+		return w.whyTwice(past, w.nodeID(c.shownBy.node), c.messages[0])
+	}
+	if c := t.lost.clue; t.lost.count > 0 {
+		return w.whyLacks(past, w.nodeID(c.shownBy.node), c.messages[0])
+	}
+	return w.follow(past, t.mute.clue)
+}
+
+func (t *counter) why(w *world, past *lab.Past, _ string) lab.Causes {
+	c := t.wrong.clue
+	if i := slices.IndexFunc(w.ops, func(o op) bool { return lab.Names(t.overwrites.first.En, o.number) }); i >= 0 {
+		c.messages = []int{i + 1}
+	}
+	return lab.Or(w.overwritten(past, c.messages), w.follow(past, c))
+}
+
+func (t *logs) why(w *world, past *lab.Past, check string) lab.Causes {
+	c := t.wrong.clue
+	if check == "kept" {
+		c = t.lost.clue
+	}
+	return lab.Or(w.overwritten(past, c.messages), w.follow(past, c))
+}
+
+func (t *register) why(w *world, past *lab.Past, _ string) lab.Causes {
+	o := t.wrong.clue.shownBy
+	return lab.All(w.whyRequest(past, o), w.untold(past, o))
+}
+
+func (t *transactions) why(w *world, past *lab.Past, _ string) lab.Causes {
+	if t.misread != 0 {
+		return w.whyRead(past, t.wrong.clue.shownBy, t.misread)
+	}
+	return w.follow(past, t.wrong.clue)
+}
+
+// follow is how the requests that a fault names came to their answers; if it names none,
+// how the one did that has shown it.
+func (w *world) follow(past *lab.Past, c clue) (causes lab.Causes) {
+	for _, number := range c.messages {
+		causes = lab.All(causes, w.whyMessage(past, number))
+	}
+	if causes != nil {
+		return causes
+	}
+	atEnd := c.shownBy.number == 0
+	return lab.All(w.whyRequest(past, c.shownBy), lab.If(atEnd, w.forgets(past, w.nodeID(c.shownBy.node), 0)))
+}
+
+// whyUnserved is about the first request of a kind of which none was done.
+func (w *world) whyUnserved(past *lab.Past) lab.Causes {
+	check := w.checkServed()
+	check.Holds()
+	for i := range w.ops {
+		if strings.HasPrefix(check.Detail().En, "no "+kindOf(&w.ops[i])+" ") {
+			return w.request(past, &w.ops[i])
 		}
 	}
-	if named == nil && scans("n/%d", &node) { // what it said at the end
-		for i := range w.ends {
-			if w.ends[i].node == node {
-				return lab.All(w.whyRequest(past, &w.ends[i]), w.forgets(past, w.nodeID(node), 0))
-			}
-		}
-	}
-	for _, o := range named[:min(len(named), 2)] {
-		causes = lab.All(causes, w.whyRequest(past, o))
-	}
-	return causes
+	return nil
 }
 
 // request says that a request was not done, and why.
@@ -84,15 +109,20 @@ func (w *world) request(past *lab.Past, o *op) lab.Causes {
 
 // whyMistake is what the code was at when it first threw, or answered in a wrong form.
 func (w *world) whyMistake(past *lab.Past) lab.Causes {
-	if note := past.First(nil, lab.Noted(sim.Nobody, noteMistake)); note != nil && strings.HasSuffix(w.mistakes.first.En, w.say(note).En) {
-		return past.Event(note)
-	}
+	first := past.First(nil, lab.Noted(sim.Nobody, noteMistake))
 	for _, o := range slices.Concat(w.ops, w.ends) {
-		if answer := w.answerTo(past, &o); answer != nil && string(w.part(answer, "type")) != `"error"` && misfit(kindOf(&o), w.body(answer)).En != "" {
-			return w.ledTo(past, answer)
+		if first != nil && o.began > first.At {
+			break
+		}
+		answer := w.answerTo(past, &o)
+		if answer != nil && (first == nil || answer.ID < first.ID) && string(w.part(answer, "type")) != `"error"` && misfit(kindOf(&o), w.body(answer)).En != "" {
+			first = answer
 		}
 	}
-	return nil
+	if first != nil && first.Kind == sim.KindDeliver {
+		return w.ledTo(past, first)
+	}
+	return past.Event(first)
 }
 
 // whySilent is about the first request that a node has left unanswered without crashing.
@@ -120,9 +150,7 @@ func (w *world) whyMany(past *lab.Past) (causes lab.Causes) {
 	})
 	slices.SortStableFunc(types, func(a, b string) int { return counts[b] - counts[a] })
 	for _, kind := range types[:min(len(types), 3)] {
-		if past.Whole() {
-			causes = lab.All(causes, lab.At(0, "%[2]d of them have the type %[1]s", "其中类型为 %s 的有 %d 条", kind, counts[kind]))
-		}
+		causes = lab.All(causes, lab.If(past.Whole(), lab.At(0, "%[2]d of them have the type %[1]s", "其中类型为 %s 的有 %d 条", kind, counts[kind])))
 	}
 	return lab.All(lab.At(0, "for %d requests the nodes have sent one another %d messages", "为了 %d 个请求，节点之间发了 %d 条消息", len(w.ops), w.between).Because(causes), past.Setting("budget"))
 }
@@ -144,7 +172,7 @@ func (w *world) draft(past *lab.Past) lab.Causes {
 	return past.Setting("program")
 }
 
-// bringing tells the events of one kind whose packet has a broadcast message.
+// bringing is the test for the events of one kind whose packet has a broadcast message.
 func (w *world) bringing(kind sim.Kind, number int) func(*sim.Event) bool {
 	s := story{w: w, number: number}
 	return func(e *sim.Event) bool {
@@ -152,11 +180,16 @@ func (w *world) bringing(kind sim.Kind, number int) func(*sim.Event) bool {
 	}
 }
 
+// gets says that a packet has brought a broadcast message.
+func (w *world) gets(e *sim.Event, number int) lab.Causes {
+	return lab.At(e.At, "%s gets #%d from %s", "%[1]s 收到过 %[3]s 发来的 #%[2]d", w.net.Name(e.Node), number, w.net.Name(e.Peer))
+}
+
 // whyLacks is why a node does not list a broadcast message.
 func (w *world) whyLacks(past *lab.Past, node sim.NodeID, number int) lab.Causes {
 	name, brings, drops := w.net.Name(node), w.bringing(sim.KindDeliver, number), w.bringing(sim.KindDrop, number)
 	if got := past.Last(nil, func(e *sim.Event) bool { return e.Node == node && brings(e) }); got != nil {
-		gets := lab.At(got.At, "%s gets #%d from %s", "%[1]s 收到过 %[3]s 发来的 #%[2]d", name, number, w.net.Name(got.Peer))
+		gets := w.gets(got, number)
 		if forgets := w.forgets(past, node, got.ID); forgets != nil {
 			return lab.All(gets, forgets, lab.At(0, "no later message brings it again", "之后再没有消息把它带来").Because(w.draft(past)))
 		}
@@ -188,7 +221,7 @@ func (w *world) whyTwice(past *lab.Past, node sim.NodeID, number int) (causes la
 		if got = past.First(got, func(e *sim.Event) bool { return e.Node == node && brings(e) }); got == nil {
 			break
 		}
-		causes = lab.All(causes, lab.At(got.At, "%s gets #%d from %s", "%[1]s 收到过 %[3]s 发来的 #%[2]d", w.net.Name(node), number, w.net.Name(got.Peer)))
+		causes = lab.All(causes, w.gets(got, number))
 	}
 	return causes
 }
@@ -208,7 +241,7 @@ func (w *world) untold(past *lab.Past, o *op) lab.Causes {
 	if sent == nil {
 		return w.forgets(past, node, 0)
 	}
-	switch fate := past.First(sent, func(e *sim.Event) bool { return e.Cause == sent.ID && e.Kind != sim.KindCopy }); {
+	switch fate := past.Fate(sent); {
 	case fate != nil && fate.Kind == sim.KindDrop:
 		return w.lost(past, fate)
 	case fate == nil || fate.ID > answers.ID:
@@ -221,8 +254,7 @@ func (w *world) untold(past *lab.Past, o *op) lab.Causes {
 // whyRead is by which packets a value came to a transaction that should not have seen it.
 func (w *world) whyRead(past *lab.Past, reader *op, value int) lab.Causes {
 	has := func(e *sim.Event) bool {
-		words := strings.FieldsFunc(w.gist(e), func(r rune) bool { return r < '0' || r > '9' })
-		return e.Kind == sim.KindSend && uint8(e.Code) >= kindBetween && slices.Contains(words, strconv.Itoa(value))
+		return e.Kind == sim.KindSend && uint8(e.Code) >= kindBetween && w.carries(e, value)
 	}
 	steps := w.before(past, w.answerTo(past, reader))
 	i := slices.IndexFunc(steps, has)
@@ -241,6 +273,17 @@ func (w *world) whyRead(past *lab.Past, reader *op, value int) lab.Causes {
 	return w.sends(steps[i]).Because(w.sends(wrote).Because(w.sends(w.asking(past, writer))), early)
 }
 
+// carries reports whether a number stands in a packet's body, wherever the code has put it.
+func (w *world) carries(e *sim.Event, value int) (found bool) {
+	maelstrom.Fields(w.body(e), func(name, field []byte) {
+		if string(name) != "msg_id" && string(name) != "in_reply_to" {
+			numbers := strings.FieldsFunc(string(field), func(r rune) bool { return r < '0' || r > '9' })
+			found = found || slices.Contains(numbers, strconv.Itoa(value))
+		}
+	})
+	return found
+}
+
 // requestBehind is the request on account of which something happened; nil if there is none.
 func (w *world) requestBehind(past *lab.Past, e *sim.Event) *op {
 	if steps := w.before(past, e); steps != nil {
@@ -249,9 +292,10 @@ func (w *world) requestBehind(past *lab.Past, e *sim.Event) *op {
 	return nil
 }
 
-// overwritten is the first write to a service that replaces a value which the read before it
-// did not give, written for one of some requests, or for any if none is given; nil if there is none.
-func (w *world) overwritten(past *lab.Past, victims []*op) (causes lab.Causes) {
+// overwritten tells of the first lost update at a service: a node writes over a value that
+// its read before had not given it. The value that is lost was written for one of the
+// requests with these numbers, or for any if there are none. It is nil if no update was lost.
+func (w *world) overwritten(past *lab.Past, victims []int) (causes lab.Causes) {
 	writes := map[string][]*sim.Event{} // by key: as they came to the service; only looked up
 	is := func(e *sim.Event, kind string) bool { return string(w.part(e, "type")) == `"`+kind+`"` }
 	w.net.Journal.WalkOn(0, func(e *sim.Event) {
@@ -273,7 +317,7 @@ func (w *world) overwritten(past *lab.Past, victims []*op) (causes lab.Causes) {
 			if stale && bytes.Equal(w.part(lost, "value"), w.part(read, "value")) {
 				return
 			}
-			if o := w.requestBehind(past, lost); o != nil && by != nil && o != by && (victims == nil || slices.Contains(victims, o)) {
+			if o := w.requestBehind(past, lost); o != nil && by != nil && o != by && (victims == nil || slices.Contains(victims, o.number)) {
 				name, service := w.net.Name(e.Peer), w.net.Name(e.Node)
 				writes := lab.At(lost.At, "for #%d, %s changes it at %s: %s", "为了 #%d，%s 修改了 %s 里的值：%s", o.number, w.net.Name(lost.Peer), service, w.gist(lost))
 				if stale {
