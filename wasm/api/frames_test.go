@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "rewrite testdata/frames.txt")
+var rewrite = flag.Bool("rewrite", false, "write testdata/frames.txt anew")
 
 // TestFramesForJS keeps testdata/frames.txt, the messages that the tests of
 // public/draw/frames.js read, equal to what this package writes.
@@ -55,7 +55,7 @@ func TestFramesForJS(t *testing.T) {
 	}
 
 	const path = "testdata/frames.txt"
-	if *update {
+	if *rewrite {
 		if err := os.MkdirAll("testdata", 0o755); err != nil {
 			t.Fatal(err)
 		}
@@ -68,6 +68,6 @@ func TestFramesForJS(t *testing.T) {
 		t.Fatal(err)
 	}
 	if out.String() != string(want) {
-		t.Errorf("testdata/frames.txt is stale; run: go test ./wasm/api -run TestFramesForJS -update")
+		t.Errorf("testdata/frames.txt is stale; run: go test ./wasm/api -run TestFramesForJS -rewrite")
 	}
 }
