@@ -13,6 +13,8 @@
 // A Past answers "why?" of an event, a node's state, a message or a check, as Causes in
 // plain words. The journal knows which packet or timer led to an event; what a node
 // waited for in vain, or which setting made it do something, a lab adds by its Reasons.
+// For these, past_search.go finds events, past_events.go puts them into words, and
+// past_faults.go has the causes at which answers end: faults, settings and luck.
 //
 // # Duties of a lab
 //
