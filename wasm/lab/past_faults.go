@@ -33,13 +33,16 @@ func (p *Past) Setting(name string) Causes {
 	return nil
 }
 
-// Stopped are the crashes and pauses that kept a node from running at any instant from one
-// until another.
+// Stopped are the latest crashes and pauses that kept a node from running at any instant
+// from one until another.
 func (p *Past) Stopped(node sim.NodeID, from, until sim.Time) Causes {
 	return latest(p.suffered(node, from, until, "crash", "pause"))
 }
 
-// Crashes are those of them that took its memory.
+// StoppedNow is the crash or the pause that keeps a node from running now; nil if it runs.
+func (p *Past) StoppedNow(node sim.NodeID) Causes { return p.Stopped(node, p.Now(), p.Now()) }
+
+// Crashes is Stopped without the pauses, and with every crash.
 func (p *Past) Crashes(node sim.NodeID, from, until sim.Time) Causes {
 	return p.suffered(node, from, until, "crash")
 }
@@ -102,14 +105,15 @@ func (p *Past) losses(a, b sim.NodeID, from, until sim.Time) Causes {
 		}
 		return e.At >= from
 	})
-	said := At(first, "the network loses %d packets between %s and %s, by chance", "网络碰巧丢了 %[2]s 与 %[3]s 之间的 %[1]d 个数据包", lost, net.Name(a), net.Name(b))
-	switch lost {
-	case 0:
+	if lost == 0 {
 		return nil
-	case 1:
-		said[0].Text.En = strings.Replace(said[0].Text.En, "1 packets", "a packet", 1)
 	}
-	return said.Because(p.chance("lose", a, b, from, until), p.chance("lose", b, a, from, until))
+	packets := Say("%d packets", "%d 个数据包", lost)
+	if lost == 1 {
+		packets.En = "a packet"
+	}
+	return At(first, "the network loses %s between %s and %s, by chance", "网络碰巧丢了 %[2]s 与 %[3]s 之间的 %[1]s", packets, net.Name(a), net.Name(b)).
+		Because(p.chance("lose", a, b, from, until), p.chance("lose", b, a, from, until))
 }
 
 // chance is what lets the network "lose" or "duplicate" some of a sender's packets: the
@@ -141,15 +145,36 @@ func latest(causes Causes) Causes {
 	return causes[max(len(causes)-most, 0):]
 }
 
-// action is the script's action that an event records: the journal has only its length.
-func (p *Past) action(e *sim.Event) Causes {
-	for _, a := range p.play.World.Net.Script() {
-		if a.At == e.At && len(a.Text) == int(e.Size) {
-			return done(&a, "")
+// Action is the script's action that a rule's or an order's event records; nil for any
+// other event. The journal has only the length of its text: among those of one instant and
+// one length, the order tells.
+func (p *Past) Action(e *sim.Event) *sim.Action {
+	alike := func(f *sim.Event) bool {
+		return (f.Kind == sim.KindRule || f.Kind == sim.KindOrder) && f.Size == e.Size
+	}
+	if !alike(e) {
+		return nil
+	}
+	earlier := 0
+	for f := p.Find(e.ID - 1); f != nil && f.At == e.At; f = p.Find(f.ID - 1) {
+		if alike(f) {
+			earlier++
+		}
+	}
+	script := p.play.World.Net.Script()
+	for i := range script {
+		if a := &script[i]; a.At == e.At && len(a.Text) == int(e.Size) && !slices.Contains(nodeVerbs, a.Verb()) {
+			if earlier == 0 {
+				return a
+			}
+			earlier--
 		}
 	}
 	return nil
 }
+
+// nodeVerbs are the actions that the journal records as events of their own kinds, one for each node.
+var nodeVerbs = []string{"crash", "restart", "pause", "resume"}
 
 // doneTo puts into words what has befallen a node.
 func doneTo(verb, node string, at sim.Time) Causes {
