@@ -38,32 +38,37 @@ func (w *world) checkBudget() lab.Check {
 // checkServed is the claim that nodes do what they are asked for: who refuses all requests
 // breaks no other rule.
 func (w *world) checkServed() lab.Check {
-	var refusal lab.Text
 	return lab.Check{Name: "served", Kind: lab.Finally,
 		Claim: lab.Text{En: "Of each kind of request some are done.", Zh: "每一种请求都有办成的。"},
-		Holds: func() bool {
-			done, first := map[string]bool{}, []*op{}
-			for i := range w.ops {
-				o := &w.ops[i]
-				kind := kindOf(o)
-				if _, known := done[kind]; !known {
-					first = append(first, o)
-				}
-				// A register's refusals say how things are; whoever else gives one has not done what was asked.
-				_, register := o.asked.(access)
-				done[kind] = done[kind] || o.fate == answered || register && (o.code == maelstrom.NoSuchKey || o.code == maelstrom.Precondition)
+		Holds: func() bool { return w.unserved() == nil },
+		Detail: func() lab.Text {
+			switch o := w.unserved(); {
+			case o == nil:
+				return lab.Text{}
+			case o.answer == nil:
+				return lab.Say("no %s was", "%s 一个也没办成", kindOf(o))
+			default:
+				return lab.Say("no %s was: #%d was told %s", "%s 一个也没办成：#%d 得到的是 %s", kindOf(o), o.number, inWords(o.answer))
 			}
-			i := slices.IndexFunc(first, func(o *op) bool { return !done[kindOf(o)] })
-			if i >= 0 {
-				o := first[i]
-				if refusal = lab.Say("no %s was", "%s 一个也没办成", kindOf(o)); o.answer != nil {
-					said := lab.Say(": #%d was told %s", "：#%d 得到的是 %s", o.number, inWords(o.answer))
-					refusal = lab.Text{En: refusal.En + said.En, Zh: refusal.Zh + said.Zh}
-				}
-			}
-			return i < 0
-		},
-		Detail: func() lab.Text { return refusal }}
+		}}
+}
+
+// unserved is the first request of a kind of which none was done; nil if there is none.
+func (w *world) unserved() *op {
+	done := map[string]bool{} // by kind; only looked up
+	for i := range w.ops {
+		o := &w.ops[i]
+		// A register's refusals say how things are; whoever else gives one has not done what was asked.
+		if _, register := o.asked.(access); o.fate == answered || register && (o.code == maelstrom.NoSuchKey || o.code == maelstrom.Precondition) {
+			done[kindOf(o)] = true
+		}
+	}
+	for i := range w.ops {
+		if o := &w.ops[i]; !done[kindOf(o)] {
+			return o
+		}
+	}
+	return nil
 }
 
 // kindOf is the type of what was asked.

@@ -15,6 +15,7 @@ type overwrites struct {
 	keys  map[string]*versions // only looked up
 	all   []*versions
 	first lab.Text
+	lost  []int // the number of the request that first names; nil: none yet
 }
 
 // has reports whether a key has that value now.
@@ -69,6 +70,7 @@ func (o *overwrites) hear(w *world, now sim.Time, from string, body, answer []by
 		asked.Value = asked.To
 	case "write":
 		if seen, has := v.seen[from]; has && seen < last && v.by[last] != nil && o.first.En == "" {
+			o.lost = []int{v.by[last].number}
 			o.first = lab.Say(". The first to be lost was #%d: at %v %s wrote over it what it had made of an older value",
 				"。最先丢失的是 #%d：%v 时，%s 用较早读到的值算出结果，把它覆盖了", v.by[last].number, now, w.nameOf(from))
 		}

@@ -23,7 +23,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "budget":
 		return w.whyMany(past)
 	case "served":
-		return w.whyUnserved(past)
+		return w.request(past, w.unserved())
 	}
 	return w.task.why(w, past, name)
 }
@@ -48,9 +48,7 @@ func (t *broadcast) why(w *world, past *lab.Past, check string) lab.Causes {
 
 func (t *counter) why(w *world, past *lab.Past, _ string) lab.Causes {
 	c := t.wrong.clue
-	if i := slices.IndexFunc(w.ops, func(o op) bool { return lab.Names(t.overwrites.first.En, o.number) }); i >= 0 {
-		c.messages = []int{i + 1}
-	}
+	c.messages = t.overwrites.lost
 	return lab.Or(w.overwritten(past, c.messages), w.follow(past, c))
 }
 
@@ -85,18 +83,6 @@ func (w *world) follow(past *lab.Past, c clue) (causes lab.Causes) {
 	}
 	atEnd := c.shownBy.number == 0
 	return lab.All(w.whyRequest(past, c.shownBy), lab.If(atEnd, w.forgets(past, w.nodeID(c.shownBy.node), 0)))
-}
-
-// whyUnserved is about the first request of a kind of which none was done.
-func (w *world) whyUnserved(past *lab.Past) lab.Causes {
-	check := w.checkServed()
-	check.Holds()
-	for i := range w.ops {
-		if strings.HasPrefix(check.Detail().En, "no "+kindOf(&w.ops[i])+" ") {
-			return w.request(past, &w.ops[i])
-		}
-	}
-	return nil
 }
 
 // request says that a request was not done, and why.
