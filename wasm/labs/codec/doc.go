@@ -3,5 +3,5 @@
 //
 // lab.go has its parameters and presets, world.go the network and what is counted
 // for both ends, nodes.go the programs. view.go has words and cards, metrics.go the
-// checks, story.go what became of an order.
+// checks, story.go what became of an order, why.go the causes.
 package codec

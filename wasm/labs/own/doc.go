@@ -4,13 +4,16 @@
 // The tasks, their messages and their rules are those of Maelstrom (see
 // protocols/maelstrom), so what works here works there.
 //
-//	lab.go       what the labs have in common: parameters, looks, the code in the link
+//	lab.go       what the labs have in common: parameters, looks, the grid
+//	code.go      the code in the link and as a file; hints.go: what to write instead
 //	world.go     the network: nodes, clients, services
 //	node.go      a node, which runs the code; client.go: who asks; service.go: lin-kv, seq-kv
 //	outside.go   programs for Maelstrom itself in the nodes' place: ./build.sh judge
 //	task.go      what a task is; task_*.go: each with its rules and its lab
+//	form.go      what an answer may hold; cycles.go: transactions that have read from one another
 //	overwrites.go: which update of a shared value was lost
 //	view.go      the words; story.go: what became of one message; card.go, metrics.go
+//	why.go       the causes; why_checks.go: those of a check that fails
 //	programs/    for each task a first draft with a fault, and an answer
 //
 // A run carries its code as its first action, "0s send n program ...", so a link holds all.
