@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"regexp"
 	"testing"
 
 	"grapevine/protocols/amqp"
@@ -136,4 +137,30 @@ func TestChangesAreAnswered(t *testing.T) {
 			c.hear()
 		}
 	}
+}
+
+// Who leaves a queue's name to the broker gets one that nobody has or had: at whichever
+// node, and also after a restart. It has the form of RabbitMQ's.
+func TestMadeUpNamesDiffer(t *testing.T) {
+	w := newWorld(t, Config{TickMicros: 2_000_000}, 3)
+	w.run(1_000_000)
+	form, seen := regexp.MustCompile(`^amq\.gen-[\w-]{22}$`), map[string]bool{}
+	declare := func(node int) {
+		t.Helper()
+		answer := w.client(node).ask(&amqp.QueueDeclare{Exclusive: true})
+		made, _ := answer.(*amqp.QueueDeclareOk)
+		if made == nil || seen[made.Queue] || !form.MatchString(made.Queue) {
+			t.Errorf("node %d answers %+v, after the names %v", node, answer, seen)
+			return
+		}
+		seen[made.Queue] = true
+	}
+	for node := range 3 {
+		declare(node)
+	}
+	w.crash(2)
+	w.run(5_000_000)
+	w.start(2)
+	w.run(5_000_000)
+	declare(2)
 }
