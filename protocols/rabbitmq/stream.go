@@ -50,8 +50,11 @@ func (ch *channel) streamBeginning(q *queue, m *amqp.BasicConsume) (begin []uint
 		if at := slices.Index([]string{"next", "first", "last"}, v); at >= 0 {
 			return []uint64{uint64(at), 0}, nil
 		}
-		if micros, ok := interval(v); ok {
+		if micros, ok := interval(v); ok && micros > 0 {
 			return []uint64{atTime, uint64(max(b.now-micros, 0))}, nil
+		}
+		if v != "" && '0' <= v[0] && v[0] <= '9' { // other words end the whole connection
+			return nil, amqp.Errorf(amqp.PreconditionFailed, "invalid arg '%s' for queue '%s' in vhost '%s': %q is no interval like 1h; an offset is a number, not a string", streamOffset, q.name, q.vhost.name, v)
 		}
 	default:
 		if n, ok := amqp.Integer(v); ok {
