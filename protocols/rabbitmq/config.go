@@ -26,13 +26,14 @@ type Config struct {
 	// Trace has events Routed tell by which bindings each message goes.
 	Trace  bool
 	Limits Limits
-	// Guests says that stock clients come. Five things are then as with RabbitMQ, which the
+	// Guests says that stock clients come. Six things are then as with RabbitMQ, which the
 	// labs' recorded runs lack. A queue whose node is down is out, for publishers and all
 	// others, and does not seem empty. After a mirror was promoted, all that it has counts as
 	// redelivered, and not only what had gone out. What all nodes have to agree to, such as an
 	// exchange, is answered at once, and not with the next heartbeat. A consumer's end waits for
-	// what was on its way to it. And a silent client is given up after three times its
-	// heartbeat, not two: RabbitMQ looks once in that time, and twice in vain.
+	// what was on its way to it. A message does not expire behind one of a higher priority. And a
+	// silent client is given up after three times its heartbeat, not two: RabbitMQ looks once in
+	// that time, and twice in vain.
 	Guests bool
 }
 

@@ -12,6 +12,8 @@ import (
 type process struct {
 	queue *queue
 	host  host
+	// headOnly says that no message expires while one of a higher priority waits.
+	headOnly bool
 
 	lastID  uint64
 	ready   []fifo // by priority; one without priorities, two in a quorum queue: see comesBack
@@ -277,6 +279,17 @@ func (p *process) left(e *entry) {
 	}
 }
 
+// mortal is the message whose time is looked at for a priority; nil: none is.
+func (p *process) mortal(priority int) *entry {
+	switch {
+	case !p.headOnly:
+		return p.ready[priority].first()
+	case priority == 0: // once for all
+		return p.head()
+	}
+	return nil
+}
+
 // limit drops what is too old or too much.
 func (p *process) limit(now int64) {
 	if p.queue.isStream() {
@@ -284,7 +297,7 @@ func (p *process) limit(now int64) {
 		return
 	}
 	for i := range p.ready {
-		for e := p.ready[i].first(); e != nil && e.expires <= now; e = p.ready[i].first() {
+		for e := p.mortal(i); e != nil && e.expires <= now; e = p.mortal(i) {
 			p.drop(e, Expired)
 		}
 	}
@@ -300,7 +313,7 @@ func (p *process) deadline() int64 {
 	}
 	next := p.againAt
 	for i := range p.ready {
-		if e := p.ready[i].first(); e != nil {
+		if e := p.mortal(i); e != nil {
 			next = min(next, e.expires)
 		}
 	}
