@@ -1,8 +1,10 @@
 package rabbitmq
 
 import (
+	"strings"
 	"testing"
 
+	"grapevine/protocols/amqp"
 	"grapevine/protocols/prototest"
 	"grapevine/protocols/rabbitmq/rabbitmqtest"
 )
@@ -23,5 +25,35 @@ a.1< basic.get-empty
 `
 	if difference := prototest.Difference(rabbitmqtest.Play(script, newVirtual(Config{Guests: true}), false), script); difference != "" {
 		t.Error(difference)
+	}
+}
+
+// Who is not let in hears RabbitMQ's words, and then what there is. Of a user that was
+// set, nothing is given away.
+func TestRefusalsAtTheDoor(t *testing.T) {
+	const refused = "ACCESS_REFUSED - Login was refused using authentication mechanism PLAIN: "
+	for _, c := range []struct {
+		config             Config
+		login, vhost, want string
+	}{
+		{Config{}, "admin", "/", refused + `user "admin"; the one user here is guest, with the password guest`},
+		{Config{User: "guest", Password: "secret"}, "admin", "/", refused + `user "admin"`},
+		{Config{VirtualHosts: []string{"/", "demo"}}, "guest", "test", `NOT_ALLOWED - vhost test not found: the virtual hosts here are ["/" "demo"]`},
+	} {
+		v := newVirtual(c.config)
+		v.Open("a")
+		b := []byte(amqp.Header)
+		for _, m := range []amqp.Method{
+			&amqp.ConnectionStartOk{Mechanism: "PLAIN", Response: amqp.LongString("\x00" + c.login + "\x00" + c.login),
+				ClientProperties: amqp.Table{{Name: "capabilities", Value: amqp.Table{{Name: "authentication_failure_close", Value: true}}}}},
+			&amqp.ConnectionTuneOk{ConnectionTune: amqp.ConnectionTune{ChannelMax: 9, FrameMax: 4096}},
+			&amqp.ConnectionOpen{VirtualHost: c.vhost},
+		} {
+			b = amqp.AppendMethod(b, 0, m)
+		}
+		v.Write("a", b)
+		if got, _ := v.Read("a", false); !strings.Contains(string(got), c.want+"\x00") {
+			t.Errorf("the answers are %q, expected %q", got, c.want)
+		}
 	}
 }

@@ -114,7 +114,11 @@ func (c *conn) login(now int64, m *amqp.ConnectionStartOk) {
 	}
 	if user != c.broker.config.User || password != c.broker.config.Password {
 		if c.canClose {
-			c.fail(now, amqp.Errorf(amqp.AccessRefused, "Login was refused using authentication mechanism %s: user %q", m.Mechanism, user))
+			hint := ""
+			if config := &c.broker.config; config.User == "guest" && config.Password == "guest" { // which is no secret
+				hint = "; the one user here is guest, with the password guest"
+			}
+			c.fail(now, amqp.Errorf(amqp.AccessRefused, "Login was refused using authentication mechanism %s: user %q%s", m.Mechanism, user, hint))
 			return
 		}
 		c.part(now)
@@ -154,7 +158,7 @@ func (c *conn) tune(now int64, m *amqp.ConnectionTuneOk) {
 func (c *conn) enter(now int64, m *amqp.ConnectionOpen) {
 	v := c.broker.vhosts[m.VirtualHost]
 	if v == nil {
-		c.fail(now, amqp.Errorf(amqp.NotAllowed, "there is no virtual host %q", m.VirtualHost).Of(m.ID()))
+		c.fail(now, amqp.Errorf(amqp.NotAllowed, "vhost %s not found: the virtual hosts here are %q", m.VirtualHost, c.broker.config.VirtualHosts).Of(m.ID()))
 		return
 	}
 	c.vhost, c.phase = v, open
