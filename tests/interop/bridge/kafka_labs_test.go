@@ -133,3 +133,26 @@ func read(ctx context.Context, t *testing.T, c *kgo.Client, value string) {
 		}
 	}
 }
+
+// TestKafkaLargeRecord: followers copy a large record over the lab's slow links before their
+// request's time is up. Otherwise they ask for it for ever, and copy nothing else.
+func TestKafkaLargeRecord(t *testing.T) {
+	t.Parallel()
+	addrs := Play(t, "queue/kafka", "jitter=20ms")
+	topic := kafkastock.Topic(t, addrs, 1, 3, map[string]*string{"max.message.bytes": kadm.StringPtr("30000000"), "min.insync.replicas": kadm.StringPtr("3")})
+	c, err := kgo.NewClient(kgo.SeedBrokers(addrs...), kgo.DefaultProduceTopic(topic), kgo.ProducerBatchMaxBytes(30_000_000), kgo.ProducerBatchCompression(kgo.NoCompression()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	written := make(chan error, 1)
+	c.Produce(t.Context(), kgo.SliceRecord(make([]byte, 20_000_000)), func(_ *kgo.Record, err error) { written <- err })
+	select {
+	case err := <-written:
+		if err != nil {
+			t.Error(err)
+		}
+	case <-time.After(90 * time.Second):
+		t.Error("the record never gets to all three brokers")
+	}
+}

@@ -1,12 +1,15 @@
 package bridge
 
 import (
+	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
+
+	amqp "github.com/rabbitmq/amqp091-go"
 )
 
 // TestRabbitMQ: Debian's amqp-tools talk to a virtual cluster, before and after the
@@ -53,4 +56,35 @@ func TestRabbitMQ(t *testing.T) {
 		time.Sleep(100 * time.Millisecond)
 	}
 	t.Error("the second message did not outlast the master")
+}
+
+// TestRabbitMQLargeMessage: a large message gets to the mirrors over slow links. It takes
+// a few round trips; by windows of 64 KB it would take four minutes at least.
+func TestRabbitMQLargeMessage(t *testing.T) {
+	t.Parallel()
+	addrs := Play(t, "queue/rabbitmq-mirrors", "messages=1", "delay=250ms", "-script", os.DevNull)
+	c, err := amqp.Dial("amqp://" + addrs[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.CloseDeadline(time.Now().Add(time.Second))
+	ch, err := c.Channel()
+	if err == nil {
+		err = ch.Confirm(false)
+	}
+	if err == nil {
+		_, err = ch.QueueDeclare("large", true, false, false, false, nil)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	confirm, err := ch.PublishWithDeferredConfirm("", "large", true, false, amqp.Publishing{Body: make([]byte, 32_000_000)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, stop := context.WithTimeout(t.Context(), 90*time.Second)
+	defer stop()
+	if safe, err := confirm.WaitContext(ctx); !safe {
+		t.Errorf("the message is not confirmed: %v", err)
+	}
 }
