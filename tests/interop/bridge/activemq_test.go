@@ -5,8 +5,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
+
+	"grapevine/wasm/engine/labtest"
 
 	"github.com/go-stomp/stomp/v3"
 )
@@ -107,6 +110,29 @@ func TestActiveMQTakesAll(t *testing.T) {
 			}
 		case <-time.After(20 * time.Second):
 			t.Fatalf("%d of %d messages came", i, messages)
+		}
+	}
+}
+
+// TestActiveMQAdvisories: a program that listens for advisory messages waits in vain, and
+// whoever runs the bridge is told why.
+func TestActiveMQAdvisories(t *testing.T) {
+	t.Parallel()
+	cluster := labtest.Start(t, "queue/activemq")
+	c, err := stomp.Dial("tcp", cluster.Addr, stomp.ConnOpt.HeartBeat(0, 0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.MustDisconnect()
+	for i, to := range []string{"/topic/news", "/topic/ActiveMQ.Advisory.Connection"} {
+		if _, err := c.Subscribe(to, stomp.AckAuto); err != nil {
+			t.Fatal(err)
+		}
+		if err := c.Send("/topic/nobody", "text/plain", nil, stomp.SendOpt.Receipt); err != nil { // so the subscription has arrived
+			t.Fatal(err)
+		}
+		if told := cluster.Told(); strings.Count(told, "broker/0 sends no advisory messages") != i {
+			t.Errorf("after a subscription to %s the bridge has said %q", to, told)
 		}
 	}
 }

@@ -1,6 +1,8 @@
 package activemq
 
 import (
+	"strings"
+
 	"grapevine/protocols/activemq"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/labs/messages"
@@ -89,6 +91,9 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 	if e.Kind == activemq.Waits {
 		messages.TellFull(s.w.outside, s.w.net.Name(h.Self()))
 	}
+	if outside := s.w.outside; outside != nil && outside.Tell != nil && e.Kind == activemq.Subscribed && strings.HasPrefix(e.Destination, advisories) {
+		outside.Tell(s.w.net.Name(h.Self()) + " sends no advisory messages, as ActiveMQ with advisorySupport=false: nothing comes of a subscription to " + advisories + ">")
+	}
 	number, ok := s.w.Number(e.Body)
 	if !ok {
 		number = -1
@@ -128,4 +133,5 @@ const (
 	queueName   = "/queue/orders"
 	topicName   = "/topic/orders"
 	deadLetters = "/queue/ActiveMQ.DLQ"
+	advisories  = "/topic/ActiveMQ.Advisory." // begins the names of those by which the real broker tells of itself
 )
