@@ -170,11 +170,7 @@ func (w *cluster) bridged(addresses []string) {
 		w.outside = append(w.outside, client.Address{Host: strings.Trim(a[:i], "[]"), Port: int32(port)})
 	}
 	if w.plan.brokers > 1 {
-		// Programs outside write more than the lab's own. By a host's usual window, a link of
-		// 60 ms copies half a megabyte a second, and what takes longer than a follower waits is
-		// never copied. 4 MiB are Linux's; segments grow too, as a receiver keeps track of few gaps.
-		l := &w.brokers.Limits
-		l.SendBytes, l.ReceiveBytes, l.SegmentBytes = 4<<20, 4<<20, 64_000
+		messages.Widen(&w.brokers.Limits)
 	}
 	s := &w.plan.settings
 	if s.RetentionMicros == int64(usualRetention) && s.SegmentBytes == usualSegment {

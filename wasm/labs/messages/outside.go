@@ -13,6 +13,12 @@ func BrokerDisk() sim.DiskPhysics {
 	return p
 }
 
+// Widen lets the brokers of a cluster copy what programs outside write, which is more than
+// a lab's own. By a host's usual window a link of 60 ms carries half a megabyte a second, and
+// what takes longer than a follower waits is never copied. 4 MiB are Linux's. Segments grow
+// too, because a receiver keeps track of few gaps.
+func Widen(l *sim.Limits) { l.SendBytes, l.ReceiveBytes, l.SegmentBytes = 4<<20, 4<<20, 64_000 }
+
 // TellFull says to whoever runs the bridge why programs outside can send no more: many of
 // them wait without a word. outside is nil if there are none.
 func TellFull(outside *lab.World, broker string) {

@@ -120,14 +120,11 @@ func join(net *sim.Network, p plan) *world {
 	return w
 }
 
-// bridged is told that programs outside come. They publish more than the lab's own, so the
-// nodes of a cluster get Linux's window of 4 MiB, and segments of which it holds few: a
-// receiver keeps track of few gaps.
+// bridged is told that programs outside come.
 func (w *world) bridged(outside *lab.World) {
 	w.outside = outside
 	if w.plan.brokers > 1 {
-		l := &w.servers.Limits
-		l.SendBytes, l.ReceiveBytes, l.SegmentBytes = 4<<20, 4<<20, 64_000
+		messages.Widen(&w.servers.Limits)
 	}
 }
 
