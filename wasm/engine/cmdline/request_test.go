@@ -2,6 +2,8 @@ package cmdline
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"testing"
 )
 
@@ -19,6 +21,34 @@ func TestCodeStays(t *testing.T) {
 		}
 		if got := fmt.Sprint(r.Run.Script); got != want {
 			t.Errorf("-script %q gives %s, expected %s", script, got, want)
+		}
+	}
+}
+
+// In a file, '#' begins a comment, except where it is the wildcard of a routing key.
+func TestCommentsAndWildcards(t *testing.T) {
+	const bind = "send producer/0 bind orders terrace "
+	for line, want := range map[string]string{
+		bind + "drink.#":                 bind + "drink.#",
+		bind + "#.tea":                   bind + "#.tea",
+		bind + "#":                       bind + "#",
+		bind + "#   # all of them":       bind + "#",
+		bind + "drink.# #only drinks":    bind + "drink.#",
+		bind + "#; 2s heal":              bind + "#",
+		"send producer/0 record# #1":     "send producer/0 record",
+		"send producer/0 record ## mine": "send producer/0 record",
+		"crash broker/0 #":               "crash broker/0",
+	} {
+		file := filepath.Join(t.TempDir(), "script.txt")
+		if err := os.WriteFile(file, []byte("# send drink.#\n1s "+line+"\n"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		var r Request
+		if err := r.Parse([]string{"queue/rabbitmq", "-script", file}); err != nil {
+			t.Fatal(err)
+		}
+		if got := r.Run.Script[0].Do; got != want {
+			t.Errorf("%q is read as %q, expected %q", line, got, want)
 		}
 	}
 }

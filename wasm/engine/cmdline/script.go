@@ -6,7 +6,9 @@ import (
 	"io"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
 
@@ -36,7 +38,7 @@ func (r *Request) setScript(name string) error {
 	}
 	r.Run.Script, r.Run.Scripted, r.lines = nil, true, nil
 	for i, line := range strings.Split(decode(b), "\n") {
-		line, _, _ = strings.Cut(line, "#")
+		line = withoutComment(line)
 		if api.Plain(strings.TrimSpace(line)) == "" {
 			continue
 		}
@@ -57,6 +59,27 @@ func (r *Request) setScript(name string) error {
 	}
 	return nil
 }
+
+// withoutComment cuts a line off at the '#' that begins its comment.
+func withoutComment(line string) string {
+	for i, c := range line {
+		if c == '#' && !isWildcard(line[:i], line[i+1:]) {
+			return line[:i]
+		}
+	}
+	return line
+}
+
+// isWildcard reports whether the '#' between two texts belongs to a routing key, as in
+// "send producer/0 bind orders terrace drink.#": it stands in an order, beside a dot or as its last word.
+func isWildcard(before, after string) bool {
+	inOrder := slices.Contains(strings.Fields(before), "send")
+	besideDot := strings.HasSuffix(before, ".") || strings.HasPrefix(after, ".")
+	lastWord := strings.TrimRightFunc(before, unicode.IsSpace) != before && endOfAction.MatchString(after)
+	return inOrder && (besideDot || lastWord)
+}
+
+var endOfAction = regexp.MustCompile(`^\s*(;|$)|^\s+#`)
 
 // lineEnds makes one kind of all: of Windows, of old Macs, and of text programs.
 var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u0085", "\n", "\u2028", "\n", "\u2029", "\n")
