@@ -274,15 +274,6 @@ func (s *Session) doHunt(c api.Command) error {
 	return nil
 }
 
-func (s *Session) doCompare(c api.Command) error {
-	s.comparison = nil
-	if c.Run == nil || c.Run.Lab != s.play.Lab.ID || s.play.World.Net.Nodes() > maxScoutNodes {
-		return lab.Text{En: "compare: expected another run of this lab, and a network small enough to be played again", Zh: "只能比较同一实验的两次运行，而且网络不能太大"}
-	}
-	s.comparison = &comparison{here: newTeller(runOf(s.play.Lab, Run(s.play))), there: newTeller(runOf(s.play.Lab, *c.Run))}
-	return nil
-}
-
 func (s *Session) doWatch(c api.Command) error {
 	if c.Span < 0 {
 		return fmt.Errorf("span %d: expected microseconds, 0 for none", c.Span)

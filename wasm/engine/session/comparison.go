@@ -22,10 +22,31 @@ type teller struct {
 	over bool
 }
 
-func newTeller(run lab.Run) *teller {
-	t := &teller{play: openAgain(run)}
-	t.play.World.Net.Journal.Keep(sim.All)
-	return t
+func (s *Session) doCompare(c api.Command) error {
+	s.comparison = nil
+	if c.Run == nil || c.Run.Lab != s.play.Lab.ID {
+		return lab.Text{En: "compare: expected another run of this lab", Zh: "只能比较同一实验的两次运行"}
+	}
+	tooLarge := lab.Say("runs are compared if both have up to %d nodes: choose fewer", "两次运行都不超过 %d 个节点才能比较：请减少节点数", maxScoutNodes)
+	if s.play.World.Net.Nodes() > maxScoutNodes {
+		return tooLarge
+	}
+	run := runOf(s.play.Lab, *c.Run)
+	run.Once = true
+	there, _, err := lab.Open(run)
+	if err != nil {
+		return err
+	}
+	if there.World.Net.Nodes() > maxScoutNodes {
+		return tooLarge
+	}
+	s.comparison = &comparison{here: newTeller(openAgain(runOf(s.play.Lab, Run(s.play)))), there: newTeller(there)}
+	return nil
+}
+
+func newTeller(p *lab.Play) *teller {
+	p.World.Net.Journal.Keep(sim.All)
+	return &teller{play: p}
 }
 
 func (t *teller) advance() {
