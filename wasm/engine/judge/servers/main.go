@@ -60,7 +60,7 @@ func (s *system) main(address string, args []string, out, errs io.Writer) int {
 	list := flags.Bool("list", false, "list the stages")
 	asJSON := flags.Bool("json", false, "print one object of JSON, for graders")
 	at := server{address: address, system: s.name}
-	flags.DurationVar(&at.wait, "wait", 5*time.Second, "how long an answer may take")
+	flags.DurationVar(&at.wait, "wait", usualWait, "how long an answer may take")
 	if s.name == "grpc" {
 		flags.StringVar(&at.method, "method", "", "the unary `METHOD` that is called, /package.Service/Method; it gets an empty message")
 	}
@@ -119,6 +119,20 @@ func (s *system) main(address string, args []string, out, errs io.Writer) int {
 		return failed
 	}
 	return passed
+}
+
+const usualWait = 5 * time.Second
+
+// command is the line that judges the server again as now.
+func (s *server) command() string {
+	line := cmdline.Program + " judge " + s.system + " " + s.address
+	if s.method != "" {
+		line += " -method " + s.method
+	}
+	if s.wait != usualWait {
+		line += " -wait " + s.wait.String()
+	}
+	return line
 }
 
 func pick(stages []stage, name string) ([]stage, error) {

@@ -28,4 +28,9 @@ func TestNobody(t *testing.T) {
 	if status, said := run(t, "kafka", at); status != failed || !strings.Contains(said, "Nothing takes a connection at "+at) || !strings.Contains(said, "0 of 21 stages passed") {
 		t.Errorf("status %d, %s", status, said)
 	}
+	// The command that is offered repeats the trial as it was.
+	want := at + " -method /shop.Shop/Order -wait 9s -stage listen\n"
+	if _, said := run(t, "grpc", at, "-wait", "9s", "-method", "/shop.Shop/Order"); !strings.HasSuffix(said, want) {
+		t.Errorf("%s; expected it to end with %q", said, want)
+	}
 }

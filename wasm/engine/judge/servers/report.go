@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"io"
 	"strings"
-
-	"grapevine/wasm/engine/cmdline"
 )
 
 // report is what became of the stages. Its fields are what -json prints.
@@ -69,7 +67,7 @@ func (r *report) judge(at *server, stages []stage) {
 		}
 		r.Stages = append(r.Stages, this)
 		if !r.Passed {
-			command := cmdline.Program + " judge " + at.system + " " + at.address
+			command := at.command()
 			if len(stages) == 1 {
 				r.say("\nMend it, then go on with all stages: %s\n", command)
 			} else {
