@@ -306,7 +306,8 @@ func (k *kafka) mine() error {
 		}
 		if len(made.Topics) != 1 {
 			t := kmsg.NewCreateTopicsResponseTopic()
-			t.Topic, made.Topics = name, append(made.Topics[:0], t)
+			t.Topic = name
+			made.Topics = append(made.Topics[:0], t)
 			return l.wrong(made, "CreateTopics of one topic is not answered with one")
 		}
 		if code := made.Topics[0].ErrorCode; code != 0 {
