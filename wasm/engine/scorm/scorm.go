@@ -111,10 +111,11 @@ func (r *request) flags() []cmdline.Flag {
 		word("standard", &r.standard, "1.2", "2004", "cmi5"),
 		{Name: "site", Value: func(dir string) error { r.site = dir; return nil }},
 		{Name: "pass", Value: func(value string) error {
-			r.pass = strings.TrimSuffix(api.Value(value), "%")
-			if n, err := strconv.Atoi(r.pass); err != nil || n < 0 || n > 100 {
+			n, err := strconv.Atoi(strings.TrimSuffix(api.Value(value), "%"))
+			if err != nil || n < 0 || n > 100 {
 				return fmt.Errorf("-pass %s: expected a percentage from 0 to 100", value)
 			}
+			r.pass = strconv.Itoa(n)
 			return nil
 		}},
 	}
