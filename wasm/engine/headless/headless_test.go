@@ -296,3 +296,9 @@ func TestUsageNamesEveryFlag(t *testing.T) {
 		}
 	}
 }
+
+func TestWhatWasNotMeasuredIsSaidSo(t *testing.T) {
+	if _, out, _ := run(t, "queue/compare -until 1ms"); strings.Contains(out, "NaN") || !strings.Contains(out, "kafka_bytes    not measured\n") {
+		t.Error(out)
+	}
+}

@@ -3,6 +3,7 @@ package headless
 import (
 	"fmt"
 	"io"
+	"math"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs"
@@ -48,8 +49,10 @@ func writeText(out io.Writer, p *lab.Play, rep *report) {
 	fmt.Fprintf(out, "%s  seed %d  digest %s\n", rep.Lab, rep.Seed, rep.Digest)
 	fmt.Fprintf(out, "  %-14s %v, %d events\n", "until", p.Now(), rep.Events)
 	for _, m := range rep.Metrics {
-		switch m.Unit {
-		case "us":
+		switch {
+		case math.IsNaN(m.Value):
+			fmt.Fprintf(out, "  %-14s not measured\n", m.Name)
+		case m.Unit == "us":
 			fmt.Fprintf(out, "  %-14s %v\n", m.Name, sim.Time(m.Value))
 		default:
 			fmt.Fprintf(out, "  %-14s %.6g %s\n", m.Name, m.Value, m.Unit)
