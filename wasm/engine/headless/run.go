@@ -79,7 +79,7 @@ func carryOut(args []string, out *bufio.Writer, problems io.Writer) int {
 			fmt.Fprintf(problems, "run: %v\n", err)
 			return wrongUsage
 		}
-		if !print(out, problems, p, &r) {
+		if !printRun(out, problems, p, &r) {
 			status = someFailed
 		}
 		// Whoever reads on need not wait for the last seed.
@@ -129,8 +129,8 @@ func advance(p *lab.Play, until sim.Time) {
 	}
 }
 
-// print prints a run and reports whether no check failed.
-func print(out io.Writer, problems io.Writer, p *lab.Play, r *request) bool {
+// printRun prints a run and reports whether no check failed.
+func printRun(out, problems io.Writer, p *lab.Play, r *request) bool {
 	rep := reportOf(p)
 	switch {
 	case r.digest:

@@ -43,7 +43,7 @@ type Runs struct {
 // ReadRuns takes the link, and what stands behind -seeds and -until, "" for
 // nothing. It plays nothing yet.
 func ReadRuns(link, seeds, until string, limits Limits) (*Runs, error) {
-	args := []string{"-json", "-link", link}
+	args := []string{"-link", link}
 	if seeds != "" {
 		args = append(args, "-seeds", seeds)
 	}
@@ -108,13 +108,9 @@ func (r *Runs) population() int {
 // over. In the place of one with too many events stands {"error", "seed"}. It
 // ends early with its context, and when nobody takes the lines.
 func (r *Runs) Write(ctx context.Context, out io.Writer) error {
-	sink := &sink{out: out}
 	for seed := r.request.first; ; seed++ {
-		if err := r.write(ctx, sink, seed); err != nil {
+		if err := r.write(ctx, out, seed); err != nil || seed == r.request.last {
 			return err
-		}
-		if sink.err != nil || seed == r.request.last {
-			return sink.err
 		}
 	}
 }
@@ -147,8 +143,9 @@ func (r *Runs) write(ctx context.Context, out io.Writer, seed uint64) error {
 	if !p.Finished() && p.Now() >= r.limits.Time && r.request.until > r.limits.Time {
 		return writeProblem(out, seed, fmt.Errorf("this run goes on for more than %v of virtual time: play it on your own machine", r.limits.Time))
 	}
-	print(out, io.Discard, p, &r.request)
-	return nil
+	rep := reportOf(p)
+	_, err := out.Write(rep.line())
+	return err
 }
 
 func writeProblem(out io.Writer, seed uint64, problem error) error {
@@ -160,18 +157,4 @@ func writeProblem(out io.Writer, seed uint64, problem error) error {
 		_, err = fmt.Fprintf(out, "%s\n", line)
 	}
 	return err
-}
-
-// sink remembers that a write failed: print does not ask.
-type sink struct {
-	out io.Writer
-	err error
-}
-
-func (s *sink) Write(b []byte) (int, error) {
-	n, err := s.out.Write(b)
-	if s.err == nil {
-		s.err = err
-	}
-	return n, err
 }

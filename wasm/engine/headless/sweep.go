@@ -39,9 +39,9 @@ type played struct {
 // error nothing comes.
 type player func(*sweep) iter.Seq2[*played, error]
 
-// spot says which runs that another machine played are played here too: one
-// in so many, beginning with the first.
-const spot = 100
+// Of the runs that another machine played, one in compareEvery is played here too,
+// beginning with the first.
+const compareEvery = 100
 
 var errDiffers = errors.New("equal runs are equal, so one of the two machines has another program or a fault")
 
@@ -84,7 +84,7 @@ func (s *sweep) carryOut(out *bufio.Writer, problems io.Writer) int {
 	}
 	status := allHeld
 	for p, err := range runs(s) {
-		if err == nil && s.remote != nil && (p.Seed-s.origin)%spot == 0 {
+		if err == nil && s.remote != nil && (p.Seed-s.origin)%compareEvery == 0 {
 			err = s.compare(p)
 		}
 		if err != nil {
