@@ -13,7 +13,7 @@ import (
 // verbs carries out each command. A command before the first Open, other
 // than Open, does nothing.
 var verbs = map[api.Verb]func(*Session, api.Command) error{
-	api.Open:    (*Session).open,
+	api.Open:    (*Session).doOpen,
 	api.Play:    (*Session).doPlay,
 	api.Pause:   (*Session).doPause,
 	api.Speed:   (*Session).doSpeed,
@@ -121,7 +121,7 @@ func (s *Session) doStep(api.Command) error {
 		return nil
 	}
 	if s.play.Finished() {
-		// From one that is over at 0 as from a later instant: back it must be.
+		// A run that is over at 0 has to go back, too: so it seeks to before 0.
 		if err := s.play.SeekFrom(min(0, s.play.Now()-1)); err != nil {
 			return err
 		}
@@ -249,28 +249,6 @@ func (s *Session) doTrace(c api.Command) error {
 		s.story = tell(c.Message)
 	}
 	s.touch()
-	return nil
-}
-
-func (s *Session) doOdds(c api.Command) error {
-	s.odds = nil
-	if !c.Play {
-		return nil
-	}
-	if s.odds = s.beginOdds(); s.odds == nil {
-		return lab.Text{En: "odds: there is no check that has failed, or the network is too large to be played again and again", Zh: "没有失败的检验，或者网络太大，无法反复运行"}
-	}
-	return nil
-}
-
-func (s *Session) doHunt(c api.Command) error {
-	s.hunt = nil
-	if c.Do == "" {
-		return nil
-	}
-	if s.hunt = s.beginHunt(c.Do); s.hunt == nil {
-		return lab.Say("hunt: there is no check %q, or the network is too large to be played again and again", "没有名为“%s”的检验，或者网络太大，无法反复运行", c.Do)
-	}
 	return nil
 }
 

@@ -15,12 +15,12 @@
 // # Where things are
 //
 //	session.go     the clock: slices, and which frames are due
-//	commands.go    what each Command does
+//	commands.go    the table of Commands, and what the simple ones do
 //	open.go        opens a run, which run.go translates between packages api and lab
 //	notices.go     what a visitor is told when something cannot be done
 //	memory.go      has a run wait that needs too much
-//	frames.go      Scene, Picture, Status and Series; the other frames are in files of their names:
-//	               cards.go with board.go, inspect.go, sequence.go, moments.go, catalogue.go
+//	scene.go       each frame is made in a file of its name: this one, picture.go, status.go,
+//	               series.go, cards.go with board.go, inspect.go, sequence.go, moments.go, catalogue.go
 //	history.go     the journal as the sequence view needs it, lineage.go what led to an event,
 //	               lanes.go which nodes of many it shows
 //	refill.go      fills the journal after a jump

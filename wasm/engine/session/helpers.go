@@ -67,8 +67,8 @@ func (s *Session) doTried(c api.Command) error {
 	return nil
 }
 
-// trialGCPercent: a run leaves as much garbage as it is large, so to collect that less often
-// is to play trials faster.
+// trialGCPercent has garbage collected less often while trials are played: each leaves all
+// of its run behind.
 const trialGCPercent = 400
 
 // errand is a trial that this engine, as a helper, plays for another one.

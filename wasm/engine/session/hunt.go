@@ -18,7 +18,8 @@ const (
 )
 
 // hunt looks for a run in which a check fails: first with other seeds, then with faults
-// besides. What it finds is made as short as it can be.
+// of its own, which come on top of the visitor's script and in place of the lab's. What it
+// finds is made as short as it can be.
 type hunt struct {
 	base  lab.Run
 	check int
@@ -31,6 +32,17 @@ type hunt struct {
 	found *lab.Run
 	at    sim.Time // when it fails there
 	drop  int      // the faults of found before this action are needed
+}
+
+func (s *Session) doHunt(c api.Command) error {
+	s.hunt = nil
+	if c.Do == "" {
+		return nil
+	}
+	if s.hunt = s.beginHunt(c.Do); s.hunt == nil {
+		return lab.Say("hunt: there is no check %q, or the network is too large to be played again and again", "没有名为“%s”的检验，或者网络太大，无法反复运行", c.Do)
+	}
+	return nil
 }
 
 func (s *Session) beginHunt(name string) *search {

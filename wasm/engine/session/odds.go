@@ -28,6 +28,17 @@ type odds struct {
 	alone  bool // without the lab's orders that were still to come, too: see judge
 }
 
+func (s *Session) doOdds(c api.Command) error {
+	s.odds = nil
+	if !c.Play {
+		return nil
+	}
+	if s.odds = s.beginOdds(); s.odds == nil {
+		return lab.Text{En: "odds: there is no check that has failed, or the network is too large to be played again and again", Zh: "没有失败的检验，或者网络太大，无法反复运行"}
+	}
+	return nil
+}
+
 // beginOdds looks for the first check that has failed.
 func (s *Session) beginOdds() *search {
 	checks := s.play.Checks()

@@ -31,7 +31,7 @@ func (s *Session) OpenLink(link string) {
 	}
 }
 
-func (s *Session) open(c api.Command) error {
+func (s *Session) doOpen(c api.Command) error {
 	if c.Run == nil {
 		return fmt.Errorf("open: expected a run")
 	}

@@ -1,0 +1,107 @@
+package session
+
+import (
+	"grapevine/wasm/api"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// Limits of one picture.
+const (
+	maxFlights   = 10_000
+	maxCuts      = 2_000
+	maxFlyNodes  = 50_000  // with more nodes packets are too small to be drawn
+	maxFlyLooked = 400_000 // with more in flight even looking costs too much
+)
+
+// picture is the present instant, valid until it is asked for again.
+func (s *Session) picture() *api.Picture {
+	w := s.play.World
+	n := w.Net
+	p := &s.last
+	*p = api.Picture{Frame: "picture", Now: float64(n.Now()), States: s.states(), ID: p.ID[:0], From: p.From[:0], To: p.To[:0],
+		Sent: p.Sent[:0], Due: p.Due[:0], Kind: p.Kind[:0], Lost: p.Lost[:0], Copy: p.Copy[:0],
+		EdgeFrom: p.EdgeFrom[:0], EdgeTo: p.EdgeTo[:0], EdgeStrong: p.EdgeStrong[:0]}
+	p.Hidden = n.InFlight()
+	if n.Nodes() <= maxFlyNodes && n.InFlight() <= maxFlyLooked {
+		n.Flights(func(f sim.Flight) bool {
+			p.ID = append(p.ID, float64(f.ID))
+			p.From = append(p.From, uint32(f.From))
+			p.To = append(p.To, uint32(f.To))
+			p.Sent = append(p.Sent, float64(f.Sent))
+			p.Due = append(p.Due, float64(f.Due))
+			p.Kind = append(p.Kind, f.Kind)
+			lost := uint8(0)
+			if f.Why != sim.Alive {
+				lost = 1
+			}
+			p.Lost = append(p.Lost, lost)
+			p.Copy = append(p.Copy, s.isCopy(f.ID))
+			p.Hidden--
+			return len(p.ID) < maxFlights
+		})
+	}
+	addCuts(p, n.Rules())
+	if w.EdgesNow != nil {
+		w.EdgesNow(func(a, b sim.NodeID, strong bool) {
+			p.EdgeFrom, p.EdgeTo, p.EdgeStrong = append(p.EdgeFrom, uint32(a)), append(p.EdgeTo, uint32(b)), append(p.EdgeStrong, bit(strong))
+		})
+	}
+	return p
+}
+
+// states returns the byte of each node for a picture, valid until it is asked
+// for again.
+func (s *Session) states() api.Uint8s {
+	w := s.play.World
+	if len(s.column) != w.Net.Nodes() {
+		s.column = make(api.Uint8s, w.Net.Nodes())
+	}
+	if w.States != nil {
+		w.States(s.column)
+	} else {
+		for i := range s.column {
+			s.column[i] = w.State(sim.NodeID(i)) & api.StateMask
+		}
+	}
+	w.Net.Health(s.column, api.StateDown, api.StatePaused)
+	return s.column
+}
+
+// addCuts lists the pairs of nodes between which nothing gets through.
+func addCuts(p *api.Picture, rules []sim.Rule) {
+	for _, r := range rules {
+		if r.Verdict.Drop == sim.Alive {
+			continue
+		}
+		for i := range r.From.Count {
+			if len(p.CutFrom) >= maxCuts {
+				p.CutsHidden += int(uint64(r.From.Count-i) * uint64(r.To.Count))
+				break
+			}
+			for j := range r.To.Count {
+				from, to := r.From.First+sim.NodeID(i), r.To.First+sim.NodeID(j)
+				if from == to {
+					continue
+				}
+				if len(p.CutFrom) >= maxCuts {
+					p.CutsHidden++
+					continue
+				}
+				p.CutFrom = append(p.CutFrom, uint32(from))
+				p.CutTo = append(p.CutTo, uint32(to))
+			}
+		}
+	}
+}
+
+// isCopy is 1 for a packet that the network made of another, in worlds small
+// enough for it to be shown.
+func (s *Session) isCopy(id sim.EventID) uint8 {
+	n := s.play.World.Net
+	if n.Nodes() > lab.MaxCardNodes {
+		return 0
+	}
+	e, ok := n.Journal.Find(id)
+	return bit(ok && e.Kind == sim.KindCopy)
+}
