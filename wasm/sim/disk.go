@@ -19,10 +19,10 @@ import (
 // transfer of its bytes. Without a page cache every write and read is the
 // device's, and a write is safe when the device is done with it. With one, a
 // write makes pages dirty and costs nothing; they are written back together
-// after a while, or by a Sync, or when there are many. Who makes as many again
-// before that is done waits for it: the two bounds that Linux has as
-// vm.dirty_background_ratio and vm.dirty_ratio. Reads of cached pages cost
-// nothing.
+// after a while, or by a Sync, or when there are many. A writer that dirties as
+// many again before that is done has to wait: these are the two bounds that Linux
+// has as vm.dirty_background_ratio and vm.dirty_ratio. Reads of cached pages
+// cost nothing.
 //
 // In a crash what is not safe is lost: dirty pages, and writes that the device
 // has not done. The one it is at is torn: it is done up to a byte that luck

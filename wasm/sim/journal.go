@@ -85,7 +85,7 @@ type Level uint8
 // The levels.
 const (
 	Count  Level = iota // totals and digest only
-	Follow              // the events of the nodes that Journal.Watch names
+	Follow              // the events of the nodes that Journal.Keep names
 	All                 // every event
 )
 

@@ -24,8 +24,8 @@ func (p PPM) String() string {
 	return s + "%"
 }
 
-// ParsePPM reads "10%", "0.5%" or "0.1", by integers: at most six digits count
-// after the point. It may be more than Certain.
+// ParsePPM reads "10%", "0.5%" or "0.1", by integers. What is finer than a part
+// per million is an error. The result may be more than Certain.
 func ParsePPM(s string) (PPM, error) {
 	number, percent := strings.CutSuffix(s, "%")
 	whole, part, _ := strings.Cut(number, ".")

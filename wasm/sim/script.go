@@ -127,9 +127,7 @@ func (n *Network) Schedule(a Action) error {
 	for i > n.done && n.script[i-1].At > a.At {
 		i--
 	}
-	n.script = append(n.script, Action{})
-	copy(n.script[i+1:], n.script[i:])
-	n.script[i] = a
+	n.script = slices.Insert(n.script, i, a)
 	return nil
 }
 

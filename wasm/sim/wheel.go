@@ -139,6 +139,30 @@ func (w *wheel) pop(s *slab, limit Time) uint32 {
 	}
 }
 
+// next is the time of the earliest event, Forever+1 if there is none. It moves
+// nothing: in the first slot that is busy above level 0 it looks at them all.
+func (w *wheel) next() Time {
+	if slot := w.busy[0].first(); slot >= 0 {
+		return w.now&^(wheelSlots-1) | Time(slot)
+	}
+	for level := 1; level < wheelLevels; level++ {
+		slot := w.busy[level].first()
+		if slot < 0 {
+			continue
+		}
+		least := Forever
+		for b := w.far[level][slot].head; b != 0; {
+			batch := w.store.at(b)
+			for k := range batch.used {
+				least = min(least, batch.times[k])
+			}
+			b = batch.next
+		}
+		return least
+	}
+	return Forever + 1
+}
+
 // deal enters the next busy slot above level 0, if it begins by limit, and
 // moves its events down.
 func (w *wheel) deal(s *slab, limit Time) bool {

@@ -32,10 +32,10 @@
 //  1. What only closures name. A variable that a function literal changes and
 //     that no struct holds stays as it is: make it a field of a struct that can
 //     be reached, or name that struct as a root.
-//  2. What lies behind the length of a slice. Who makes a slice longer within
+//  2. What lies behind the length of a slice. Whoever lengthens a slice within
 //     its capacity writes there first.
 //  3. Fields with the tag `image:"-"`, and what belongs to Go's runtime.
 //  4. The bytes of a slice with the tag `image:"fixed"`: whoever has it only
-//     appends, and copies before he writes over them. When another future has
+//     appends, and copies before writing over them. When another future has
 //     begun after a Load, the images of the old one are void, and to be dropped.
 package image

@@ -40,7 +40,7 @@ const (
 	toArray // whose elements have links
 )
 
-// largeStruct is how large a struct's fields are kept each for itself.
+// largeStruct is the size in bytes from which on a struct's fields are kept one by one.
 const largeStruct = 1 << 10
 
 // plans makes each type's plan once.
