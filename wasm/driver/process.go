@@ -20,9 +20,9 @@ type Process[ID comparable] struct {
 	// it does not want to know.
 	Dialled func(now int64, conn ID)
 	// Window is how many bytes the machine takes of a connection now; nil: any.
-	// When there is room again the app calls Resume. math.MaxInt32 says that it reads
-	// even from who does not listen: nodes of one cluster have to, or else two that
-	// have much to say would wait for each other.
+	// When there is room again the app calls Resume. A peer that does not read what it
+	// is sent is not read from either, unless the window is math.MaxInt32: nodes of one
+	// cluster need that, or two that have much to say would wait for each other.
 	Window func(conn ID) int
 	// MarksOf says what a connection's packets look like; nil: all are of kind 0.
 	MarksOf func(s *sim.Stream) Marks
@@ -116,19 +116,16 @@ func (p *Process[ID]) read(h *sim.Host, c *processConn[ID]) {
 		return
 	}
 	for p.has(c) && !c.closing {
-		most := 0 // any
+		window := maxReadBytes
 		if p.Window != nil {
-			if most = p.Window(c.id); most <= 0 {
+			if window = p.Window(c.id); window <= 0 {
 				return // until there is room
 			}
 		}
-		if most != math.MaxInt32 && c.full && len(c.Machine.Output()) >= maxUnsentBytes {
-			break // who does not listen is not heard
+		if window != math.MaxInt32 && c.full && len(c.Machine.Output()) >= maxUnsentBytes {
+			break // until the peer has read some of that
 		}
-		if most == 0 || most > maxReadBytes {
-			most = maxReadBytes
-		}
-		if !c.readPart(h, most) {
+		if !c.readPart(h, min(window, maxReadBytes)) {
 			break
 		}
 	}

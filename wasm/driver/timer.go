@@ -38,10 +38,11 @@ func (t *Timer) Fired(h *sim.Host) {
 	}
 }
 
-// Clear forgets what is set. The labs about calls do so whenever they are woken,
-// even for a deadline that was given up, and are then woken once more than need
-// be: their runs keep the digests that they have had since version 1.0. With more
-// calls at once than there were then, that would never end. New nodes call Fired.
+// Clear is Fired for the labs whose released digests depend on it; new nodes call Fired.
+//
+// It also forgets a deadline that is still to come. The next Set then asks for a second
+// wake at that instant, which does nothing but is an event of the run. Such wakes would
+// multiply, so from maxNeedless pending ones on Clear does as Fired does.
 func (t *Timer) Clear(h *sim.Host) {
 	if t.pending--; t.pending < maxNeedless {
 		t.at = 0
