@@ -25,35 +25,33 @@ const maxDepth = 4 // below it a value is shown as it is written
 func parts(line []byte, from, to, depth int) (all []field.Field, ok bool) {
 	d := json.NewDecoder(bytes.NewReader(line[from:to]))
 	open, err := d.Token()
-	if delim, is := open.(json.Delim); err != nil || !is || depth == maxDepth {
+	delim, isDelim := open.(json.Delim)
+	if err != nil || !isDelim || depth == maxDepth || !d.More() {
 		return nil, false
-	} else if delim == '[' && !d.More() || !d.More() {
-		return nil, false
-	} else {
-		begin := from
-		for i := 0; d.More(); i++ {
-			name := fmt.Sprint(i)
-			if delim == '{' {
-				key, _ := d.Token()
-				name = fmt.Sprint(key)
-			}
-			var value json.RawMessage
-			if d.Decode(&value) != nil {
-				return nil, false
-			}
-			end := from + int(d.InputOffset())
-			f := field.Field{Name: name, Offset: begin, Length: end - begin}
-			at := end - len(value)
-			if children, ok := parts(line, at, end, depth+1); ok {
-				if at > begin {
-					children = append([]field.Field{{Name: "name", Value: name, Offset: begin, Length: at - begin}}, children...)
-				}
-				f.Children = children
-			} else {
-				f.Value = string(compact(value))
-			}
-			all, begin = append(all, f), end
-		}
-		return append(all, field.Field{Name: "end", Offset: begin, Length: to - begin}), true
 	}
+	begin := from
+	for i := 0; d.More(); i++ {
+		name := fmt.Sprint(i)
+		if delim == '{' {
+			key, _ := d.Token()
+			name = fmt.Sprint(key)
+		}
+		var value json.RawMessage
+		if d.Decode(&value) != nil {
+			return nil, false
+		}
+		end := from + int(d.InputOffset())
+		f := field.Field{Name: name, Offset: begin, Length: end - begin}
+		at := end - len(value)
+		if children, ok := parts(line, at, end, depth+1); ok {
+			if at > begin {
+				children = append([]field.Field{{Name: "name", Value: name, Offset: begin, Length: at - begin}}, children...)
+			}
+			f.Children = children
+		} else {
+			f.Value = string(compact(value))
+		}
+		all, begin = append(all, f), end
+	}
+	return append(all, field.Field{Name: "end", Offset: begin, Length: to - begin}), true
 }

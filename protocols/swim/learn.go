@@ -1,6 +1,10 @@
 package swim
 
-import "slices"
+import (
+	"slices"
+
+	"grapevine/protocols/machine"
+)
 
 // suspicion is the time that a suspect has to object.
 type suspicion struct {
@@ -136,7 +140,7 @@ func (m *Member) share(now int64, number int, by string) {
 // condemn declares faulty who has not objected in time.
 func (m *Member) condemn(now int64) {
 	var late []suspicion
-	m.soonest = never64
+	m.soonest = machine.Never
 	for _, s := range m.suspicions {
 		if s.due <= now {
 			late = append(late, s)

@@ -48,7 +48,7 @@ type hearing struct {
 	begun   bool
 	head    head
 	entries []Message
-	ping    *Message // or no list: somebody tries whether a stream gets through where datagrams do not, or has a message of its own
+	single  *Message // came in place of a list: a ping, an ack, or a user's own
 	done    bool
 	wrong   bool
 	why     string // it is wrong
@@ -95,7 +95,7 @@ func (h *hearing) step() bool {
 		m.Type, r.at = Type(h.waits[0]), 1
 		m.readMap(&r)
 	case Type(h.waits[0]) == user:
-		h.ping, r.at = &Message{Type: user}, 1
+		h.single, r.at = &Message{Type: user}, 1
 		h.head.read(&r)
 	case Type(h.waits[0]) == States:
 		r.at = 1
@@ -115,7 +115,7 @@ func (h *hearing) step() bool {
 	case h.begun:
 		h.entries, h.head.nodes = append(h.entries, m), h.head.nodes-1
 	case m.Type != States:
-		h.ping, h.done = &m, true
+		h.single, h.done = &m, true
 	default:
 		h.begun = true
 	}

@@ -6,8 +6,6 @@ import (
 	"grapevine/protocols/machine"
 )
 
-const never64 = machine.Never
-
 // Config is how a member behaves. DefaultConfig has memberlist's values for a
 // local network.
 type Config struct {
@@ -124,7 +122,7 @@ type stream struct {
 
 // New makes a member. It probes from FirstMicros on.
 func New(now int64, c Config) *Member {
-	m := &Member{config: c, table: newTable(c.Roster), luck: c.Seed, nextAt: now + c.FirstMicros, soonest: never64, joinAt: never64, reconnect: never64, exchangeAt: never64}
+	m := &Member{config: c, table: newTable(c.Roster), luck: c.Seed, nextAt: now + c.FirstMicros, soonest: machine.Never, joinAt: machine.Never, reconnect: machine.Never, exchangeAt: machine.Never}
 	m.config.PeriodMicros = max(c.PeriodMicros, 1)
 	number, known := m.table.find(c.Name)
 	if !known {
@@ -150,7 +148,7 @@ func (m *Member) Join(now int64, seeds ...Addr) {
 }
 
 func (m *Member) knock(now int64) {
-	if m.joinAt = never64; len(m.seeds) > 0 && !m.gone {
+	if m.joinAt = machine.Never; len(m.seeds) > 0 && !m.gone {
 		m.exchange(m.seeds[0], true)
 		m.seeds = append(m.seeds[1:], m.seeds[0])
 		m.joinAt = now + 5*m.config.PeriodMicros
@@ -230,16 +228,19 @@ func (m *Member) Receive(now int64, conn Conn, b []byte) {
 	if s == nil || s.hearing.done || s.hearing.wrong {
 		return
 	}
-	if s.hearing.hear(b); s.hearing.done && s.hearing.ping == nil {
+	h := &s.hearing
+	h.hear(b)
+	switch {
+	case h.done && h.single == nil:
 		m.merge(now, s)
-	} else if s.hearing.done && s.hearing.ping.Type == Ack {
-		m.probe.byStream = m.probe.byStream || m.probe.on && s.hearing.ping.SeqNo == m.probe.seqNo
-	} else if s.hearing.done && s.hearing.ping.Type == Ping {
-		m.reply(s, (&Message{Type: Ack, SeqNo: s.hearing.ping.SeqNo}).Append(nil))
-	} else if s.hearing.wrong && !s.ours {
-		m.reply(s, (&Message{Type: failure, Payload: Bytes(s.hearing.why)}).Append(nil))
+	case h.done && h.single.Type == Ack:
+		m.probe.byStream = m.probe.byStream || m.probe.on && h.single.SeqNo == m.probe.seqNo
+	case h.done && h.single.Type == Ping:
+		m.reply(s, (&Message{Type: Ack, SeqNo: h.single.SeqNo}).Append(nil))
+	case h.wrong && !s.ours:
+		m.reply(s, (&Message{Type: failure, Payload: Bytes(h.why)}).Append(nil))
 	}
-	if s.hearing.done || s.hearing.wrong {
+	if h.done || h.wrong {
 		m.say(Event{Kind: Hangup, Conn: conn})
 	}
 }
@@ -278,7 +279,7 @@ func (m *Member) merge(now int64, s *stream) {
 		}
 	}
 	if s.ours {
-		m.seeds, m.joinAt = nil, never64
+		m.seeds, m.joinAt = nil, machine.Never
 		m.say(Event{Kind: Joined, Node: m.config.Name, Addr: s.conn.Addr})
 	}
 }
@@ -336,7 +337,7 @@ func (m *Member) Closed(_ int64, conn Conn) {
 // Deadline is when Tick has something to do.
 func (m *Member) Deadline() int64 {
 	if m.gone {
-		return never64
+		return machine.Never
 	}
 	at := min(m.nextAt, m.soonest, m.joinAt, m.reconnect, m.exchangeAt)
 	if m.probe.on {

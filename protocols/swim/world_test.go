@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"grapevine/protocols/machine"
 	"grapevine/protocols/prototest"
 )
 
@@ -72,7 +73,7 @@ func (w *world) settle(i int) {
 			w.streams(i, to, e.Conn)
 		}
 	}
-	if at := m.Deadline(); at != never64 && (w.wakes[i] == 0 || at < w.wakes[i]) {
+	if at := m.Deadline(); at != machine.Never && (w.wakes[i] == 0 || at < w.wakes[i]) {
 		w.wakes[i] = at
 		w.After(at-w.Now, func() {
 			if w.members[i] == m && w.wakes[i] == w.Now {
