@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"os/signal"
 	"regexp"
@@ -184,7 +185,7 @@ func verdict(out io.Writer, p *lab.Play, program []string) error {
 	for _, m := range p.World.Metrics() {
 		value := fmt.Sprintf("%.4g", m.Value)
 		switch {
-		case m.Value != m.Value:
+		case math.IsNaN(m.Value):
 			continue // there is nothing that it could be measured of
 		case m.Unit == "us":
 			value = sim.Time(m.Value).String()

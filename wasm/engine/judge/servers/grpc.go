@@ -43,12 +43,13 @@ type grpcServer struct{ *server }
 
 // HTTP/2's frames, as far as the judge looks at them itself (RFC 9113 section 6).
 const (
-	frameHead     = 9
-	frameSettings = 4
-	framePing     = 6
-	frameGoAway   = 7
-	flagAck       = 1
-	maxFrame      = 16_384
+	frameHead         = 9
+	frameSettings     = 4
+	framePing         = 6
+	frameGoAway       = 7
+	frameWindowUpdate = 8
+	flagAck           = 1
+	maxFrame          = 16_384
 )
 
 func http2Frame(kind, flags byte, payload string) []byte {

@@ -101,8 +101,7 @@ func (l *grpcLine) wait(found func(grpc.Event) bool, what string) error {
 // passOverSettings leaves out of an answer what is left of the handshake, and may come before
 // the question or after it: a server that has said no more has not begun to answer.
 func (l *grpcLine) passOverSettings() {
-	const settings, windowUpdate = 4, 8
-	for b := l.came[l.talk.begin:]; len(b) >= frameHead && (b[3] == settings || b[3] == windowUpdate); b = l.came[l.talk.begin:] {
+	for b := l.came[l.talk.begin:]; len(b) >= frameHead && (b[3] == frameSettings || b[3] == frameWindowUpdate); b = l.came[l.talk.begin:] {
 		size := frameHead + int(binary.BigEndian.Uint32(b)>>8)
 		if size > len(b) {
 			return

@@ -14,18 +14,18 @@ import (
 )
 
 func kafkaStages(at *server) []stage {
-	k := &kafka{server: at}
+	k := &kafkaServer{server: at}
 	return []stage{
 		{"listen", "It takes a connection.", k.listens},
-		{"api-versions", "It answers ApiVersions: size, correlation id, and which requests it knows.", k.know},
+		{"api-versions", "It answers ApiVersions: size, correlation id, and which requests it knows.", k.askVersions},
 		{"too-new", "To an ApiVersions of a version that it does not know it says error 35, in version 0.", k.tooNew},
 		{"flexible", "It answers ApiVersions in its newest version, too, with compact arrays and tagged fields.", k.flexible},
 		{"pieces", "It puts a request together that comes byte by byte.", k.pieces},
 		{"pipeline", "It answers three requests that come at once, in their order.", k.pipeline},
 		{"two-clients", "It serves a client while another one is in the midst of a request.", k.twoClients},
 		{"metadata", "Metadata of no topic names the broker, with the port at which it listens.", k.metadata},
-		{"topic", "A topic can be created, and Metadata shows its partition with a leader.", k.mine},
-		{"produce", "The first record batch of a partition gets offset 0.", k.first},
+		{"topic", "A topic can be created, and Metadata shows its partition with a leader.", k.makeTopic},
+		{"produce", "The first record batch of a partition gets offset 0.", k.produceFirst},
 		{"fetch", "Fetch returns the batch byte for byte.", k.fetches},
 		{"offsets", "Offsets go on: after three records comes the fourth.", k.goOn},
 		{"unknown-topic", "A Fetch of a topic that is none gets an error, and the connection lives on.", k.unknownTopic},
@@ -40,8 +40,8 @@ func kafkaStages(at *server) []stage {
 	}
 }
 
-// kafka is what is known of the server, and what was made there so far.
-type kafka struct {
+// kafkaServer is what is known of the server, and what was made there so far.
+type kafkaServer struct {
 	*server
 	offered     map[int16]kmsg.ApiVersionsResponseApiKey // nil: not asked yet
 	correlation int32
@@ -61,8 +61,8 @@ type kafka struct {
 var newest = map[int16]int16{0: 12, 1: 12, 8: 9, 9: 7, 10: 3}
 
 // speak gives a request the version that both sides know.
-func (k *kafka) speak(r kmsg.Request) error {
-	if err := k.know(); err != nil {
+func (k *kafkaServer) speak(r kmsg.Request) error {
+	if err := k.askVersions(); err != nil {
 		return err
 	}
 	own := wire.Find(r.Key())
@@ -95,8 +95,8 @@ func apiVersions(version int16) *kmsg.ApiVersionsRequest {
 
 const apiVersionsKey, errUnsupported = 18, 35
 
-// know asks which requests the server knows, once.
-func (k *kafka) know() error {
+// askVersions asks which requests the server knows, once.
+func (k *kafkaServer) askVersions() error {
 	if k.offered != nil {
 		return nil
 	}
@@ -138,7 +138,7 @@ func (k *kafka) know() error {
 }
 
 // tooNew asks as a client does that is newer than the server.
-func (k *kafka) tooNew() error {
+func (k *kafkaServer) tooNew() error {
 	l, err := k.connect()
 	if err != nil {
 		return err
@@ -168,7 +168,7 @@ func (k *kafka) tooNew() error {
 }
 
 // flexible asks as today's clients do first.
-func (k *kafka) flexible() error {
+func (k *kafkaServer) flexible() error {
 	const since = 3
 	r := apiVersions(0)
 	if err := k.speak(r); err != nil {
@@ -197,7 +197,7 @@ func (k *kafka) flexible() error {
 	return nil
 }
 
-func (k *kafka) pieces() error {
+func (k *kafkaServer) pieces() error {
 	l, err := k.connect()
 	if err != nil {
 		return err
@@ -210,7 +210,7 @@ func (k *kafka) pieces() error {
 	return err
 }
 
-func (k *kafka) pipeline() error {
+func (k *kafkaServer) pipeline() error {
 	l, err := k.connect()
 	if err != nil {
 		return err
@@ -232,7 +232,7 @@ func (k *kafka) pipeline() error {
 	return nil
 }
 
-func (k *kafka) twoClients() error {
+func (k *kafkaServer) twoClients() error {
 	slow, err := k.connect()
 	if err != nil {
 		return err
@@ -257,7 +257,7 @@ func (k *kafka) twoClients() error {
 	return err
 }
 
-func (k *kafka) metadata() error {
+func (k *kafkaServer) metadata() error {
 	r := kmsg.NewPtrMetadataRequest()
 	r.Topics = []kmsg.MetadataRequestTopic{}
 	l, err := k.connectFor(r)
@@ -284,9 +284,9 @@ func (k *kafka) metadata() error {
 	return nil
 }
 
-// mine makes a topic of one partition, once: by CreateTopics, or by asking for it
+// makeTopic makes a topic of one partition, once: by CreateTopics, or by asking for it
 // where servers create topics so.
-func (k *kafka) mine() error {
+func (k *kafkaServer) makeTopic() error {
 	if k.topic != "" {
 		return nil
 	}

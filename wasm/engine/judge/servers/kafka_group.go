@@ -18,7 +18,7 @@ const (
 )
 
 // patiently asks until the answer's error is none of those that pass by themselves.
-func patiently[R kmsg.Response](k *kafka, l *line, r kmsg.Request, code func(R) int16) (R, error) {
+func patiently[R kmsg.Response](k *kafkaServer, l *kafkaLine, r kmsg.Request, code func(R) int16) (R, error) {
 	for until := time.Now().Add(k.wait); ; time.Sleep(50 * time.Millisecond) {
 		a, err := ask[R](l, r)
 		if err != nil || !slices.Contains([]int16{errLoading, errNotAvailable, errNotHere}, code(a)) || time.Now().After(until) {
@@ -27,7 +27,7 @@ func patiently[R kmsg.Response](k *kafka, l *line, r kmsg.Request, code func(R) 
 	}
 }
 
-func (k *kafka) findCoordinator() error {
+func (k *kafkaServer) findCoordinator() error {
 	r := kmsg.NewPtrFindCoordinatorRequest()
 	r.CoordinatorKey = k.fresh()
 	l, err := k.connectFor(r)
@@ -46,7 +46,7 @@ func (k *kafka) findCoordinator() error {
 }
 
 // join makes a group with one member, once.
-func (k *kafka) join() error {
+func (k *kafkaServer) join() error {
 	if k.member != "" {
 		return nil
 	}
@@ -92,7 +92,7 @@ func (k *kafka) join() error {
 	return nil
 }
 
-func (k *kafka) sync() error {
+func (k *kafkaServer) sync() error {
 	if k.synced {
 		return nil
 	}
@@ -121,7 +121,7 @@ func (k *kafka) sync() error {
 	return nil
 }
 
-func (k *kafka) heartbeat() error {
+func (k *kafkaServer) heartbeat() error {
 	if err := k.sync(); err != nil {
 		return err
 	}
@@ -147,8 +147,8 @@ func (k *kafka) heartbeat() error {
 	return nil
 }
 
-func (k *kafka) commit() error {
-	if err := k.first(); err != nil {
+func (k *kafkaServer) commit() error {
+	if err := k.produceFirst(); err != nil {
 		return err
 	}
 	if err := k.sync(); err != nil {

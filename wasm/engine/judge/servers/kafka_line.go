@@ -14,25 +14,25 @@ import (
 	"grapevine/protocols/kafka/wire"
 )
 
-// line is a connection to a Kafka.
-type line struct {
+// kafkaLine is a connection to a Kafka.
+type kafkaLine struct {
 	*talk
-	k     *kafka
+	k     *kafkaServer
 	asked map[int32]kmsg.Request
 	last  int32 // the correlation id whose answer is looked at
 	// example is what a right answer may look like, for one that cannot be read.
 	example kmsg.Response
 }
 
-func (k *kafka) connect() (*line, error) {
-	l := &line{k: k, asked: map[int32]kmsg.Request{}}
+func (k *kafkaServer) connect() (*kafkaLine, error) {
+	l := &kafkaLine{k: k, asked: map[int32]kmsg.Request{}}
 	var err error
 	l.talk, err = k.dial(l.names, dissect.Requests)
 	return l, err
 }
 
 // connectFor also gives the requests the versions that the server offers.
-func (k *kafka) connectFor(requests ...kmsg.Request) (*line, error) {
+func (k *kafkaServer) connectFor(requests ...kmsg.Request) (*kafkaLine, error) {
 	for _, r := range requests {
 		if err := k.speak(r); err != nil {
 			return nil, err
@@ -41,7 +41,7 @@ func (k *kafka) connectFor(requests ...kmsg.Request) (*line, error) {
 	return k.connect()
 }
 
-func (l *line) names(came []byte) []field.Field {
+func (l *kafkaLine) names(came []byte) []field.Field {
 	return dissect.Responses(came, func(id int32) (key, version int16, ok bool) {
 		r := l.asked[id]
 		if r == nil { // a wrong id: it is shown as the answer that it should be
@@ -55,7 +55,7 @@ func (l *line) names(came []byte) []field.Field {
 }
 
 // ask sends a request and waits for its answer.
-func (l *line) ask(r kmsg.Request) (kmsg.Response, error) {
+func (l *kafkaLine) ask(r kmsg.Request) (kmsg.Response, error) {
 	l.k.correlation++
 	id := l.k.correlation
 	if err := l.say(wire.AppendRequest(nil, id, "judge", r)); err != nil {
@@ -64,7 +64,7 @@ func (l *line) ask(r kmsg.Request) (kmsg.Response, error) {
 	return l.hear(id, r)
 }
 
-func ask[R kmsg.Response](l *line, r kmsg.Request) (R, error) {
+func ask[R kmsg.Response](l *kafkaLine, r kmsg.Request) (R, error) {
 	answer, err := l.ask(r)
 	if err != nil {
 		var none R
@@ -82,7 +82,7 @@ const (
 )
 
 // hear waits for the answer to a request.
-func (l *line) hear(id int32, r kmsg.Request) (kmsg.Response, error) {
+func (l *kafkaLine) hear(id int32, r kmsg.Request) (kmsg.Response, error) {
 	l.next()
 	l.asked[id], l.last = r, id
 	name := wire.Find(r.Key()).Name
@@ -143,7 +143,7 @@ func readableAs(frame []byte, r kmsg.Request) (version int16, ok bool) {
 
 // resized tells of a wrong size if all that came is an answer with another one, and
 // else returns the fault that was found.
-func (l *line) resized(id int32, r kmsg.Request, size int, found error) error {
+func (l *kafkaLine) resized(id int32, r kmsg.Request, size int, found error) error {
 	frame := l.came[l.begin+sizeBytes:]
 	if got, _, err := wire.ParseResponse(frame, r); err != nil || got != id || len(frame) == size {
 		return found
@@ -153,6 +153,6 @@ func (l *line) resized(id int32, r kmsg.Request, size int, found error) error {
 }
 
 // wrong tells of the answer that came last, beside what it should have been.
-func (l *line) wrong(want kmsg.Response, format string, args ...any) error {
+func (l *kafkaLine) wrong(want kmsg.Response, format string, args ...any) error {
 	return l.beside(wire.AppendResponse(nil, l.last, want), format, args...)
 }

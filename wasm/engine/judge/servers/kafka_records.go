@@ -12,8 +12,8 @@ import (
 
 // produce appends records to the judge's topic, and returns their batch as it is to
 // be kept there.
-func (k *kafka) produce(values ...string) ([]byte, error) {
-	if err := k.mine(); err != nil {
+func (k *kafkaServer) produce(values ...string) ([]byte, error) {
+	if err := k.makeTopic(); err != nil {
 		return nil, err
 	}
 	r := kmsg.NewPtrProduceRequest()
@@ -58,8 +58,8 @@ func (k *kafka) produce(values ...string) ([]byte, error) {
 	return records, nil
 }
 
-// first has the topic's first batch written, once.
-func (k *kafka) first() (err error) {
+// produceFirst has the topic's first batch written, once.
+func (k *kafkaServer) produceFirst() (err error) {
 	if k.begun == nil {
 		k.begun, err = k.produce("two teas")
 	}
@@ -67,7 +67,7 @@ func (k *kafka) first() (err error) {
 }
 
 // fetch is a request for what stands in a topic from an offset on.
-func (k *kafka) fetch(topic string, id [16]byte, offset int64, wait time.Duration) (*kmsg.FetchRequest, error) {
+func (k *kafkaServer) fetch(topic string, id [16]byte, offset int64, wait time.Duration) (*kmsg.FetchRequest, error) {
 	r := kmsg.NewPtrFetchRequest()
 	if err := k.speak(r); err != nil {
 		return nil, err
@@ -80,7 +80,7 @@ func (k *kafka) fetch(topic string, id [16]byte, offset int64, wait time.Duratio
 }
 
 // returned checks that an answer to Fetch begins with a batch.
-func (k *kafka) returned(l *line, answer kmsg.Response, want []byte) error {
+func (k *kafkaServer) returned(l *kafkaLine, answer kmsg.Response, want []byte) error {
 	a := answer.(*kmsg.FetchResponse)
 	if len(a.Topics) != 1 || len(a.Topics[0].Partitions) != 1 {
 		t, p := kmsg.NewFetchResponseTopic(), kmsg.NewFetchResponseTopicPartition()
@@ -114,7 +114,7 @@ func (k *kafka) returned(l *line, answer kmsg.Response, want []byte) error {
 }
 
 // readBack fetches a batch that was produced.
-func (k *kafka) readBack(want []byte) error {
+func (k *kafkaServer) readBack(want []byte) error {
 	h, _, err := batch.Parse(want)
 	if err != nil {
 		return err
@@ -134,15 +134,15 @@ func (k *kafka) readBack(want []byte) error {
 	return k.returned(l, a, want)
 }
 
-func (k *kafka) fetches() error {
-	if err := k.first(); err != nil {
+func (k *kafkaServer) fetches() error {
+	if err := k.produceFirst(); err != nil {
 		return err
 	}
 	return k.readBack(k.begun)
 }
 
-func (k *kafka) goOn() error {
-	if err := k.first(); err != nil {
+func (k *kafkaServer) goOn() error {
+	if err := k.produceFirst(); err != nil {
 		return err
 	}
 	if _, err := k.produce("one coffee", "three teas"); err != nil {
@@ -155,7 +155,7 @@ func (k *kafka) goOn() error {
 	return k.readBack(last)
 }
 
-func (k *kafka) unknownTopic() error {
+func (k *kafkaServer) unknownTopic() error {
 	const unknownTopic, unknownID = 3, 100
 	r, err := k.fetch(k.fresh(), [16]byte{1, 2, 3}, 0, 0)
 	if err != nil {
@@ -192,8 +192,8 @@ func (k *kafka) unknownTopic() error {
 	return err
 }
 
-func (k *kafka) longPoll() error {
-	if err := k.first(); err != nil {
+func (k *kafkaServer) longPoll() error {
+	if err := k.produceFirst(); err != nil {
 		return err
 	}
 	r, err := k.fetch(k.topic, k.id, k.next, 2*k.wait)
@@ -226,7 +226,7 @@ func (k *kafka) longPoll() error {
 	return k.returned(l, a, records)
 }
 
-func (k *kafka) lost() error {
+func (k *kafkaServer) lost() error {
 	l, err := k.connect()
 	if err != nil {
 		return err
@@ -243,14 +243,14 @@ func (k *kafka) lost() error {
 	if _, err := l.ask(apiVersions(0)); err != nil {
 		return err
 	}
-	if err := k.first(); err != nil {
+	if err := k.produceFirst(); err != nil {
 		return err
 	}
 	return k.readBack(k.begun)
 }
 
-func (k *kafka) listOffsets() error {
-	if err := k.first(); err != nil {
+func (k *kafkaServer) listOffsets() error {
+	if err := k.produceFirst(); err != nil {
 		return err
 	}
 	r := kmsg.NewPtrListOffsetsRequest()

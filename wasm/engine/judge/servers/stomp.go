@@ -167,21 +167,21 @@ func (s *stompServer) greets() error {
 	return err
 }
 
-// certainly sends a frame and waits for its receipt.
-func (l *stompLine) certainly(f *stomp.Frame) error {
-	if err := l.send(l.certified(f)); err != nil {
+// sendAndAwait sends a frame and waits for its receipt.
+func (l *stompLine) sendAndAwait(f *stomp.Frame) error {
+	if err := l.send(l.withReceipt(f)); err != nil {
 		return err
 	}
-	return l.certificate(l.receipts)
+	return l.awaitReceipt(l.receipts)
 }
 
-func (l *stompLine) certified(f *stomp.Frame) *stomp.Frame {
+func (l *stompLine) withReceipt(f *stomp.Frame) *stomp.Frame {
 	l.receipts++
 	f.Add("receipt", fmt.Sprint("judge-", l.receipts))
 	return f
 }
 
-func (l *stompLine) certificate(n int) error {
+func (l *stompLine) awaitReceipt(n int) error {
 	_, err := l.expect(frame("RECEIPT", "", "receipt-id", fmt.Sprint("judge-", n)))
 	return err
 }
@@ -193,7 +193,7 @@ func (s *stompServer) put(queue string, bodies ...string) error {
 		return err
 	}
 	for _, body := range bodies {
-		if err := l.certainly(frame("SEND", body, "destination", queue)); err != nil {
+		if err := l.sendAndAwait(frame("SEND", body, "destination", queue)); err != nil {
 			return err
 		}
 	}
@@ -210,11 +210,11 @@ func (s *stompServer) pieces() error {
 	if err != nil {
 		return err
 	}
-	f := l.certified(frame("SEND", "two teas", "destination", s.queue()))
+	f := l.withReceipt(frame("SEND", "two teas", "destination", s.queue()))
 	if err := l.dribble(stomp.Append(nil, l.reader.Version, f)); err != nil {
 		return err
 	}
-	return l.certificate(l.receipts)
+	return l.awaitReceipt(l.receipts)
 }
 
 func (s *stompServer) pipeline() error {
@@ -226,13 +226,13 @@ func (s *stompServer) pipeline() error {
 	queue := s.queue()
 	var b []byte
 	for i := range frames {
-		b = stomp.Append(b, l.reader.Version, l.certified(frame("SEND", fmt.Sprint("tea ", i), "destination", queue)))
+		b = stomp.Append(b, l.reader.Version, l.withReceipt(frame("SEND", fmt.Sprint("tea ", i), "destination", queue)))
 	}
 	if err := l.say(b); err != nil {
 		return err
 	}
 	for i := range frames {
-		if err := l.certificate(i + 1); err != nil {
+		if err := l.awaitReceipt(i + 1); err != nil {
 			return err
 		}
 	}
@@ -244,7 +244,7 @@ func (s *stompServer) twoClients() error {
 	if err != nil {
 		return err
 	}
-	b := stomp.Append(nil, slow.reader.Version, slow.certified(frame("SEND", "two teas", "destination", s.queue())))
+	b := stomp.Append(nil, slow.reader.Version, slow.withReceipt(frame("SEND", "two teas", "destination", s.queue())))
 	if err := slow.say(b[:len(b)/2]); err != nil {
 		return err
 	}
@@ -254,7 +254,7 @@ func (s *stompServer) twoClients() error {
 	if err := slow.say(b[len(b)/2:]); err != nil {
 		return err
 	}
-	return slow.certificate(slow.receipts)
+	return slow.awaitReceipt(slow.receipts)
 }
 
 // from subscribes to a queue.
@@ -303,7 +303,7 @@ func (s *stompServer) length() error {
 	if err != nil {
 		return err
 	}
-	if err := l.certainly(frame("SEND", body, "destination", queue, "content-length", fmt.Sprint(len(body)))); err != nil {
+	if err := l.sendAndAwait(frame("SEND", body, "destination", queue, "content-length", fmt.Sprint(len(body)))); err != nil {
 		return err
 	}
 	if l, err = s.from(queue, "auto"); err != nil {
@@ -316,14 +316,14 @@ func (s *stompServer) length() error {
 // acknowledge names a message as its version does.
 func (l *stompLine) acknowledge(m *stomp.Frame) error {
 	if l.reader.Version < stomp.V12 {
-		return l.certainly(frame("ACK", "", "message-id", m.Get("message-id"), "subscription", "mine"))
+		return l.sendAndAwait(frame("ACK", "", "message-id", m.Get("message-id"), "subscription", "mine"))
 	}
 	id := m.Get("ack")
 	if id == "" {
 		m.Add("ack", "1")
 		return l.instead(m, "MESSAGE lacks the header ack, by which a client of version 1.2 acknowledges it")
 	}
-	return l.certainly(frame("ACK", "", "id", id))
+	return l.sendAndAwait(frame("ACK", "", "id", id))
 }
 
 func (s *stompServer) ack() error {
@@ -436,7 +436,7 @@ func (s *stompServer) disconnect() error {
 	if err != nil {
 		return err
 	}
-	if err := l.certainly(frame("DISCONNECT", "")); err != nil {
+	if err := l.sendAndAwait(frame("DISCONNECT", "")); err != nil {
 		return err
 	}
 	l.conn.Close()
