@@ -15,7 +15,7 @@ import (
 
 // program serves all that needs no lab.
 func program(key string) http.Handler {
-	config := handler.Config{Runs: key != "", Memory: most}
+	config := handler.Config{Runs: key != "", Memory: maxBytes}
 	if namespace, err := kv.NewNamespace("LINKS"); err == nil {
 		config.Links = links{namespace}
 	}

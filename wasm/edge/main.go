@@ -9,8 +9,6 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"strings"
-	"sync"
 	"time"
 
 	"grapevine/wasm/edge/handler"
@@ -75,27 +73,4 @@ func edge(key string, links handler.Store, dir string) http.Handler {
 		files.ServeHTTP(w, r)
 	})
 	return mux
-}
-
-// rate counts how many links each address has had made in this minute.
-type rate struct {
-	mutex  sync.Mutex
-	minute int64
-	count  map[string]int
-}
-
-const linksPerMinute = 60
-
-func (c *rate) allows(r *http.Request) bool {
-	address, _, _ := net.SplitHostPort(r.RemoteAddr)
-	if passed := r.Header.Get("X-Forwarded-For"); passed != "" { // by a proxy, which adds its own visitor last
-		address = strings.TrimSpace(passed[strings.LastIndex(passed, ",")+1:])
-	}
-	c.mutex.Lock()
-	defer c.mutex.Unlock()
-	if now := time.Now().Unix() / 60; c.count == nil || now != c.minute {
-		c.minute, c.count = now, map[string]int{}
-	}
-	c.count[address]++
-	return c.count[address] <= linksPerMinute
 }

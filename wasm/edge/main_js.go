@@ -7,9 +7,9 @@ import (
 	"github.com/syumai/workers/cloudflare"
 )
 
-// most is how many bytes a program may take: a Worker has 128 MB, and the platform stops
+// maxBytes is how many bytes a program may take: a Worker has 128 MB, and the platform stops
 // one that takes more.
-const most = 112 << 20
+const maxBytes = 112 << 20
 
 func main() { workers.Serve(program(secret("GRAPEVINE_KEY"))) }
 

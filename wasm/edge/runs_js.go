@@ -9,12 +9,11 @@ import (
 	"grapevine/wasm/edge/runs"
 )
 
-// thrifty is from how many bytes on garbage is collected more often: near most, see
-// main_js.go.
-const thrifty = 96 << 20
+// Near collectBytes garbage is collected more often, so that the program stays below maxBytes.
+const collectBytes = 96 << 20
 
 // program plays runs.
 func program(key string) http.Handler {
-	debug.SetMemoryLimit(thrifty)
-	return runs.New(key, most)
+	debug.SetMemoryLimit(collectBytes)
+	return runs.New(key, maxBytes)
 }
