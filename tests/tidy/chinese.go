@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// glossary is one Chinese word for each thing, and the words that once stood in
-// its place and confused readers. Several stand apart by spaces; except are
+// glossary is one Chinese word for each thing, and the words that must not stand
+// in its place. Several stand apart by spaces; except are
 // longer words that hold one of them and are fine.
 var glossary = []struct{ english, say, avoid, except string }{
 	{"stub", "存根", "桩", ""},

@@ -60,26 +60,23 @@ func checkDeadFiles(t *tree) []finding {
 	var found []finding
 	imported := map[string]bool{}
 	for _, f := range t.goFiles {
-		for _, spec := range f.imports() {
+		for _, spec := range f.ast.Imports {
 			imported[strings.TrimPrefix(importPath(spec), module+"/")] = true
 		}
 	}
 	dead := map[string]bool{}
-	kept := map[string]bool{} // for programs outside, under a former name
-	maps := map[string]bool{} // packages of a doc.go alone, which tells of the packages below
+	kept := map[string]bool{}    // for programs outside, under a former name
+	hasCode := map[string]bool{} // beside its doc.go
 	for _, f := range t.goFiles {
-		if _, other := maps[f.dir]; !other {
-			maps[f.dir] = true
-		}
 		if path.Base(f.path) != "doc.go" {
-			maps[f.dir] = false
+			hasCode[f.dir] = true
 		} else if strings.Contains(f.ast.Doc.Text(), "\nDeprecated: ") {
 			kept[f.dir] = true
 		}
 	}
 	for _, f := range t.goFiles {
-		if maps[f.dir] && slices.ContainsFunc(t.goFiles, func(g *goFile) bool { return g.dir != f.dir && within(g.dir, f.dir) }) {
-			continue
+		if !hasCode[f.dir] && slices.ContainsFunc(t.goFiles, func(g *goFile) bool { return g.dir != f.dir && within(g.dir, f.dir) }) {
+			continue // a doc.go alone, which tells of the packages below
 		}
 		if !isBuilt(f, "linux", "amd64") && !isBuilt(f, "js", "wasm") && !isBuilt(f, "linux", "amd64", ownTags...) && !isBuilt(f, "js", "wasm", ownTags...) {
 			found = append(found, finding{path: f.path,

@@ -112,7 +112,7 @@ func checkImports(t *tree) []finding {
 				"package %s is in no room of the design; move it into one, or add its room to tests/tidy/imports.go and ARCHITECTURE.md", f.dir)})
 			continue
 		}
-		for _, spec := range f.imports() {
+		for _, spec := range f.ast.Imports {
 			if text := rooms[i].judge(f, importPath(spec)); text != "" {
 				found = append(found, finding{path: f.path, line: t.line(spec), text: text})
 			}

@@ -2,7 +2,6 @@ package tidy
 
 import (
 	"go/ast"
-	"go/token"
 	"go/types"
 	"strings"
 )
@@ -97,9 +96,7 @@ func (c *checker) load(dir string) *types.Package {
 		Error:                    func(error) {}, // whatever other people's packages would have given
 		DisableUnusedImportCheck: true,
 	}
-	pkg, _ := config.Check(module+"/"+dir, c.fset(), files, &c.info)
+	pkg, _ := config.Check(module+"/"+dir, c.tree.fset, files, &c.info)
 	c.done[dir] = pkg
 	return pkg
 }
-
-func (c *checker) fset() *token.FileSet { return c.tree.fset }

@@ -100,9 +100,6 @@ func newTree(text map[string]string) *tree {
 // line is the line on which a syntax node begins.
 func (t *tree) line(n ast.Node) int { return t.fset.Position(n.Pos()).Line }
 
-// imports are the paths that a file imports.
-func (f *goFile) imports() []*ast.ImportSpec { return f.ast.Imports }
-
 func importPath(spec *ast.ImportSpec) string { return strings.Trim(spec.Path.Value, "`\"") }
 
 // within says whether dir is room or lies below it.
