@@ -289,8 +289,8 @@ edge() {
   need_wrangler
   case ${1:-} in
     "" | -*) serve_edge "$@" ;;
-    deploy) build_edge && wrangler "$@" ;;
-    *) edge_config && wrangler "$@" ;;
+    deploy) build_edge; wrangler "$@" ;; # before an &&, bash would go on after an error of the build
+    *) edge_config; wrangler "$@" ;;
   esac
 }
 
