@@ -19,7 +19,7 @@ Usage: ./build.sh COMMAND
   bridge LAB [...]    let other programs talk to a lab over TCP; ./build.sh bridge -help tells more
   judge LAB [...]     judge a program or a server that you have written, in any language; ./build.sh judge -help tells more
   site DIR            put the finished static site into DIR
-  binary FILE         one program with run, bridge and the site, for machines that have nothing else
+  binary FILE         one program with run, bridge, judge and the site, for machines that have nothing else
   scorm LAB FILE.zip  a lab with its lesson, for the gradebook of Moodle, Canvas or Blackboard
   shots DIR [LAB]     screenshots of every lab, or of one, into DIR
   shots FILE.png      the picture in the README (docs/screenshot.png)
@@ -35,9 +35,7 @@ main() {
     serve) serve "$@" ;;
     test) run_tests "$@" ;;
     bench) bench "$@" ;;
-    run) run_lab "$@" ;;
-    bridge) bridge_lab "$@" ;;
-    judge) judge_program "$@" ;;
+    run | bridge | judge) exec_engine "$command" "$@" ;;
     site) site "$@" ;;
     binary) binary "$@" ;;
     package) package ;; # npm calls it
@@ -75,35 +73,23 @@ need_node() {
   ((have >= 20)) || fail "this needs Node 20 or newer, and version $have is installed"
 }
 
-# need_npm_packages installs what package.json asks for, when it changed.
-need_npm_packages() {
+# need_npm DIR NAME [FLAG...] installs what DIR/package.json asks for, when it changed.
+need_npm() {
+  local dir=$1 name=$2
   need_node
-  [[ node_modules/.package-lock.json -nt package-lock.json ]] && return
-  step "npm packages"
-  npm ci --ignore-scripts --no-fund --no-audit --loglevel=error >&2 # ours would build the npm package
-  touch node_modules/.package-lock.json
-}
-
-# need_wrangler installs Cloudflare's own program, 200 MB with the server that it
-# runs Workers in: for the edge alone.
-need_wrangler() {
-  need_node
-  local dir=tests/edge
   [[ $dir/node_modules/.package-lock.json -nt $dir/package-lock.json ]] && return
-  step "wrangler"
-  npm ci --prefix "$dir" --no-fund --no-audit --loglevel=error >&2
+  step "$name"
+  npm ci --prefix "$dir" "${@:3}" --no-fund --no-audit --loglevel=error >&2
   touch "$dir/node_modules/.package-lock.json"
 }
 
-# need_marks installs what judges packages for learning platforms, for the tests alone.
-need_marks() {
-  need_node
-  local dir=tests/marks
-  [[ $dir/node_modules/.package-lock.json -nt $dir/package-lock.json ]] && return
-  step "what judges packages for learning platforms"
-  npm ci --prefix "$dir" --ignore-scripts --no-fund --no-audit --loglevel=error >&2
-  touch "$dir/node_modules/.package-lock.json"
-}
+# Without scripts: ours would build the npm package.
+need_npm_packages() { need_npm . "npm packages" --ignore-scripts; }
+
+# Cloudflare's own program, 200 MB with the server that it runs Workers in: for the edge alone.
+need_wrangler() { need_npm tests/edge wrangler; }
+
+need_marks() { need_npm tests/marks "what judges packages for learning platforms" --ignore-scripts; }
 
 # need_debian PROGRAM PACKAGE: installs the package when the program is missing.
 need_debian() {
@@ -153,7 +139,7 @@ build_site() {
   build_engine_wasm -tags="$tags"
   step "programs"
   list_labs & # it takes one core, and so does most of what Go has left to do
-  local listing=$! # build_wasm has a process of its own in the background
+  local listing=$!
   # All at once: Go makes them side by side, and only those that changed.
   mkdir -p "$out/programs"
   build_wasm -o "$out/programs/" ./wasm/page/$worlds*/
@@ -310,12 +296,6 @@ serve_edge() {
     --persist-to "$out/edge-links"
 }
 
-run_lab() { exec_engine run "$@"; }
-
-bridge_lab() { exec_engine bridge "$@"; }
-
-judge_program() { exec_engine judge "$@"; }
-
 exec_engine() {
   build_engine
   local engine=$PWD/$out/engine
@@ -354,7 +334,6 @@ shots() {
 build_for_browsers() {
   build_site "$out/site" 6
   build_engine
-  build_engine_wasm
 }
 
 # ---- tests ----
