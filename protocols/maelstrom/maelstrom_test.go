@@ -172,3 +172,11 @@ func TestLastWriteWins(t *testing.T) {
 		t.Errorf("an older write has won: %s", got)
 	}
 }
+
+func TestDefinite(t *testing.T) {
+	for code, want := range map[Code]bool{0: false, 11: true, 13: false, 30: true, 1000: false} {
+		if code.Definite() != want {
+			t.Errorf("code %d: expected %v", code, want)
+		}
+	}
+}

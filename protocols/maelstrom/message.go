@@ -164,7 +164,8 @@ const (
 )
 
 // Definite reports whether what was asked for has surely not been done, and will not be.
-func (c Code) Definite() bool { return c != Timeout && c != Crash }
+// Codes from 1000 on are a program's own, and promise nothing.
+func (c Code) Definite() bool { return c != Timeout && c != Crash && c < 1000 }
 
 // Error is the body of an error.
 type Error struct {
