@@ -110,6 +110,10 @@ func TestComparedWithTheRunBefore(t *testing.T) {
 		t.Fatalf("after an action the run before is %q", b.m.Before)
 	}
 	b.send(AskCompare{})
+	if b.send(api.Problem{Text: api.Text{En: "Too long."}}); b.m.Compared != nil {
+		t.Error("a comparison that was refused goes on")
+	}
+	b.send(AskCompare{})
 	if c := b.last(); c.Verb != api.Compare || c.Run.Link() != before {
 		t.Errorf("sent %+v", c)
 	}

@@ -257,6 +257,9 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Odds != nil && len(m.Odds.Chances) == 0 {
 			m.Odds = nil
 		}
+		if m.Compared != nil && !m.Compared.Over {
+			m.Compared = nil
+		}
 		if m.Answer == nil {
 			m.forgetWhy()
 		}

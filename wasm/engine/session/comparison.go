@@ -50,7 +50,7 @@ func newTeller(p *lab.Play) *teller {
 }
 
 func (t *teller) advance() {
-	t.over = t.play.Advance(sim.Forever, trialSteps) == sim.Finished || t.play.World.Net.Steps() >= maxTrialSteps
+	t.over = t.play.Advance(sim.Forever, trialSteps) == sim.Finished
 	t.play.World.Net.Journal.WalkOn(t.seen, func(e *sim.Event) {
 		t.seen = e.ID
 		switch e.Kind {
@@ -60,9 +60,14 @@ func (t *teller) advance() {
 	})
 }
 
+var errLongRuns = lab.Text{En: "runs are compared if both end within a million steps: choose shorter ones", Zh: "两次运行都在一百万步之内结束才能比较：请缩短运行"}
+
 // slice plays on for a few milliseconds.
-func (c *comparison) slice(clock func() int64) {
+func (c *comparison) slice(clock func() int64) error {
 	for until := clock() + trialMicros; !c.out.Over && clock() < until; {
+		if max(c.here.play.World.Net.Steps(), c.there.play.World.Net.Steps()) >= maxTrialSteps {
+			return errLongRuns
+		}
 		// Who is behind goes on: the other's events wait.
 		if one := c.here; !one.over && (c.there.over || one.play.Now() <= c.there.play.Now()) {
 			one.advance()
@@ -76,6 +81,7 @@ func (c *comparison) slice(clock func() int64) {
 			c.out.ThereMetrics, c.out.ThereChecks = Metrics(c.there.play.World), Checks(c.there.play)
 		}
 	}
+	return nil
 }
 
 // compare looks for the first events that differ.

@@ -10,9 +10,13 @@ import (
 // The run before may have been of a million nodes: it could not be played to its end
 // beside this one, and figures from its middle would pass for its result.
 func TestOnlySmallRunsAreCompared(t *testing.T) {
-	for other, compared := range map[string]bool{"gossip/rumor?n=30": true, "gossip/rumor?n=2001": false} {
-		s, latest := visit(t, "gossip/rumor?n=20")
-		link, err := api.ParseLink(other)
+	for _, c := range []struct{ run, other, refusal string }{
+		{"gossip/rumor?n=20", "gossip/rumor?n=30", ""},
+		{"gossip/rumor?n=20", "gossip/rumor?n=2001", "2000 nodes"},
+		{"rpc/thrift", "rpc/thrift?calls=60000", "a million steps"},
+	} {
+		s, latest := visit(t, c.run)
+		link, err := api.ParseLink(c.other)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -20,8 +24,8 @@ func TestOnlySmallRunsAreCompared(t *testing.T) {
 		rest(s)
 		answer, _ := latest["compared"].(api.Compared)
 		problem, _ := latest["problem"].(api.Problem)
-		if answer.Over != compared || strings.Contains(problem.Text.En, "2000 nodes") == compared {
-			t.Errorf("%s: compared: %v, and the page hears %q", other, answer.Over, problem.Text.En)
+		if answer.Over != (c.refusal == "") || !strings.Contains(problem.Text.En, c.refusal) {
+			t.Errorf("%s: compared: %v, and the page hears %q", c.other, answer.Over, problem.Text.En)
 		}
 	}
 }

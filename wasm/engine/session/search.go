@@ -149,7 +149,11 @@ func (s *Session) search() bool {
 	s.hurry(false)
 	s.helpers.end()
 	if c := s.comparison; c != nil {
-		c.slice(s.config.Clock)
+		if err := c.slice(s.config.Clock); err != nil {
+			s.problem(err)
+			s.comparison = nil
+			return false
+		}
 		s.tellSearch(&c.said, c.out.Over, func() any { return c.out })
 		if c.out.Over {
 			s.comparison = nil
