@@ -80,22 +80,30 @@ export async function startEngine({ program, link, ready, onprogress, onframe, o
   } catch (e) {
     throw new StartError("worker", e);
   }
-  worker.onmessage = ({ data }) => {
-    if (data instanceof ArrayBuffer) onframe(new Uint8Array(data));
-    else onfail(new StartError("crash", data.crash));
-  };
-  worker.onerror = (e) => onfail(new StartError("crash", e.message));
+  // Until the worker has its scripts there is no engine that could stop.
+  const loaded = new Promise((resolve, reject) => {
+    worker.onmessage = resolve;
+    worker.onerror = (e) => {
+      e.preventDefault();
+      reject(new StartError("fetch", e.message));
+    };
+  });
   const end = () => {
     worker.onmessage = worker.onerror = null;
     worker.terminate();
   };
   try {
-    const [module] = await Promise.all([compiled(program, onprogress), ready]);
+    const [module] = await Promise.all([compiled(program, onprogress), ready, loaded]);
     worker.postMessage({ module, link });
   } catch (e) {
     end();
     throw e;
   }
+  worker.onmessage = ({ data }) => {
+    if (data instanceof ArrayBuffer) onframe(new Uint8Array(data));
+    else onfail(new StartError("crash", data.crash));
+  };
+  worker.onerror = (e) => onfail(new StartError("crash", e.message));
   return {
     program,
     post(command) {

@@ -68,9 +68,6 @@ export class Switchboard {
     const change = { program, commands: [open] };
     this.change = change;
     this.events.onwait();
-    const failed = (/** @type {unknown} */ error) => {
-      if (this.change === change) this.#done(error); // else it has been passed over
-    };
     try {
       const engine = await startEngine({
         program,
@@ -78,7 +75,7 @@ export class Switchboard {
         onprogress: (loaded, total) => {
           if (this.change?.program === program) this.events.onprogress(loaded, total);
         },
-        onfail: (error) => (this.engine === engine ? this.events.onfail(error) : failed(error)),
+        onfail: this.events.onfail,
       });
       if (this.change !== change) {
         engine.end();
@@ -89,7 +86,7 @@ export class Switchboard {
       for (const command of change.commands) engine.post(command);
       this.#done(undefined);
     } catch (error) {
-      failed(error);
+      if (this.change === change) this.#done(error); // else it has been passed over
     }
   }
 

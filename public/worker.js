@@ -1,6 +1,6 @@
-// The engine's worker: Go in its engine role. The page sends {module, link}
-// first (no link if a Command is to open the run), then Commands; Go's frames
-// go back, each buffer handed over, not copied.
+// The engine's worker: Go in its engine role. It says when it has its scripts. The page
+// sends {module, link} first (no link if a Command is to open the run), then Commands;
+// Go's frames go back, each buffer handed over, not copied.
 
 /** @type {any} */
 const scope = globalThis;
@@ -92,3 +92,4 @@ scope.onmessage = (/** @type {MessageEvent} */ event) => {
 };
 
 scope.importScripts("wasm_exec.js");
+scope.postMessage("loaded");

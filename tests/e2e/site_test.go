@@ -95,6 +95,18 @@ func TestEngineStops(t *testing.T) {
 	}
 }
 
+// TestWorkerDoesNotCome: an engine whose script is not fetched has not stopped, and the
+// lab that is open goes on.
+func TestWorkerDoesNotCome(t *testing.T) {
+	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#gossip/rumor")
+	opened(tab, "gossip/rumor")
+	browser.Eval[any](tab, `globalThis.Worker = class extends Worker {
+		constructor() { super("gone.js"); }
+	}; location.hash = "rpc/call"`)
+	tab.Wait(`document.querySelector("#notices").textContent.includes("This lab could not be fetched")`)
+	opened(tab, "gossip/rumor")
+}
+
 // TestNoLesson: a lesson that does not come leaves the run alone.
 func TestNoLesson(t *testing.T) {
 	site := broken(t, func(dir string) error { return os.RemoveAll(filepath.Join(dir, "lessons")) })
