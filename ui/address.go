@@ -100,7 +100,7 @@ func takeBack(m Model, action int) (Model, []Effect) {
 	run := m.run()
 	run.Script, run.Scripted = slices.Delete(slices.Clone(script), action, action+1), true
 	m.Opening, m.Push, m.Notices = true, true, nil
-	m.Narration = m.say(wTakenBack, doing(script[action]))
+	m.Narration = m.say(wTakenBack, m.doing(script[action]))
 	if m.Panel == Labs { // on a phone it would lie where the picture is
 		m.Panel = Folded
 	}

@@ -69,14 +69,6 @@ func withoutCode(script []api.Action) (rest []api.Action) {
 	return rest
 }
 
-// doing is an action as people read it: code is long.
-func doing(a api.Action) string {
-	if before, _, found := strings.Cut(a.Do, givesCode); found {
-		return before + givesCode + "…"
-	}
-	return a.Do
-}
-
 // askAnswer offers to show it beside this run, where it is told what has gone wrong.
 func askAnswer(m *Model) *Node {
 	link, _ := m.answered()
@@ -127,7 +119,7 @@ func (m *Model) apart() (now, before string) {
 func (m *Model) named(name api.Text, own []string, script, other []api.Action) string {
 	for _, a := range script {
 		if !slices.Contains(other, a) {
-			own = append(own, formatMicros(a.At)+" "+doing(a))
+			own = append(own, formatMicros(a.At)+" "+m.doing(a))
 		}
 	}
 	const most = 3 // a title is one line

@@ -24,7 +24,8 @@
 //
 // The rules for whoever adds to it:
 //
-//  1. Every text stands in words.go, in both languages.
+//  1. Every text stands in words.go, in both languages; the Chinese of a
+//     script's actions, in actions.go.
 //  2. A view computes; it keeps nothing and asks the browser nothing.
 //  3. The address follows the engine: only a Link that the engine gave goes
 //     into the history (see address.go).

@@ -81,7 +81,7 @@ func (m *Model) eventText(e *api.EventReport) string {
 		said = eventName(m.Lang, e.Kind)
 	}
 	if i := slices.IndexFunc(m.Status.Script, func(a api.Action) bool { return a.At == e.At }); i >= 0 && (e.Kind == "rule" || e.Kind == "order") {
-		return formatMicros(e.At) + " " + m.Status.Script[i].Do
+		return formatMicros(e.At) + " " + m.doing(m.Status.Script[i])
 	}
 	return formatMicros(e.At) + " " + e.Node + " " + said
 }

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"strconv"
+	"strings"
 
 	"grapevine/wasm/api"
 )
@@ -176,11 +177,11 @@ func viewScript(m *Model) *Node {
 	}
 	list := el("ol.script")
 	for i, a := range m.Status.Script {
-		at, without := formatMicros(a.At), m.say(wTakeBack, doing(a))
+		at, without := formatMicros(a.At), m.say(wTakeBack, m.doing(a))
 		list.add(el("li",
 			el("button.plain", Attr{"type", "button"}, attr("title", m.say(wGoTo, at)), on("click", ScrubTo{a.At}),
-				el("span.time", at), el("span", doing(a))),
-			when(doing(a) == a.Do, // code is changed in the editor
+				el("span.time", at), el("span", m.doing(a))),
+			when(!strings.Contains(a.Do, givesCode), // code is changed in the editor
 				el("button.plain.without", Attr{"type", "button"}, attr("title", without), attr("aria-label", without), on("click", TakeBack{i}), icon("close")))))
 	}
 	section.add(list)

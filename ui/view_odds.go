@@ -107,7 +107,7 @@ func (m *Model) decided(o *api.Odds) []*Node {
 	if len(said) == 0 {
 		for _, action := range m.Status.Script {
 			if action.At > after && action.At <= at {
-				said = append(said, action.Do+m.say(wFullStop))
+				said = append(said, m.doing(action)+m.say(wFullStop))
 			}
 		}
 	}

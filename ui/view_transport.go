@@ -72,7 +72,7 @@ func viewTimeline(m *Model) *Node {
 		mark("moment", "m"+strconv.Itoa(i), a.At, formatMicros(a.At)+" "+m.say(a.Text))
 	}
 	for i, a := range m.Status.Script {
-		mark("action", "a"+strconv.Itoa(i), a.At, formatMicros(a.At)+" "+doing(a))
+		mark("action", "a"+strconv.Itoa(i), a.At, formatMicros(a.At)+" "+m.doing(a))
 	}
 	for _, c := range m.Status.Checks {
 		if c.State == "failed" {
