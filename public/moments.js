@@ -21,7 +21,7 @@ const words = {
   better: { en: "With", zh: "改成" },
   wouldHold: { en: " this would hold: ", zh: "，就能做到：" },
   colon: { en: ": ", zh: "：" },
-  broken: { en: "So this does not hold: ", zh: "没能做到：" },
+  broken: { en: "What should have held: ", zh: "本应做到：" },
   stop: { en: ".", zh: "。" },
 };
 

@@ -23,7 +23,7 @@ test("the verdict is what the first check that failed has found", () => {
   const held = { state: "held", claim: text("Records stay."), detail: text("40 of 40 are there") };
   const failed = { state: "failed", claim: text("No copies."), detail: text("two copies") };
   const end = (/** @type {object} */ status) => headline({ now: 1_500_000, speed: 1, finished: true, ...status }, moments, 1);
-  assert.deepEqual(end({ checks: [held, failed] }), ["Two copies.", "So this does not hold: No copies."]);
+  assert.deepEqual(end({ checks: [held, failed] }), ["Two copies.", "What should have held: No copies."]);
   assert.equal(end({ checks: [{ ...failed, detail: text("n/0 does not have #6") }] })?.[0], "n/0 does not have #6.", "a name is no word");
   assert.deepEqual(end({ checks: [held] }), ["40 of 40 are there.", "Finished after 1.50 s."]);
   assert.deepEqual(end({ checks: [{ ...held, detail: text("") }] }), ["Records stay.", "Finished after 1.50 s."]);

@@ -98,7 +98,7 @@ func TestVerdictIsTheHeadline(t *testing.T) {
 		want   []string
 	}{
 		{[]api.Check{kept, led}, []string{"<strong>40 of 40 are there.</strong>", "crash a node"}},
-		{[]api.Check{led, lost}, []string{"<strong>3 of 80 records are lost, the first is <button class=\"number\"", ">#32</button>.</strong>", "does not hold: Acknowledged records stay."}},
+		{[]api.Check{led, lost}, []string{"<strong>3 of 80 records are lost, the first is <button class=\"number\"", ">#32</button>.</strong>", "should have held: Acknowledged records stay."}},
 	} {
 		b.status(api.Status{Now: 9_000_000, Finished: true, Checks: c.checks})
 		for _, want := range c.want {
@@ -106,5 +106,13 @@ func TestVerdictIsTheHeadline(t *testing.T) {
 				t.Errorf("the page of a finished run does not say %s", want)
 			}
 		}
+	}
+}
+
+func TestNoSecondCrashIsAskedFor(t *testing.T) {
+	b := newBrowser(t)
+	b.status(api.Status{Now: 9_000_000, Finished: true, Script: []api.Action{{At: 1, Do: "crash gossiper/3"}, {At: 2, Do: "restart gossiper/3"}}})
+	if html := b.html(); strings.Contains(html, "crash a node") || !strings.Contains(html, "back to the crash") {
+		t.Error("after a run with a crash the page does not lead back to it")
 	}
 }

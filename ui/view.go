@@ -184,6 +184,8 @@ func (m *Model) ending() (how, next api.Text) {
 		return wCutOff, wCutOffNext
 	case m.Status.Now < instant:
 		return wInstant, wInstantHow
+	case slices.ContainsFunc(m.Status.Script, func(a api.Action) bool { return strings.HasPrefix(a.Do, "crash ") }):
+		return wFinished, wAfterCrash
 	}
 	return wFinished, wFinishNext
 }

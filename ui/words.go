@@ -20,9 +20,10 @@ var (
 	wFirstClaim = api.Text{En: "Real protocols run here, in your browser.", Zh: "真实的协议就在浏览器中运行。"}
 	wFinished   = api.Text{En: "Finished after %s.", Zh: "运行结束，历时 %s。"}
 	wFinishNext = api.Text{En: "Now drag the timeline back, crash a node, and see what changes.", Zh: "把时间轴拖回去，让某个节点崩溃，看看结果有何不同。"}
+	wAfterCrash = api.Text{En: "Now drag the timeline back to the crash, and see what followed from it.", Zh: "把时间轴拖回崩溃的那一刻，看看之后发生了什么。"}
 	wWelcome    = api.Text{En: "Watch real protocols at work, here in your browser.", Zh: "在浏览器里观看真实协议的运行。"}
 	wBeginWith  = api.Text{En: "Begin with", Zh: "可以从这里开始："}
-	wBroken     = api.Text{En: "So this does not hold: %s", Zh: "没能做到：%s"}
+	wBroken     = api.Text{En: "What should have held: %s", Zh: "本应做到：%s"}
 	wWith       = api.Text{En: "With", Zh: "改成"}
 	wWouldHold  = api.Text{En: " this would hold: %s", Zh: "，就能做到：%s"}
 	wOn         = api.Text{En: "on", Zh: "开"}
