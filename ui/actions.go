@@ -2,6 +2,7 @@ package ui
 
 import (
 	"net/url"
+	"slices"
 	"strings"
 
 	"grapevine/wasm/api"
@@ -81,18 +82,20 @@ func chineseLink(places []string) string {
 // values that were given; its own words if the lab has no such button.
 func (m *Model) order(place string, words []string) string {
 	role, _, _ := strings.Cut(place, "/")
-	if lab := m.lab(); lab != nil && len(words) > 0 {
+	if lab := m.lab(); lab != nil {
 		for _, b := range lab.Deeds {
 			form := strings.Fields(b.Form)
-			if len(form) < 3 || form[0] != "send" || form[2] != words[0] || b.Role != "" && b.Role != role {
+			given := len(form) - len(b.Fields) - 2 // words after "send {a}" that nobody fills in
+			if given < 1 || form[0] != "send" || b.Role != "" && b.Role != role ||
+				len(words) < given || len(words) > len(form)-2 || !slices.Equal(form[2:2+given], words[:given]) {
 				continue
 			}
-			values := strings.Join(words[1:], " ")
+			values := strings.Join(words[given:], " ")
 			if plain, err := url.PathUnescape(values); err == nil {
 				values = plain
 			}
 			return strings.TrimSpace(strings.TrimSuffix(m.say(b.Label), "…") + " " + values)
 		}
 	}
-	return strings.Join(words, " ")
+	return "收到命令“" + strings.Join(words, " ") + "”"
 }

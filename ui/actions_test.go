@@ -15,21 +15,21 @@ func TestActionsInChinese(t *testing.T) {
 	b.m.lab().Deeds = []api.Button{
 		{On: "node", Form: "send {a} leave", Role: "server", Label: api.Text{Zh: "注销"}},
 		{On: "node", Form: "send {a} leave", Role: "shop", Label: api.Text{Zh: "关门"}},
-		{On: "node", Form: "send {a} declare-queue {queue}", Label: api.Text{Zh: "声明队列…"}},
+		{On: "node", Form: "send {a} declare-queue {queue}", Fields: []api.Field{{Name: "queue"}}, Label: api.Text{Zh: "声明队列…"}},
 	}
 	for do, want := range map[string]string{
-		"crash node/36-39":              "node/36-39 崩溃",
-		"cut member/3":                  "切断 member/3 与其他节点之间的链路",
-		"cut udp member/3 member/4":     "切断 member/3 与 member/4 之间的 UDP",
-		"heal broker/0 to producer":     "修复 broker/0 到 producer 方向的链路",
-		"heal":                          "修复所有链路",
-		"slow a/0 to a/1 500ms":         "a/0 到 a/1 方向的延迟增加 500ms",
-		"slow disk broker/1 50x":        "broker/1 的磁盘耗时变为 50 倍",
-		"lose a/0 a/1 10%":              "a/0 与 a/1 之间的包丢失 10%",
-		"send shop/1 leave":             "shop/1：关门",
-		"send p/0 declare-queue a%20b":  "p/0：声明队列 a b",
-		"send p/0 what no button tells": "p/0：what no button tells",
-		"send n program AAAA":           "n：换用新代码",
+		"crash node/36-39":             "node/36-39 崩溃",
+		"cut member/3":                 "切断 member/3 与其他节点之间的链路",
+		"cut udp member/3 member/4":    "切断 member/3 与 member/4 之间的 UDP",
+		"heal broker/0 to producer":    "修复 broker/0 到 producer 方向的链路",
+		"heal":                         "修复所有链路",
+		"slow a/0 to a/1 500ms":        "a/0 到 a/1 方向的延迟增加 500ms",
+		"slow disk broker/1 50x":       "broker/1 的磁盘耗时变为 50 倍",
+		"lose a/0 a/1 10%":             "a/0 与 a/1 之间的包丢失 10%",
+		"send shop/1 leave":            "shop/1：关门",
+		"send p/0 declare-queue a%20b": "p/0：声明队列 a b",
+		"send shop/1 leave later":      "shop/1：收到命令“leave later”",
+		"send n program AAAA":          "n：换用新代码",
 	} {
 		b.status(api.Status{Now: 2_000_000, Script: []api.Action{{At: 1_000_000, Do: do}}})
 		if !strings.Contains(b.html(), "<span>"+want+"</span>") {
