@@ -248,6 +248,6 @@ func (w *world) checkShared() lab.Check {
 			case t > 0:
 				return lab.Say("no consumer stood idle longer than %v while messages waited at another one", "消息在别处排队时，消费者最多闲了 %v", t)
 			}
-			return lab.Text{En: "no consumer stood idle while messages waited at another one", Zh: "没有消费者闲着，而消息在别处排队"}
+			return lab.Text{En: "no consumer stood idle while messages waited at another one", Zh: "消息在别处排队时，没有消费者闲着"}
 		}}
 }

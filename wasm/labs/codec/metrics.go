@@ -48,7 +48,7 @@ func (w *world) check(name string, claim, good lab.Text, of func(*pair) int, wha
 
 func (w *world) checkRead() lab.Check {
 	return w.check("read", lab.Text{En: "No order is refused.", Zh: "没有订单被拒收。"},
-		lab.Text{En: "all could be read", Zh: "全部解析成功"}, func(p *pair) int { return p.refused },
+		lab.Text{En: "every order could be read", Zh: "每份订单都解析成功"}, func(p *pair) int { return p.refused },
 		func(p *pair) lab.Text { return p.reason })
 }
 

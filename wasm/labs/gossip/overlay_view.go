@@ -141,7 +141,7 @@ func (m *multicast) checkAllHear() lab.Check {
 		Detail: func() lab.Text {
 			members, misses := deaf()
 			if members == 0 {
-				return lab.Text{En: "nobody missed anything", Zh: "谁也没漏"}
+				return lab.Text{En: "no member missed a message", Zh: "没有成员漏掉消息"}
 			}
 			return lab.Say("members that missed some: %d; messages missed in all: %d", "%d 个成员一共漏掉 %d 条", members, misses)
 		},

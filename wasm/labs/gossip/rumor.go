@@ -138,7 +138,7 @@ func buildRumor(v lab.Values, seed uint64) (*lab.World, error) {
 			Holds: func() bool { return p.removed > 0 },
 			Detail: func() lab.Text {
 				if p.removed == 0 {
-					return lab.Text{En: "all go on spreading it", Zh: "都还在传播"}
+					return lab.Text{En: "no node has lost interest", Zh: "没有节点失去兴趣"}
 				}
 				return lab.Text{En: "one has lost interest", Zh: "有一个失去了兴趣"}
 			}},

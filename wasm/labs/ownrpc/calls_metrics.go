@@ -51,9 +51,9 @@ func (w *calls) checkReturns() lab.Check {
 		Holds: func() bool { return w.tally.returned == w.tally.begun },
 		Detail: func() lab.Text {
 			if missing := w.which(func(o *outcome) bool { return !o.over || o.err != nil }); missing != "" {
-				return lab.Say("%d of %d returned, but not %s", "%[2]d 次中返回 %[1]d 次，没有返回的是 %[3]s", w.tally.returned, w.tally.begun, missing)
+				return lab.Say("%d of %d calls returned, but not %s", "%[2]d 次调用中有 %[1]d 次返回了结果，%[3]s 没有", w.tally.returned, w.tally.begun, missing)
 			}
-			return lab.Say("%d of %d returned", "%[2]d 次中返回 %[1]d 次", w.tally.returned, w.tally.begun)
+			return lab.Say("%d of %d calls returned", "%[2]d 次调用中有 %[1]d 次返回了结果", w.tally.returned, w.tally.begun)
 		},
 	}
 }

@@ -71,7 +71,7 @@ var moments = []lab.Moment{
 }
 
 var mirrorMoments = []lab.Moment{
-	{Note: noteSent, Words: lab.Text{En: "{node} publishes. Each broker shows what it has of the queue, and as what.", Zh: "{node} 开始发布消息。每台代理上能看到它有队列的哪些消息，以什么身份。"}},
+	{Note: noteSent, Words: lab.Text{En: "{node} publishes. Each broker shows what it has of the queue, and as what.", Zh: "{node} 开始发布消息。每台代理的卡片上写着它的角色，以及它存有哪些消息。"}},
 	{Note: noteTrouble}, // consumers try again and again while a queue is down
 	{Note: noteBegins},
 	{Note: noteLeads, Every: true, Slower: 2},

@@ -41,7 +41,7 @@ func (w *world) checks() []lab.Check {
 			Detail: func() lab.Text {
 				unread := w.unread()
 				if len(unread) == 0 {
-					return lab.Say("all %d were read", "%d 条全部读到", w.Acked)
+					return lab.Say("all %d messages were read", "%d 条消息全部读到", w.Acked)
 				}
 				return lab.Say("%d of %d were not delivered: %s", "%[2]d 条里有 %[1]d 条没有送达：%[3]s", len(unread), len(w.All), lab.Numbers(unread))
 			}},
