@@ -48,22 +48,26 @@ export class Legend {
       for (const item of this.host.querySelectorAll(`[data-state="${state}"]`)) {
         const number = item.querySelector("b");
         if (number && state !== "cut") number.textContent = String(nodes);
+        item.classList.toggle("none", nodes === 0);
         if (state === "cut" || state === "crashed") item.toggleAttribute("hidden", nodes === 0);
       }
     }
   }
 }
 
-/** A long legend folds into a row of its signs. @param {HTMLElement[]} nodes @param {HTMLElement[]} packets @param {HTMLElement} lists */
+/** What a long legend folds into. @param {HTMLElement[]} nodes @param {HTMLElement[]} packets @param {HTMLElement} lists */
 function row(nodes, packets, lists) {
-  const signs = [...nodes, ...packets].map((item) => {
-    const sign = make("span", item.dataset.state ? "state" : "", ...[...item.querySelectorAll("i, b")].map((part) => part.cloneNode(true)));
+  const copy = (/** @type {HTMLElement} */ item) => {
+    const sign = make("span", "", ...[...item.children].map((part) => part.cloneNode(true)));
     if (item.dataset.state) sign.dataset.state = item.dataset.state;
     sign.hidden = item.hidden;
     return sign;
-  });
-  const button = make("button", "signs plain", make("span", "word", say(words.packets)), ...signs);
-  button.title = say(words.legend);
+  };
+  const button = make("button", "signs plain", make("span", "word all", say(words.legend)), make("span", "word rest", say(words.packets)));
+  for (const line of [make("span", "states", ...nodes.map(copy)), make("span", "kinds", ...packets.map(copy))]) {
+    line.setAttribute("aria-hidden", "true");
+    button.append(line);
+  }
   button.setAttribute("aria-expanded", "false");
   button.setAttribute("aria-controls", (lists.id = "signs"));
   button.onclick = () => button.setAttribute("aria-expanded", String(button.getAttribute("aria-expanded") === "false"));

@@ -191,8 +191,9 @@ func (m *Model) ending() (how, next api.Text) {
 }
 
 // viewLegend tells the shapes and colours on the stage: the nodes first, with
-// counts, then what stands on their cards, then the packets. A long one folds into a
-// row of the signs: on a desktop its packets, on a phone and in a presentation all of it.
+// counts, then what stands on their cards, then the packets. A long one folds: on a
+// desktop its packets, into a row of their signs; on a phone and in a presentation all
+// of it, into two lines that name the states which nodes are in.
 func viewLegend(m *Model) []*Node {
 	if len(m.Opened.States) == 0 {
 		return nil
@@ -225,18 +226,17 @@ func viewLegend(m *Model) []*Node {
 	if len(nodes.Children)+len(cells.Children)+len(packets.Children) <= maxUnfolded {
 		return []*Node{el("div.lists", Attr{"key", "short"}, nodes, cells, packets)}
 	}
-	row := el("button.signs.plain", Attr{"type", "button"}, attr("title", m.say(wLegend)), truth("aria-expanded", m.Legend), Attr{"aria-controls", "signs"}, on("click", ShowLegend{}),
-		el("span.word", m.say(wPackets)))
-	for _, entry := range slices.Concat(nodes.Children, packets.Children) {
-		sign := el("span", entry.Children[0])
-		if last := entry.Children[len(entry.Children)-1]; last.Tag == "b" {
-			sign.add(last)
-		}
-		if !strings.HasPrefix(entry.Key, "k") {
-			sign.add(Attr{"class", "state"})
-		}
-		row.add(sign)
+	// A screen reader has the lists: the button's name does not change as the run goes on.
+	states, kinds := el("span.states", Attr{"aria-hidden", "true"}), el("span.kinds", Attr{"aria-hidden", "true"})
+	for _, entry := range nodes.Children {
+		count := entry.Children[len(entry.Children)-1]
+		states.add(el("span", when(count.Tag == "b" && count.Children[0].Text == "0", Attr{"class", "none"}), entry.Children))
 	}
+	for _, entry := range packets.Children {
+		kinds.add(el("span", entry.Children))
+	}
+	row := el("button.signs.plain", Attr{"type", "button"}, truth("aria-expanded", m.Legend), Attr{"aria-controls", "signs"}, on("click", ShowLegend{}),
+		el("span.word.all", m.say(wLegend)), el("span.word.rest", m.say(wPackets)), states, kinds)
 	// It scrolls where it lies over the stage: the keyboard has to get there.
 	return []*Node{row, el("div.lists", Attr{"id", "signs"}, Attr{"tabindex", "0"}, nodes, cells, packets)}
 }

@@ -194,8 +194,9 @@ func TestLegendFolds(t *testing.T) {
 		t.Error("a short legend folds")
 	}
 	b.m.Opened.Kinds = slices.Repeat(b.m.Opened.Kinds, 6)
-	signs := `<span class="word">Packets</span><span class="state"><i class="node ring c-grey" aria-hidden="true"></i><b>0</b></span>` +
-		strings.Repeat(`<span><i class="packet c-push" aria-hidden="true">P</i></span>`, 6) + `</button>`
+	signs := `<span class="word all">Legend</span><span class="word rest">Packets</span>` +
+		`<span class="states" aria-hidden="true"><span class="none"><i class="node ring c-grey" aria-hidden="true"></i><span>has not heard</span><b>0</b></span></span><span class="kinds" aria-hidden="true">` +
+		strings.Repeat(`<span><i class="packet c-push" aria-hidden="true">P</i><span>push</span></span>`, 6) + `</span></button>`
 	for _, open := range []string{"false", "true", "false"} {
 		if html := b.html(); !strings.Contains(html, `aria-expanded="`+open+`" aria-controls="signs">`+signs) {
 			t.Errorf("the legend's row of signs is not there, or its aria-expanded is not %s", open)

@@ -1,0 +1,47 @@
+package e2e
+
+import (
+	"testing"
+
+	"grapevine/tests/e2e/browser"
+	"grapevine/tests/e2e/live"
+)
+
+// TestVerdictIsWhole: the longest verdict, and what it offers, is all to be seen on phones.
+func TestVerdictIsWhole(t *testing.T) {
+	site := browser.Serve(t)
+	for _, view := range []browser.View{{Width: 390, Height: 844, Phone: true}, {Width: 320, Height: 640, Phone: true}} {
+		tab := chromium(t).OpenView(site+"?lang=en#own/counter", view)
+		opened(tab, "own/counter")
+		live.Attach(t, tab).Finish()
+		tab.Wait(`document.querySelector("#caption .answer") && document.querySelector("#caption").textContent.includes("When was it decided?")`)
+		if cut := browser.Eval[int](tab, `Math.max(...["#caption", "#caption p"].map((s) => document.querySelector(s)).map((e) => e.scrollHeight - e.clientHeight))`); cut > 2 {
+			t.Errorf("on a phone %d pixels wide, %d pixels of the verdict are cut off", view.Width, cut)
+		}
+		tab.Close()
+	}
+}
+
+// TestFoldedLegendHasWords: on a phone, in a presentation and in an embed it names the states
+// that nodes are in, and no others.
+func TestFoldedLegendHasWords(t *testing.T) {
+	site := browser.Serve(t)
+	phone := browser.View{Width: 390, Height: 844, Phone: true}
+	for _, c := range []struct {
+		page, click string
+		view        browser.View
+	}{{"", "", phone}, {"", "#present", browser.View{Width: 1280, Height: 720}}, {"embed.html", "#play", phone}} {
+		tab := chromium(t).OpenView(site+c.page+"?lang=en#queue/zeromq", c.view)
+		if c.page == "" {
+			opened(tab, "queue/zeromq")
+		}
+		if c.click != "" {
+			tab.Click(c.click)
+		}
+		tab.Wait(`(() => {
+			const said = document.querySelector("#legend .signs")?.innerText ?? "";
+			return said.includes("Legend") && /has nothing to do\s+[1-3]/.test(said) && !/\s0\s/.test(said);
+		})()`)
+		tab.Close()
+	}
+}
