@@ -40,7 +40,7 @@ func TestFoldedLegendHasWords(t *testing.T) {
 		}
 		tab.Wait(`(() => {
 			const said = document.querySelector("#legend .signs")?.innerText ?? "";
-			return said.includes("Legend") && /has nothing to do\s+[1-3]/.test(said) && !/\s0\s/.test(said);
+			return said.includes("Legend") && /has nothing to do just now\s+[1-3]/.test(said) && !/\s0\s/.test(said);
 		})()`)
 		tab.Close()
 	}
