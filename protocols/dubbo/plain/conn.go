@@ -70,7 +70,7 @@ func NewJSON(programs Programs, offer Offer) *Conn {
 		})
 	}
 	if p, ok := programs.(*triple.Conn); ok {
-		p.Beside(new(described).takes)
+		p.Beside((&described{offered: offer.Service}).takes)
 		p.TakeRequests(func(r *grpc.Request) { c.requests = append(c.requests, r) })
 		c.working = map[uint64]*web{}
 	}

@@ -109,6 +109,7 @@ func TestHealth(t *testing.T) {
 		{"Check", "\x0a\x10grapevine.Orders", serving},
 		{"Check", "\x10\x01\x0a\x12helloworld.Greeter", serving},
 		{"Check", "\x0a\x03tea", "unknown service tea"},
+		{"List", "", "\x0a\x04\x12\x02" + serving + "\x0a\x16\x0a\x10grapevine.Orders\x12\x02" + serving},
 		{"Watch", "", serving},
 		{"Watch", "\x0a\x03tea", unknown},
 	} {
@@ -117,7 +118,7 @@ func TestHealth(t *testing.T) {
 			t.Fatal(err)
 		}
 		call.SendLast(grpc.Raw(c.request))
-		if got, ended := heard(client, server); got != c.want || ended != (c.method == "Check") {
+		if got, ended := heard(client, server); got != c.want || ended != (c.method != "Watch") {
 			t.Errorf("%s of %q: the answer is %q, ended: %v", c.method, c.request, got, ended)
 		}
 	}

@@ -20,27 +20,30 @@ var samples = []sample{
 	{"apache.dubbo.demo.example.v1", "ExampleService", "Say", "sentence", "sentence"},
 }
 
-// described answers the calls at Triple's port that are gRPC's alone: reflection, and what
-// its quick start asks after SayHello. As in Dubbo, reflection tells of the services that
-// have a .proto, and of no interface of Java.
-type described struct{ router *services.Router }
+// described answers the calls at Triple's port that are gRPC's alone: reflection, the list of
+// what is well, and what its quick start asks after SayHello. As in Dubbo, reflection tells
+// of the services that have a .proto, and of no interface of Java.
+type described struct {
+	offered string // the provider's own service
+	router  *services.Router
+}
 
 // takes answers an event, if it is of such a call.
 func (d *described) takes(now int64, e grpc.Event) bool {
 	switch e.Call.Method {
-	case pb.ServerReflectionServerReflectionInfo, pb.ServerReflectionV1AlphaServerReflectionInfo,
+	case pb.ServerReflectionServerReflectionInfo, pb.ServerReflectionV1AlphaServerReflectionInfo, pb.HealthList,
 		pb.GreeterSayHelloAgain, pb.GreeterSayHelloStreamReply, pb.GreeterSayHelloBidiStream:
 	default:
 		return false
 	}
 	if d.router == nil {
-		d.router = newRouter()
+		d.router = newRouter(d.offered)
 	}
 	d.router.Handle(now, e)
 	return true
 }
 
-func newRouter() *services.Router {
+func newRouter(offered string) *services.Router {
 	r := &services.Router{}
 	protos := []string{pb.HelloworldProto, pb.HealthProto, pb.ReflectionProto, pb.ReflectionV1AlphaProto}
 	for _, s := range samples {
@@ -48,7 +51,10 @@ func newRouter() *services.Router {
 		protos = append(protos, s.descriptor())
 	}
 	r.Add(services.GreeterService, services.Greeter{})
-	r.Add(services.HealthService, nil) // package triple answers
+	health := &services.Health{} // for List: package triple answers Check and Watch
+	health.Set("", pb.HealthCheckResponseServing)
+	health.Set(offered, pb.HealthCheckResponseServing)
+	r.Add(services.HealthService, health)
 	registry, err := protobuf.NewRegistry(protos...)
 	if err != nil {
 		panic("plain: " + err.Error()) // they are constants of ours

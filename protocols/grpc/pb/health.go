@@ -11,16 +11,24 @@ const HealthProto = "" +
 	"\x0a\x13HealthCheckResponse\x12I\x0a\x06status\x18\x01 \x01(\x0e21.grpc.hea" +
 	"lth.v1.HealthCheckResponse.ServingStatusR\x06status" +
 	"\"O\x0a\x0dServingStatus\x12\x0b\x0a\x07UNKNOWN\x10\x00\x12\x0b\x0a\x07SERVING\x10\x01\x12\x0f\x0a\x0bN" +
-	"OT_SERVING\x10\x02\x12\x13\x0a\x0fSERVICE_UNKNOWN\x10\x032\xae\x01\x0a\x06Health\x12P\x0a\x05" +
-	"Check\x12\".grpc.health.v1.HealthCheckRequest\x1a#.grpc" +
-	".health.v1.HealthCheckResponse\x12R\x0a\x05Watch\x12\".grpc.h" +
-	"ealth.v1.HealthCheckRequest\x1a#.grpc.health.v1.Hea" +
-	"lthCheckResponse0\x01b\x06proto3"
+	"OT_SERVING\x10\x02\x12\x13\x0a\x0fSERVICE_UNKNOWN\x10\x03\"\x13\x0a\x11HealthListR" +
+	"equest\"\xc0\x01\x0a\x12HealthListResponse\x12L\x0a\x08statuses\x18\x01 \x03(\x0b2" +
+	"0.grpc.health.v1.HealthListResponse.StatusesEntr" +
+	"yR\x08statuses\x1a\\\x0a\x0dStatusesEntry\x12\x10\x0a\x03key\x18\x01 \x01(\x09R\x03key\x129" +
+	"\x0a\x05value\x18\x02 \x01(\x0b2#.grpc.health.v1.HealthCheckRespon" +
+	"seR\x05value2\xfd\x01\x0a\x06Health\x12P\x0a\x05Check\x12\".grpc.health.v1.H" +
+	"ealthCheckRequest\x1a#.grpc.health.v1.HealthCheckRe" +
+	"sponse\x12M\x0a\x04List\x12!.grpc.health.v1.HealthListReques" +
+	"t\x1a\".grpc.health.v1.HealthListResponse\x12R\x0a\x05Watch\x12\"" +
+	".grpc.health.v1.HealthCheckRequest\x1a#.grpc.health" +
+	".v1.HealthCheckResponse0\x01b\x06proto3"
 
 // The calls of grpc.health.v1.Health.
 const (
 	// Check(HealthCheckRequest) returns (HealthCheckResponse)
 	HealthCheck = "/grpc.health.v1.Health/Check"
+	// List(HealthListRequest) returns (HealthListResponse)
+	HealthList = "/grpc.health.v1.Health/List"
 	// Watch(HealthCheckRequest) returns (stream HealthCheckResponse)
 	HealthWatch = "/grpc.health.v1.Health/Watch"
 )
@@ -86,3 +94,90 @@ const (
 	HealthCheckResponseNotServing     HealthCheckResponseServingStatus = 2
 	HealthCheckResponseServiceUnknown HealthCheckResponseServingStatus = 3
 )
+
+// HealthListRequest is grpc.health.v1.HealthListRequest. Behind each field stands its number.
+type HealthListRequest struct {
+	Unknown []byte // fields that are none of these
+}
+
+// Append adds m's bytes to b.
+func (m *HealthListRequest) Append(b []byte) []byte {
+	return append(b, m.Unknown...)
+}
+
+// Merge reads the fields in b over those that m has.
+func (m *HealthListRequest) Merge(b []byte) error {
+	r := protobuf.Read(b)
+	for r.Next() {
+		switch r.Tag {
+		default:
+			m.Unknown = r.Keep(m.Unknown)
+		}
+	}
+	return r.Err()
+}
+
+// HealthListResponse is grpc.health.v1.HealthListResponse. Behind each field stands its number.
+type HealthListResponse struct {
+	Statuses []*HealthListResponseStatusesEntry // 1
+	Unknown  []byte                             // fields that are none of these
+}
+
+// Append adds m's bytes to b.
+func (m *HealthListResponse) Append(b []byte) []byte {
+	for _, item := range m.Statuses {
+		b = protobuf.AppendMessage(b, 1, item)
+	}
+	return append(b, m.Unknown...)
+}
+
+// Merge reads the fields in b over those that m has.
+func (m *HealthListResponse) Merge(b []byte) error {
+	r := protobuf.Read(b)
+	for r.Next() {
+		switch r.Tag {
+		case 1<<3 | protobuf.Bytes:
+			item := new(HealthListResponseStatusesEntry)
+			r.Message(item)
+			m.Statuses = append(m.Statuses, item)
+		default:
+			m.Unknown = r.Keep(m.Unknown)
+		}
+	}
+	return r.Err()
+}
+
+// HealthListResponseStatusesEntry is grpc.health.v1.HealthListResponse.StatusesEntry. Behind each field stands its number.
+type HealthListResponseStatusesEntry struct {
+	Key     string               // 1
+	Value   *HealthCheckResponse // 2
+	Unknown []byte               // fields that are none of these
+}
+
+// Append adds m's bytes to b.
+func (m *HealthListResponseStatusesEntry) Append(b []byte) []byte {
+	b = protobuf.AppendString(b, 1, m.Key)
+	if m.Value != nil {
+		b = protobuf.AppendMessage(b, 2, m.Value)
+	}
+	return append(b, m.Unknown...)
+}
+
+// Merge reads the fields in b over those that m has.
+func (m *HealthListResponseStatusesEntry) Merge(b []byte) error {
+	r := protobuf.Read(b)
+	for r.Next() {
+		switch r.Tag {
+		case 1<<3 | protobuf.Bytes:
+			m.Key = r.Text()
+		case 2<<3 | protobuf.Bytes:
+			if m.Value == nil {
+				m.Value = new(HealthCheckResponse)
+			}
+			r.Message(m.Value)
+		default:
+			m.Unknown = r.Keep(m.Unknown)
+		}
+	}
+	return r.Err()
+}

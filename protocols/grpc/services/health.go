@@ -63,11 +63,11 @@ func (h *Health) tell(w *watcher) {
 	}
 }
 
-// Handle answers Check and Watch.
+// Handle answers Check, List and Watch.
 func (h *Health) Handle(now int64, e grpc.Event) {
 	switch e.Call.Method {
-	case pb.HealthCheck:
-		h.check(e)
+	case pb.HealthCheck, pb.HealthList:
+		h.answer(e)
 	case pb.HealthWatch:
 		h.watch(e)
 	default:
@@ -77,19 +77,17 @@ func (h *Health) Handle(now int64, e grpc.Event) {
 	}
 }
 
-func (h *Health) check(e grpc.Event) {
+// answer takes the events of the calls with one request and one answer.
+func (h *Health) answer(e grpc.Event) {
 	switch e.Kind {
 	case grpc.Received:
-		var request pb.HealthCheckRequest
-		if !once(e.Call) || !read(e, &request) {
-			return
+		switch {
+		case !once(e.Call):
+		case e.Call.Method == pb.HealthList:
+			h.list(e)
+		default:
+			h.check(e)
 		}
-		state := h.state(request.Service)
-		if state == pb.HealthCheckResponseServiceUnknown {
-			e.Call.Finish(grpc.Errorf(grpc.NotFound, "nobody knows the service %q", request.Service), nil)
-			return
-		}
-		e.Call.Send(&pb.HealthCheckResponse{Status: state})
 	case grpc.HalfClosed:
 		if e.Call.User == nil {
 			missing(e.Call)
@@ -97,6 +95,30 @@ func (h *Health) check(e grpc.Event) {
 		}
 		e.Call.Finish(grpc.Status{}, nil)
 	}
+}
+
+func (h *Health) check(e grpc.Event) {
+	var request pb.HealthCheckRequest
+	if !read(e, &request) {
+		return
+	}
+	state := h.state(request.Service)
+	if state == pb.HealthCheckResponseServiceUnknown {
+		e.Call.Finish(grpc.Errorf(grpc.NotFound, "nobody knows the service %q", request.Service), nil)
+		return
+	}
+	e.Call.Send(&pb.HealthCheckResponse{Status: state})
+}
+
+func (h *Health) list(e grpc.Event) {
+	if !read(e, &pb.HealthListRequest{}) {
+		return
+	}
+	var all pb.HealthListResponse
+	for i, name := range h.names {
+		all.Statuses = append(all.Statuses, &pb.HealthListResponseStatusesEntry{Key: name, Value: &pb.HealthCheckResponse{Status: h.states[i]}})
+	}
+	e.Call.Send(&all)
 }
 
 func (h *Health) watch(e grpc.Event) {

@@ -102,6 +102,20 @@ func as[T any, P interface {
 	return m
 }
 
+func TestHealthList(t *testing.T) {
+	n := newNode()
+	*n.health = Health{}
+	n.health.Set("", pb.HealthCheckResponseServing)
+	n.health.Set("tea", pb.HealthCheckResponseNotServing)
+	const want = "\x0a\x04\x12\x02\x08\x01" + "\x0a\x09\x0a\x03tea\x12\x02\x08\x02"
+	if got, status := ask(t, n, pb.HealthList, &pb.HealthListRequest{}); status.Code != grpc.OK || len(got) != 1 || string(got[0]) != want {
+		t.Errorf("the list is %q, %v; expected %q", got, status, want)
+	}
+	if _, status := ask(t, n, pb.HealthList); status.Code != grpc.Internal {
+		t.Errorf("without a message: %v", status)
+	}
+}
+
 func TestShop(t *testing.T) {
 	n := newNode()
 	got, status := ask(t, n, pb.ShopPrice, &pb.Item{Name: "tea", Count: 3})
