@@ -74,6 +74,11 @@ func TestThriftFromStrangers(t *testing.T) {
 	if told := cluster.Told(); !strings.Contains(told, want) {
 		t.Errorf("the bridge tells %q, expected %q in it", told, want)
 	}
+	ask("\x00\x00\x00\x10" + `{"metadata": {}}`)
+	want = "server/0 expects TBinaryProtocol over TFramedTransport, and a program speaks thriftpy's own JSON"
+	if told := cluster.Told(); !strings.Contains(told, want) {
+		t.Errorf("the bridge tells %q, expected %q in it", told, want)
+	}
 	ask("\x00\xff\xff\xff\x80\x01\x00\x01" + strings.Repeat("x", 10)) // is cut off
 	ask("\x01\x00\x00\x01\x80\x01\x00\x01")
 	want = "server/0 ends the connection of a program: thrift: a frame of 16777217 bytes is announced, expected at most 16777216"

@@ -64,11 +64,18 @@ func (v *visitor) look() {
 	} else if enough && isZlib(v.first) {
 		v.told = true
 		v.server.say(v.server.expects() + ", and a program packs its calls by TZlibTransport: take that out of the program")
+	} else if enough && isThriftpyJSON(v.first) {
+		v.told = true
+		v.server.say(v.server.expects() + ", and a program speaks thriftpy's own JSON, which Apache's libraries do not know: " +
+			"take another protocol there than TJSONProtocolFactory, and give the bridge the same, such as protocol=binary")
 	}
 }
 
 // isZlib says whether a stream begins with zlib's header (RFC 1950).
 func isZlib(b []byte) bool { return b[0] == 0x78 && (int(b[0])<<8|int(b[1]))%31 == 0 }
+
+// isThriftpyJSON says whether a stream begins with a length and an object. Apache's JSON is a list.
+func isThriftpyJSON(b []byte) bool { return b[0] == 0 && string(b[4:6]) == `{"` }
 
 // Closed says that no more will come. As Apache's servers do, ours still answers what
 // has come: netcat and its like say so behind a call, and wait.
