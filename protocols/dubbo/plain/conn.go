@@ -124,7 +124,7 @@ func (c *Conn) whoIs(b []byte) person {
 	switch {
 	case c.isTriple && isLetter && string(b[:2]) != "PR": // HTTP/2 begins with PRI
 		return &web{reader: http1.Reader{Methods: []string{"POST", "GET", "OPTIONS"}, MaxBodyBytes: maxInBytes / 2}}
-	case !c.isTriple && b[0] < 0x80: // Dubbo begins with da bb
+	case !c.isTriple && (b[0] < 0x80 || b[0] == iac): // Dubbo begins with da bb
 		return &telnet{offer: c.offer}
 	}
 	return nil
@@ -218,7 +218,7 @@ func (c *Conn) notFound(i *dubbo.Invocation) string {
 	case !c.isTriple:
 		return ""
 	case mayGreet(i) && !strings.HasPrefix(i.Method, "$"):
-		return i.Method + " of " + i.Service + " takes one text, or an object with one"
+		return noGreeting(i)
 	case i.Service != o.Service || i.Version != "" && i.Version != o.Version || i.Group != "":
 		return "Service not found:" + i.Service + "; this provider has " + o.Service + ", version " + o.Version
 	case !strings.HasPrefix(i.Method, "$") && !slices.Contains(o.Methods, i.Method):

@@ -64,6 +64,21 @@ func TestTelnet(t *testing.T) {
 		{"invoke sell(1)\r\n", "Use default service grapevine.Orders.\r\nNo such method sell in service grapevine.Orders\r\ndubbo>"},
 		{"invoke Tea.place(1)\r\n", "Use default service Tea.\r\nNo such service Tea\r\ndubbo>"},
 		{"invoke org.apache.dubbo.demo.DemoService.sayHello(\"a b\")\r\n", "Use default service org.apache.dubbo.demo.DemoService.\r\nresult: \"Hello a b\"\r\nelapsed: 0 ms.\r\ndubbo>"},
+		{"invoke place({id:7,'of':[1L,'it\\'s \"a\"',],$a_1 : \"b, c: 'd'\",2:true,})\n",
+			"Use default service grapevine.Orders.\r\nresult: " + `{"service":"grapevine.Orders","got":[{"id":7,"of":[1,"it's \"a\""],"$a_1":"b, c: 'd'","2":true}]}`},
+		{"invoke place({数量:Set['茶',1e2]})\n", "Use default service grapevine.Orders.\r\nresult: " + `{"service":"grapevine.Orders","got":[{"数量":["茶",100`},
+		{"invoke place({id:tea})\n", "Invalid json argument, cause: "},
+		{"invoke place('tea\\)\n", "Invalid json argument, cause: "},
+		{"invoke DemoService.sayHello(null)\n", "Use default service DemoService.\r\nsayHello of DemoService takes one text, or an object with one\r\ndubbo>"},
+		{"invoke DemoService.$echo('OK')\n", "Use default service DemoService.\r\nresult: \"OK\""},
+		{"invoke DemoService.sayHello(\"\xca\xc0\xbd\xe7\")\n", "The line is not UTF-8"},    // GBK
+		{"lx\b茶\x7fs\r\x00", "PROVIDER:"},                                                   // Enter, a key at a time
+		{"\b\x1b[A\x1bOB\x1b[3~\x01ls\r\n", "PROVIDER:"},                                    // arrows and Delete
+		{"\xff\xfb\x1f\xff\xfd\x0a\xff\xfa\x1f\x00\x0a\xff\xf0\xff\xf1ls\r\n", "PROVIDER:"}, // options, as PuTTY begins
+		{"l\xff\xf4\xff\xfd\x06", "(ended)"},                                                // Ctrl-C
+		{"\xff\xed\xff\xfd\x06", "(ended)"},                                                 // Ctrl-Z
+		{"\x03", "(ended)"},                                                                 // Ctrl-C of Windows
+		{"\x04", "(ended)"},                                                                 // Ctrl-D
 		{"status\n", "OK\r\ndubbo>"},
 		{"exit\r\nls\r\n", "(ended)"},
 		{"GET / HTTP/1.1\r\n\r\n", "(ended)HTTP/1.1 400 Bad Request"},

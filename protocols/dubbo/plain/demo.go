@@ -31,10 +31,18 @@ func mayGreet(i *dubbo.Invocation) bool {
 	return false
 }
 
+// noGreeting is the answer to such a call whose arguments do not fit.
+func noGreeting(i *dubbo.Invocation) string {
+	return i.Method + " of " + i.Service + " takes one text, or an object with one"
+}
+
 // demo answers the programs that call those. Who sends an object with a name gets one,
 // where the service's .proto has it so.
 func demo(call *dubbo.Invocation) (r dubbo.Result, ok bool) {
 	i, _ := dubbo.FromGeneric(*call)
+	if i.Method == "$echo" && len(i.Arguments) == 1 && mayGreet(&i) { // every service has it
+		return dubbo.Result{Value: i.Arguments[0]}, true
+	}
 	for _, g := range greeters {
 		if !strings.HasSuffix("."+i.Service, "."+g.service) || !strings.EqualFold(i.Method, g.method) || len(i.Arguments) != 1 {
 			continue

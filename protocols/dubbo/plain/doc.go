@@ -15,12 +15,15 @@
 // who has come, and hands a program on; until then nothing is sent.
 //
 // Telnet's answers are those of Dubbo 2.7 (InvokeTelnetHandler, ListTelnetHandler).
-// Dubbo 3 takes these commands at a port of its own, 22222. JSON is taken as Triple's
-// specification has it: a list holds all arguments, anything else is the only one. It may
-// come by HTTP/1.1 or by HTTP/2; who asks to change from one to the other stays with the first.
+// Dubbo 3 takes these commands at a port of its own, 22222. Arguments may be as loose as
+// fastjson takes them, {id: 7L, 'note': 'tea'}; Backspace erases, and Ctrl-C ends the talk.
+//
+// By HTTP, JSON is taken as Triple's specification has it: a list holds all arguments,
+// anything else is the only one. It may come by HTTP/1.1 or by HTTP/2; who asks to change
+// from one to the other stays with the first.
 //
 // Generic calls of programs may have JSON for arguments, too. At Triple's port, gRPC's
 // reflection tells programs such as grpcurl of the services that have a .proto.
 //
-// Left out: telnet's other commands.
+// Left out: telnet's other commands, and its history by the arrow keys.
 package plain

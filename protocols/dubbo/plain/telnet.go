@@ -1,11 +1,11 @@
 package plain
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"grapevine/protocols/dubbo"
 	"grapevine/protocols/http1"
@@ -19,13 +19,14 @@ const prompt = "\r\ndubbo>"
 var errExit = errors.New("exit")
 
 func (t *telnet) next(in []byte) (call *dubbo.Invocation, answer string, n int, err error) {
-	line, _, whole := bytes.Cut(in, []byte("\n"))
-	if !whole {
-		return nil, "", 0, nil
+	line, n, err := typed(in)
+	if n == 0 || err != nil {
+		return nil, "", n, err
 	}
-	n = len(line) + 1
 	command, rest, _ := strings.Cut(strings.TrimSpace(string(line)), " ")
 	switch rest = strings.TrimSpace(rest); {
+	case !utf8.Valid(line):
+		answer = "The line is not UTF-8: set the terminal to that, on Windows by chcp 65001" + prompt
 	case command == "":
 		answer = prompt[2:]
 	case command == "exit" || command == "quit":
@@ -97,7 +98,7 @@ func (t *telnet) invoke(text string) (*dubbo.Invocation, string) {
 			i.Service = name // greeters have every version
 		}
 	}
-	list, err := parse("[" + arguments + "]")
+	list, err := parse(strict("[" + arguments + "]"))
 	answer := "Use default service " + i.Service + "."
 	i.Arguments = list.Items
 	_, greets := demo(i)
@@ -105,6 +106,8 @@ func (t *telnet) invoke(text string) (*dubbo.Invocation, string) {
 	case err != nil:
 		return nil, "Invalid json argument, cause: " + err.Error()
 	case greets:
+	case mayGreet(i):
+		return nil, answer + "\r\n" + noGreeting(i)
 	case i.Service != t.offer.Service:
 		return nil, answer + "\r\nNo such service " + i.Service
 	case !slices.Contains(t.offer.Methods, i.Method) && !strings.HasPrefix(i.Method, "$"):
