@@ -81,6 +81,16 @@ func TestEscapedTwice(t *testing.T) {
 	}
 }
 
+// TestAsMeant: a run that was escaped as a whole plays, and so do settings that were added behind it.
+func TestAsMeant(t *testing.T) {
+	tab := chromium(t).Open(browser.Serve(t) + "embed.html#gossip%2Frumor%3Fn%3D20?theme=dark&autoplay")
+	tab.Wait(`document.documentElement.dataset.state === "open"`)
+	const asked = `[document.documentElement.dataset.theme, location.hash, document.title].join(" ")`
+	if got, want := tab.Script(asked), "dark #gossip/rumor?n=20 Rumor mongering - Grapevine"; got != want {
+		t.Errorf("it shows %q, expected %q", got, want)
+	}
+}
+
 // TestStageTakesClicks: however a lab was started, a click on its picture is for the
 // picture, and does not pause it.
 func TestStageTakesClicks(t *testing.T) {
