@@ -16,8 +16,8 @@ import { make, sheet } from "./element.js";
 
 export { linkOf };
 
-const script = import.meta.url; // there is none in some bundles: those need the attribute base
-const here = script ? new URL(".", script).href : "";
+const script = import.meta.url; // there is none in some bundles, nor where the script has been copied into a page
+const here = script && !/^(data|blob):/.test(script) ? new URL(".", script).href : "";
 
 const words = {
   title: { en: "Grapevine lab", zh: "Grapevine 实验" },
@@ -148,6 +148,13 @@ class GrapevineLab extends Base {
     shadow.adoptedStyleSheets = [sheet(`:host { display: block; } :host([hidden]) { display: none; } ${style}`, this.view)];
   }
 
+  /** Where Grapevine is served. If neither the page nor the script says so, a link to the run does. */
+  #folder() {
+    const links = [this.getAttribute("lab"), this.querySelector("a")?.href];
+    const linked = links.find((link) => /^https?:[^#]+#[a-z0-9-]+\/[a-z0-9-]+/.test(link ?? ""));
+    return folderOf(this.getAttribute("base") ?? (here || linked || ""));
+  }
+
   #language() {
     return /^\s*zh/i.test(this.getAttribute("lang") ?? document.documentElement.lang) ? "zh" : "en";
   }
@@ -226,7 +233,7 @@ class GrapevineLab extends Base {
     const frame = document.createElement("iframe");
     frame.allow = show === "all" ? "fullscreen; clipboard-write" : "fullscreen";
     frame.title = title;
-    const src = new URL(show === "all" ? "index.html" : "embed.html", folderOf(this.getAttribute("base") ?? here));
+    const src = new URL(show === "all" ? "index.html" : "embed.html", this.#folder());
     // It keeps its own origin, for its worker, may open the full page and save a
     // file: nothing else. Within the course's own site a sandbox would hold nothing.
     if (src.origin !== location.origin) {

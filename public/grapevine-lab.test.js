@@ -59,3 +59,31 @@ test("is defined from a bundle, too, which has no address", async () => {
   runInNewContext(bundled.outputFiles[0].text, page);
   assert.deepEqual(defined, ["grapevine-lab"]);
 });
+
+test("a script that was copied into a page finds the site by the link to the run", async () => {
+  for (const address of ["", "data:text/javascript,0"]) {
+    const entryPoints = [fileURLToPath(new URL("grapevine-lab.js", import.meta.url))];
+    const bundled = await build({ entryPoints, bundle: true, write: false, define: { "import.meta.url": JSON.stringify(address) } });
+    /** @type {any} */
+    let made;
+    const page = {
+      URL,
+      URLSearchParams,
+      window: { CSSStyleSheet: class { replaceSync() {} } },
+      CSS: { supports: () => false },
+      location: { origin: "https://course.example" },
+      document: { baseURI: "https://course.example/", documentElement: {}, createElement: () => ({ setAttribute() {}, addEventListener() {} }) },
+      HTMLElement: class {
+        shadowRoot = { replaceChildren() {} };
+        attachShadow() {}
+        getAttribute = (/** @type {string} */ name) => (name === "lab" ? "gossip/rumor" : null);
+        querySelector = () => ({ href: "https://example.org/labs/?lang=en#gossip/rumor" });
+      },
+      customElements: { get() {}, define: (/** @type {string} */ _, /** @type {any} */ Lab) => (made = new Lab()) },
+    };
+    runInNewContext(bundled.outputFiles[0].text, page);
+    made.wanted = true;
+    made.render();
+    assert.equal(made.frame.src, "https://example.org/labs/embed.html?lang=en#gossip/rumor");
+  }
+});
