@@ -215,10 +215,10 @@ func (c *Conn) atOnce(p person, call *dubbo.Invocation) (answer string, ok bool)
 func (c *Conn) notFound(i *dubbo.Invocation) string {
 	o := &c.offer
 	switch {
-	case !c.isTriple:
-		return ""
 	case mayGreet(i) && !strings.HasPrefix(i.Method, "$"):
 		return noGreeting(i)
+	case !c.isTriple:
+		return ""
 	case i.Service != o.Service || i.Version != "" && i.Version != o.Version || i.Group != "":
 		return "Service not found:" + i.Service + "; this provider has " + o.Service + ", version " + o.Version
 	case !strings.HasPrefix(i.Method, "$") && !slices.Contains(o.Methods, i.Method):

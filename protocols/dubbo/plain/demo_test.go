@@ -123,3 +123,16 @@ func TestHealth(t *testing.T) {
 		}
 	}
 }
+
+// A greeter that is sent a number is there all the same.
+func TestGreeterRefuses(t *testing.T) {
+	client, server := dubbo.NewClient(dubbo.Config{}), NewTelnet(dubbo.NewServer(dubbo.Config{}), offer)
+	if _, err := client.Call(0, dubbo.Invocation{Service: "demo.DemoService", Method: "sayHello", Types: "I", Arguments: []hessian.Value{hessian.Int(1)}}, dubbo.Options{}); err != nil {
+		t.Fatal(err)
+	}
+	client.Receive(0, []byte(talk(server, client.Output())))
+	const want = "sayHello of demo.DemoService takes one text, or an object with one"
+	if e, _ := client.Poll(); e.Text != want {
+		t.Errorf("the answer is %q, expected %q", e.Text, want)
+	}
+}
