@@ -215,3 +215,17 @@ func TestNotFound(t *testing.T) {
 		}
 	}
 }
+
+// Whatever is typed, nothing panics; and JSON means to telnet what it means elsewhere.
+func FuzzTelnet(f *testing.F) {
+	f.Add("invoke place({id:7L,'of':Set['a\\'',],})\r\n\xff\xfa\x1f\xff\xf0\x1b[3~\b")
+	f.Add(`{"a":[-1e2,"b, ]: \" 'c'\\",null]}`)
+	f.Fuzz(func(t *testing.T, text string) {
+		talk(NewTelnet(dubbo.NewServer(dubbo.Config{}), offer), []byte("\n"+text))
+		if want, err := parse(text); err == nil {
+			if got, err := parse(strict(text)); err != nil || format(got) != format(want) {
+				t.Errorf("%q is read as %s, %v", text, format(got), err)
+			}
+		}
+	})
+}
