@@ -70,7 +70,7 @@ func NewJSON(programs Programs, offer Offer) *Conn {
 		})
 	}
 	if p, ok := programs.(*triple.Conn); ok {
-		p.Beside(new(described).takes)
+		p.Beside((&described{offered: offer.Service}).takes)
 		p.TakeRequests(func(r *grpc.Request) { c.requests = append(c.requests, r) })
 		c.working = map[uint64]*web{}
 	}
@@ -124,7 +124,7 @@ func (c *Conn) whoIs(b []byte) person {
 	switch {
 	case c.isTriple && isLetter && string(b[:2]) != "PR": // HTTP/2 begins with PRI
 		return &web{reader: http1.Reader{Methods: []string{"POST", "GET", "OPTIONS"}, MaxBodyBytes: maxInBytes / 2}}
-	case !c.isTriple && b[0] < 0x80: // Dubbo begins with da bb
+	case !c.isTriple && (b[0] < 0x80 || b[0] == iac): // Dubbo begins with da bb
 		return &telnet{offer: c.offer}
 	}
 	return nil
@@ -215,10 +215,10 @@ func (c *Conn) atOnce(p person, call *dubbo.Invocation) (answer string, ok bool)
 func (c *Conn) notFound(i *dubbo.Invocation) string {
 	o := &c.offer
 	switch {
+	case mayGreet(i) && !strings.HasPrefix(i.Method, "$"):
+		return noGreeting(i)
 	case !c.isTriple:
 		return ""
-	case mayGreet(i) && !strings.HasPrefix(i.Method, "$"):
-		return i.Method + " of " + i.Service + " takes one text, or an object with one"
 	case i.Service != o.Service || i.Version != "" && i.Version != o.Version || i.Group != "":
 		return "Service not found:" + i.Service + "; this provider has " + o.Service + ", version " + o.Version
 	case !strings.HasPrefix(i.Method, "$") && !slices.Contains(o.Methods, i.Method):

@@ -109,6 +109,7 @@ func TestHealth(t *testing.T) {
 		{"Check", "\x0a\x10grapevine.Orders", serving},
 		{"Check", "\x10\x01\x0a\x12helloworld.Greeter", serving},
 		{"Check", "\x0a\x03tea", "unknown service tea"},
+		{"List", "", "\x0a\x04\x12\x02" + serving + "\x0a\x16\x0a\x10grapevine.Orders\x12\x02" + serving},
 		{"Watch", "", serving},
 		{"Watch", "\x0a\x03tea", unknown},
 	} {
@@ -117,8 +118,21 @@ func TestHealth(t *testing.T) {
 			t.Fatal(err)
 		}
 		call.SendLast(grpc.Raw(c.request))
-		if got, ended := heard(client, server); got != c.want || ended != (c.method == "Check") {
+		if got, ended := heard(client, server); got != c.want || ended != (c.method != "Watch") {
 			t.Errorf("%s of %q: the answer is %q, ended: %v", c.method, c.request, got, ended)
 		}
+	}
+}
+
+// A greeter that is sent a number is there all the same.
+func TestGreeterRefuses(t *testing.T) {
+	client, server := dubbo.NewClient(dubbo.Config{}), NewTelnet(dubbo.NewServer(dubbo.Config{}), offer)
+	if _, err := client.Call(0, dubbo.Invocation{Service: "demo.DemoService", Method: "sayHello", Types: "I", Arguments: []hessian.Value{hessian.Int(1)}}, dubbo.Options{}); err != nil {
+		t.Fatal(err)
+	}
+	client.Receive(0, []byte(talk(server, client.Output())))
+	const want = "sayHello of demo.DemoService takes one text, or an object with one"
+	if e, _ := client.Poll(); e.Text != want {
+		t.Errorf("the answer is %q, expected %q", e.Text, want)
 	}
 }
