@@ -73,9 +73,9 @@ func describe(f protoreflect.FieldDescriptor) (field, error) {
 		return out, fmt.Errorf("field %s: kind %v is left out", f.Name(), f.Kind())
 	}
 	switch {
-	case f.IsMap(), f.HasOptionalKeyword():
-		return out, fmt.Errorf("field %s: maps and the word optional are left out", f.Name())
-	case f.IsList() && out.wire == "Varint" && f.Kind() != protoreflect.Int32Kind:
+	case f.HasOptionalKeyword():
+		return out, fmt.Errorf("field %s: the word optional is left out", f.Name())
+	case out.repeated() && out.wire == "Varint" && f.Kind() != protoreflect.Int32Kind:
 		return out, fmt.Errorf("field %s: of repeated numbers there is only int32", f.Name())
 	case f.ContainingOneof() != nil && f.Kind() == protoreflect.BoolKind:
 		return out, fmt.Errorf("field %s: a bool in a oneof is left out", f.Name())
@@ -83,12 +83,15 @@ func describe(f protoreflect.FieldDescriptor) (field, error) {
 	return out, nil
 }
 
+// repeated is true of a map, too: it is a list of entries, as on the wire.
+func (f field) repeated() bool { return f.Cardinality() == protoreflect.Repeated }
+
 // goType is the type of the whole field.
 func (f field) goType() string {
 	switch {
-	case f.IsList() && f.Message() != nil:
+	case f.repeated() && f.Message() != nil:
 		return "[]*" + f.typ
-	case f.IsList():
+	case f.repeated():
 		return "[]" + f.typ
 	case f.Message() != nil:
 		return "*" + f.typ
@@ -139,9 +142,9 @@ func (w *writer) appendField(f field) {
 		w.say("if m.%s == %d {\nb = protobuf.Always%s(b, %d, m.%s)\n}", which(o), f.Number(), f.append, f.Number(), f.name)
 	case f.IsPacked():
 		w.say("b = protobuf.AppendPacked(b, %d, m.%s)", f.Number(), f.name)
-	case f.IsList() && f.Message() != nil:
+	case f.repeated() && f.Message() != nil:
 		w.say("for _, item := range m.%s {\nb = protobuf.AppendMessage(b, %d, item)\n}", f.name, f.Number())
-	case f.IsList():
+	case f.repeated():
 		w.say("for _, item := range m.%s {\nb = protobuf.Always%s(b, %d, item)\n}", f.name, f.append, f.Number())
 	case f.Message() != nil:
 		w.say("if m.%s != nil {\nb = protobuf.AppendMessage(b, %d, m.%s)\n}", f.name, f.Number(), f.name)
@@ -156,9 +159,9 @@ func (w *writer) readField(f field) {
 		w.oneof(f, o)
 	}
 	switch {
-	case f.IsList() && f.Message() != nil:
+	case f.repeated() && f.Message() != nil:
 		w.say("item := new(%s)\nr.Message(item)\nm.%s = append(m.%s, item)", f.typ, f.name, f.name)
-	case f.IsList():
+	case f.repeated():
 		w.say("m.%s = append(m.%s, r.%s())", f.name, f.name, f.read)
 	case f.Message() != nil:
 		w.say("if m.%s == nil {\nm.%s = new(%s)\n}\nr.Message(m.%s)", f.name, f.name, f.typ, f.name)

@@ -12,16 +12,16 @@ const HealthProto = "" +
 	"lth.v1.HealthCheckResponse.ServingStatusR\x06status" +
 	"\"O\x0a\x0dServingStatus\x12\x0b\x0a\x07UNKNOWN\x10\x00\x12\x0b\x0a\x07SERVING\x10\x01\x12\x0f\x0a\x0bN" +
 	"OT_SERVING\x10\x02\x12\x13\x0a\x0fSERVICE_UNKNOWN\x10\x03\"\x13\x0a\x11HealthListR" +
-	"equest\"\xc0\x01\x0a\x12HealthListResponse\x12L\x0a\x08statuses\x18\x01 \x03(\x0b2" +
+	"equest\"\xc4\x01\x0a\x12HealthListResponse\x12L\x0a\x08statuses\x18\x01 \x03(\x0b2" +
 	"0.grpc.health.v1.HealthListResponse.StatusesEntr" +
-	"yR\x08statuses\x1a\\\x0a\x0dStatusesEntry\x12\x10\x0a\x03key\x18\x01 \x01(\x09R\x03key\x129" +
+	"yR\x08statuses\x1a`\x0a\x0dStatusesEntry\x12\x10\x0a\x03key\x18\x01 \x01(\x09R\x03key\x129" +
 	"\x0a\x05value\x18\x02 \x01(\x0b2#.grpc.health.v1.HealthCheckRespon" +
-	"seR\x05value2\xfd\x01\x0a\x06Health\x12P\x0a\x05Check\x12\".grpc.health.v1.H" +
-	"ealthCheckRequest\x1a#.grpc.health.v1.HealthCheckRe" +
-	"sponse\x12M\x0a\x04List\x12!.grpc.health.v1.HealthListReques" +
-	"t\x1a\".grpc.health.v1.HealthListResponse\x12R\x0a\x05Watch\x12\"" +
-	".grpc.health.v1.HealthCheckRequest\x1a#.grpc.health" +
-	".v1.HealthCheckResponse0\x01b\x06proto3"
+	"seR\x05value:\x028\x012\xfd\x01\x0a\x06Health\x12P\x0a\x05Check\x12\".grpc.health." +
+	"v1.HealthCheckRequest\x1a#.grpc.health.v1.HealthChe" +
+	"ckResponse\x12M\x0a\x04List\x12!.grpc.health.v1.HealthListRe" +
+	"quest\x1a\".grpc.health.v1.HealthListResponse\x12R\x0a\x05Wat" +
+	"ch\x12\".grpc.health.v1.HealthCheckRequest\x1a#.grpc.he" +
+	"alth.v1.HealthCheckResponse0\x01b\x06proto3"
 
 // The calls of grpc.health.v1.Health.
 const (

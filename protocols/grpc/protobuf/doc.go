@@ -22,7 +22,9 @@
 // themselves: for server reflection, and for Dissect, which gives each byte of
 // a message its name.
 //
-// Left out: proto2, maps, groups (skipped and kept), explicit presence of
+// A map is a list of its entries, as on the wire.
+//
+// Left out: proto2, groups (skipped and kept), explicit presence of
 // scalars, floating-point fields, and messages that contain themselves. The
 // generator refuses them.
 package protobuf
