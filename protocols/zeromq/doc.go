@@ -59,5 +59,5 @@
 // the old connection says or wants after that.
 //
 // Left out: STREAM and the draft types, CURVE, options that no lesson needs, and one
-// oddity: a message of several parts is never a subscription here.
+// oddity: a part behind one that is no subscription is never taken for one here.
 package zeromq

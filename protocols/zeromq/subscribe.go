@@ -18,10 +18,18 @@ func (s *Socket) subscribe(now int64, letter byte, prefix string) {
 	}
 }
 
+// isSubscription says whether a part asks for a topic, or takes that back. The parts
+// behind such a one are a message of their own.
+func isSubscription(part []byte) bool { return len(part) > 0 && part[0] < 2 }
+
 // upstream sends to all that a SUB or XSUB listens to. A subscription takes its place
 // in the queues like a message, and is dropped where there is no room.
 func (s *Socket) upstream(m Message) {
-	if first := m[0]; len(m) == 1 && len(first) > 0 && first[0] < 2 {
+	for len(m) > 1 && isSubscription(m[0]) {
+		s.upstream(m[:1:1])
+		m = m[1:]
+	}
+	if first := m[0]; isSubscription(first) {
 		if first[0] == 1 {
 			s.wants.add(string(first[1:]))
 		} else if !s.wants.remove(string(first[1:])) {

@@ -116,6 +116,12 @@ func hasEnvelope(m Message) bool {
 
 // arrived puts a message behind those that wait in its pipe.
 func (s *Socket) arrived(p *pipe, m Message) {
+	for (s.kind == Pub || s.kind == XPub) && isSubscription(m[0]) {
+		s.subscribed(p, m[0][0] == 1, string(m[0][1:]))
+		if m = m[1:]; len(m) == 0 || p.state != Up {
+			return
+		}
+	}
 	switch {
 	case s.closed:
 	case s.kind == XPub:
