@@ -26,6 +26,7 @@ type message struct {
 	isBytes                        bool           // it came with a content-length, and leaves with one
 	body                           []byte         `image:"fixed"`
 	isEnd                          bool           // no message, but the mark behind the last one of a queue's browser
+	cameBack                       bool           // only in what selectors see: see entry.selectable
 
 	synced int64 // when the disk has it, where somebody waits for that
 

@@ -213,7 +213,7 @@ func (b *Broker) hand(now int64, q *queue, list []*entry) []*entry {
 // choose returns whose turn it is to take a message; nil: nobody can.
 func (q *queue) choose(e *entry) *subscription {
 	for _, s := range q.subs {
-		if q.only != nil && s != q.only || !s.hasRoom() || !s.matches(e.message) {
+		if q.only != nil && s != q.only || !s.hasRoom() || !s.matches(e.selectable()) {
 			continue
 		}
 		if e.group != "" && !q.joins(e, s) {

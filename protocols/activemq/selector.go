@@ -14,10 +14,20 @@ import (
 // and smaller, is ActiveMQ's choice.
 //
 // Left out: arithmetic, which ActiveMQ takes and then fails at with each message,
-// as text cannot be multiplied.
+// as text cannot be multiplied; and JMSXDeliveryCount, as deliveries are not counted.
 type selector struct{ value value }
 
 func (s *selector) matches(m *message) bool { return s == nil || s.value(m) == true }
+
+// selectable is an entry's message as selectors see it.
+func (e *entry) selectable() *message {
+	if !e.again {
+		return e.message
+	}
+	m := *e.message // other entries may share it
+	m.cameBack = true
+	return &m
+}
 
 // value is what an expression comes to with a message: a string, a decimal, a
 // bool, or nil for null.
@@ -34,6 +44,7 @@ var headers = map[string]func(m *message) (string, bool){
 	"JMSXGroupID":      func(m *message) (string, bool) { return m.group, m.group != "" },
 	"JMSTimestamp":     func(m *message) (string, bool) { return strconv.FormatInt(m.timestamp, 10), true },
 	"JMSExpiration":    func(m *message) (string, bool) { return strconv.FormatInt(m.expires, 10), true },
+	"JMSRedelivered":   func(m *message) (string, bool) { return strconv.FormatBool(m.cameBack), true },
 	"JMSDeliveryMode": func(m *message) (string, bool) {
 		if m.persistent {
 			return "PERSISTENT", true

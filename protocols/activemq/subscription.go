@@ -242,7 +242,7 @@ func (b *Broker) browse(now int64, s *subscription) {
 			continue
 		}
 		for _, e := range q.all() {
-			if s.matches(e.message) {
+			if s.matches(e.selectable()) {
 				show(*e.message, e.again)
 			}
 		}
