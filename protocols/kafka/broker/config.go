@@ -59,6 +59,10 @@ type Settings struct {
 	GroupInitialDelayMicros int64 // group.initial.rebalance.delay.ms (3 s); negative: none
 	GroupMinSessionMicros   int64 // group.min.session.timeout.ms (6 s)
 
+	// SpreadMicros is not Kafka's: so long the controller's answer to a client is kept back, that
+	// distant brokers know of a change when the client does, as Kafka's near ones mostly do (0).
+	SpreadMicros int64
+
 	FlushEach       bool   // flush.messages=1: what is not synced does not count; otherwise the system writes back when it likes
 	SegmentBytes    int32  // log.segment.bytes (1 GiB)
 	SegmentMicros   int64  // log.roll.ms (7 days)

@@ -34,6 +34,17 @@ type retrying struct{ *forward }
 
 func (f retrying) ring(b *Broker, now int64) { b.send(now, f.forward) }
 
+// spreading is a forward whose answer is kept back: see Settings.SpreadMicros.
+type spreading struct {
+	*forward
+	answer kmsg.Response
+}
+
+func (f spreading) ring(b *Broker, _ int64) {
+	b.dropForward(f.forward)
+	b.respond(f.call, f.answer)
+}
+
 func (f *forward) ring(b *Broker, _ int64) {
 	b.dropForward(f)
 	b.respond(f.call, controller.Refuse(f.request, kerr.RequestTimedOut))
@@ -76,6 +87,11 @@ func (b *Broker) forwarded(now int64, f *forward, turn uint64, answer kmsg.Respo
 		return
 	}
 	b.dropForward(f)
+	if spread := b.config.Settings.SpreadMicros; spread > 0 {
+		f.call.forward, f.timer.Of = f, spreading{f, answer}
+		b.timers.Set(&f.timer, now+spread)
+		return
+	}
 	b.respond(f.call, answer)
 }
 

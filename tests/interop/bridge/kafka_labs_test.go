@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
 // TestEveryKafkaLab: whatever lab `bridge -list` offers as Kafka, a stock
@@ -154,5 +156,24 @@ func TestKafkaLargeRecord(t *testing.T) {
 		}
 	case <-time.After(90 * time.Second):
 		t.Error("the record never gets to all three brokers")
+	}
+}
+
+// A topic that was created is known to whichever broker is asked next.
+func TestKafkaCreatedIsKnown(t *testing.T) {
+	t.Parallel()
+	c, err := kgo.NewClient(kgo.SeedBrokers(Play(t, "queue/kafka-replicas", "faults=none")...))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	if _, err := kadm.NewClient(c).CreateTopic(t.Context(), 1, 3, nil, "new"); err != nil {
+		t.Fatal(err)
+	}
+	for id := range 3 {
+		all, err := kmsg.NewPtrMetadataRequest().RequestWith(t.Context(), c.Broker(id))
+		if err != nil || !slices.ContainsFunc(all.Topics, func(topic kmsg.MetadataResponseTopic) bool { return *topic.Topic == "new" }) {
+			t.Errorf("broker %d does not list the topic: %v", id, err)
+		}
 	}
 }

@@ -171,12 +171,20 @@ func (w *cluster) bridged(addresses []string) {
 	}
 	if w.plan.brokers > 1 {
 		messages.Widen(&w.brokers.Limits)
+		w.plan.settings.SpreadMicros = spreadDelays*int64(w.plan.link.Delay+w.plan.link.Jitter) + spreadDiskMicros
 	}
 	s := &w.plan.settings
 	if s.RetentionMicros == int64(usualRetention) && s.SegmentBytes == usualSegment {
 		s.RetentionMicros, s.SegmentBytes = 0, 0
 	}
 }
+
+// What the controller has decided is known to all brokers when a fetch that was under way has
+// been answered, the next one too, and their disks have it.
+const (
+	spreadDelays     = 3
+	spreadDiskMicros = 30_000
+)
 
 // usualRetention and usualSegment are the lab's, where nobody asks for others. What programs
 // outside write stays for 7 days, as with Kafka: it may bear any time.
