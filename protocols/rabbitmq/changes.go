@@ -110,8 +110,12 @@ func (m *queueMade) apply(b *Broker, now int64) {
 	}
 	if isNew && q.isQuorum() && m.Mirrors == "" {
 		q.chooseMembers(len(b.nodes))
+		q.unled = b.config.Guests && b.standing == running && len(q.mirrors) > 0
 	}
 	b.settleIn(now, q)
+	if !isNew {
+		b.firstLed(q) // a lesson tells who leads
+	}
 	if isNew && b.standing == running && q.synced == 0 {
 		q.synced = only(q.leader)
 		b.addMirrors(now, q)
@@ -144,6 +148,7 @@ func (m *queueGone) apply(b *Broker, now int64) {
 			b.forget(q, e)
 		}
 	}
+	b.firstLed(q)
 	b.moved(now, q, true)
 }
 

@@ -74,7 +74,10 @@ func (ch *channel) send(now int64, q *queue, c *command) {
 	if !slices.Contains(ch.queues, q) {
 		ch.queues = append(ch.queues, q)
 	}
-	c.from = ch.ref()
+	if c.from = ch.ref(); q.unled {
+		ch.holdUntilLed(q, *c)
+		return
+	}
 	ch.conn.broker.send(now, q, c)
 }
 

@@ -21,19 +21,23 @@ type Config struct {
 	Node  int
 	// TickMicros is after how much silence another node counts as down: net_ticktime, 60 s.
 	TickMicros int64
-	Partitions Partitions // what is done when nodes could not reach one another
-	Policy     Policy     // of all queues
+	// DelayMicros is how long it takes from one node to another, if that is known. The members
+	// of a quorum queue then leave one another the time to be elected.
+	DelayMicros int64
+	Partitions  Partitions // what is done when nodes could not reach one another
+	Policy      Policy     // of all queues
 	// Trace has events Routed tell by which bindings each message goes.
 	Trace  bool
 	Limits Limits
-	// Guests says that stock clients come. Six things are then as with RabbitMQ, which the
+	// Guests says that stock clients come. These things are then as with RabbitMQ, which the
 	// labs' recorded runs lack. A queue whose node is down is out, for publishers and all
 	// others, and does not seem empty. After a mirror was promoted, all that it has counts as
 	// redelivered, and not only what had gone out. What all nodes have to agree to, such as an
 	// exchange, is answered at once, and not with the next heartbeat. A consumer's end waits for
-	// what was on its way to it. A message does not expire behind one of a higher priority. And a
-	// silent client is given up after three times its heartbeat, not two: RabbitMQ looks once in
-	// that time, and twice in vain.
+	// what was on its way to it. A message does not expire behind one of a higher priority. What is
+	// sent to a new quorum queue waits for its first leader. A connection's end is answered when
+	// its exclusive queues are gone at all nodes. And a silent client is given up after three
+	// times its heartbeat, not two: RabbitMQ looks once in that time, and twice in vain.
 	Guests bool
 }
 

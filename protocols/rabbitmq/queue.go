@@ -23,4 +23,6 @@ type queue struct {
 	process             *process    // that has its messages, here; nil: neither the master nor a mirror is
 	quorum              *quorum     // this node's member of a quorum queue
 	kept                *raft.Saved // what the disk has of it, until it begins
+	unled               bool        // a new quorum queue, of whose first leader this node has not heard
+	held                []func()    // what channels have for that one
 }

@@ -60,7 +60,34 @@ func (m *queueLed) apply(b *Broker, now int64) {
 	q.mirrors = slices.DeleteFunc(members, func(node int) bool { return node == q.leader })
 	q.synced = only(q.leader)
 	b.tell(Event{Kind: Promoted, Queue: q.name, Node: q.leader})
-	b.moved(now, q, false)
+	if q.unled {
+		b.firstLed(q)
+	} else {
+		b.moved(now, q, false)
+	}
+}
+
+// holdUntilLed keeps a command for a new quorum queue until that has a leader. Its
+// connection is not read from meanwhile.
+func (ch *channel) holdUntilLed(q *queue, c command) {
+	b := ch.conn.broker
+	ch.conn.waiting++
+	q.held = append(q.held, func() {
+		ch.conn.waiting--
+		ch.conn.ready()
+		if b.queues[q.number] == q && (c.op == publish || b.channelOf(c.from) != nil) {
+			b.send(b.now, q, &c)
+		}
+	})
+}
+
+// firstLed ends the wait for a quorum queue's first leader: it has one, or is no more.
+func (b *Broker) firstLed(q *queue) {
+	held := q.held
+	q.unled, q.held = false, nil
+	for _, goOn := range held {
+		goOn()
+	}
 }
 
 // isQuorum says whether a queue is one.
@@ -96,7 +123,7 @@ func (b *Broker) joinQuorum(now int64, q *queue) {
 	}
 	m := &quorum{queue: q, broker: b, arrives: map[uint64]arrival{}}
 	q.quorum = m
-	m.node = raft.New(now, b.self, members, *q.kept)
+	m.node = raft.NewApart(now, b.self, members, *q.kept, b.config.DelayMicros)
 	q.kept = nil
 	for _, node := range members {
 		if l := b.linkTo(node); l != nil {

@@ -17,6 +17,7 @@ type world struct {
 	nodes  []*node
 	cuts   map[[2]int]bool
 	draw   func(n int) int
+	delay  int64 // from one node to another
 }
 
 type node struct {
@@ -41,7 +42,7 @@ type pipe struct {
 const delayMicros = 500
 
 func newWorld(t testing.TB, config Config, n int) *world {
-	w := &world{t: t, config: config, cuts: map[[2]int]bool{}, draw: func(int) int { return 0 }}
+	w := &world{t: t, config: config, delay: delayMicros, cuts: map[[2]int]bool{}, draw: func(int) int { return 0 }}
 	for i := range n {
 		w.config.Nodes = append(w.config.Nodes, fmt.Sprintf("rabbit@mq%d", i+1))
 		w.nodes = append(w.nodes, &node{number: i, disk: prototest.Disk{SyncMicros: 300}})
@@ -118,7 +119,7 @@ func (w *world) send(p *pipe, b []byte) {
 		p.waiting = append(p.waiting, b)
 		return
 	}
-	w.agenda.After(delayMicros, func() {
+	w.agenda.After(w.delay, func() {
 		back := p.back
 		if back == nil || back.over || back.from.broker == nil || back.from.pipes[back.conn] != back {
 			return
@@ -144,9 +145,9 @@ func (w *world) dial(n *node, e Event) {
 			w.drain(n)
 		}
 	}
-	w.agenda.After(delayMicros, func() {
+	w.agenda.After(w.delay, func() {
 		if p.to.broker == nil {
-			w.agenda.After(delayMicros, fail)
+			w.agenda.After(w.delay, fail)
 			return
 		}
 		if w.cuts[[2]int{n.number, e.Node}] {

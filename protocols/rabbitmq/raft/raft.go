@@ -95,6 +95,7 @@ type Node struct {
 	votes   int
 	first   bool // the votes are preliminary
 	now, at int64
+	slack   int64 // by which its patience and each turn are longer
 	events  []Event
 	polled  int      // of them
 	has     []uint64 // is used again and again
@@ -112,11 +113,24 @@ type peer struct {
 const (
 	patienceMicros = 30_000
 	turnMicros     = 20_000
+	// turnDelays is how often the way between two members fits into a turn, where it is
+	// known: one may have begun later, asks twice, and has to tell that it leads.
+	turnDelays = 8
+	// After fruitlessTerms without a leader, votes seem to take longer than members wait
+	// for them: each further term doubles the times, up to maxDoublings.
+	fruitlessTerms = 20
+	maxDoublings   = 12
 )
 
 // New makes a member of a group.
 func New(now int64, self int, members []int, saved Saved) *Node {
-	n := &Node{self: self, members: members, Saved: saved, leader: -1, now: now, reached: map[int]bool{}}
+	return NewApart(now, self, members, saved, 0)
+}
+
+// NewApart makes a member of a group whose messages take delayMicros. Such members do
+// not depose one another while the first of them is elected.
+func NewApart(now int64, self int, members []int, saved Saved, delayMicros int64) *Node {
+	n := &Node{self: self, members: members, Saved: saved, leader: -1, now: now, reached: map[int]bool{}, slack: turnDelays * delayMicros}
 	n.stored, n.commit, n.told = n.last(), saved.Index, saved.Index
 	if saved.Snapshot != nil {
 		n.tell(Event{Kind: Restore, Index: saved.Index, Data: saved.Snapshot})
@@ -174,7 +188,9 @@ func (n *Node) majority() int { return len(n.members)/2 + 1 }
 // wait begins to wait for a leader.
 func (n *Node) wait() {
 	turn := (slices.Index(n.members, n.self) + int(n.Term)) % len(n.members)
-	n.at = n.now + patienceMicros + int64(turn)*turnMicros
+	micros := patienceMicros + n.slack + int64(turn)*(turnMicros+n.slack)
+	doublings := min(max(int64(n.Term-n.lastTerm())-fruitlessTerms, 0), maxDoublings)
+	n.at = n.now + micros<<doublings
 }
 
 // Deadline is when Tick is to be called; math.MaxInt64: there is nothing to wait for.

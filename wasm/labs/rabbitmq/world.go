@@ -125,6 +125,7 @@ func (w *world) bridged(outside *lab.World) {
 	w.outside = outside
 	if w.plan.brokers > 1 {
 		messages.Widen(&w.servers.Limits)
+		w.plan.cluster.DelayMicros = int64(w.plan.link.Delay + w.plan.link.Jitter)
 	}
 }
 
