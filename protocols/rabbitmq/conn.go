@@ -375,22 +375,43 @@ func idOf(m amqp.Method) amqp.ID {
 	return m.ID()
 }
 
-// leaveAll closes all channels.
-func (c *conn) leaveAll(now int64) {
+// leaveAll closes all channels, and has the connection's exclusive queues deleted. It
+// returns the last of these; nil: it had none.
+func (c *conn) leaveAll(now int64) (last *queue) {
 	for _, n := range sorted(c.channels) {
 		c.channels[n].leave(now)
 	}
 	clear(c.channels)
 	c.recent, c.waiting = nil, 0
 	if c.vhost == nil {
-		return
+		return nil
 	}
 	for _, name := range sorted(c.vhost.queues) {
 		if q := c.vhost.queues[name]; q != nil && q.exclusive && q.owner == c.ref() {
 			c.broker.deleteQueue(now, q)
+			last = q
 		}
 	}
 	c.vhost = nil
+	return last
+}
+
+// close answers connection.close. A guest hears it when its exclusive queues are gone at
+// all nodes, as it may want their names again at another one.
+func (c *conn) close(now int64) {
+	last := c.leaveAll(now)
+	c.phase = closing // the client is to hang up
+	c.patience(now, closingMicros)
+	if last == nil || !c.broker.config.Guests {
+		c.say(0, &amqp.ConnectionCloseOk{})
+		return
+	}
+	c.broker.change(now, &queueGone{last.number}, func() { // a second time, to hear when all know it
+		if c.phase == closing {
+			c.say(0, &amqp.ConnectionCloseOk{})
+			c.ready()
+		}
+	})
 }
 
 // part ends a connection; it is hung up on when its output is sent.

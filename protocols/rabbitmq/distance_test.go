@@ -77,3 +77,21 @@ func TestNewQuorumQueueAtOtherNodes(t *testing.T) {
 		}
 	}
 }
+
+// Who has closed a connection can have its exclusive queue's name again, at any node.
+func TestExclusiveQueueIsGoneAtCloseOk(t *testing.T) {
+	for i := range 9 {
+		w := farApart(t, Config{Guests: true}, 20_000)
+		a, b := w.client(i%3), w.client(i/3)
+		mine := &amqp.QueueDeclare{Queue: "mine", Exclusive: true}
+		a.ask(mine)
+		a.say(0, &amqp.ConnectionClose{})
+		for left := 1000; len(a.node.heard[a.conn]) == 0; left-- {
+			if w.run(1000); left == 0 {
+				t.Fatal("connection.close is not answered")
+			}
+		}
+		b.say(1, mine)
+		b.expect("queue.declare-ok")
+	}
+}

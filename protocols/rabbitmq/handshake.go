@@ -57,10 +57,7 @@ const behavesAs = "3.10.8"
 func (c *conn) method(now int64, m amqp.Method) {
 	switch m.(type) {
 	case *amqp.ConnectionClose:
-		c.leaveAll(now)
-		c.say(0, &amqp.ConnectionCloseOk{})
-		c.phase = closing // the client is to hang up
-		c.patience(now, closingMicros)
+		c.close(now)
 		return
 	case *amqp.ConnectionCloseOk:
 		if c.phase == closing {
