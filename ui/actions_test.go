@@ -55,3 +55,11 @@ func TestEveryVerbHasChinese(t *testing.T) {
 		}
 	}
 }
+
+func TestActionsAreReadOutInThePagesLanguage(t *testing.T) {
+	b := newBrowser(t)
+	b.send(SetLang{Chinese}, Picked{"node", 3}, Act{"crash {a}"})
+	if want := "gossiper/3 崩溃，时间 1.500 s。"; b.m.Narration != want {
+		t.Errorf("a screen reader says %q, expected %q", b.m.Narration, want)
+	}
+}

@@ -228,7 +228,7 @@ func fieldID(i int) string { return "fill-" + strconv.Itoa(i) }
 // carryOut has the engine do it to what is picked.
 func carryOut(m Model, form string) (Model, []Effect) {
 	do := strings.NewReplacer("{a}", m.nodeName(m.Node), "{b}", m.nodeName(m.Second)).Replace(form)
-	m.Narration = m.say(wDone, do, formatMicros(m.Status.Now))
+	m.Narration = m.say(wDone, m.doing(api.Action{Do: do}), formatMicros(m.Status.Now))
 	if after, changes := healthAfter[form]; changes && m.NodeView != nil {
 		// Shown at once; the next Inspection confirms it.
 		view := *m.NodeView
