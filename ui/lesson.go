@@ -22,7 +22,7 @@ func viewLesson(m *Model) []*Node {
 	}
 	lab := m.lab()
 	// Keyed by the lesson, so that an opened answer of another lab is not open here.
-	return []*Node{lazy(m.LessonFor, m.Lesson+string(m.Answers), func() *Node {
+	return []*Node{lazy(m.LessonFor, [...]string{m.Lesson, string(m.Answers), m.Opened.Lab}, func() *Node {
 		article := el("article.lesson", attr("key", m.LessonFor), markdown(m.Lesson))
 		m.ask(article)
 		if lab != nil {

@@ -93,3 +93,15 @@ func TestLongLesson(t *testing.T) {
 		t.Errorf("the last paragraph is %q, expected %q", got, end)
 	}
 }
+
+// A lesson that the address names stays while labs change: its steps are of the open one.
+func TestStepsFollowTheLab(t *testing.T) {
+	b := newBrowser(t)
+	b.m.Given = true
+	b.send(ShowPanel{Lesson}, LessonCame{"en", "[More](?n=9)", true})
+	before := viewLesson(&b.m)[0]
+	b.send(AddressChanged{"gossip/spread"})
+	if after := viewLesson(&b.m)[0]; after.Same == before.Same {
+		t.Errorf("the document keeps %s in the place of %s", before.HTML(), after.HTML())
+	}
+}
