@@ -129,3 +129,17 @@ func TestComparedWithTheRunBefore(t *testing.T) {
 		t.Error("a run of another lab is compared with")
 	}
 }
+
+// A '#' that is no number, such as the wildcard of a routing key, hides no message behind it.
+func TestEveryNumberLeadsToItsStory(t *testing.T) {
+	text := el("p", linked(English, "drink.# takes #12, #13 and #"))
+	var numbers []string
+	for _, n := range text.Children {
+		if n.Tag == "button" {
+			numbers = append(numbers, plainText(n))
+		}
+	}
+	if got := strings.Join(numbers, " "); got != "#12 #13" || plainText(text) != "drink.# takes #12, #13 and #" {
+		t.Errorf("got %s", text.HTML())
+	}
+}

@@ -55,18 +55,17 @@ func viewMessage(m *Model) *Node {
 // linked is a text in which the name of each message, "#12", leads to its story.
 func linked(lang Lang, text string) []*Node {
 	var nodes []*Node
-	for {
-		at := strings.IndexByte(text, '#')
-		end := at + 1
-		for at >= 0 && end < len(text) && '0' <= text[end] && text[end] <= '9' {
-			end++
+	plain := 0 // where the text begins that is in no node yet
+	for at := range len(text) {
+		if text[at] != '#' {
+			continue
 		}
-		number, err := strconv.Atoi(text[max(at+1, 0):max(end, 0)])
-		if at < 0 || err != nil {
-			return append(nodes, &Node{Text: text})
+		end := len(text) - len(strings.TrimLeft(text[at+1:], "0123456789"))
+		if number, err := strconv.Atoi(text[at+1 : end]); err == nil {
+			nodes = append(nodes, &Node{Text: text[plain:at]},
+				el("button.number", Attr{"type", "button"}, attr("title", say(lang, wTrace)), on("click", Trace{number}), text[at:end]))
+			plain = end
 		}
-		nodes = append(nodes, &Node{Text: text[:at]},
-			el("button.number", Attr{"type", "button"}, attr("title", say(lang, wTrace)), on("click", Trace{number}), text[at:end]))
-		text = text[end:]
 	}
+	return append(nodes, &Node{Text: text[plain:]})
 }
