@@ -13,7 +13,8 @@ import (
 func formatMicros(micros int64) string {
 	switch {
 	case micros >= 60_000_000:
-		return strconv.FormatInt(micros/60_000_000, 10) + " min " + fixed(float64(micros%60_000_000)/1e6, 1) + " s"
+		tenths := (micros + 50_000) / 100_000
+		return strconv.FormatInt(tenths/600, 10) + " min " + fixed(float64(tenths%600)/10, 1) + " s"
 	case micros >= 1_000_000 || micros == 0:
 		return fixed(float64(micros)/1e6, 3) + " s"
 	case micros >= 1000:
@@ -56,7 +57,7 @@ func formatMetric(m api.Metric, lang Lang) string {
 	if m.Value == math.Trunc(m.Value) && m.Value >= 0 && m.Value < 1e15 {
 		return formatCount(uint64(m.Value))
 	}
-	return strings.TrimRight(fixed(m.Value, 3), "0")
+	return strings.TrimSuffix(strings.TrimRight(fixed(m.Value, 3), "0"), ".")
 }
 
 func formatBytes(n float64) string {

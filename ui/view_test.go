@@ -232,6 +232,8 @@ func TestFormats(t *testing.T) {
 		{formatMetric(api.Metric{Value: 0.1234, Unit: "ratio"}, Chinese), "12.3%"},
 		{formatMetric(api.Metric{Value: 16.5, Unit: "cycles"}, Chinese), "16.50 轮"},
 		{formatMetric(api.Metric{Value: 1.75}, English), "1.75"},
+		{formatMetric(api.Metric{Value: 2.0001}, English), "2"}, {formatMetric(api.Metric{Value: -30}, English), "-30"},
+		{formatMicros(119_960_000), "2 min 0.0 s"},
 		{formatMetric(api.Metric{Value: 1_500_000, Unit: "bytes"}, English), "1.5 MB"},
 		{formatSpeed(0, English), "Max"}, {formatSpeed(0.001, English), "1/1000×"}, {formatSpeed(0.05, English), "1/20×"}, {formatSpeed(1, Chinese), "1×"},
 		{fmt.Sprint(speedStop(0.05), speedStop(1), speedStop(0), speedStop(5000)), "3 6 11 10"},
