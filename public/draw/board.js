@@ -5,7 +5,8 @@
 import { head, labelOf } from "./boardlines.js";
 import { boardSize, count, nameOf, othersIn, pad, planBoard } from "./boardplan.js";
 import { cellText } from "./cells.js";
-import { describeRow, sizesAt } from "./rows.js";
+import { sizesAt } from "./rows.js";
+import { describeRow } from "./rowwords.js";
 import { drawStrip, drawTail } from "./strips.js";
 import { fit, useFont, widthOf, write } from "./texts.js";
 import { language, say } from "./theme.js";

@@ -6,7 +6,8 @@ import { messageOf } from "./cells.js";
 import { placeOf } from "./flights.js";
 import { neighbourInDirection, nodeAt } from "./hands.js";
 import { timeText } from "./sequencelanes.js";
-import { describeRow, drawRow, heightOfRow, shareHeight } from "./rows.js";
+import { drawRow, heightOfRow, shareHeight } from "./rows.js";
+import { describeRow } from "./rowwords.js";
 import { fit, useFont } from "./texts.js";
 import { wayLength, wayOf, wayX, wayY } from "./ways.js";
 
@@ -203,6 +204,9 @@ test("a row in words", () => {
   assert.equal(describeRow({ label, form: "tail", cells: [cell("", 2), cell(""), cell("", 2)] }), "threads: 2 × waiting");
   assert.equal(describeRow({ label, form: "table", cells: [cell("17", 1), cell("add")] }), "threads: 17 = add (now)");
   assert.equal(describeRow({ label, form: "gauge", cells: [["", "", "", 0, 3, 4]] }), "threads: 3 / 4");
+  for (const form of ["strip", "tail", "table", "stations", "gauge"]) assert.equal(describeRow({ label, form, cells: [] }), "threads: none");
+  assert.equal(describeRow({ label, form: "strip", cells: [cell(""), cell("")] }), "threads: 2");
+  assert.equal(describeRow({ label: { en: "", zh: "" }, form: "strip", cells: [] }), "");
 });
 
 test("a cell knows its message", () => {

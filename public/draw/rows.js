@@ -1,7 +1,7 @@
 // The rows of a card, in their five forms: how much room each would like, and
 // how it is drawn in what room there is.
 
-import { cellText, CROSSED, drawCell, FADED, fillOf, HATCHED, LIT } from "./cells.js";
+import { cellText, drawCell, fillOf, HATCHED, LIT } from "./cells.js";
 import { drawStrip, drawTail, lineHeight, more, moreWidth, nothing } from "./strips.js";
 import { fit, widthOf, write } from "./texts.js";
 import { say } from "./theme.js";
@@ -237,7 +237,7 @@ function drawTable(c, theme, z, row, shape, x, y, w, h, counted) {
 }
 
 /** @param {Cell | undefined} cell */
-function gaugeText(cell) {
+export function gaugeText(cell) {
   return cell ? cellText(cell) || (cell[5] > 0 ? `${cell[4]} / ${cell[5]}` : `${cell[4]}`) : "";
 }
 
@@ -262,35 +262,4 @@ function drawGauge(c, theme, z, label, cell, x, y, w, h) {
   drawCell(c, theme, bar, x, y + z.label, w, z.bar);
   c.fillStyle = theme.color(bar[2]);
   if (bar[3] !== HATCHED) c.fillRect(x, y + z.label, w * fillOf(bar), z.bar);
-}
-
-const looks = {
-  [LIT]: { en: "now", zh: "当前" },
-  [HATCHED]: { en: "waiting", zh: "等待中" },
-  [CROSSED]: { en: "out", zh: "失效" },
-  [FADED]: { en: "faded", zh: "已变淡" },
-};
-
-const lookNames = ["", "lit", "hatched", "crossed", "faded"];
-
-/** A row in words, for those who do not see it: what a cell means as the legend says, or else how it looks. @param {Row} row @param {import("./frames.js").Sign[]} signs */
-export function describeRow(row, signs = []) {
-  const label = say(row.label);
-  /** @type {string[]} */
-  const parts = [];
-  /** @type {Map<string, number>} how many cells without a text look so */
-  const marks = new Map();
-  if (row.form === "gauge") parts.push(gaugeText(row.cells[0]));
-  for (let i = 0; row.form !== "gauge" && i < row.cells.length; i++) {
-    const cell = row.cells[i];
-    const meanings = signs.filter(({ mark, color, look }) => !mark && color === cell[2] && (look ?? "") === lookNames[cell[3]]);
-    const look = say(meanings.length === 1 ? meanings[0].label : looks[/** @type {keyof typeof looks} */ (cell[3])]);
-    let text = cellText(cell);
-    if (row.form === "table") text += ` = ${cellText(row.cells[++i] ?? ["", "", "", 0, 0, 0])}`;
-    if (text) parts.push(look ? `${text} (${look})` : text);
-    else if (look) marks.set(look, (marks.get(look) ?? 0) + 1);
-  }
-  for (const [look, count] of marks) parts.push(count > 1 ? `${count} × ${look}` : look);
-  if (row.more) parts[row.form === "tail" ? "unshift" : "push"](`+${row.more}`);
-  return label ? `${label}: ${parts.join(", ")}` : parts.join(", ");
 }
