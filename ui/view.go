@@ -294,7 +294,7 @@ func viewHelp(m *Model) []*Node {
 	keys := el("dl.keys")
 	for _, k := range [][2]string{
 		{m.say(wKeySpace), m.say(wKeyPlay)}, {".", m.say(wKeyStep)}, {"n", m.say(wKeyMoment)}, {"[ ]", m.say(wKeySpeed)},
-		{"r", m.say(wKeyRestart)}, {"?", m.say(wKeyHelp)}, {"Esc", m.say(wKeyEscape)},
+		{"r", m.say(wKeyRestart)}, {"↑ ↓", m.say(wKeyList)}, {"?", m.say(wKeyHelp)}, {"Esc", m.say(wKeyEscape)},
 	} {
 		keys.add(el("dt", el("kbd", k[0])), el("dd", k[1]))
 	}

@@ -221,7 +221,7 @@ func viewEvents(m *Model, events []api.EventReport) *Node {
 		}
 		list.add(entry)
 	}
-	return list
+	return oneStop(list)
 }
 
 func viewPacket(m *Model) *Node {
@@ -370,8 +370,8 @@ func viewFields(lang Lang, root field.Field, mark span) *Node {
 		count++
 		s := span{f.Offset, f.Length}
 		set := MarkSpan{f.Offset, f.Length}
-		entry := el("li", el("span.part", when(lit(s, mark), Attr{"class", "lit"}), when(f.Length > 0, Attr{"tabindex", "0"}),
-			on("pointerover", set), on("focusin", set), el("span.term", fieldName(lang, f.Name)), el("span.value", linked(lang, f.Value))))
+		entry := el("li", el("span.part", when(lit(s, mark), Attr{"class", "lit"}),
+			on("pointerover", set), when(f.Length > 0, on("focusin", set)), el("span.term", fieldName(lang, f.Name)), el("span.value", linked(lang, f.Value))))
 		if len(f.Children) > 0 && depth < maxDepth {
 			list := el("ul")
 			for _, c := range f.Children {
@@ -385,5 +385,5 @@ func viewFields(lang Lang, root field.Field, mark span) *Node {
 		}
 		return entry
 	}
-	return el("ul.fields", branch(root, 0))
+	return oneStop(el("ul.fields", branch(root, 0)))
 }

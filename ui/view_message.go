@@ -48,7 +48,7 @@ func viewMessage(m *Model) *Node {
 				el("span.time", formatMicros(e.At)), el("span.kind", e.Node), el("span.text", said)),
 			when(!ahead && e.ID != m.Packet, []*Node{askWhy(m, api.Question{About: api.AboutEvent, Number: e.ID, At: e.At}, wWhy), viewWhy(m, api.AboutEvent, e.ID)})))
 	}
-	section.add(list)
+	section.add(oneStop(list))
 	return section
 }
 

@@ -107,7 +107,7 @@ func TestInspectorShowsBytesBesideFields(t *testing.T) {
 	html := b.html()
 	for _, want := range []string{
 		`<span class="piece lit"> 63 74 65 61</span>`,
-		`<span class="part lit" tabindex="0"><span class="term">news</span><span class="value">&lt;tea&gt;</span></span>`,
+		`<span class="part lit" tabindex="-1" data-arrows><span class="term">news</span><span class="value">&lt;tea&gt;</span></span>`,
 		"did not arrive: lost on the way", "gossiper/0 → gossiper/3", "Why?",
 	} {
 		if !strings.Contains(html, want) {

@@ -300,6 +300,7 @@ var (
 	wKeyStep     = api.Text{En: "one event forward", Zh: "前进一个事件"}
 	wKeySpeed    = api.Text{En: "slower, faster", Zh: "减速、加速"}
 	wKeyRestart  = api.Text{En: "from the beginning", Zh: "从头播放"}
+	wKeyList     = api.Text{En: "through a list of events or fields", Zh: "在事件或字段的列表中移动"}
 	wKeyHelp     = api.Text{En: "this help", Zh: "显示帮助"}
 	wKeyEscape   = api.Text{En: "close or let go", Zh: "关闭或取消选择"}
 	wSkip        = api.Text{En: "Skip to playback", Zh: "跳到播放控制"}

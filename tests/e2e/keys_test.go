@@ -59,6 +59,26 @@ func TestLegendByKeyboard(t *testing.T) {
 	tab.Wait(`document.querySelector("#legend .lists").scrollTop > 0`)
 }
 
+// TestListsAreOneStop: the arrows go through a node's events, and Tab goes past them.
+func TestListsAreOneStop(t *testing.T) {
+	tab := chromium(t).Open(browser.Serve(t) + "#queue/kafka?t=15s")
+	opened(tab, "queue/kafka")
+	tab.Wait(`grapevine.stage.picture?.now === 15e6`)
+	tab.Focus("#stage canvas")
+	tab.Press(kb.ArrowRight, kb.Enter)
+	const events = `[...document.querySelectorAll("#panel .events button")]`
+	tab.Wait(events + `.length > 3`)
+	tabTo(t, tab, "#panel .events button")
+	for _, step := range []struct{ key, want string }{
+		{kb.ArrowUp, "0"}, {kb.ArrowDown, "1"}, {kb.End, tab.Script(`String(` + events + `.length - 1)`)}, {kb.Home, "0"}, {kb.ArrowDown, "1"}, {kb.Tab, "-1"},
+	} {
+		tab.Press(step.key)
+		if got := tab.Script(`String(` + events + `.indexOf(document.activeElement))`); got != step.want {
+			t.Fatalf("after %q the focus is on event %s, expected %s", step.key, got, step.want)
+		}
+	}
+}
+
 // TestLessMotion: for who asked for it the page opens at rest, and so does any
 // lab that is chosen, until Play.
 func TestLessMotion(t *testing.T) {
