@@ -4,6 +4,7 @@
 
 import { language, say } from "./draw/theme.js";
 import { make } from "./element.js";
+import { programOf } from "./program.js";
 
 const words = {
   save: { en: "Save the package", zh: "保存课件包" },
@@ -59,11 +60,12 @@ async function get(address) {
 /** The files of the package, by their path in it. @param {string} link @param {string} lab its lesson's name @returns {Promise<[string, Uint8Array][]>} */
 async function collect(link, lab) {
   const folder = document.documentElement.dataset.files ?? "";
-  // The program comes out of the browser's cache, in the form in which the page has got it.
-  const program = performance.getEntriesByType("resource").find(({ name }) => /\/page-\w+\.wasm(\.gz)?$/.test(name))?.name ?? "";
+  // It comes out of the browser's cache, in the form in which the page has got it.
+  const program = `${folder}page-${programOf(link)}.wasm`;
+  const isPacked = performance.getEntriesByType("resource").some(({ name }) => name.endsWith(`${program}.gz`));
   const names = ["index.html", `lessons/en/${lab}.md`, `lessons/zh/${lab}.md`, ...always.map((name) => folder + name), `${folder}recording-${lab}.cbor`];
   const files = await Promise.all(names.map(async (name) => /** @type {[string, Uint8Array]} */ ([name, await get(name)])));
-  files.push([`${folder}${program.replace(/^.*\/|\.gz$/g, "")}.gz`, await packed(await get(program))]);
+  files.push([`${program}.gz`, await packed(await get(isPacked ? `${program}.gz` : program))]);
   const title = escape(document.getElementById("lab-title")?.textContent ?? "");
   const page = new TextDecoder().decode(await get("launch.html"));
   const filled = page

@@ -8,18 +8,24 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"grapevine/tests/e2e/browser"
 )
 
 // TestPackedHere: the package that the Share panel saves has in it what that of the
-// command has, which stands beside the button.
+// command has, which stands beside the button, also after a lab of another program.
 func TestPackedHere(t *testing.T) {
 	const caught = `URL.createObjectURL = (saved) => ((globalThis.saved = saved), "data:,")`
 	for _, link := range []string{"gossip/rumor", "rpc/grpc?calls=2&seed=7&v=1&do=1s+crash+server/0"} {
-		tab := chromium(t).OpenView(browser.Serve(t)+"#"+link, browser.View{Before: caught})
+		tab := chromium(t).OpenView(browser.Serve(t)+"#gossip/rumor", browser.View{Before: caught})
 		tab.Wait(plays)
+		opened(tab, "gossip/rumor")
+		if lab, _, isOther := strings.Cut(link, "?"); isOther {
+			tab.Script(`location.hash = "` + link + `"`)
+			opened(tab, lab)
+		}
 		tab.Click("#tab-share")
 		tab.Wait(`document.querySelector("#share-marks ~ button ~ button")`)
 		tab.Click("#share-marks ~ button ~ button")
