@@ -5,7 +5,6 @@
 // which opens the address's run by itself, and then Go's side of the page.
 
 import { Both } from "./both.js";
-import { Coding } from "./coding.js";
 import { Chart } from "./draw/chart.js";
 import { encodeCommand } from "./draw/commands.js";
 import { decodeBulk, frameName } from "./draw/frames.js";
@@ -16,6 +15,7 @@ import "./gestures.js";
 import { Guest } from "./guest.js";
 import { tellHost } from "./host.js";
 import { keepForOffline } from "./keep.js";
+import { whenOpened } from "./later.js";
 import { beginChange, hideNotice, showFailure, showProgress, showStarting } from "./notice.js";
 import { programOf } from "./program.js";
 import { Recording } from "./recording.js";
@@ -28,23 +28,21 @@ const waiting = []; // frames that came before Go was ready
 
 /** @type {((frame: Uint8Array) => void) | null} */
 let onframe = null;
-/** @type {((kind: string, id: number) => void) | null} */
-let onpick = null;
+/** @type {(kind: string, id: number) => void} */
+const onpick = (kind, id) => grapevine.onpick?.(kind, id);
 
-/** Something moves on the stage. */
-let firstMove = () => {};
-const moving = new Promise((resolve) => (firstMove = () => resolve(true)));
+/** What comes to pass once, and what says that it has. @returns {[Promise<unknown>, () => void]} */
+function milestone() {
+  let reach = () => {};
+  return [new Promise((resolve) => (reach = () => resolve(true))), reach];
+}
 
-/** The engine's first picture is on the screen. */
-let firstPicture = () => {};
-const pictured = new Promise((resolve) => (firstPicture = () => resolve(true)));
-
-/** Go's side of the page is up. */
-let upAndRunning = () => {};
-const running = new Promise((resolve) => (upAndRunning = () => resolve(true)));
+const [moving, firstMove] = milestone(); // something moves on the stage
+const [pictured, firstPicture] = milestone(); // the engine's first picture is on the screen
+const [running, upAndRunning] = milestone(); // Go's side of the page is up
 
 const stage = new Stage(host("stage"), {
-  onpick: (kind, id) => onpick?.(kind, id),
+  onpick,
   onfirst() {
     performance.mark("first-picture");
     dispatchEvent(new Event("grapevine:frame"));
@@ -69,7 +67,7 @@ const recording = new Recording({
 });
 recording.ended.then(hideNotice);
 
-const both = new Both(stage, (kind, id) => onpick?.(kind, id), tellProblem);
+const both = new Both(stage, onpick, tellProblem);
 
 /** @type {Uint8Array | null} */
 let status = null; // the present engine's latest
@@ -126,7 +124,13 @@ if (naming) {
   }, console.error);
 }
 
-const coding = new Coding(post);
+/** @type {import("./editor.js").Editor | undefined} */
+let editor;
+whenOpened("code", async () => {
+  const { Editor } = await import(new URL("editor.js", import.meta.url).href);
+  editor = new Editor(host("editor"), post);
+}, tellProblem);
+
 /** What Go's side of the page sees of this side. */
 const grapevine = {
   link,
@@ -168,12 +172,8 @@ const grapevine = {
     if (handler) for (const frame of waiting.splice(0)) handler(frame);
     upAndRunning();
   },
-  get onpick() {
-    return onpick;
-  },
-  set onpick(handler) {
-    onpick = handler;
-  },
+  /** @type {((kind: string, id: number) => void) | null} */
+  onpick: null,
 };
 Object.assign(globalThis, { grapevine });
 
@@ -193,7 +193,7 @@ function openScene(scene) {
 
 async function openSequence() {
   const { SequenceView } = await import(new URL("sequence.js", import.meta.url).href);
-  sequence = new SequenceView(host("sequence"), { onpick: (/** @type {string} */ kind, /** @type {number} */ id) => onpick?.(kind, id), say: (/** @type {string} */ text) => stage.say(text) });
+  sequence = new SequenceView(host("sequence"), { onpick, say: (/** @type {string} */ text) => stage.say(text) });
   if (stage.scene) sequence?.setScene(stage.scene);
 }
 
@@ -230,7 +230,7 @@ function route(bytes) {
     default:
       guest.hear(bytes);
       given?.hear(bytes);
-      if (coding.hear(bytes)) break;
+      if (editor?.hear(bytes)) break;
       if (onframe) onframe(bytes);
       else waiting.push(bytes);
   }

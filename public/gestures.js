@@ -1,27 +1,8 @@
-// Small habits of the hand that the page meets half-way, and what it fetches when
-// somebody is about to need it.
+// Small habits of the hand that the page meets half-way.
 
-import { catalogue } from "./engine.js";
-
-let searched = false;
-
+// Whoever comes to a text to copy has all of it selected.
 addEventListener("focusin", ({ target }) => {
-  if (!(target instanceof Element)) return;
-  // Whoever comes to a text to copy has all of it selected.
-  if (target.matches(".share pre")) getSelection()?.selectAllChildren(target);
-  if (!target.matches("#find")) return;
-  // Who opens the catalogue can also look for a preset,
-  if (!searched) {
-    searched = true;
-    catalogue().then(/** @type {any} */ (globalThis).grapevine.onframe).catch(() => (searched = false));
-  }
-  // and has moving pictures beside it, where there is room.
-  if (innerWidth > 1050) import(new URL("preview.js", import.meta.url).href).catch(() => {});
-});
-
-addEventListener("click", ({ target }) => {
-  if (!(target instanceof Element && target.closest("#tab-share"))) return;
-  for (const name of ["shortlink.js", "pack.js"]) import(new URL(name, import.meta.url).href).catch(() => {});
+  if (target instanceof Element && target.matches(".share pre")) getSelection()?.selectAllChildren(target);
 });
 
 // A switch takes the space bar from whoever came to it by keyboard. After a

@@ -1,5 +1,5 @@
 // The button in the Share panel that saves a package for a learning platform: the one
-// that ./build.sh scorm makes of the same run when it is told nothing else. boot.js
+// that ./build.sh scorm makes of the same run when it is told nothing else. later.js
 // fetches this file when the panel is opened.
 
 import { language, say } from "./draw/theme.js";

@@ -1,5 +1,5 @@
 // The moving picture in the catalogue of labs: the recorded beginning of the lab
-// that is pointed at or has the focus. boot.js fetches this file when the
+// that is pointed at or has the focus. later.js fetches this file when the
 // catalogue is opened, where there is room beside it.
 
 import { decodeBulk, frameName } from "./draw/frames.js";

@@ -1,6 +1,6 @@
 // Short links in the Share panel, on a site that makes them: there the page's own
 // address comes with the header Grapevine-Links, which names what to ask. To try an
-// address that most sites do not have would be an error on their consoles. boot.js
+// address that most sites do not have would be an error on their consoles. later.js
 // fetches this file when the panel is opened.
 
 import { say } from "./draw/theme.js";

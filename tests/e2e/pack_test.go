@@ -61,6 +61,16 @@ func TestPackedHere(t *testing.T) {
 	}
 }
 
+// TestShareByALesson: the panel is whole also where a lesson's link has opened it.
+func TestShareByALesson(t *testing.T) {
+	const lesson = `const get = fetch; globalThis.fetch = (url, init) => /lessons.*rumor/.test(url) ? Promise.resolve(new Response("[Hand it on](?k=3#share)")) : get(url, init);`
+	tab := chromium(t).OpenView(browser.Serve(t)+"#gossip/rumor", browser.View{Before: lesson})
+	opened(tab, "gossip/rumor")
+	tab.Click("#tab-lesson")
+	tab.Click(`.lesson a[href*="k=3"]`)
+	tab.Wait(`document.querySelector("#share-marks ~ button ~ button")`)
+}
+
 // unpacked is what is in a zip, by its name.
 func unpacked(t *testing.T, file []byte) map[string]string {
 	t.Helper()

@@ -1,0 +1,36 @@
+// What the page fetches only when somebody is about to need it.
+
+import { catalogue } from "./engine.js";
+
+/**
+ * Fetches what a panel needs when it opens, by its tab or by a lesson's link. What fails is tried again the next time.
+ * @param {string} panel @param {() => Promise<unknown>} fetchIt @param {(error: unknown) => void} onfail
+ */
+export function whenOpened(panel, fetchIt, onfail) {
+  const root = document.documentElement;
+  let asked = false;
+  new MutationObserver(() => {
+    if (asked || root.dataset.panel !== panel) return;
+    asked = true;
+    fetchIt().catch((error) => {
+      asked = false;
+      onfail(error);
+    });
+  }).observe(root, { attributeFilter: ["data-panel"] });
+}
+
+// The panel does without these.
+for (const name of ["shortlink.js", "pack.js"]) whenOpened("share", () => import(new URL(name, import.meta.url).href), () => {});
+
+let searched = false;
+
+addEventListener("focusin", ({ target }) => {
+  if (!(target instanceof Element && target.matches("#find"))) return;
+  // Who opens the catalogue can also look for a preset,
+  if (!searched) {
+    searched = true;
+    catalogue().then(/** @type {any} */ (globalThis).grapevine.onframe).catch(() => (searched = false));
+  }
+  // and has moving pictures beside it, where there is room.
+  if (innerWidth > 1050) import(new URL("preview.js", import.meta.url).href).catch(() => {});
+});
