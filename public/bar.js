@@ -1,6 +1,7 @@
 // The small transport bar of an embedded lab: play, time, speed and the full screen.
 
 import { say } from "./draw/theme.js";
+import { entitle } from "./element.js";
 import { seconds } from "./moments.js";
 import { speedsAround } from "./speeds.js";
 
@@ -16,12 +17,6 @@ const words = {
 /** @param {string} id @returns {any} */
 const el = (id) => document.getElementById(id);
 
-/** @param {HTMLElement} control @param {{en: string, zh: string}} word */
-function name(control, word) {
-  control.title = say(word);
-  control.setAttribute("aria-label", say(word));
-}
-
 export class Bar {
   /**
    * @param {object} does
@@ -33,7 +28,7 @@ export class Bar {
   constructor({ toggle, restart, seek, speed }) {
     this.end = 0;
     this.dragging = false;
-    for (const id of /** @type {const} */ (["restart", "time", "speed", "whole"])) name(el(id), words[id]);
+    for (const id of /** @type {const} */ (["restart", "time", "speed", "whole"])) entitle(el(id), say(words[id]));
     el("play").onclick = toggle;
     // As on the full page: buttons have Enter, the space bar plays.
     addEventListener("keydown", (event) => {
@@ -63,7 +58,7 @@ export class Bar {
     const word = playing ? words.pause : words.play;
     this.end = end;
     document.documentElement.toggleAttribute("data-playing", playing);
-    name(el("play"), word);
+    entitle(el("play"), say(word));
     el("play").querySelector("i").className = `icon ${playing ? "pause" : "play"}`;
     el("play").querySelector("span").textContent = waits ? say(word) : "";
     if (!this.dragging && end > 0) el("time").value = String(Math.round((1000 * now) / end));

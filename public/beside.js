@@ -3,8 +3,7 @@
 // speed of the one is to do it to both. Fetched when somebody wants to see both.
 
 import { encodeCommand } from "./draw/commands.js";
-import { decodeBulk, frameName } from "./draw/frames.js";
-import { make, sheet } from "./element.js";
+import { addStyle, button, entitle, make } from "./element.js";
 
 // Beside each other, on a phone one below the other. The legend is that of a narrow page, and for both.
 const style = `
@@ -43,13 +42,12 @@ export class Beside {
     this.engine = null;
     this.wanted = this.asked = 0; // instants
     this.busy = false; // what was asked for last is not on the screen yet
-    document.adoptedStyleSheets.push(sheet(style));
+    addStyle(style);
     this.now = make("h2", "");
     this.now.id = "both-now";
     this.before = make("h2", "");
     this.before.id = "both-before";
-    this.close = make("button", "plain", make("i", "icon close"));
-    this.close.onclick = () => page.onpick("both", 0);
+    this.close = button("plain", () => page.onpick("both", 0), make("i", "icon close"));
     const host = make("div", "");
     const section = make("section", "", this.before, this.close, host);
     section.id = "beside";
@@ -76,8 +74,7 @@ export class Beside {
     for (const [heading, text] of /** @type {[HTMLElement, string][]} */ ([[this.now, now], [this.before, before]])) {
       heading.textContent = heading.title = text;
     }
-    this.close.title = close;
-    this.close.setAttribute("aria-label", close);
+    entitle(this.close, close);
     if (link === this.link) return;
     this.link = link;
     this.engine?.end();
@@ -90,19 +87,11 @@ export class Beside {
       program,
       link: `${link}${link.includes("?") ? "&" : "?"}t=${this.asked}us`, // there it stands
       onprogress() {},
-      onframe: (bytes) => this.link === link && this.#take(bytes),
+      onframe: (bytes) => this.link === link && this.stage.take(bytes),
       onfail: this.page.onfail,
     });
     if (this.link === link) this.engine = engine;
     else engine.end(); // the visitor has thought better of it
-  }
-
-  /** @param {Uint8Array} bytes */
-  #take(bytes) {
-    const name = frameName(bytes);
-    if (name === "scene") this.stage.setScene(/** @type {any} */ (decodeBulk(bytes)));
-    else if (name === "cards") this.stage.setCards(/** @type {any} */ (decodeBulk(bytes)));
-    else if (name === "picture") this.stage.setPicture(/** @type {any} */ (decodeBulk(bytes)));
   }
 
   /** The page's clock stands at an instant. @param {number} at */

@@ -2,7 +2,7 @@
 // else what is to be seen here.
 
 import { say } from "./draw/theme.js";
-import { make } from "./element.js";
+import { button, make } from "./element.js";
 import { headline, remedy } from "./moments.js";
 import { words } from "./why.js";
 
@@ -49,9 +49,7 @@ export class Caption {
   why({ finished, checks }) {
     const failed = checks?.findIndex((check) => check.state === "failed") ?? -1;
     if (!finished || failed < 0) return [];
-    const button = make("button", "number why", say(words.why));
-    button.onclick = () => this.ask(failed);
-    return [button, " "];
+    return [button("number why", () => this.ask(failed), say(words.why)), " "];
   }
 
   /** A verdict names a message, "#12": that leads to the last moment which told of it. @param {string} text @param {import("./moments.js").Moment[]} moments */
@@ -59,10 +57,7 @@ export class Caption {
     return text.split(/(#\d+)/).map((part) => {
       const moment = part.startsWith("#") && moments.filter((moment) => say(moment.text).match(/#\d+/g)?.includes(part)).pop();
       if (!moment) return part;
-      const there = make("button", "number", part);
-      there.title = say(visit);
-      there.onclick = () => this.seek(moment.at);
-      return there;
+      return Object.assign(button("number", () => this.seek(moment.at), part), { title: say(visit) });
     });
   }
 }

@@ -7,7 +7,7 @@ import { encodeCommand } from "./draw/commands.js";
 import { decode, frameName } from "./draw/frames.js";
 import { language, say } from "./draw/theme.js";
 import { Drafts } from "./drafts.js";
-import { make, sheet } from "./element.js";
+import { addStyle, button, download, make } from "./element.js";
 import { hunt } from "./hunt.js";
 import { forMaelstrom } from "./maelstrom.js";
 import { typing } from "./typing.js";
@@ -34,6 +34,7 @@ const words = {
 };
 
 const maxBytes = 64 << 10;
+
 /**
  * Our own programs have their comments in both languages, the Chinese ones behind "//|".
  * @param {string} source
@@ -44,26 +45,23 @@ export function inOneLanguage(source, chinese = language() === "zh") {
   return source.split("\n").filter((line) => !dropped.test(line)).map((line) => line.replace(kept, "$1// ")).join("\n");
 }
 
-document.adoptedStyleSheets = [
-  ...document.adoptedStyleSheets,
-  sheet(`
-    #editor { display: none; flex: 1; min-height: 0; flex-direction: column; gap: 8px; padding: 8px 16px 16px; }
-    [data-panel="code"] #editor { display: flex; }
-    [data-panel="code"] #panel { flex: none; }
-    [data-panel="code"] .sheet-body { display: none; }
-    #editor .run { background: var(--accent); color: var(--on-accent); border-color: var(--accent); }
-    [data-panel="code"] #side { width: min(40rem, 50vw); border-left: 1px solid var(--line); }
-    #editor > .code { flex: 1; min-height: 0; border: 1px solid var(--edge); }
-    #editor [hidden] { display: none; }
-    #editor > .said { min-height: 1.45em; max-height: 6em; overflow: auto; overflow-wrap: anywhere; }
-    #editor > .said[data-wrong] { color: var(--c-pink); }
-    @media (max-width: 45rem) {
-      [data-panel="code"] #side { display: flex; width: auto; height: 60dvh; border-left: 0; }
-      #editor .actions { flex-wrap: nowrap; overflow-x: auto; } /* the code needs the room */
-      #editor .actions button { flex: none; }
-    }
-  `),
-];
+addStyle(`
+  #editor { display: none; flex: 1; min-height: 0; flex-direction: column; gap: 8px; padding: 8px 16px 16px; }
+  [data-panel="code"] #editor { display: flex; }
+  [data-panel="code"] #panel { flex: none; }
+  [data-panel="code"] .sheet-body { display: none; }
+  #editor .run { background: var(--accent); color: var(--on-accent); border-color: var(--accent); }
+  [data-panel="code"] #side { width: min(40rem, 50vw); border-left: 1px solid var(--line); }
+  #editor > .code { flex: 1; min-height: 0; border: 1px solid var(--edge); }
+  #editor [hidden] { display: none; }
+  #editor > .said { min-height: 1.45em; max-height: 6em; overflow: auto; overflow-wrap: anywhere; }
+  #editor > .said[data-wrong] { color: var(--c-pink); }
+  @media (max-width: 45rem) {
+    [data-panel="code"] #side { display: flex; width: auto; height: 60dvh; border-left: 0; }
+    #editor .actions { flex-wrap: nowrap; overflow-x: auto; } /* the code needs the room */
+    #editor .actions button { flex: none; }
+  }
+`);
 
 export class Editor {
   /** @param {HTMLElement} place @param {(command: Uint8Array) => void} post to the engine */
@@ -79,14 +77,7 @@ export class Editor {
     this.verdict = say(words.running); // what the run has said of its code so far
     this.said = make("p", "said quiet");
     this.said.setAttribute("role", "status");
-    const button = (/** @type {import("./draw/frames.js").Text} */ text, /** @type {() => void} */ act) => {
-      const made = make("button", "", say(text));
-      made.setAttribute("type", "button");
-      made.addEventListener("click", act);
-      return made;
-    };
-    this.yours = button(words.yours, () => this.bringBack());
-    this.yours.classList.add("other");
+    this.yours = button("other", () => this.bringBack(), say(words.yours));
     this.yours.hidden = true;
     const code = make("div", "code");
     // A root of its own: there the editor may have its styles, whatever the page's policy.
@@ -112,14 +103,14 @@ export class Editor {
         }),
       ],
     });
-    const run = button(words.run, () => this.run());
-    run.classList.add("run");
-    place.replaceChildren(
-      make("div", "actions", run, button(words.open, () => this.choose()), button(words.save, () => this.save("node.js", this.source)),
-        button(words.maelstrom, () => this.save("maelstrom-node.js", forMaelstrom(this.source))), button(words.hand, () => this.hand()), this.yours),
-      this.said,
-      code,
-    );
+    const actions = [
+      button("run", () => this.run(), say(words.run)),
+      button("", () => this.choose(), say(words.open)),
+      button("", () => save("node.js", this.source), say(words.save)),
+      button("", () => save("maelstrom-node.js", forMaelstrom(this.source)), say(words.maelstrom)),
+      button("", () => this.hand(), say(words.hand)),
+    ];
+    place.replaceChildren(make("div", "actions", ...actions, this.yours), this.said, code);
     this.ask();
   }
 
@@ -179,7 +170,7 @@ export class Editor {
 
   /** @param {any} opened */
   opened({ lab, notices }) {
-    const wrong = (notices ?? []).map(language() === "zh" ? (/** @type {any} */ text) => text.zh : (/** @type {any} */ text) => text.en).find((/** @type {string} */ text) => lineIn(text));
+    const wrong = (notices ?? []).map(say).find(lineIn);
     if (wrong) {
       this.runs = ""; // the nodes have some other code
       this.tell(wrong.slice(wrong.search(/line \d+ of|代码第/)) + say(words.draft), lineIn(wrong));
@@ -239,10 +230,7 @@ export class Editor {
 
   /** Puts what to do next behind what is told. @param {import("./draw/frames.js").Text} text @param {() => void} act */
   propose(text, act) {
-    const button = make("button", "number", say(text));
-    button.setAttribute("type", "button");
-    button.addEventListener("click", act);
-    this.said.append(" ", button);
+    this.said.append(" ", button("number", act, say(text)));
   }
 
   async run() {
@@ -278,16 +266,10 @@ export class Editor {
     });
     input.click();
   }
-
-  /** @param {string} name @param {string} text */
-  save(name, text) {
-    const link = document.createElement("a");
-    link.href = URL.createObjectURL(new Blob([text], { type: "text/javascript" }));
-    link.download = name;
-    link.click();
-    URL.revokeObjectURL(link.href);
-  }
 }
+
+/** @param {string} name @param {string} text */
+const save = (name, text) => download(name, new Blob([text], { type: "text/javascript" }));
 
 /** @param {string} link */
 const labOf = (link) => link.split("?")[0];

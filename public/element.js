@@ -1,4 +1,4 @@
-// Makes elements, for the few parts that JavaScript builds without Go.
+// Elements and styles, for the few parts that JavaScript builds without Go.
 
 /** @param {string} tag @param {string} look its classes @param {(Node | string)[]} content */
 export function make(tag, look, ...content) {
@@ -16,4 +16,41 @@ export function sheet(text, view = window) {
   const made = new view.CSSStyleSheet();
   made.replaceSync(text);
   return made;
+}
+
+/** Adds styles to this page. @param {string} text */
+export function addStyle(text) {
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet(text)];
+}
+
+/** @param {string} look its classes @param {() => unknown} act @param {(Node | string)[]} content */
+export function button(look, act, ...content) {
+  return Object.assign(make("button", look, ...content), { type: "button", onclick: act });
+}
+
+/** Gives a control a name that is read out, and shown under the pointer. @param {HTMLElement} control @param {string} name */
+export function entitle(control, name) {
+  control.title = name;
+  control.setAttribute("aria-label", name);
+}
+
+/** Writes a text only if it is new: a screen reader would say it again, and an observer would hear of it. @param {Element} element @param {string} text */
+export function write(element, text) {
+  if (element.textContent !== text) element.textContent = text;
+}
+
+/**
+ * Keeps an addition in a part of the page that Go writes: draw is called now and after every change there, its own too.
+ * @param {string} id of the part @param {() => void} draw
+ */
+export function keepDrawn(id, draw) {
+  new MutationObserver(draw).observe(/** @type {Element} */ (document.getElementById(id)), { childList: true, characterData: true, subtree: true });
+  draw();
+}
+
+/** Puts a file among the visitor's downloads. @param {string} name @param {Blob} content */
+export function download(name, content) {
+  const href = URL.createObjectURL(content);
+  Object.assign(document.createElement("a"), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000); // a browser may first ask where it shall go
 }

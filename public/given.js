@@ -3,8 +3,8 @@
 // with what the engine reports: see path.js. boot.js fetches this file when it is needed.
 
 import { decode, frameName } from "./draw/frames.js";
-import { language, say } from "./draw/theme.js";
-import { sheet } from "./element.js";
+import { fill, language } from "./draw/theme.js";
+import { addStyle } from "./element.js";
 import { isOurs, mistakeIn, placeOf, reached, readPath, stepsOf, withoutGoals, writePath } from "./path.js";
 import { isLab } from "./program.js";
 import { query } from "./query.js";
@@ -33,7 +33,7 @@ if (query.has("again")) {
 }
 
 // On a phone the choices need more room than a text that is read at leisure.
-document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet('@media (max-width: 45rem) { [data-panel="lesson"] #side { height: 42dvh; } }')];
+addStyle('@media (max-width: 45rem) { [data-panel="lesson"] #side { height: 42dvh; } }');
 
 /** @type {import("./path.js").Path} */
 let path = { sections: [], mistakes: [] };
@@ -48,7 +48,7 @@ let shown = "";
 /** The lesson in the page's language, as it stands. */
 export async function read() {
   const address = placeOf(name, language());
-  const tell = (/** @type {import("./draw/frames.js").Text} */ text) => say(text).replace("%s", () => address.replaceAll("`", ""));
+  const tell = (/** @type {import("./draw/frames.js").Text} */ text) => fill(text, address.replaceAll("`", ""));
   const above = isOurs(name) ? "" : `${tell(words.whose)}\n\n`;
   path = { sections: [], mistakes: [] };
   try {
@@ -126,7 +126,7 @@ function tick() {
   Object.assign(standing, { done: standing.done + 1, guess: -1, before: standing.guess });
   store(key, `${standing.done}/${steps.length}`);
   show();
-  page().stage.say(say(words.done).replace("%s", () => step.heading.replace(/^#+ /, "")));
+  page().stage.say(fill(words.done, step.heading.replace(/^#+ /, "")));
   // What has just been explained begins the text that is seen.
   if (step.question) [...document.querySelectorAll(".lesson > h3")].find((heading) => heading.textContent?.startsWith("✓"))?.scrollIntoView();
 }

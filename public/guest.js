@@ -5,14 +5,14 @@
 import { encodeCommand } from "./draw/commands.js";
 import { decode, frameName } from "./draw/frames.js";
 import { say } from "./draw/theme.js";
-import { sheet } from "./element.js";
+import { addStyle } from "./element.js";
 import { fitFrame } from "./fit.js";
 import { framed, hearHost, Report, tellHost } from "./host.js";
 import { isOn } from "./query.js";
 import { Rest } from "./rest.js";
 
 const locked = isOn("locked");
-const changing = ["open", "act", "import"]; // the commands that do
+const changing = ["open", "act", "import"]; // the commands that change a run
 
 /** The parameters can still be read, and other runs are not offered. */
 const lockedStyle = `
@@ -43,7 +43,7 @@ export class Guest {
     /** @type {boolean | null} whether the page around wants the run to play; null: as it does */
     this.wanted = null;
     this.running = running;
-    if (locked) document.adoptedStyleSheets.push(sheet(lockedStyle));
+    if (locked) addStyle(lockedStyle);
     if (!framed) return;
 
     // The way back is that of the page around this one: a link leaves no step in it.

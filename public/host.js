@@ -1,7 +1,7 @@
 // Talks with the page around this one, by messages: what happens in the run goes out,
 // what that page wishes comes in. docs/embedding.md has the list.
 
-import { say } from "./draw/theme.js";
+import { fill, say } from "./draw/theme.js";
 import { isLab } from "./program.js";
 
 /** Whether there is a page around this one. */
@@ -58,7 +58,7 @@ export function hearHost(controls) {
     if (data === "slide:start" || data === "slide:stop") controls.see(data === "slide:start");
     if (data?.context !== "grapevine") return;
     const [wrong, what] = obey(controls, data) ?? [];
-    if (wrong) tellHost("error", { message: say(wrong).replace("%s", () => JSON.stringify(what) ?? "undefined") });
+    if (wrong) tellHost("error", { message: fill(wrong, JSON.stringify(what)) });
   });
 }
 

@@ -8,13 +8,15 @@
 
 import { Attempt } from "./attempt.js";
 import { openRecords } from "./cmi5.js";
+import { say } from "./draw/theme.js";
+import { write } from "./element.js";
 import { placeOf } from "./path.js";
+import { query } from "./query.js";
 import { findPlatform } from "./scorm.js";
 import { rightChoices } from "./standing.js";
 import { stored } from "./storage.js";
 
 const root = document.documentElement;
-const query = new URLSearchParams(location.search);
 const run = location.hash.slice(1) || root.dataset.run || "gossip/rumor";
 let marks = /^practice$/i.test(query.get("marks") || root.dataset.marks || "") ? "practice" : "graded";
 const expected = root.dataset.platform || (query.has("fetch") && "cmi5");
@@ -46,21 +48,15 @@ const words = {
 /** @param {string} id */
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** @param {keyof typeof words} what */
-const inWords = (what) => words[what][root.lang === "zh" ? "zh" : "en"];
-
 /** @param {keyof typeof words | ""} what */
-function say(what) {
-  const text = what && inWords(what);
-  if (part("notice").textContent !== text) part("notice").textContent = text;
-}
+const notify = (what) => write(part("notice"), what && say(words[what]));
 
 /** Tells the page around this one, if there is one. @param {object} message */
 const tellParent = (message) => void (parent !== window && parent.postMessage(message, "*"));
 
 async function launch() {
   root.lang = /^zh/i.test(query.get("lang") || stored("grapevine-lang") || root.lang) ? "zh" : "en";
-  if (location.protocol === "file:") return say("file");
+  if (location.protocol === "file:") return notify("file");
   const platform = await findPlatform(root.dataset.platform ?? "");
   const records = await openRecords(query).catch((error) => {
     console.warn(error); // the visitor is told below
@@ -68,12 +64,12 @@ async function launch() {
   });
   if (records?.language) root.lang = records.language;
   if (records?.counts === false) marks = "practice";
-  if (expected && !platform && !records) say(query.has("fetch") ? "lost" : "alone");
+  if (expected && !platform && !records) notify(query.has("fetch") ? "lost" : "alone");
 
   const [lab] = run.split("?");
   const named = query.get("lesson");
   const text = await fetch(placeOf(named || lab.replace("/", "-"), root.lang));
-  if (text.status === 404) return say("none");
+  if (text.status === 404) return notify("none");
   if (!text.ok) throw new Error(`the lesson of ${lab}: ${text.status}`);
   const pass = records?.masteryScore ?? parseFloat(root.dataset.pass || "") / 100;
   // Another lesson has answers of its own.
@@ -83,7 +79,7 @@ async function launch() {
   const address = () => `index.html?${new URLSearchParams({ lang: root.lang, marks, answers: attempt.standing.answers, ...(named && { lesson: named }) })}#${run}`;
   const attempt = new Attempt({ platform, records }, lesson, platform?.learner ?? query.get("actor") ?? "", {
     onstatement: (statement) => tellParent({ context: "grapevine", event: "statement", statement }),
-    onreport: (taken) => say(taken ? "" : "lost"),
+    onreport: (taken) => notify(taken ? "" : "lost"),
     onovertaken: () => frame.contentWindow?.location.replace(address()),
   });
   await attempt.begin();
@@ -99,7 +95,7 @@ async function launch() {
   addEventListener("pageshow", ({ persisted }) => persisted && (platform ? platform.reopen() : location.reload()));
   if (records?.returnURL) {
     part("leave").hidden = false;
-    part("leave").textContent = inWords("leave");
+    part("leave").textContent = say(words.leave);
     part("leave").onclick = () => location.assign(records.returnURL);
   }
 }
@@ -120,5 +116,5 @@ function listen(frame, attempt) {
 
 launch().catch((error) => {
   console.error(error);
-  say("fetch");
+  notify("fetch");
 });

@@ -2,7 +2,7 @@
 // what it has shown when it is over. All of it comes with the engine's frames. The
 // full page says the same (ui/moments.go); tests/e2e/embed_test.go compares the two.
 
-import { language, say } from "./draw/theme.js";
+import { fill, say } from "./draw/theme.js";
 import { setting } from "./setting.js";
 
 /** @typedef {import("./draw/frames.js").Text} Text */
@@ -48,10 +48,10 @@ function verdict({ now, cut_off: cutOff, checks }) {
   const failed = checks?.find((check) => check.state === "failed");
   const check = failed ?? checks?.[0];
   const found = say(check?.detail) || say(check?.claim).slice(0, -1);
-  const over = say(cutOff ? words.cutOff : words.finished).replace("%s", seconds(now));
+  const over = fill(cutOff ? words.cutOff : words.finished, seconds(now));
   if (!found || (cutOff && !failed)) return [over, ""];
   // A node's name, "n/0", stays as it is.
-  return [found.replace(/^\w(?!\S*\/)/, (first) => first.toUpperCase()) + words.stop[language()], failed ? say(words.broken) + say(failed.claim) : over];
+  return [found.replace(/^\w(?!\S*\/)/, (first) => first.toUpperCase()) + say(words.stop), failed ? say(words.broken) + say(failed.claim) : over];
 }
 
 /**

@@ -1,6 +1,7 @@
 // The page's #boot box: how far loading is, or what went wrong and what to do.
 
-import { language } from "./draw/theme.js";
+import { say } from "./draw/theme.js";
+import { button, make } from "./element.js";
 
 const words = {
   loading: { en: "Loading the engine", zh: "正在载入引擎" },
@@ -57,12 +58,12 @@ function openBox() {
 export function showProgress(loaded, total) {
   if (failed || performance.now() < quietUntil) return;
   const host = openBox();
-  const text = words.loading[language()];
+  const text = say(words.loading);
   host.textContent = total > 0 ? `${text} ${Math.round((100 * loaded) / total)} %` : `${text} ${megabytes(loaded)} MB`;
 }
 
 export function showStarting() {
-  if (!failed) box().textContent = words.starting[language()];
+  if (!failed) box().textContent = say(words.starting);
 }
 
 export function hideNotice() {
@@ -79,17 +80,5 @@ export function showFailure(text, detail) {
   const host = box();
   host.hidden = false;
   host.setAttribute("role", "alert");
-  host.textContent = "";
-  const sentence = document.createElement("p");
-  sentence.textContent = text[language()];
-  host.append(sentence);
-  if (detail) {
-    const small = document.createElement("code");
-    small.textContent = detail;
-    host.append(small);
-  }
-  const button = document.createElement("button");
-  button.textContent = words.reload[language()];
-  button.onclick = () => location.reload();
-  host.append(button);
+  host.replaceChildren(make("p", "", say(text)), detail && make("code", "", detail), button("", () => location.reload(), say(words.reload)));
 }

@@ -3,8 +3,9 @@
 // fetches this file when the panel is opened.
 
 import { language, say } from "./draw/theme.js";
-import { make } from "./element.js";
+import { button, download, keepDrawn, make, write } from "./element.js";
 import { programOf } from "./program.js";
+import { zip } from "./zip.js";
 
 const words = {
   save: { en: "Save the package", zh: "保存课件包" },
@@ -17,18 +18,16 @@ const always = ["beside.js", "board.js", "boot.js", "editor.js", "launch.js", "p
 
 const trouble = make("p", "");
 trouble.setAttribute("role", "status");
-const button = Object.assign(/** @type {HTMLButtonElement} */ (make("button", "")), { type: "button", onclick: save });
+const saver = button("", save);
 let /** @type {keyof typeof words} */ state = "save";
 
 /** Puts the button beside the one that copies the command. */
 function draw() {
   const copy = document.getElementById("share-marks")?.nextElementSibling;
   if (!copy) return;
-  if (copy.parentElement?.lastElementChild !== trouble) copy.parentElement?.append(button, trouble);
-  const label = say(words[state === "packing" ? state : "save"]);
-  const wrong = state === "failed" ? say(words.failed) : "";
-  if (button.textContent !== label) button.textContent = label; // each change calls draw again
-  if (trouble.textContent !== wrong) trouble.textContent = wrong;
+  if (copy.parentElement?.lastElementChild !== trouble) copy.parentElement?.append(saver, trouble);
+  write(saver, say(words[state === "packing" ? state : "save"]));
+  write(trouble, state === "failed" ? say(words.failed) : "");
 }
 
 async function save() {
@@ -39,9 +38,7 @@ async function save() {
     const [, shared = ""] = document.getElementById("share-link")?.textContent?.split("#") ?? [];
     const link = shared.replace(/\?seed=1&v=\d+$/, ""); // a lab as it begins has a recorded beginning
     const name = link.split("?")[0].replace("/", "-");
-    const url = URL.createObjectURL(new Blob([zip(await collect(link, name))], { type: "application/zip" }));
-    Object.assign(document.createElement("a"), { href: url, download: `${name}.zip` }).click();
-    setTimeout(() => URL.revokeObjectURL(url), 60_000);
+    download(`${name}.zip`, zip(await collect(link, name)));
     state = "save";
   } catch (error) {
     console.warn(error);
@@ -110,42 +107,4 @@ ${names.map((name) => `      <file href="${name}"/>\n`).join("")}    </resource>
 </manifest>
 `;
 
-/** A zip of the files as they are: most of it is packed already. @param {[string, Uint8Array][]} files */
-function zip(files) {
-  const /** @type {Uint8Array<ArrayBuffer>[]} */ parts = [];
-  const /** @type {Uint8Array<ArrayBuffer>[]} */ list = [];
-  let at = 0;
-  for (const [name, bytes] of files) {
-    const path = new TextEncoder().encode(name);
-    // Version 2.0, names in UTF-8, stored, of the first day that a zip can name.
-    const about = [20, 0x800, 0, 0, 0x21, [crc(bytes)], [bytes.length], [bytes.length], path.length, 0];
-    const head = numbers([0x04034b50], ...about);
-    list.push(numbers([0x02014b50], 20, ...about, 0, 0, 0, [0], [at]), path);
-    parts.push(head, path, /** @type {Uint8Array<ArrayBuffer>} */ (bytes));
-    at += head.length + path.length + bytes.length;
-  }
-  const size = list.reduce((sum, part) => sum + part.length, 0);
-  return new Blob([...parts, ...list, numbers([0x06054b50], 0, 0, files.length, files.length, [size], [at], 0)]);
-}
-
-/** Numbers of two bytes, and in brackets of four, the lowest byte first. @param {(number | number[])[]} all */
-const numbers = (...all) =>
-  new Uint8Array(all.flatMap((n) => (typeof n === "number" ? [n, n >> 8] : [n[0], n[0] >> 8, n[0] >> 16, n[0] >> 24])));
-
-/** The checksum of a zip. @param {Uint8Array} bytes */
-function crc(bytes) {
-  let sum = -1;
-  for (const byte of bytes) sum = table[(sum ^ byte) & 255] ^ (sum >>> 8);
-  return ~sum;
-}
-
-const table = Int32Array.from({ length: 256 }, (_, n) => {
-  for (let i = 0; i < 8; i++) n = n & 1 ? (n >>> 1) ^ 0xedb88320 : n >>> 1;
-  return n;
-});
-
-const panel = document.getElementById("panel");
-if (panel) {
-  new MutationObserver(draw).observe(panel, { childList: true, characterData: true, subtree: true });
-  draw();
-}
+keepDrawn("panel", draw);

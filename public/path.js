@@ -7,9 +7,8 @@
 // the engine reports, and writes the lesson as it stands at each step, in the Markdown
 // that the page shows (ui/markdown.go). docs/lessons.md is for who writes one.
 
-import { say } from "./draw/theme.js";
+import { fill, say } from "./draw/theme.js";
 
-/** @typedef {import("./draw/frames.js").Text} Text */
 /** @typedef {{lab: string, settings: Map<string, string>, parts: string[], line: number}} Goal */
 /**
  * @typedef {object} Section what stands below a heading
@@ -58,9 +57,6 @@ const words = {
   shown: { en: "The run has shown: ", zh: "运行的结果：" },
   next: { en: "Still to come:", zh: "接下来：" },
 };
-
-/** @param {Text} text @param {...string} values */
-const fill = (text, ...values) => values.reduce((filled, value) => filled.replace("%s", () => value), say(text));
 
 const goalLink = /\]\(#([a-z0-9/-]+)\??([^")]*) "([^"]*)"\)/;
 const leadsSomewhere = /^(\?[^"]*|#[a-z0-9-]+\/[a-z0-9-]+([?#][^"]*)?( "[^"]+")?)$/;
@@ -187,7 +183,7 @@ export function mistakeIn(goal, run) {
  */
 export function writePath(path, standing, more = []) {
   const all = stepsOf(path).length;
-  const out = [...path.mistakes, ...more].map(({ line, text }) => `**${fill(words.line, String(line))}** ${text}\n`);
+  const out = [...path.mistakes, ...more].map(({ line, text }) => `**${fill(words.line, line)}** ${text}\n`);
   let number = 0;
   /** @type {string[]} */
   const later = [];

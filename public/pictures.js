@@ -2,6 +2,7 @@
 // somebody asks for one.
 
 import { MeasuredSvg } from "./draw/svg.js";
+import { download } from "./element.js";
 
 /** @typedef {import("./draw/stage.js").Stage} Stage */
 
@@ -46,10 +47,6 @@ const makers = {
 export async function savePicture(stage, kind, title, sequence) {
   const blob = await makers[kind](stage, title, sequence).catch(() => null);
   if (!blob) return false;
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(blob);
-  link.download = kind === "sequence" ? `${title}-sequence.svg` : `${title}.${kind}`;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 1000);
+  download(kind === "sequence" ? `${title}-sequence.svg` : `${title}.${kind}`, blob);
   return true;
 }

@@ -2,7 +2,7 @@
 // recording of, that is its beginning, which moves each time that it comes into
 // view; for any other, what will run, in words. No engine is downloaded for it.
 
-import { say } from "./draw/theme.js";
+import { fill, say } from "./draw/theme.js";
 import { make } from "./element.js";
 import { Recording } from "./recording.js";
 import { setting } from "./setting.js";
@@ -30,7 +30,7 @@ export class Poster {
 
   /** Tells what will run, where no picture does. @param {Lab | undefined} lab @param {string} link */
   name(lab, link) {
-    const title = lab ? say(lab.title) : say(unknown).replace("%s", () => link.split("?")[0]);
+    const title = lab ? say(lab.title) : fill(unknown, link.split("?")[0]);
     if (!this.file) this.host.replaceChildren(make("h1", "", title), make("p", "", ...settings(lab, link)));
   }
 

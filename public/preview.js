@@ -2,15 +2,14 @@
 // that is pointed at or has the focus. later.js fetches this file when the
 // catalogue is opened, where there is room beside it.
 
-import { decodeBulk, frameName } from "./draw/frames.js";
 import { Stage } from "./draw/stage.js";
-import { make, sheet } from "./element.js";
+import { addStyle, make } from "./element.js";
 import { Recording, recordingOf } from "./recording.js";
 
 const [wide, high, scale] = [640, 460, 0.55]; // drawn as on a small page, and shown smaller
 const restMillis = 150; // a pointer that only passes by changes nothing
 
-const style = sheet(
+addStyle(
   `#preview { grid-area: 2 / 1 / -1 / -1; z-index: 8; justify-self: end; width: ${wide * scale}px; margin: 4.25rem max(1.5rem, 50vw - 50.5rem) 0 0; }
   #preview:has(+ #catalogue:empty) { display: none; }
   #preview .frame { height: ${high * scale}px; overflow: hidden; outline: 1px solid var(--line); }
@@ -22,7 +21,6 @@ const title = make("p", "quiet");
 const preview = make("div", "", make("div", "frame", screen), title);
 preview.id = "preview";
 preview.inert = true; // the list says it all in words
-document.adoptedStyleSheets = [...document.adoptedStyleSheets, style];
 document.getElementById("catalogue")?.before(preview);
 
 const stage = new Stage(screen, { onpick() {}, onfirst() {}, onpainted() {} });
@@ -33,16 +31,7 @@ let shown = "";
 let timer = 0;
 
 function newRecording() {
-  return new Recording({ now: () => 0, show, seek() {} });
-}
-
-/** @param {Uint8Array} bytes */
-function show(bytes) {
-  const frame = /** @type {any} */ (decodeBulk(bytes));
-  const name = frameName(bytes);
-  if (name === "scene") stage.setScene(frame);
-  else if (name === "cards") stage.setCards(frame);
-  else stage.setPicture(frame);
+  return new Recording({ now: () => 0, show: (bytes) => stage.take(bytes), seek() {} });
 }
 
 /** @param {Element | null | undefined} entry of the catalogue */

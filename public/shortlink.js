@@ -4,7 +4,7 @@
 // fetches this file when the panel is opened.
 
 import { say } from "./draw/theme.js";
-import { make } from "./element.js";
+import { button, keepDrawn, make, write } from "./element.js";
 
 const words = {
   name: { en: "Short link", zh: "短链接" },
@@ -26,8 +26,8 @@ const is = make("p", "quiet");
 const shown = Object.assign(make("pre", ""), { id: "share-short", tabIndex: 0 });
 const trouble = make("p", "");
 trouble.setAttribute("role", "status");
-const button = Object.assign(/** @type {HTMLButtonElement} */ (make("button", "")), { type: "button", onclick: click });
-const section = make("section", "share", name, is, shown, trouble, button);
+const action = button("", click);
+const section = make("section", "share", name, is, shown, trouble, action);
 
 /** The run that was last asked for, and its short link, "" if there was none to be had. */
 let answered = { run: "", link: "" };
@@ -48,12 +48,7 @@ function draw() {
   write(is, say(words.is));
   write(shown, link);
   write(trouble, mine && !link ? say(words.failed) : "");
-  write(button, say(link ? (copied ? words.copied : words.copy) : words.make));
-}
-
-/** Writes only what is new: every change calls draw again. @param {HTMLElement} element @param {string} text */
-function write(element, text) {
-  if (element.textContent !== text) element.textContent = text;
+  write(action, say(link ? (copied ? words.copied : words.copy) : words.make));
 }
 
 async function click() {
@@ -85,8 +80,4 @@ async function copy() {
 }
 
 const maker = (await fetch("", { method: "HEAD" })).headers.get("Grapevine-Links") ?? "";
-const panel = document.getElementById("panel");
-if (maker && panel) {
-  new MutationObserver(draw).observe(panel, { childList: true, characterData: true, subtree: true });
-  draw();
-}
+if (maker) keepDrawn("panel", draw);

@@ -1,8 +1,8 @@
 // Leads from a lab to its family's path, the lesson that goes step by step: above the
 // lab's own lesson and in the list of all labs, with how many of its steps are done.
 
-import { say } from "./draw/theme.js";
-import { make } from "./element.js";
+import { fill, say } from "./draw/theme.js";
+import { keepDrawn, make } from "./element.js";
 import { paths } from "./path.js";
 import { isOn, query } from "./query.js";
 import { stored } from "./storage.js";
@@ -33,8 +33,8 @@ function wayTo(lab) {
   const mine = labs.filter((one) => one === lab).length;
   const mineDone = labs.slice(0, done).filter((one) => one === lab).length;
   const over = done >= labs.length;
-  const more = over ? say(words.again) : done && say(words.done).replace("%s", String(mineDone)).replace("%s", String(mine));
-  return [say(words.name) + (more ? say(words.more).replace("%s", more) : ""), `${address(`path-${family}`)}${over ? "&again" : ""}#${lab}`];
+  const more = over ? say(words.again) : done && fill(words.done, mineDone, mine);
+  return [say(words.name) + (more ? fill(words.more, more) : ""), `${address(`path-${family}`)}${over ? "&again" : ""}#${lab}`];
 }
 
 /** The lab on the stage. */
@@ -61,9 +61,4 @@ function draw() {
 }
 
 // In a locked run no way leads elsewhere. Where marks are kept, boot.js leaves this file out.
-if (!isOn("locked")) {
-  for (const id of ["panel", "catalogue"]) {
-    new MutationObserver(draw).observe(/** @type {Element} */ (document.getElementById(id)), { childList: true, characterData: true, subtree: true });
-  }
-  draw();
-}
+if (!isOn("locked")) for (const id of ["panel", "catalogue"]) keepDrawn(id, draw);

@@ -1,6 +1,7 @@
 // The ways out of an embedded run: its full page, and that page's address to send to a friend.
 
 import { say } from "./draw/theme.js";
+import { entitle } from "./element.js";
 
 const words = {
   full: { en: "Full page", zh: "完整页面" },
@@ -24,8 +25,7 @@ export function leadTo(run) {
 /** @param {(text: string) => void} tell says it above the stage, "" when it has been read */
 export function offer(tell) {
   full.textContent = say(words.full);
-  button.title = say(words.copy);
-  button.setAttribute("aria-label", say(words.copy));
+  entitle(button, say(words.copy));
   button.onclick = () => {
     tell(say(copy(full.href) ? words.copied : words.failed));
     button.focus({ preventScroll: true });

@@ -2,7 +2,7 @@
 // picture, and each of its causes leads to its instant. The full page has it in ui/why.go.
 
 import { say } from "./draw/theme.js";
-import { make } from "./element.js";
+import { button, make } from "./element.js";
 import { seconds } from "./moments.js";
 
 export const words = {
@@ -14,7 +14,7 @@ export const words = {
   close: { en: "Close", zh: "关闭" },
 };
 
-/** @typedef {{en: string, zh: string}} Text */
+/** @typedef {import("./draw/frames.js").Text} Text */
 /** @typedef {{at: number, text: Text, depth: number, and?: boolean}} Clause wasm/api/why.go */
 
 export class Why {
@@ -41,20 +41,15 @@ export class Why {
 
   /** @param {{subject: Text, clauses: Clause[] | null}} answer */
   show({ subject, clauses }) {
-    const close = make("button", "plain", make("i", "icon close"));
+    const close = button("plain", () => this.close(), make("i", "icon close"));
     close.setAttribute("aria-label", say(words.close));
-    close.onclick = () => this.close();
     this.host.replaceChildren(make("div", "heading", make("p", "subject", say(subject)), close), make("ol", "", ...(clauses ?? []).map((clause) => this.line(clause))));
   }
 
   /** @param {Clause} clause */
   line({ at, text, depth, and }) {
     const line = make("li", `depth-${Math.min(depth, 6)}`, make("b", "", say(and ? words.and : words.because)), ` ${say(text)} `);
-    if (!at) return line;
-    const there = make("button", "number time", seconds(at));
-    there.title = say(words.visit);
-    there.onclick = () => this.seek(at);
-    line.append(there);
+    if (at) line.append(Object.assign(button("number time", () => this.seek(at), seconds(at)), { title: say(words.visit) }));
     return line;
   }
 }

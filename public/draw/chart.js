@@ -2,7 +2,9 @@
 // dashed. Their names stand above, each behind a piece of its line: beside the
 // lines' ends, long ones would be cut off or squeeze the curves.
 
-import { language, readTheme, say, watchTheme } from "./theme.js";
+import { canvasIn, sizeCanvas } from "./canvas.js";
+import { fit, useFont } from "./texts.js";
+import { readTheme, say, watchTheme } from "./theme.js";
 
 /** @typedef {import("./frames.js").Series} Series */
 
@@ -18,11 +20,7 @@ export class Chart {
   /** @param {HTMLElement} host */
   constructor(host) {
     this.host = host;
-    this.canvas = document.createElement("canvas");
-    this.canvas.style.cssText = "display:block;position:absolute;inset:0;width:100%;height:100%";
-    this.canvas.setAttribute("role", "img");
-    if (getComputedStyle(host).position === "static") host.style.position = "relative";
-    host.append(this.canvas);
+    this.canvas = canvasIn(host, "img");
     this.context = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d"));
     /** @type {Series | null} */
     this.series = null;
@@ -44,7 +42,7 @@ export class Chart {
   /** @param {Series} series */
   setSeries(series) {
     this.series = series;
-    this.canvas.setAttribute("aria-label", `${words.label[language()]}: ${series.curves.map((c) => say(c.label)).join(", ")}`);
+    this.canvas.setAttribute("aria-label", `${say(words.label)}: ${series.curves.map((c) => say(c.label)).join(", ")}`);
     this.invalidate();
   }
 
@@ -70,16 +68,16 @@ export class Chart {
     const h = this.host.clientHeight;
     const dpr = window.devicePixelRatio || 1;
     if (w < 40 || h < 40) return; // folded away
-    canvas.width = Math.round(w * dpr);
-    canvas.height = Math.round(h * dpr);
+    sizeCanvas(canvas, w, h, dpr);
     c.setTransform(dpr, 0, 0, dpr, 0, 0);
+    c.clearRect(0, 0, w + 1, h + 1);
     const size = Math.round(12 * theme.scale);
-    c.font = `${size}px ${theme.font}`;
+    useFont(c, `${size}px ${theme.font}`);
     c.textBaseline = "middle";
     if (!series || series.x.length === 0) {
       c.fillStyle = theme.muted;
       c.textAlign = "center";
-      c.fillText(words.empty[language()], w / 2, h / 2);
+      c.fillText(say(words.empty), w / 2, h / 2);
       return;
     }
     const toUnit = series.x_unit === "us" ? 1e-6 : 1;
@@ -120,7 +118,7 @@ export class Chart {
   #key(curves, names, w, size) {
     const { context: c, theme } = this;
     const dash = 1.5 * size;
-    const named = curves.flatMap((curve, i) => (names[i] ? [{ curve, name: shorten(c, names[i], w - 32 - dash) }] : []));
+    const named = curves.flatMap((curve, i) => (names[i] ? [{ curve, name: fit(c, names[i], w - 32 - dash) }] : []));
     const places = flow(named.map(({ name }) => dash + c.measureText(name).width + size), 16, w - 8);
     const rowHeight = size + 4;
     c.textAlign = "left";
@@ -157,7 +155,7 @@ export class Chart {
     }
     c.stroke();
     c.textAlign = "center";
-    const unit = words[series?.x_unit === "us" ? "us" : "cycles"][language()];
+    const unit = say(words[series?.x_unit === "us" ? "us" : "cycles"]);
     const unitWidth = c.measureText(unit).width;
     const y = box.bottom + size;
     const step = niceStep((to - from) / Math.max(2, (box.right - box.left) / 40));
@@ -199,7 +197,7 @@ function nameCurves(curves) {
     if (!curve.theory || !measured.has(curve.color)) return say(curve.label);
     if (said) return "";
     said = true;
-    return words.theory[language()];
+    return say(words.theory);
   });
 }
 
@@ -264,12 +262,4 @@ function tick(x) {
   if (x >= 1e6) return `${+(x / 1e6).toPrecision(3)}M`;
   if (x >= 1e4) return `${+(x / 1e3).toPrecision(3)}k`;
   return `${+x.toPrecision(3)}`;
-}
-
-/** @param {CanvasRenderingContext2D} c @param {string} text @param {number} width */
-function shorten(c, text, width) {
-  if (c.measureText(text).width <= width) return text;
-  let n = text.length;
-  while (n > 1 && c.measureText(`${text.slice(0, n)}…`).width > width) n--;
-  return `${text.slice(0, n)}…`;
 }

@@ -2,13 +2,13 @@
 // drawn for itself. What rarely changes (nodes, labels, links, cuts) is kept on
 // a ground of its own; a frame is that ground and the packets upon it.
 
+import { sizeCanvas } from "./canvas.js";
 import { drawCuts } from "./cuts.js";
 import { drawEdges, edgesOf, linesKey } from "./edges.js";
 import { DOWN, STATE_MASK } from "./frames.js";
 import { placeLabels } from "./labels.js";
 import { drawPackets } from "./packets.js";
 import { drawNode } from "./shapes.js";
-import { sizeCanvas } from "./sizes.js";
 
 /** @typedef {import("./stage.js").View} View */
 

@@ -3,6 +3,7 @@
 // down to plain pixels painted colour by colour.
 
 import { partOf, placeOf, progress } from "./flights.js";
+import { cross } from "./shapes.js";
 import { textOn } from "./theme.js";
 import { traceWay, wayLength, wayOf, wayX, wayY } from "./ways.js";
 
@@ -86,12 +87,8 @@ function drawDeaths(c, { picture: p, plan, scene, theme, deaths, still }, arm) {
     c.globalAlpha = still ? 1 : 1 - (p.now - d.due) / Math.max(1, d.due - d.sent);
     c.strokeStyle = theme.color(scene.kinds[d.kind]?.color ?? "yellow");
     const way = wayOf(plan, d.from, d.to);
-    const [mx, my] = [wayX(way, 0.5), wayY(way, 0.5)];
     c.beginPath();
-    c.moveTo(mx - arm, my - arm);
-    c.lineTo(mx + arm, my + arm);
-    c.moveTo(mx + arm, my - arm);
-    c.lineTo(mx - arm, my + arm);
+    cross(c, wayX(way, 0.5), wayY(way, 0.5), arm);
     c.stroke();
   }
   c.globalAlpha = 1;

@@ -2,6 +2,7 @@
 // or a few of a crowd have; time runs down, packets slant from lane to lane. All of it comes
 // from the journal; nothing is known of the future. Fetched when its panel first opens.
 
+import { canvasIn, sizeCanvas } from "./canvas.js";
 import { describePassage, nodeName } from "./names.js";
 import { fold, placeAt, unfold } from "./sequencecrowd.js";
 import { handle } from "./sequencehands.js";
@@ -46,12 +47,8 @@ export class SequenceView {
   constructor(host, events) {
     this.host = host;
     this.events = events;
-    this.canvas = document.createElement("canvas");
-    this.canvas.style.cssText = "display:block;position:absolute;inset:0;width:100%;height:100%;touch-action:none";
-    this.canvas.id = "diagram";
-    this.canvas.tabIndex = 0;
-    this.canvas.setAttribute("role", "application");
-    host.append(this.canvas);
+    this.canvas = Object.assign(canvasIn(host, "application"), { id: "diagram", tabIndex: 0 });
+    this.canvas.style.touchAction = "none";
     this.context = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d", { alpha: false }));
     /** @type {Scene | null} */
     this.scene = null;
@@ -163,10 +160,7 @@ export class SequenceView {
     const [w, h] = [this.host.clientWidth, this.host.clientHeight];
     const dpr = window.devicePixelRatio || 1;
     if (w < 40 || h < 40) return; // folded away
-    if (canvas.width !== Math.round(w * dpr) || canvas.height !== Math.round(h * dpr)) {
-      canvas.width = Math.round(w * dpr);
-      canvas.height = Math.round(h * dpr);
-    }
+    sizeCanvas(canvas, w, h, dpr);
     c.setTransform(dpr, 0, 0, dpr, 0, 0);
     this.paintOn(c);
   }

@@ -2,6 +2,7 @@
 // packet's line runs.
 
 import { hatch } from "./cells.js";
+import { cross } from "./shapes.js";
 
 /** @typedef {import("./sequence.js").Sequence} Sequence */
 /** @typedef {import("./theme.js").Theme} Theme */
@@ -180,12 +181,4 @@ export function drawMarks(c, theme, q, box, lit) {
     if (kind === CRASH || kind === START) c.stroke();
     else c.fill();
   }
-}
-
-/** @param {CanvasRenderingContext2D} c @param {number} x @param {number} y @param {number} arm */
-export function cross(c, x, y, arm) {
-  c.moveTo(x - arm, y - arm);
-  c.lineTo(x + arm, y + arm);
-  c.moveTo(x + arm, y - arm);
-  c.lineTo(x - arm, y + arm);
 }

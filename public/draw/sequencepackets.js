@@ -1,7 +1,8 @@
 // Packets in the sequence view: a line from lane to lane, its end, its letter.
 
 import { meet } from "./sequencecrowd.js";
-import { cross, DOOMED, FLYING, lineOf, LOST, REFUSED } from "./sequencelanes.js";
+import { DOOMED, FLYING, lineOf, LOST, REFUSED } from "./sequencelanes.js";
+import { cross } from "./shapes.js";
 import { textOn } from "./theme.js";
 
 /** @typedef {import("./sequence.js").Sequence} Sequence */

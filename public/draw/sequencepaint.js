@@ -7,7 +7,7 @@ import { drawLanes } from "./sequenceheads.js";
 import { drawDoings, drawLineage, drawMarks, drawTime, timeY } from "./sequencelanes.js";
 import { drawPackets } from "./sequencepackets.js";
 import { useFont, widthOf } from "./texts.js";
-import { language, say } from "./theme.js";
+import { fill, say } from "./theme.js";
 
 const veil = 0.72;
 
@@ -16,7 +16,7 @@ const words = {
   quiet: { en: "No packets here in this stretch of time.", zh: "这段时间内，这里没有收发消息。" },
   order: { en: "All at one instant: from top to bottom in order.", zh: "都发生在同一瞬间：自上而下按先后排列。" },
   packets: { en: "packets", zh: "个包" },
-  dense: { en: "%d packets. Left of a lane: works, waits. Right: sends.", zh: "%d 个包。竖线左侧：执行、等待；右侧：发送。" },
+  dense: { en: "%s packets. Left of a lane: works, waits. Right: sends.", zh: "%s 个包。竖线左侧：执行、等待；右侧：发送。" },
 };
 
 /** Why there is nothing earlier, by Sequence.earlier. */
@@ -38,7 +38,7 @@ export function paint(c, theme, view, box, w, h) {
   c.fillRect(0, 0, w, h);
   useFont(c, `${Math.round(12 * theme.scale)}px ${theme.font}`);
   /** @param {import("./frames.js").Text} text @param {number} x @param {number} y */
-  const sentence = (text, x, y) => write(c, theme, text[language()], x, y);
+  const sentence = (text, x, y) => write(c, theme, say(text), x, y);
   if (!scene || !data || !box) return [];
   const left = box.left - box.step / 2;
   drawLanes(c, theme, scene, data, box);
@@ -76,7 +76,7 @@ export function paint(c, theme, view, box, w, h) {
   }
   const [middle, foot] = [(left + w) / 2, h - 7 * theme.scale];
   if (ordered) sentence(words.order, w / 2, foot);
-  else if (data.bins) write(c, theme, words.dense[language()].replace("%d", data.total.toLocaleString("en")), w / 2, foot);
+  else if (data.bins) write(c, theme, fill(words.dense, data.total.toLocaleString("en")), w / 2, foot);
   else if (data.total === 0 && !data.earlier) sentence(data.others ? words.quiet : words.empty, middle, (box.top + box.bottom) / 2);
   const why = earlier[data.earlier];
   if (why) sentence(why, middle, ordered ? box.top + 10 : Math.max(box.top, timeY(box, data.from) - 24) + 10);

@@ -37,12 +37,17 @@ export function drawNode(c, theme, state, bits, x, y, r) {
     c.strokeStyle = theme.ink;
     c.lineWidth = Math.max(1, r * 0.16);
     c.beginPath();
-    c.moveTo(x - d, y - d);
-    c.lineTo(x + d, y + d);
-    c.moveTo(x + d, y - d);
-    c.lineTo(x - d, y + d);
+    cross(c, x, y, d);
     c.stroke();
   }
+}
+
+/** Adds an x to a path: what has crashed, or was lost. @param {CanvasRenderingContext2D} c @param {number} x @param {number} y @param {number} arm */
+export function cross(c, x, y, arm) {
+  c.moveTo(x - arm, y - arm);
+  c.lineTo(x + arm, y + arm);
+  c.moveTo(x + arm, y - arm);
+  c.lineTo(x - arm, y + arm);
 }
 
 /**

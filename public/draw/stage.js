@@ -2,16 +2,17 @@
 // it by itself: a frame is drawn when a picture, the visitor's hand, the theme
 // or the size has changed, and never otherwise.
 
+import { canvasIn, sizeCanvas } from "./canvas.js";
 import { Cards } from "./cards.js";
 import { Deaths, nearestFlight } from "./flights.js";
 import { Field } from "./field.js";
+import { decodeBulk, frameName } from "./frames.js";
 import { listen, mouseReach, neighbourInDirection, newHand, nodeAt } from "./hands.js";
 import { arrangeIn } from "./layout.js";
 import { describeFlight, describeNode } from "./names.js";
 import { Near } from "./near.js";
 import { drawOverlay } from "./overlay.js";
-import { sizeCanvas } from "./sizes.js";
-import { language, readTheme, watchTheme } from "./theme.js";
+import { readTheme, say, watchTheme } from "./theme.js";
 
 /** @typedef {import("./frames.js").Scene} Scene */
 /** @typedef {import("./frames.js").Picture} Picture */
@@ -34,7 +35,7 @@ import { language, readTheme, watchTheme } from "./theme.js";
 
 const maxCanvasPixels = 4096 * 2304; // beyond it device pixels are merged
 
-const words = {
+const label = {
   en: "The network. Arrow keys move from node to node, Enter chooses, Escape clears.",
   zh: "网络。方向键在节点间移动，回车键选中，Esc 键取消。",
 };
@@ -50,13 +51,10 @@ export class Stage {
   constructor(host, events) {
     this.host = host;
     this.events = events;
-    this.canvas = document.createElement("canvas");
-    this.canvas.style.cssText = "display:block;position:absolute;inset:0;width:100%;height:100%;touch-action:manipulation";
+    this.canvas = canvasIn(host, "application");
+    this.canvas.style.touchAction = "manipulation";
     this.canvas.width = 0; // until there is a picture, the page's own paper shows
     this.canvas.tabIndex = 0;
-    this.canvas.setAttribute("role", "application");
-    if (getComputedStyle(host).position === "static") host.style.position = "relative";
-    host.append(this.canvas);
     this.live = document.getElementById("stage-say") ?? hiddenLine(host);
     this.context = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d", { alpha: false }));
     /** @type {Scene | null} */
@@ -89,6 +87,12 @@ export class Stage {
     this.resize();
   }
 
+  /** Shows a frame of the engine's, if it is one for the stage. @param {Uint8Array} bytes */
+  take(bytes) {
+    const set = { scene: this.setScene, cards: this.setCards, picture: this.setPicture }[frameName(bytes)];
+    /** @type {((frame: any) => void) | undefined} */ (set)?.call(this, decodeBulk(bytes));
+  }
+
   /** @param {Scene} scene */
   setScene(scene) {
     this.scene = scene;
@@ -116,10 +120,7 @@ export class Stage {
     if (this.scene && this.cards.take(frame, this.scene, this.theme)) this.#forget();
   }
 
-  /**
-   * Marks what the page has selected.
-   * @param {Partial<Selection>} selection
-   */
+  /** Marks what the page has selected. @param {Partial<Selection>} selection */
   select(selection) {
     const { message } = this.selection;
     this.selection = { ...nothing, ...selection };
@@ -164,7 +165,7 @@ export class Stage {
 
   restyle() {
     this.theme = this.#style();
-    this.canvas.setAttribute("aria-label", words[language()]);
+    this.canvas.setAttribute("aria-label", say(label));
     this.cards.remeasure();
     this.#forget();
   }
@@ -247,8 +248,7 @@ export class Stage {
       const message = plan.cards ? this.cards.messageAt(this.#view(scene, picture, plan), hand.node, hand.x, hand.y) : -1;
       this.#pick("node", hand.node);
       if (message >= 0) this.events.onpick("message", message); // of that node
-    }
-    else this.#pick("none", 0);
+    } else this.#pick("none", 0);
   }
 
   pickFocus() {

@@ -64,6 +64,11 @@ export function say(text) {
   return text ? text[language()] || text.en : "";
 }
 
+/** Says a text with a value in the place of each %s. @param {import("./frames.js").Text} text @param {...(string | number)} values */
+export function fill(text, ...values) {
+  return say(text).replace(/%s/g, () => String(values.shift()));
+}
+
 /**
  * Calls back whenever the page's theme, language or presentation mode changes.
  * @param {() => void} changed
