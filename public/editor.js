@@ -5,9 +5,9 @@ import { EditorView } from "codemirror";
 import { linked, pack, withProgram } from "./codelink.js";
 import { encodeCommand } from "./draw/commands.js";
 import { decode, frameName } from "./draw/frames.js";
-import { language, say } from "./draw/theme.js";
+import { language, say, watchTheme } from "./draw/theme.js";
 import { Drafts } from "./drafts.js";
-import { addStyle, button, download, make } from "./element.js";
+import { addStyle, button, download, make, write } from "./element.js";
 import { hunt } from "./hunt.js";
 import { forMaelstrom } from "./maelstrom.js";
 import { typing } from "./typing.js";
@@ -77,7 +77,7 @@ export class Editor {
     this.verdict = say(words.running); // what the run has said of its code so far
     this.said = make("p", "said quiet");
     this.said.setAttribute("role", "status");
-    this.yours = button("other", () => this.bringBack(), say(words.yours));
+    this.yours = action("other", words.yours, () => this.bringBack());
     this.yours.hidden = true;
     const code = make("div", "code");
     // A root of its own: there the editor may have its styles, whatever the page's policy.
@@ -95,7 +95,7 @@ export class Editor {
           },
         }),
         typing,
-        EditorView.contentAttributes.of({ "aria-label": say(words.label) }),
+        EditorView.contentAttributes.of(() => ({ "aria-label": say(words.label) })),
         EditorView.updateListener.of((update) => {
           if (!update.docChanged) return;
           if (!this.showing) this.keep(update.startState.doc.toString());
@@ -104,11 +104,11 @@ export class Editor {
       ],
     });
     const actions = [
-      button("run", () => this.run(), say(words.run)),
-      button("", () => this.choose(), say(words.open)),
-      button("", () => save("node.js", this.source), say(words.save)),
-      button("", () => save("maelstrom-node.js", forMaelstrom(this.source)), say(words.maelstrom)),
-      button("", () => this.hand(), say(words.hand)),
+      action("run", words.run, () => this.run()),
+      action("", words.open, () => this.choose()),
+      action("", words.save, () => save("node.js", this.source)),
+      action("", words.maelstrom, () => save("maelstrom-node.js", forMaelstrom(this.source))),
+      action("", words.hand, () => this.hand()),
     ];
     place.replaceChildren(make("div", "actions", ...actions, this.yours), this.said, code);
     this.ask();
@@ -169,7 +169,8 @@ export class Editor {
   }
 
   /** @param {any} opened */
-  opened({ lab, notices }) {
+  opened({ lab, about, notices }) {
+    if (!about.file?.endsWith(".js")) return; // a lab without code: what stands here waits for the way back
     const wrong = (notices ?? []).map(say).find(lineIn);
     if (wrong) {
       this.runs = ""; // the nodes have some other code
@@ -266,6 +267,13 @@ export class Editor {
     });
     input.click();
   }
+}
+
+/** A button that stays, and so follows the page's language. @param {string} look @param {import("./draw/frames.js").Text} text @param {() => unknown} act */
+function action(look, text, act) {
+  const made = button(look, act, say(text));
+  watchTheme(() => write(made, say(text)));
+  return made;
 }
 
 /** @param {string} name @param {string} text */

@@ -166,3 +166,28 @@ func TestTyping(t *testing.T) {
 		t.Errorf("axe-core finds:\n%s", found)
 	}
 }
+
+// TestEditorFollowsThePage: it speaks the page's language, and asks nothing of a lab that has no code.
+func TestEditorFollowsThePage(t *testing.T) {
+	t.Parallel()
+	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#own/echo")
+	tab.Wait(`document.querySelector("#tab-code")`)
+	tab.Click("#tab-code")
+	paste(tab, "// mine")
+	tab.Click(`#head button[lang="zh"]`)
+	tab.Wait(`document.documentElement.lang === "zh"`)
+	if got := tab.Script(`document.querySelector("#editor .run").textContent`); got != "运行" {
+		t.Errorf("in Chinese the button says %q", got)
+	}
+
+	choose(tab, "gossip/rumor")
+	opened(tab, "gossip/rumor")
+	live.Attach(t, tab).Finish()
+	if got := tab.Script(`document.querySelector("#notices").textContent`); got != "" {
+		t.Errorf("the next lab begins with %q", got)
+	}
+	choose(tab, "own/echo")
+	opened(tab, "own/echo")
+	tab.Click("#tab-code")
+	tab.Wait(`document.querySelector("#editor .code").shadowRoot.querySelector(".cm-content").textContent === "// mine"`)
+}
