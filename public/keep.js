@@ -27,7 +27,7 @@ export function keepIfWatched() {
  */
 function tell(worker, more = []) {
   if (!worker) return;
-  // The first is loaded by the engine's worker, so that the page's own list lacks it, the others when they are asked for.
+  // What the page's own list may lack: the engine's worker loads wasm_exec.js, and the others come only when they are needed.
   const support = ["wasm_exec.js", "catalogue.cbor", "sequence.js", "pictures.js", "beside.js", "given.js"].map((name) => new URL(name, import.meta.url).href);
   new PerformanceObserver((list) => {
     const asked = list.getEntries().map((entry) => entry.name.split("#")[0]);

@@ -65,13 +65,12 @@ export function ordered({ boxes, lines }) {
 }
 
 /**
- * Sorts by a key; what has none comes last: a box that nothing leads to, or that stands for others.
+ * Sorts by a key; what has NaN comes last: a box that nothing leads to, or that stands for others.
  * @template T @param {T[]} list @param {(one: T) => number} key
  */
 function sortBy(list, key) {
-  const keys = new Map(list.map((one) => [one, key(one)]));
   /** @param {T} one */
-  const of = (one) => keys.get(one) || (keys.get(one) === 0 ? 0 : 1e9);
+  const of = (one) => (Number.isNaN(key(one)) ? 1e9 : key(one));
   list.sort((a, b) => of(a) - of(b));
 }
 

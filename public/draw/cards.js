@@ -7,7 +7,7 @@ import { cardsPlan } from "./cardplan.js";
 import { messageOf } from "./cells.js";
 import { laneOf, lanesOnScreen } from "./laneplan.js";
 import { DOWN, PAUSED, STATE_MASK } from "./frames.js";
-import { nodeName, roleOf } from "./names.js";
+import { nodeName, roleOf, words } from "./names.js";
 import { bareHeightOfRow, drawRow, heightOfRow, leastGap, rowGap, shareHeight, sizesAt, widthOfRow } from "./rows.js";
 import { describeRow } from "./rowwords.js";
 import { drawNode } from "./shapes.js";
@@ -30,19 +30,17 @@ import { say } from "./theme.js";
  * @property {{h: number, bare: number, cells: number[]}} board cells: their widths, by column
  */
 
-const words = { down: { en: "crashed", zh: "已崩溃" }, paused: { en: "paused", zh: "已暂停" } };
-
 const pad = 8; // within a card, in pixels at scale 1
 const title = 24;
 const beforeName = 17; // the node's shape
 
-/** What draws boards, fetched when the first one comes: few labs have any. null: it could not be fetched. @type {typeof import("./board.js") | null | undefined} */
-let art;
+/** Fetched when the first board comes: few labs have any. null: it could not be fetched. @type {typeof import("./board.js") | null | undefined} */
+let boardScript;
 
 export class Cards {
-  /** @param {() => void} [onart] boards can be drawn now: measure and draw anew */
-  constructor(onart = () => {}) {
-    this.onart = onart;
+  /** @param {() => void} [onboards] boards can be drawn now: measure and draw anew */
+  constructor(onboards = () => {}) {
+    this.onboards = onboards;
     this.fetching = false;
     /** @type {Row[][]} by node; empty when this run has no cards */
     this.rows = [];
@@ -72,14 +70,14 @@ export class Cards {
     return this.fetching && this.boards.some(Boolean);
   }
 
-  async #fetchArt() {
+  async #fetchBoards() {
     this.fetching = true;
-    art = await import("./board.js").catch((e) => {
+    boardScript = await import("./board.js").catch((e) => {
       console.error(e);
       return null; // the cards' rows do without
     });
     this.fetching = false;
-    this.onart();
+    this.onboards();
   }
 
   /** Language, theme or size of letters have changed. */
@@ -102,7 +100,7 @@ export class Cards {
       this.boards[node] = board && { boxes: board.boxes ?? [], lines: board.lines ?? [] }; // an empty list comes as null
       this.changed.add(node);
     }
-    if (art === undefined && !this.fetching && changed.some(({ board }) => board)) this.#fetchArt();
+    if (boardScript === undefined && !this.fetching && changed.some(({ board }) => board)) this.#fetchBoards();
     return this.#measure(scene, theme, all ? [...this.rows.keys()] : changed.map(({ node }) => node));
   }
 
@@ -132,8 +130,8 @@ export class Cards {
         form.whole = Math.max(form.whole, whole + 2 * pad * scale);
       });
       const board = this.boards[node];
-      if (art && board) {
-        const size = art.measureBoard(c, theme, board, form.board.cells);
+      if (boardScript && board) {
+        const size = boardScript.measureBoard(c, theme, board, form.board.cells);
         inside = Math.max(inside, size.w);
         form.whole = Math.max(form.whole, size.whole + 2 * pad * scale);
         form.board.h = Math.max(form.board.h, size.h + rowGap * scale);
@@ -175,7 +173,7 @@ export class Cards {
   /** A card in words, "" for none. @param {number} node @param {import("./frames.js").Sign[]} signs */
   describe(node, signs = []) {
     const board = this.boards[node];
-    return [art && board ? art.describeBoard(board) : "", ...(this.rows[node] ?? []).map((row) => describeRow(row, signs))].filter(Boolean).join("; ");
+    return [boardScript && board ? boardScript.describeBoard(board) : "", ...(this.rows[node] ?? []).map((row) => describeRow(row, signs))].filter(Boolean).join("; ");
   }
 
   /**
@@ -227,11 +225,11 @@ export class Cards {
     const bottom = h - (pad - rowGap / 2) * s;
     let at = title * s;
     if (bits & (PAUSED | DOWN)) c.globalAlpha = bits & DOWN ? 0.5 : 0.6;
-    if (art && board) {
+    if (boardScript && board) {
       // It gives way until each row below it has a line.
       const least = rows.reduce((sum, row) => sum + bareHeightOfRow(row, s) + leastGap * s, 0);
       const room = Math.min(form.board.h, Math.max(form.board.bare, bottom - at - least));
-      art.drawBoard(c, theme, board, form.board.cells, pad * s, at, w - 2 * pad * s, Math.min(room, bottom - at) - rowGap * s);
+      boardScript.drawBoard(c, theme, board, form.board.cells, pad * s, at, w - 2 * pad * s, Math.min(room, bottom - at) - rowGap * s);
       at += room;
     }
     useFont(c, `${sizesAt(s).font}px ${theme.font}`);

@@ -53,7 +53,7 @@ export function gutterWay(plan, a, b) {
 
 /**
  * The cards by u and v, with their sizes and the stage's.
- * @typedef {object} Chart
+ * @typedef {object} CardMap
  * @property {boolean} tall u is y
  * @property {Float32Array} u @property {Float32Array} v middles of the cards
  * @property {Float32Array} su @property {Float32Array} sv sizes
@@ -61,13 +61,13 @@ export function gutterWay(plan, a, b) {
  * @property {Gutter[]} gaps where a line of cards can be passed through, by v
  */
 
-/** @type {WeakMap<Plan, Chart>} */
+/** @type {WeakMap<Plan, CardMap>} */
 const maps = new WeakMap();
 
-/** @param {Plan} plan @returns {Chart} */
+/** @param {Plan} plan @returns {CardMap} */
 function mapOf(plan) {
   const { w, h, stageW, stageH, lines: { tall } } = /** @type {import("./cardplan.js").Cards} */ (plan.cards);
-  /** @type {Chart} */
+  /** @type {CardMap} */
   const map = tall
     ? { tall, u: plan.y, v: plan.x, su: h, sv: w, endU: stageH, endV: stageW, gaps: [] }
     : { tall, u: plan.x, v: plan.y, su: w, sv: h, endU: stageW, endV: stageH, gaps: [] };
@@ -77,7 +77,7 @@ function mapOf(plan) {
   return map;
 }
 
-/** The space between a card's line and the next one. @param {Chart} map @param {number} i @param {number} side 1 or -1 @returns {Gutter} */
+/** The space between a card's line and the next one. @param {CardMap} map @param {number} i @param {number} side 1 or -1 @returns {Gutter} */
 function gutterBeside({ u, su, endU }, i, side) {
   let room = side > 0 ? endU - u[i] - su[i] / 2 : u[i] - su[i] / 2;
   for (let j = 0; j < u.length; j++) {
@@ -88,7 +88,7 @@ function gutterBeside({ u, su, endU }, i, side) {
   return { middle: u[i] + (side * (su[i] + room)) / 2, room };
 }
 
-/** The space between a card and the next one of its line. @param {Chart} map @param {number} i @param {number} side 1 or -1 @returns {Gutter} */
+/** The space between a card and the next one of its line. @param {CardMap} map @param {number} i @param {number} side 1 or -1 @returns {Gutter} */
 function gapBeside({ u, v, su, sv, endV }, i, side) {
   let room = side > 0 ? endV - v[i] - sv[i] / 2 : v[i] - sv[i] / 2;
   for (let j = 0; j < v.length; j++) {
@@ -99,7 +99,7 @@ function gapBeside({ u, v, su, sv, endV }, i, side) {
   return { middle: v[i] + (side * (sv[i] + room)) / 2, room };
 }
 
-/** Whether a path of pieces along u and v is clear of cards, but at its ends, and stays on the stage. @param {Chart} map @param {Spot[]} path @param {number} a @param {number} b @param {number} clear @param {number} edge */
+/** Whether a path of pieces along u and v is clear of cards, but at its ends, and stays on the stage. @param {CardMap} map @param {Spot[]} path @param {number} a @param {number} b @param {number} clear @param {number} edge */
 function isFree({ u, v, su, sv, endU, endV }, path, a, b, clear, edge) {
   for (let k = 1; k < path.length; k++) {
     const [p, q] = [path[k - 1], path[k]];

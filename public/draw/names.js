@@ -7,7 +7,7 @@ import { language, say } from "./theme.js";
 /** @typedef {import("./frames.js").Picture} Picture */
 /** @typedef {import("./sequence.js").Frame} Sequence */
 
-const words = {
+export const words = {
   down: { en: "crashed", zh: "已崩溃" },
   paused: { en: "paused", zh: "已暂停" },
   message: { en: "message", zh: "消息" },

@@ -20,15 +20,13 @@ const lensBelow = 11; // with nodes closer than this the magnifier opens
 export function drawOverlay(c, view) {
   const { selection, theme, plan, picture, hand, scene } = view;
   const { node, second, packet } = selection;
-  if (node >= 0 && second >= 0) {
-    drawPair(c, view, node, second);
-  }
   if (node >= 0) {
+    if (second >= 0) drawPair(c, view, node, second);
     if (selection.way && !plan.cards) drawWay(c, view, selection.way.split(" ").map(Number));
     else drawNeighbours(c, view, node);
     drawCutsOf(c, view, node);
+    halo(c, view, node, 2.5 * theme.scale, theme.accent, []);
   }
-  if (node >= 0) halo(c, view, node, 2.5 * theme.scale, theme.accent, []);
   if (second >= 0) halo(c, view, second, 2 * theme.scale, theme.accent, [4, 3]);
   if (hand.focus >= 0 && hand.focus !== node) halo(c, view, hand.focus, 1.5 * theme.scale, theme.ink, []);
   if (packet > 0) {

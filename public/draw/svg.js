@@ -92,9 +92,6 @@ export class SvgContext {
   beginPath() {
     this.path = "";
   }
-  closePath() {
-    this.path += "Z";
-  }
   /** @param {number} x @param {number} y */
   moveTo(x, y) {
     this.path += `M${this.#at(x, y)}`;
