@@ -1,5 +1,5 @@
 // The legend of an embedded run: what the shapes and colours on the stage mean.
-// Its elements are those of the full page (viewLegend in ui/view.go), so that the
+// Its elements are those of the full page (viewLegend in ui/view_legend.go), so that the
 // same style sheet dresses them.
 
 import { say } from "./draw/theme.js";

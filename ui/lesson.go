@@ -98,3 +98,16 @@ func plainText(n *Node) string {
 	}
 	return text
 }
+
+// fetchLesson asks for the lesson's text when it is to be seen and not there.
+func fetchLesson(m Model) (Model, []Effect) {
+	wanted := string(m.Lang) + "/" + strings.ReplaceAll(m.Opened.Lab, "/", "-")
+	if m.Given {
+		wanted = string(m.Lang)
+	}
+	if m.Panel != Lesson || m.Opened.Lab == "" || m.LessonFor == wanted {
+		return m, nil
+	}
+	m.LessonFor, m.Lesson, m.LessonBad = wanted, "", false
+	return m, []Effect{FetchLesson{wanted}}
+}

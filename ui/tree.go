@@ -196,3 +196,11 @@ func (n *Node) attr(name string) (string, bool) {
 	}
 	return "", false
 }
+
+// optional is an element for a text that may be missing.
+func optional(name, text string) *Node {
+	if text == "" {
+		return nil
+	}
+	return el(name, text)
+}

@@ -1,8 +1,6 @@
 package ui
 
-import (
-	"strconv"
-)
+import "strconv"
 
 // viewTransport is the bar of time below the stage.
 func viewTransport(m *Model) []*Node {

@@ -1,0 +1,165 @@
+package ui
+
+import "grapevine/wasm/api"
+
+// updateFrame takes in what the engine says.
+func updateFrame(m Model, frame Msg) (Model, []Effect) {
+	switch frame := frame.(type) {
+	case api.Hello:
+		again, open := m.Labs != nil, m.lab()
+		m.Labs = frame.Labs
+		m.describe(open)
+		if again { // with the presets of all
+			return m, nil
+		}
+		return m, []Effect{After{narrateMillis, Narrate{}}}
+	case api.Opened:
+		return opened(m, frame)
+	case api.Status:
+		if m.Opening {
+			return m, nil // of the run before
+		}
+		wasFinished, before := m.Status.Finished, m.moment()
+		if m.Scrubbing {
+			frame.End = m.Status.End // the timeline keeps its scale under the hand
+		}
+		m.passed(frame.Link)
+		m.Status = frame
+		switch moment := m.moment(); {
+		case frame.Finished && !wasFinished, wasFinished && !frame.Finished && moment == nil:
+			m.Narration = m.standing()
+		case moment != nil && moment != before:
+			m.Narration = m.say(moment.Text)
+		}
+		if m.Scrubbing && !m.Waiting && !frame.Seeking {
+			m.Scrubbing = false
+		}
+		var effects []Effect
+		if m.GoesOn && !frame.Finished {
+			m.GoesOn, m.Status.Playing = false, true
+			effects = append(effects, command(api.Command{Verb: api.Play}))
+		}
+		if m.Reselect {
+			m.Reselect = false
+			effects = append(effects, m.selection())
+		}
+		if frame.Link != "" && frame.Link != m.Address && frame.Link != plainLink(m.Address) {
+			m.Address = frame.Link
+			// The engine speaks of another run than the address: something was done.
+			effects = append(effects, PushURL{frame.Link})
+		}
+		return m, effects
+	case api.Moments:
+		if !m.Opening {
+			m.Moments = frame.Moments
+		}
+	case api.Inspection:
+		// One that was on its way when something else was picked tells of that no
+		// more: the crash of the last node would make this one look crashed.
+		if frame.Node == nil || frame.Node.Node == m.Node {
+			m.NodeView = frame.Node
+		}
+		if frame.Packet == nil || frame.Packet.Packet == m.Packet {
+			m.PacketView = frame.Packet
+		}
+		if frame.Message == nil || frame.Message.Number == m.Message {
+			was := m.way()
+			if m.Story = frame.Message; m.way() != was {
+				return m, []Effect{m.selection()}
+			}
+		}
+	case api.Answer:
+		if frame.Question == m.Question {
+			m.Answer = &frame
+		}
+	case api.Odds:
+		if m.Odds != nil {
+			m.Odds = &frame
+		}
+	case api.Hunt:
+		if m.Hunt.Check == frame.Check {
+			m.Hunt = frame
+		}
+	case api.Compared:
+		if m.Compared != nil {
+			m.Compared = &frame
+		}
+	case api.File:
+		return m, []Effect{SaveFile{frame}}
+	case api.Problem:
+		if m.Odds != nil && len(m.Odds.Chances) == 0 {
+			m.Odds = nil
+		}
+		if m.Compared != nil && !m.Compared.Over {
+			m.Compared = nil
+		}
+		if m.Answer == nil {
+			m.forgetWhy()
+		}
+		m.Notices = append(m.Notices[:len(m.Notices):len(m.Notices)], frame.Text)
+		m.Opening, m.GoesOn = false, false
+	}
+	return m, nil
+}
+
+// opened takes in a new run: what belonged to the old one goes.
+func opened(m Model, frame api.Opened) (Model, []Effect) {
+	var effects []Effect
+	if frame.Lab != m.Opened.Lab {
+		m.Welcome = m.Welcome && m.Opened.Lab == ""
+		if m.Opened.Lab != "" && !m.Given {
+			m.Answers = ""
+		}
+		m.SpeedChosen = false
+		m.Status.Link, m.Before, m.Latest, m.Compared, m.Both = "", "", "", nil, false
+		m.Node, m.Second, m.Message = -1, -1, -1
+		m.NodeText, m.Filling = "", ""
+		m.Hidden = 0
+	}
+	if m.Node >= frame.Nodes {
+		m.Node = -1
+	}
+	if m.Second >= frame.Nodes {
+		m.Second = -1
+	}
+	m.Packet, m.Story, m.Odds, m.Hunt = 0, nil, nil, api.Hunt{}
+	m.forgetWhy()
+	m.NodeView, m.PacketView, m.Mark, m.Pairing = nil, nil, span{}, false
+	m.passed(frame.Link)
+	m.Status = api.Status{Playing: true, Speed: frame.StartSpeed, End: frame.EndMicros, Link: frame.Link, Script: frame.Run.Script}
+	m.Scrubbing, m.Waiting, m.GoesOn = false, false, false
+	m.Moments = nil
+	m.describe(frame.About)
+	m.Opened = frame
+	m.Opening = false
+	if m.Panel == Code && !m.hasCode() {
+		m.Panel = Folded
+	}
+	m.Watched, m.Until = window{}, 0 // the engine begins anew
+	m.Notices = append(m.Notices[:len(m.Notices):len(m.Notices)], frame.Notices...)
+	m.Drafts = stillWrong(m)
+	if frame.Link != plainLink(m.Address) {
+		m.Address = frame.Link
+		if m.Push {
+			effects = append(effects, PushURL{frame.Link})
+		} else {
+			effects = append(effects, ReplaceURL{frame.Link})
+		}
+	}
+	m.Push = false
+	if m.SpeedChosen && m.SpeedKept != frame.StartSpeed {
+		m.Status.Speed = m.SpeedKept
+		effects = append(effects, command(api.Command{Verb: api.Speed, Speed: m.SpeedKept}))
+	}
+	if m.Node >= 0 {
+		// The engine and the stage begin anew, without a selection.
+		m.Reselect = true
+		effects = append(effects, command(api.Command{Verb: api.Inspect, Node: m.Node}))
+	}
+	if m.Message >= 0 {
+		m.Reselect = true
+		effects = append(effects, command(api.Command{Verb: api.Trace, Message: m.Message}))
+	}
+	m, more := fetchLesson(m)
+	return m, append(effects, more...)
+}
