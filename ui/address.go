@@ -144,7 +144,7 @@ func reopen(m Model) (Model, []Effect) {
 	if text, typed := m.Drafts[seedName]; typed {
 		run.Seed, _ = strconv.ParseUint(strings.TrimSpace(text), 10, 64)
 	}
-	return open(m, run, true)
+	return open(m, run)
 }
 
 // run is the run with everything done so far.
@@ -155,8 +155,9 @@ func (m *Model) run() api.Run {
 	return m.Opened.Run
 }
 
-func open(m Model, run api.Run, push bool) (Model, []Effect) {
-	m.Opening, m.Push = true, push
+// open opens a run that the visitor has made: it becomes an entry in the history.
+func open(m Model, run api.Run) (Model, []Effect) {
+	m.Opening, m.Push = true, true
 	m.Notices = nil
 	return m, m.start(run, 0, true)
 }

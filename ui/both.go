@@ -75,7 +75,7 @@ func askAnswer(m *Model) *Node {
 	if link == "" || m.Both {
 		return nil
 	}
-	return el("button.number.answer", Attr{"type", "button"}, on("click", ToggleBoth{Answer: true}), m.say(wShowAnswer))
+	return button("number.answer", ToggleBoth{Answer: true}, m.say(wShowAnswer))
 }
 
 // beside tells JavaScript when another run is to be shown beside this one, or none.

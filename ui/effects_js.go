@@ -12,10 +12,7 @@ import (
 func (p *page) do(e Effect) {
 	switch e := e.(type) {
 	case Send:
-		message := api.MarshalCommand(e.Command)
-		bytes := js.Global().Get("Uint8Array").New(len(message))
-		js.CopyBytesToJS(bytes, message)
-		p.glue.Call("post", bytes)
+		p.glue.Call("post", toArray(api.MarshalCommand(e.Command)))
 	case PushURL:
 		method := "pushState"
 		if !js.Global().Get("parent").Equal(js.Global().Get("window")) {
@@ -66,6 +63,19 @@ func (p *page) do(e Effect) {
 			el.Call("focus")
 		}
 	}
+}
+
+// toArray copies bytes into a Uint8Array, and fromArray out of one.
+func toArray(bytes []byte) js.Value {
+	array := js.Global().Get("Uint8Array").New(len(bytes))
+	js.CopyBytesToJS(array, bytes)
+	return array
+}
+
+func fromArray(array js.Value) []byte {
+	bytes := make([]byte, array.Length())
+	js.CopyBytesToGo(bytes, array)
+	return bytes
 }
 
 // history calls the browser's own: the dom package's has no body yet.

@@ -12,10 +12,7 @@ func (p *page) chooseFile() {
 				if !ok {
 					return // it was taken away meanwhile
 				}
-				array := js.Global().Get("Uint8Array").New(buffer)
-				bytes := make([]byte, array.Length())
-				js.CopyBytesToGo(bytes, array)
-				p.send(FileRead{bytes})
+				p.send(FileRead{fromArray(js.Global().Get("Uint8Array").New(buffer))})
 			})
 		}
 	})
@@ -24,10 +21,8 @@ func (p *page) chooseFile() {
 
 // saveFile puts a file among the visitor's downloads.
 func saveFile(name string, bytes []byte) {
-	array := js.Global().Get("Uint8Array").New(len(bytes))
-	js.CopyBytesToJS(array, bytes)
 	url := js.Global().Get("URL")
-	address := url.Call("createObjectURL", js.Global().Get("Blob").New([]any{array}))
+	address := url.Call("createObjectURL", js.Global().Get("Blob").New([]any{toArray(bytes)}))
 	link := js.Global().Get("document").Call("createElement", "a")
 	link.Set("href", address)
 	link.Set("download", name)

@@ -43,7 +43,7 @@ func updateForm(m Model, msg Msg) (Model, []Effect) {
 		return reopen(m)
 	case Defaults:
 		m.Drafts, m.Changed = nil, nil
-		return open(m, api.Run{Lab: m.Opened.Lab, Seed: m.Opened.Run.Seed}, true)
+		return open(m, api.Run{Lab: m.Opened.Lab, Seed: m.Opened.Run.Seed})
 	}
 	return m, nil
 }

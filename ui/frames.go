@@ -1,6 +1,10 @@
 package ui
 
-import "grapevine/wasm/api"
+import (
+	"slices"
+
+	"grapevine/wasm/api"
+)
 
 // updateFrame takes in what the engine says.
 func updateFrame(m Model, frame Msg) (Model, []Effect) {
@@ -96,7 +100,7 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Answer == nil {
 			m.forgetWhy()
 		}
-		m.Notices = append(m.Notices[:len(m.Notices):len(m.Notices)], frame.Text)
+		m.Notices = append(slices.Clip(m.Notices), frame.Text)
 		m.Opening, m.GoesOn = false, false
 	}
 	return m, nil
@@ -136,7 +140,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 		m.Panel = Folded
 	}
 	m.Watched, m.Until = window{}, 0 // the engine begins anew
-	m.Notices = append(m.Notices[:len(m.Notices):len(m.Notices)], frame.Notices...)
+	m.Notices = append(slices.Clip(m.Notices), frame.Notices...)
 	m.Drafts = stillWrong(m)
 	if frame.Link != plainLink(m.Address) {
 		m.Address = frame.Link

@@ -16,7 +16,7 @@ func viewLesson(m *Model) []*Node {
 			claim = m.say(lab.Claim)
 		}
 		return []*Node{optional("p", claim), el("p.quiet", m.say(wLessonNone)),
-			el("button", Attr{"type", "button"}, on("click", RetryLesson{}), m.say(wTryAgain))}
+			button("", RetryLesson{}, m.say(wTryAgain))}
 	case m.Lesson == "":
 		return []*Node{el("p.quiet", m.say(wLessonWaits))}
 	}

@@ -72,9 +72,7 @@ func Main() {
 		return nil
 	}))
 	p.glue.Set("onframe", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		message := make([]byte, args[0].Length())
-		js.CopyBytesToGo(message, args[0])
-		frame, err := api.UnmarshalFrame(message)
+		frame, err := api.UnmarshalFrame(fromArray(args[0]))
 		if err != nil {
 			js.Global().Get("console").Call("error", err.Error())
 			return nil

@@ -102,15 +102,15 @@ func (m *Model) askOne(question *Node, number, of, chosen int) (isRight bool) {
 	for i, choice := range choices.Children {
 		c := Choose{number, of, i + 1, choice.Key == "right", plainText(question.Children[0]), plainText(choice), guess}
 		choice.Key = ""
-		button := el("button", Attr{"type", "button"}, truth("aria-pressed", c.Choice == chosen),
-			when(m.Marks == Graded && chosen > 0, Attr{"aria-disabled", "true"}), on("click", c), el("span", choice.Children))
+		b := button("", c, truth("aria-pressed", c.Choice == chosen),
+			when(m.Marks == Graded && chosen > 0, Attr{"aria-disabled", "true"}), el("span", choice.Children))
 		if c.Choice == chosen {
 			isRight = c.Right
 		}
 		if !guess && (c.Choice == chosen || m.Marks == Graded && chosen > 0 && c.Right) {
-			button.add(el("strong", m.say(verdict(c.Right))))
+			b.add(el("strong", m.say(verdict(c.Right))))
 		}
-		choice.Children = []*Node{button}
+		choice.Children = []*Node{b}
 	}
 	if chosen == 0 {
 		why.Children = nil

@@ -64,7 +64,7 @@ func (m *Model) runTitle() string {
 // embedCode is the custom element. The link inside it stays where the script, or
 // the element itself, is taken away; else the lab stands in its place.
 func (m *Model) embedCode(run api.Run) string {
-	attrs := []string{`lab="` + run.Lab + `"`, `seed="` + strconv.FormatUint(run.Seed, 10) + `"`}
+	attrs := []string{`lab="` + run.Lab + `"`, `seed="` + formatSeed(run.Seed) + `"`}
 	if run.Version > 1 {
 		attrs = append(attrs, `version="`+strconv.Itoa(run.Version)+`"`)
 	}
@@ -92,7 +92,7 @@ func (m *Model) commandLine(run api.Run) string {
 	if len(run.Params) > 0 {
 		line += " " + settings(run.Params)
 	}
-	line += " -seed " + strconv.FormatUint(run.Seed, 10)
+	line += " -seed " + formatSeed(run.Seed)
 	if run.Scripted {
 		line = "./build.sh run -link " + quoted(run.Link())
 	}
@@ -138,18 +138,18 @@ var saves = []struct {
 // saveAs has a file made of the run.
 func saveAs(m Model, what string) (Model, []Effect) {
 	m.NotSaved = ""
+	picture := []Effect{SavePicture{what, strings.ReplaceAll(m.Opened.Lab, "/", "-")}}
 	if what == saveSequence {
-		return m, []Effect{SavePicture{what, strings.ReplaceAll(m.Opened.Lab, "/", "-")}}
+		return m, picture
 	}
 	for _, s := range saves {
 		if s.what == what && s.picture {
 			m.Saving = what
-			effects := []Effect{SavePicture{what, strings.ReplaceAll(m.Opened.Lab, "/", "-")}}
 			if what == "webm" && !m.Status.Playing {
 				m, play := updateTransport(m, TogglePlay{}) // nothing would move in it
-				return m, append(play, effects...)
+				return m, append(play, picture...)
 			}
-			return m, effects
+			return m, picture
 		}
 	}
 	return m, []Effect{command(api.Command{Verb: api.Save, Do: what})}

@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 )
@@ -119,29 +118,6 @@ func on(event string, m Msg) Part {
 }
 
 func onValue(event string, message func(Event) Msg) Part { return Handler{event, message} }
-
-// oneStop makes a long list one stop for the Tab key, at its first control; from there
-// the arrow keys go through the others (public/gestures.js). A group that has opened in
-// it keeps its own stops.
-func oneStop(list *Node) *Node {
-	index := "0"
-	var walk func(*Node)
-	walk = func(n *Node) {
-		if role, _ := n.attr("role"); role == "group" {
-			return
-		}
-		if n.Tag == "button" || slices.ContainsFunc(n.On, func(h Handler) bool { return h.Type == "focusin" }) {
-			n.add(Attr{"tabindex", index}, Attr{"data-arrows", ""})
-			index = "-1"
-		}
-		for _, child := range n.Children {
-			walk(child)
-		}
-	}
-	walk(list)
-	list.add(Attr{"class", "one-stop"})
-	return list
-}
 
 // lazy postpones a part that depends on nothing but same, which must be
 // comparable.

@@ -88,7 +88,7 @@ func update(m Model, msg Msg) (Model, []Effect) {
 		m.Find = msg.Text
 	case Tried:
 		if msg.Panel != Folded && msg.Panel != m.Panel {
-			return Update(m, ShowPanel(msg))
+			return update(m, ShowPanel(msg))
 		}
 	case Chosen:
 		// On a phone the sheet would lie where the picture is.

@@ -35,27 +35,27 @@ func Regions() []Region {
 // viewSkip is for keyboards: past the labs and parameters, straight to time. A
 // button, because a link to a fragment would be a run's address.
 func viewSkip(m *Model) []*Node {
-	return []*Node{el("button", Attr{"type", "button"}, on("click", Skip{}), m.say(wSkip))}
+	return []*Node{button("", Skip{}, m.say(wSkip))}
 }
 
 func viewHead(m *Model) []*Node {
-	other, otherLang := Chinese, "zh"
+	other := Chinese
 	if m.Lang == Chinese {
-		other, otherLang = English, "en"
+		other = English
 	}
 	present := wPresent
 	if m.Present {
 		present = wPresentEnd
 	}
 	return []*Node{
-		el("button.plain.desktop", Attr{"id", "fold-left"}, Attr{"type", "button"}, truth("aria-expanded", !m.LeftFolded), Attr{"aria-controls", "left"},
-			attr("aria-label", m.say(wFoldLeft)), attr("title", m.say(wFoldLeft)), on("click", FoldLeft{}), icon("menu")),
+		button("plain.desktop", FoldLeft{}, Attr{"id", "fold-left"}, truth("aria-expanded", !m.LeftFolded), Attr{"aria-controls", "left"},
+			attr("aria-label", m.say(wFoldLeft)), attr("title", m.say(wFoldLeft)), icon("menu")),
 		el("h1", m.say(wName)),
 		viewTitle(m),
-		el("button.plain.desktop", Attr{"id", "present"}, Attr{"type", "button"}, truth("aria-pressed", m.Present), on("click", Presented{}), m.say(present)),
-		el("button.plain", Attr{"type", "button"}, attr("lang", otherLang), on("click", SetLang{other}), m.say(wOtherLang)),
+		button("plain.desktop", Presented{}, Attr{"id", "present"}, truth("aria-pressed", m.Present), m.say(present)),
+		button("plain", SetLang{other}, attr("lang", string(other)), m.say(wOtherLang)),
 		viewTheme(m),
-		el("button.plain", Attr{"id", "help-open"}, Attr{"type", "button"}, truth("aria-expanded", m.Help), attr("aria-label", m.say(wHelp)), attr("title", m.say(wHelp)), on("click", AskHelp{}), "?"),
+		button("plain", AskHelp{}, Attr{"id", "help-open"}, truth("aria-expanded", m.Help), attr("aria-label", m.say(wHelp)), attr("title", m.say(wHelp)), "?"),
 	}
 }
 
@@ -106,14 +106,11 @@ func viewNotices(m *Model) []*Node {
 	}
 	const maxNotices = 4
 	texts := el("div.texts")
-	for i, t := range m.Notices {
-		if i == maxNotices {
-			break
-		}
+	for _, t := range m.Notices[:min(len(m.Notices), maxNotices)] {
 		texts.add(el("p", m.say(t)))
 	}
 	return []*Node{el("div.notice", texts,
-		el("button.plain", Attr{"type", "button"}, attr("aria-label", m.say(wDismiss)), on("click", Dismiss{}), icon("close")))}
+		button("plain", Dismiss{}, attr("aria-label", m.say(wDismiss)), icon("close")))}
 }
 
 func viewHelp(m *Model) []*Node {
@@ -130,8 +127,5 @@ func viewHelp(m *Model) []*Node {
 	return []*Node{el("div.dialog", Attr{"role", "dialog"}, Attr{"aria-labelledby", "help-title"},
 		el("h2", Attr{"id", "help-title"}, m.say(wHelpTitle)),
 		el("p", m.say(wHelpStage)), el("h3", m.say(wKeys)), keys,
-		el("button", Attr{"id", "help-close"}, Attr{"type", "button"}, on("click", AskHelp{}), m.say(wClose)))}
+		button("", AskHelp{}, Attr{"id", "help-close"}, m.say(wClose)))}
 }
-
-// icon is a small drawing made by the style sheet, of no meaning by itself.
-func icon(name string) *Node { return el("i.icon."+name, Attr{"aria-hidden", "true"}) }

@@ -21,26 +21,7 @@ func viewCaption(m *Model) []*Node {
 	case m.Status.Seeking:
 		return []*Node{el("p", el("strong", m.say(wSeeking, formatMicros(m.now()))), " ", m.say(wSeekingHow))}
 	case m.Status.Finished:
-		how, next := m.ending()
-		found, broken := m.verdict()
-		switch {
-		case m.Welcome:
-			return []*Node{el("p", el("strong", linked(m.Lang, found)), beginnings(m))}
-		case found == "" || m.Status.CutOff && broken == nil:
-			return []*Node{el("p", el("strong", m.say(how, formatMicros(m.Status.Now))), " ", m.say(next))}
-		case broken != nil:
-			if remedy := m.remedy(); remedy != nil {
-				return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", askWhyFailed(m), " ", m.say(wWith), " ", remedy, m.say(wWouldHold, m.say(*broken)), " ", askOdds(m), " ", askAnswer(m))}
-			}
-			return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", askWhyFailed(m), " ", m.say(wBroken, m.say(*broken)), " ", askOdds(m), " ", askAnswer(m))}
-		}
-		if m.Present && m.canShowBoth() { // which has no panels
-			return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", el("button.number", Attr{"type", "button"}, on("click", ToggleBoth{}), m.say(map[bool]api.Text{true: wShowOne, false: wShowBoth}[m.Both])))}
-		}
-		if m.Before != "" {
-			return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", el("button.number", Attr{"type", "button"}, on("click", AskCompare{}), m.say(wCompare)))}
-		}
-		return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", m.say(next))}
+		return []*Node{viewVerdict(m)}
 	}
 	if moment := m.moment(); moment != nil {
 		return []*Node{el("p", el("strong", linked(m.Lang, m.say(moment.Text))))}
@@ -51,9 +32,36 @@ func viewCaption(m *Model) []*Node {
 	return []*Node{el("p", m.say(lab.Claim))}
 }
 
-// askOdds is the question that a failed check leaves.
-func askOdds(m *Model) *Node {
-	return el("button.number", Attr{"type", "button"}, on("click", AskOdds{}), m.say(wOdds))
+// viewVerdict is what a finished run has shown, and where to go from there.
+func viewVerdict(m *Model) *Node {
+	how, next := m.ending()
+	found, broken := m.verdict()
+	line := el("p", el("strong", linked(m.Lang, found)))
+	switch {
+	case m.Welcome:
+		line.add(beginnings(m))
+	case found == "" || m.Status.CutOff && broken == nil:
+		return el("p", el("strong", m.say(how, formatMicros(m.Status.Now))), " ", m.say(next))
+	case broken != nil:
+		line.add(" ", askWhyFailed(m), " ")
+		if remedy := m.remedy(); remedy != nil {
+			line.add(m.say(wWith), " ", remedy, m.say(wWouldHold, m.say(*broken)))
+		} else {
+			line.add(m.say(wBroken, m.say(*broken)))
+		}
+		line.add(" ", button("number", AskOdds{}, m.say(wOdds)), " ", askAnswer(m))
+	case m.Present && m.canShowBoth(): // a presentation has no panels to compare in
+		label := wShowBoth
+		if m.Both {
+			label = wShowOne
+		}
+		line.add(" ", button("number", ToggleBoth{}, m.say(label)))
+	case m.Before != "":
+		line.add(" ", button("number", AskCompare{}, m.say(wCompare)))
+	default:
+		line.add(" ", m.say(next))
+	}
+	return line
 }
 
 // beginnings are for who has not chosen a lab yet.

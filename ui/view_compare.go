@@ -16,10 +16,10 @@ func viewCompared(m *Model) *Node {
 	c := m.Compared
 	doings := el("p.actions", Attr{"key", "do"})
 	if c == nil {
-		doings.add(el("button", Attr{"type", "button"}, on("click", AskCompare{}), m.say(wCompare)))
+		doings.add(button("", AskCompare{}, m.say(wCompare)))
 	}
 	if m.canShowBoth() {
-		doings.add(el("button", Attr{"key", "both"}, Attr{"type", "button"}, truth("aria-pressed", m.Both), on("click", ToggleBoth{}), m.say(wShowBoth)))
+		doings.add(button("", ToggleBoth{}, Attr{"key", "both"}, truth("aria-pressed", m.Both), m.say(wShowBoth)))
 	}
 	section.add(doings)
 	switch {
@@ -34,7 +34,7 @@ func viewCompared(m *Model) *Node {
 	}
 	at := parted(c)
 	section.add(
-		el("p", Attr{"key", "until"}, m.say(wAlikeUntil), " ", el("button.number", Attr{"type", "button"}, attr("title", m.say(wVisit)), on("click", Visit{at}), formatMicros(at)), m.say(wFullStop)),
+		el("p", Attr{"key", "until"}, m.say(wAlikeUntil), " ", m.instant("number", at), m.say(wFullStop)),
 		el("dl.memory", Attr{"key", "first"}, el("dt", m.say(wHere)), el("dd", m.eventText(c.Here)), el("dt", m.say(wBefore)), el("dd", m.eventText(c.There))))
 	rows := el("tbody")
 	for i, check := range c.HereChecks {
@@ -76,14 +76,10 @@ func (m *Model) eventText(e *api.EventReport) string {
 	if e == nil {
 		return m.say(wNothingMore)
 	}
-	said := m.say(e.Text)
-	if said == "" {
-		said = eventName(m.Lang, e.Kind)
-	}
 	if i := slices.IndexFunc(m.Status.Script, func(a api.Action) bool { return a.At == e.At }); i >= 0 && (e.Kind == "rule" || e.Kind == "order") {
 		return formatMicros(e.At) + " " + m.doing(m.Status.Script[i])
 	}
-	return formatMicros(e.At) + " " + e.Node + " " + said
+	return formatMicros(e.At) + " " + e.Node + " " + m.happened(e)
 }
 
 // passed remembers the run that was shown before this one, if it was of the same lab.

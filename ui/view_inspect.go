@@ -43,13 +43,8 @@ func viewNodeField(m *Model) *Node {
 				attr("placeholder", m.say(wNodeExample)), attr("value", m.NodeText), Attr{"aria-describedby", "pick-fault"},
 				when(m.NodeLost, Attr{"aria-invalid", "true"}),
 				onValue("input", func(e Event) Msg { return TypeNode{e.Value} }),
-				onValue("keydown", func(e Event) Msg {
-					if e.Key == "Enter" {
-						return PickText{}
-					}
-					return nil
-				})),
-			el("button", Attr{"type", "button"}, on("click", PickText{}), m.say(wChoose))),
+				onEnter(PickText{})),
+			button("", PickText{}, m.say(wChoose))),
 		el("p.fault", Attr{"id", "pick-fault"}, Attr{"role", "status"}, fault))
 }
 
@@ -68,9 +63,9 @@ func (m *Model) actions(target string) []*Node {
 				label += m.say(wAsks)
 			}
 			// Not disabled: a button that loses its use must not lose the focus.
-			buttons = append(buttons, el("button", attr("key", d.Form), Attr{"type", "button"},
+			buttons = append(buttons, button("", Act{d.Form}, attr("key", d.Form),
 				when(!m.makesSense(d), Attr{"aria-disabled", "true"}), when(len(d.Fields) > 0, truth("aria-expanded", m.Filling == d.Form)),
-				on("click", Act{d.Form}), label))
+				label))
 		}
 	}
 	return buttons
@@ -108,22 +103,17 @@ func viewFill(m *Model) *Node {
 		form.add(el("div.field", el("label", attr("for", id), m.say(f.Label)),
 			el("span.entry", el("input", attr("id", id), Attr{"type", "text"}, Attr{"autocomplete", "off"}, Attr{"autocapitalize", "off"}, Attr{"spellcheck", "false"}, attr("value", m.filled(f)),
 				onValue("input", func(e Event) Msg { return Fill{name, e.Value} }),
-				onValue("keydown", func(e Event) Msg {
-					if e.Key == "Enter" {
-						return ActFilled{}
-					}
-					return nil
-				})))))
+				onEnter(ActFilled{})))))
 	}
-	form.add(el("button", Attr{"type", "button"}, on("click", ActFilled{}), m.say(b.Label)))
+	form.add(button("", ActFilled{}, m.say(b.Label)))
 	return form
 }
 
 func viewNetworkActions(m *Model) *Node {
 	buttons := m.actions("network")
 	if lab := m.lab(); lab != nil && lab.File != "" {
-		buttons = append(buttons, el("button", Attr{"key", "import"}, Attr{"type", "button"}, on("click", PickFile{}), m.say(wImport, lab.File)),
-			el("button", Attr{"key", "export"}, Attr{"type", "button"}, on("click", AskFile{}), m.say(wExport, lab.File)))
+		buttons = append(buttons, button("", PickFile{}, Attr{"key", "import"}, m.say(wImport, lab.File)),
+			button("", AskFile{}, Attr{"key", "export"}, m.say(wExport, lab.File)))
 	}
 	if len(buttons) == 0 {
 		return nil
@@ -134,7 +124,7 @@ func viewNetworkActions(m *Model) *Node {
 func viewNode(m *Model) *Node {
 	section := el("section", Attr{"key", "node"},
 		el("div.heading", el("h3.name", m.nodeName(m.Node)),
-			el("button.plain", Attr{"type", "button"}, on("click", Picked{Kind: "none"}), m.say(wUnpick))))
+			m.letGo(Picked{Kind: "none"})))
 	view := m.NodeView
 	// A line from the first moment on: the buttons below must not move away
 	// from under a quick hand.
@@ -176,13 +166,13 @@ func viewPair(m *Model) *Node {
 		return nil
 	case m.Pairing:
 		return el("p.pair", Attr{"key", "pairing"}, el("strong", m.say(wPickSecond)), " ",
-			el("button", Attr{"type", "button"}, on("click", Unpair{}), m.say(wCancel)))
+			button("", Unpair{}, m.say(wCancel)))
 	case m.Second >= 0:
 		return el("div.pair", Attr{"key", "pair"},
 			el("h4", m.say(wLinkBetween, m.nodeName(m.Node), m.nodeName(m.Second))),
-			el("div.actions", links, el("button.plain", Attr{"key", "cancel"}, Attr{"type", "button"}, on("click", Unpair{}), m.say(wUnpick))))
+			el("div.actions", links, button("plain", Unpair{}, Attr{"key", "cancel"}, m.say(wUnpick))))
 	}
-	return el("p.pair", Attr{"key", "unpaired"}, el("button", Attr{"type", "button"}, on("click", PairUp{}), m.say(wPairUp)),
+	return el("p.pair", Attr{"key", "unpaired"}, button("", PairUp{}, m.say(wPairUp)),
 		" ", el("span.quiet", m.say(wPairHelp)))
 }
 
@@ -214,7 +204,7 @@ func viewEvents(m *Model, events []api.EventReport) *Node {
 		parts := []*Node{el("span.time", formatMicros(e.At)), el("span.kind", eventName(m.Lang, e.Kind)), el("span.text", m.say(e.Text))}
 		entry := el("li", attr("key", strconv.FormatUint(e.ID, 10)))
 		if id := cmp.Or(e.Packet, e.ID); id != m.Packet {
-			entry.Children = []*Node{el("button.plain", Attr{"type", "button"}, attr("title", m.say(wFollow)), on("click", Follow{id}), parts)}
+			entry.Children = []*Node{button("plain", Follow{id}, attr("title", m.say(wFollow)), parts)}
 		} else {
 			entry.Children = []*Node{el("span.line", parts)}
 		}

@@ -15,7 +15,7 @@ func viewLeft(m *Model) []*Node {
 	}
 	// Also while no lab could be opened: from here another one can.
 	head := el("div.heading", Attr{"key", "head"}, el("h2", Attr{"id", "left-title"}, m.say(wPresets)),
-		el("button.plain", Attr{"id", "all-labs"}, Attr{"type", "button"}, Attr{"aria-haspopup", "dialog"}, on("click", ShowCatalogue{}), m.say(wAllLabs)))
+		button("plain", ShowCatalogue{}, Attr{"id", "all-labs"}, Attr{"aria-haspopup", "dialog"}, m.say(wAllLabs)))
 	lab := m.lab()
 	if lab == nil {
 		return []*Node{head}
@@ -58,8 +58,8 @@ func viewParams(m *Model, lab *api.Lab) *Node {
 		if m.AllParams {
 			label = m.say(wFewParams)
 		}
-		heading.add(el("button.plain", Attr{"id", "all-params"}, Attr{"type", "button"},
-			truth("aria-expanded", m.AllParams), on("click", ShowParams{}), label))
+		heading.add(button("plain", ShowParams{}, Attr{"id", "all-params"},
+			truth("aria-expanded", m.AllParams), label))
 	}
 	for i, p := range lab.Params {
 		_, changed := m.Changed[p.Name]
@@ -69,7 +69,7 @@ func viewParams(m *Model, lab *api.Lab) *Node {
 	}
 	form.add(viewSeed(m))
 	if len(m.Opened.Run.Params) > 0 {
-		form.add(el("button", Attr{"key", "defaults"}, Attr{"type", "button"}, on("click", Defaults{}), m.say(wDefaults)))
+		form.add(button("", Defaults{}, Attr{"key", "defaults"}, m.say(wDefaults)))
 	}
 	return form
 }
@@ -163,7 +163,7 @@ func viewSeed(m *Model) *Node {
 			el("input", Attr{"id", "seed"}, Attr{"type", "text"}, Attr{"inputmode", "numeric"}, Attr{"autocomplete", "off"}, Attr{"spellcheck", "false"},
 				attr("value", m.seedText()), Attr{"aria-describedby", "seed-fault seed-help"}, when(fault != nil, Attr{"aria-invalid", "true"}),
 				onValue("input", func(e Event) Msg { return TypeSeed{e.Value} })),
-			el("button", Attr{"type", "button"}, on("click", NewLuck{}), m.say(wNewLuck))),
+			button("", NewLuck{}, m.say(wNewLuck))),
 		viewFault(m, "seed", fault),
 		el("p.help", Attr{"id", "seed-help"}, m.say(wSeedHelp)))
 }
@@ -179,10 +179,10 @@ func viewScript(m *Model) *Node {
 	for i, a := range m.Status.Script {
 		at, without := formatMicros(a.At), m.say(wTakeBack, m.doing(a))
 		list.add(el("li",
-			el("button.plain", Attr{"type", "button"}, attr("title", m.say(wGoTo, at)), on("click", ScrubTo{a.At}),
+			button("plain", ScrubTo{a.At}, attr("title", m.say(wGoTo, at)),
 				el("span.time", at), el("span", m.doing(a))),
 			when(!strings.Contains(a.Do, givesCode), // code is changed in the editor
-				el("button.plain.without", Attr{"type", "button"}, attr("title", without), attr("aria-label", without), on("click", TakeBack{i}), icon("close")))))
+				tool("plain.without", without, TakeBack{i}, icon("close")))))
 	}
 	section.add(list)
 	return section

@@ -50,7 +50,7 @@ func viewLegend(m *Model) []*Node {
 	for _, entry := range packets.Children {
 		kinds.add(el("span", entry.Children))
 	}
-	row := el("button.signs.plain", Attr{"type", "button"}, truth("aria-expanded", m.Legend), Attr{"aria-controls", "signs"}, on("click", ShowLegend{}),
+	row := button("signs.plain", ShowLegend{}, truth("aria-expanded", m.Legend), Attr{"aria-controls", "signs"},
 		el("span.word.all", m.say(wLegend)), el("span.word.rest", m.say(wPackets)), states, kinds)
 	// It scrolls where it lies over the stage: the keyboard has to get there.
 	return []*Node{row, el("div.lists", Attr{"id", "signs"}, Attr{"tabindex", "0"}, nodes, cells, packets)}

@@ -14,8 +14,7 @@ func viewMeasures(m *Model) []*Node {
 	if len(m.Status.Checks) > 0 {
 		nodes = append(nodes, viewChecks(m))
 	}
-	return append(nodes, el("section", Attr{"key", "digest"}, el("h3", m.say(wDigest)),
-		el("p", el("code.digest", m.Status.Digest)), el("p.quiet", m.say(wDigestIs))))
+	return append(nodes, viewDigest(m))
 }
 
 // viewMetrics has a row for each figure.
@@ -100,4 +99,9 @@ func viewNext(m *Model, c *api.Check) *Node {
 		return askAnswer(m)
 	}
 	return viewHunt(m, c.Name)
+}
+
+func viewDigest(m *Model) *Node {
+	return el("section", Attr{"key", "digest"}, el("h3", m.say(wDigest)),
+		el("p", el("code.digest", m.Status.Digest)), el("p.quiet", m.say(wDigestIs)))
 }

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -16,7 +17,7 @@ func viewMessage(m *Model) *Node {
 	}
 	section := el("section.story", Attr{"key", "story"}, Attr{"id", "story"}, Attr{"tabindex", "-1"},
 		el("div.heading", el("h3", heading),
-			el("button.plain", Attr{"type", "button"}, on("click", Trace{-1}), m.say(wUnpick))))
+			m.letGo(Trace{-1})))
 	story := m.Story
 	switch {
 	case story == nil:
@@ -39,17 +40,18 @@ func viewMessage(m *Model) *Node {
 			ahead = true
 			list.add(el("li.quiet", Attr{"key", "ahead"}, m.say(wAhead)))
 		}
-		said := m.say(e.Text)
-		if said == "" {
-			said = eventName(m.Lang, e.Kind)
-		}
 		list.add(el("li", attr("key", strconv.FormatUint(e.ID, 10)), when(ahead, Attr{"class", "ahead"}),
-			el("button.plain", Attr{"type", "button"}, attr("title", m.say(wVisit)), on("click", Visit{e.At}),
-				el("span.time", formatMicros(e.At)), el("span.kind", e.Node), el("span.text", said)),
+			button("plain", Visit{e.At}, attr("title", m.say(wVisit)),
+				el("span.time", formatMicros(e.At)), el("span.kind", e.Node), el("span.text", m.happened(&e))),
 			when(!ahead && e.ID != m.Packet, []*Node{askWhy(m, api.Question{About: api.AboutEvent, Number: e.ID, At: e.At}, wWhy), viewWhy(m, api.AboutEvent, e.ID)})))
 	}
 	section.add(oneStop(list))
 	return section
+}
+
+// happened is an event in its lab's words, or else by its kind.
+func (m *Model) happened(e *api.EventReport) string {
+	return cmp.Or(m.say(e.Text), eventName(m.Lang, e.Kind))
 }
 
 // linked is a text in which the name of each message, "#12", leads to its story.
@@ -63,7 +65,7 @@ func linked(lang Lang, text string) []*Node {
 		end := len(text) - len(strings.TrimLeft(text[at+1:], "0123456789"))
 		if number, err := strconv.Atoi(text[at+1 : end]); err == nil {
 			nodes = append(nodes, &Node{Text: text[plain:at]},
-				el("button.number", Attr{"type", "button"}, attr("title", say(lang, wTrace)), on("click", Trace{number}), text[at:end]))
+				button("number", Trace{number}, attr("title", say(lang, wTrace)), text[at:end]))
 			plain = end
 		}
 	}

@@ -26,10 +26,10 @@ func viewOdds(m *Model) *Node {
 	}
 	if runs < all && m.OddsStopped {
 		how = wOddsFew
-		section.add(el("p", Attr{"key", "told"}, m.say(wOddsStopped, runs, all), " ", el("button.plain", Attr{"type", "button"}, on("click", AskOdds{}), m.say(wTryAgain))))
+		section.add(el("p", Attr{"key", "told"}, m.say(wOddsStopped, runs, all), " ", button("plain", AskOdds{}, m.say(wTryAgain))))
 	} else if runs < all {
 		how = wOddsSoFar
-		section.add(el("p", Attr{"key", "told"}, m.say(wOddsRuns, runs, all), m.rate(o.Rate), " ", el("button.plain", Attr{"type", "button"}, on("click", StopOdds{}), m.say(wStop))))
+		section.add(el("p", Attr{"key", "told"}, m.say(wOddsRuns, runs, all), m.rate(o.Rate), " ", button("plain", StopOdds{}, m.say(wStop))))
 	} else {
 		section.add(el("p", Attr{"key", "told"}, m.decided(o)))
 	}
@@ -45,7 +45,7 @@ func viewOdds(m *Model) *Node {
 		}
 		last = percent(c)
 		list.add(el("li", attr("key", strconv.FormatInt(c.At, 10)),
-			el("button.plain", Attr{"type", "button"}, attr("title", m.say(wVisit)), on("click", Visit{c.At}), formatMicros(c.At)),
+			m.instant("plain", c.At),
 			el("meter", Attr{"min", "0"}, Attr{"max", "100"}, attr("value", strconv.Itoa(last)), attr("aria-label", m.say(wOddsShare))),
 			el("span", strconv.Itoa(last)+" %")))
 	}
@@ -81,7 +81,7 @@ func (m *Model) settled(o *api.Odds) []*Node {
 	}
 	at := o.Chances[len(o.Chances)-1].At
 	return []*Node{{Text: m.say(wOddsAlways, o.Rounds) + what + m.say(wFullStop) + " " + m.say(wOddsShown) + " "},
-		el("button.number", Attr{"type", "button"}, attr("title", m.say(wVisit)), on("click", Visit{at}), formatMicros(at)), {Text: m.say(wFullStop)}}
+		m.instant("number", at), {Text: m.say(wFullStop)}}
 }
 
 // decided says what raised the odds most, and when.
@@ -122,9 +122,9 @@ func viewHunt(m *Model, check string) *Node {
 	h := m.Hunt
 	switch {
 	case h.Check != check:
-		return el("button.number", Attr{"key", "hunt"}, Attr{"type", "button"}, on("click", AskHunt{check}), m.say(wHunt))
+		return button("number", AskHunt{check}, Attr{"key", "hunt"}, m.say(wHunt))
 	case !h.Over:
-		return el("p", Attr{"key", "hunt"}, m.say(wHunting, h.Tried), m.rate(h.Rate), " ", el("button.number", Attr{"type", "button"}, on("click", AskHunt{}), m.say(wStop)))
+		return el("p", Attr{"key", "hunt"}, m.say(wHunting, h.Tried), m.rate(h.Rate), " ", button("number", AskHunt{}, m.say(wStop)))
 	case h.Link == "":
 		return el("p", Attr{"key", "hunt"}, m.say(wNotHunted, h.Tried))
 	}

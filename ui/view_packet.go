@@ -25,7 +25,7 @@ func viewPacket(m *Model) *Node {
 	}
 	if view.State == "unknown" {
 		section.Children = []*Node{
-			el("div.heading", el("h3", title), el("button.plain", Attr{"type", "button"}, on("click", Follow{0}), m.say(wUnpick))),
+			el("div.heading", el("h3", title), m.letGo(Follow{0})),
 			el("p", m.say(wForgotten))}
 		return section
 	}
@@ -38,7 +38,7 @@ func viewPacket(m *Model) *Node {
 		}
 	}
 	section.add(el("div.heading", el("h3", kind, " ", el("span.quiet", title)),
-		el("button.plain", Attr{"type", "button"}, on("click", Follow{0}), m.say(wUnpick))),
+		m.letGo(Follow{0})),
 		el("p", way, " ", askWhy(m, api.Question{About: api.AboutEvent, Number: m.Packet, At: max(view.Sent, view.Due)}, wWhy)), viewWhy(m, api.AboutEvent, m.Packet))
 	if !isEvent {
 		section.add(el("dl.memory", el("dt", m.say(wSent)), el("dd", formatMicros(view.Sent)),

@@ -28,9 +28,9 @@ func viewTabs(m *Model) []*Node {
 		if p.panel == Labs {
 			controls = "left"
 		}
-		list.add(el("button.tab", attr("key", string(p.panel)), attr("id", "tab-"+string(p.panel)), Attr{"type", "button"},
+		list.add(button("tab", ShowPanel{p.panel}, attr("key", string(p.panel)), attr("id", "tab-"+string(p.panel)),
 			when(p.phone, Attr{"class", "phone"}), truth("aria-expanded", m.Panel == p.panel), attr("aria-controls", controls),
-			on("click", ShowPanel{p.panel}), m.say(p.name)))
+			m.say(p.name)))
 	}
 	return []*Node{list}
 }
@@ -56,6 +56,6 @@ func viewPanel(m *Model) []*Node {
 	}
 	return []*Node{el("div.sheet", attr("key", string(m.Panel)),
 		el("div.sheet-head", el("h2", Attr{"id", "panel-title"}, m.say(title)),
-			el("button.plain", Attr{"type", "button"}, attr("aria-label", m.say(wClose)), on("click", ShowPanel{m.Panel}), icon("close"))),
+			m.closer(ShowPanel{m.Panel})),
 		el("div.sheet-body", Attr{"tabindex", "0"}, content))}
 }

@@ -8,39 +8,34 @@ import (
 
 func viewSequence(m *Model) []*Node {
 	if !m.hasLanes() {
-		begin := el("button", Attr{"type", "button"}, Attr{"id", "first-lane"}, on("click", Picked{Kind: "node"}), m.say(wFirstLane, m.nodeName(0)))
+		begin := button("", Picked{Kind: "node"}, Attr{"id", "first-lane"}, m.say(wFirstLane, m.nodeName(0)))
 		return []*Node{el("p", m.say(wSequenceCrowd, formatCount(uint64(m.Opened.Nodes)))), el("div.actions", begin), viewNodeField(m)}
 	}
 	zoom := el("div.zoom", Attr{"role", "group"}, attr("aria-label", m.say(wSpan)))
 	for _, t := range []struct {
-		tag, sign string
-		name      api.Text
-		does      Msg
+		classes, sign string
+		name          api.Text
+		does          Msg
 	}{
-		{"button.round", "−", wZoomOut, Zoom{1}}, {"button.round", "+", wZoomIn, Zoom{-1}}, {"button.plain", m.say(wSpanAuto), wSpanAutoIs, Zoom{0}},
-		{"button.plain", m.say(wWholeRun), wWholeRunIs, ShowRun{}}, {"button.plain", "SVG", wSaveSequence, SaveAs{saveSequence}},
+		{"round", "−", wZoomOut, Zoom{1}}, {"round", "+", wZoomIn, Zoom{-1}}, {"plain", m.say(wSpanAuto), wSpanAutoIs, Zoom{0}},
+		{"plain", m.say(wWholeRun), wWholeRunIs, ShowRun{}}, {"plain", "SVG", wSaveSequence, SaveAs{saveSequence}},
 	} {
-		button := tool(t.tag, m.say(t.name), t.does, t.sign)
+		b := tool(t.classes, m.say(t.name), t.does, t.sign)
 		switch t.does {
 		case Zoom{-1}:
 			zoom.add(el("output", formatSpan(m.span())))
 		case Zoom{0}:
-			button.add(Attr{"id", "zoom-auto"}, when(m.Span == 0 && m.Until == 0, Attr{"aria-disabled", "true"}))
+			b.add(Attr{"id", "zoom-auto"}, when(m.Span == 0 && m.Until == 0, Attr{"aria-disabled", "true"}))
 		}
-		zoom.add(button)
+		zoom.add(b)
 	}
 	return []*Node{zoom, m.viewSigns(), m.viewKinds(), m.viewPicked()}
-}
-
-// tool is a button whose sign is shorter than its name.
-func tool(tag, name string, does Msg, sign Part) *Node {
-	return el(tag, Attr{"type", "button"}, attr("aria-label", name), attr("title", name), on("click", does), sign)
 }
 
 // viewPicked says what is picked or followed. It is always a line, so that the diagram
 // stays where it is.
 func (m *Model) viewPicked() *Node {
-	said, button, shows, lets := m.say(wPickLine), wInspect, Msg(ShowPanel{Inspect}), Msg(Follow{0})
+	said, label, shows, lets := m.say(wPickLine), wInspect, Msg(ShowPanel{Inspect}), Msg(Follow{0})
 	switch v := m.PacketView; {
 	case v != nil && v.Packet == m.Packet && m.Packet != 0:
 		switch v.State {
@@ -52,14 +47,14 @@ func (m *Model) viewPicked() *Node {
 			said = m.say(v.Kind) + " " + v.From + " → " + v.To
 		}
 	case m.Message >= 0:
-		said, button, shows, lets = m.say(wFollowing, m.Message), wShowWay, ShowWay{}, Trace{-1}
+		said, label, shows, lets = m.say(wFollowing, m.Message), wShowWay, ShowWay{}, Trace{-1}
 	case m.picksLanes() && m.Node >= 0:
 		said, lets = m.say(wPacketsOf, m.nodeName(m.Node)), Picked{Kind: "none"}
 	default:
 		return el("p.picked", Attr{"key", "picked"}, el("span.quiet", said))
 	}
 	return el("p.picked", Attr{"key", "picked"}, el("span.text", attr("title", said), said),
-		el("button", Attr{"type", "button"}, on("click", shows), m.say(button)), tool("button.plain", m.say(wUnpick), lets, icon("close")))
+		button("", shows, m.say(label)), tool("plain", m.say(wUnpick), lets, icon("close")))
 }
 
 var sequenceSigns = []struct {
@@ -90,9 +85,9 @@ func (m *Model) viewKinds() *Node {
 	kinds := el("div.kinds", Attr{"role", "group"}, attr("aria-label", m.say(wShowKinds)))
 	for i, k := range m.Opened.Kinds {
 		if !k.Unused {
-			button := tool("button.c-"+word(k.Color), m.say(k.Label), HideKind{i}, k.Mark)
-			button.add(attr("key", k.ID), truth("aria-pressed", m.Hidden>>i&1 == 0))
-			kinds.add(button)
+			b := tool("c-"+word(k.Color), m.say(k.Label), HideKind{i}, k.Mark)
+			b.add(attr("key", k.ID), truth("aria-pressed", m.Hidden>>i&1 == 0))
+			kinds.add(b)
 		}
 	}
 	return kinds

@@ -29,17 +29,16 @@ func viewShare(m *Model) []*Node {
 		}
 		nodes = append(nodes, el("section.share", attr("key", string(s.what)),
 			el("h3", m.say(s.name)), el("p.quiet", m.say(s.is)), el("pre", attr("id", "share-"+string(s.what)), Attr{"tabindex", "0"}, el("code", m.shareText(s.what))),
-			el("button", Attr{"type", "button"}, on("click", Copy{s.what}), m.say(label)),
+			button("", Copy{s.what}, m.say(label)),
 			optional("p.quiet", m.say(s.more))))
 	}
-	return append(nodes, viewFiles(m), el("section", Attr{"key", "digest"}, el("h3", m.say(wDigest)),
-		el("p", el("code.digest", m.Status.Digest)), el("p.quiet", m.say(wDigestIs))))
+	return append(nodes, viewFiles(m), viewDigest(m))
 }
 
 func viewFiles(m *Model) *Node {
 	buttons := el("div.actions")
 	for _, s := range saves {
-		buttons.add(el("button", attr("key", s.what), Attr{"type", "button"}, when(m.Saving == s.what, Attr{"aria-disabled", "true"}), on("click", SaveAs{s.what}), m.say(s.name)))
+		buttons.add(button("", SaveAs{s.what}, attr("key", s.what), when(m.Saving == s.what, Attr{"aria-disabled", "true"}), m.say(s.name)))
 	}
 	said := ""
 	switch {

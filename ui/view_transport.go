@@ -9,16 +9,16 @@ func viewTransport(m *Model) []*Node {
 	if m.Status.Playing && !m.Status.Finished {
 		play, face = wPause, "pause"
 	}
-	button := func(id, label, face string, msg Msg) *Node {
-		return el("button.round", attr("id", id), Attr{"type", "button"}, attr("aria-label", label), attr("title", label), idle, on("click", msg), icon(face))
+	round := func(id, label, face string, msg Msg) *Node {
+		return button("round", msg, attr("id", id), attr("aria-label", label), attr("title", label), idle, icon(face))
 	}
 	return []*Node{el("div", Attr{"role", "region"}, attr("aria-label", m.say(wTransport)),
 		viewTimeline(m),
 		el("div.controls",
-			button("restart", m.say(wRestart), "restart", Restart{}),
-			button("play", m.say(play), face, TogglePlay{}),
-			button("step", m.say(wStep), "step", StepOnce{}),
-			button("moment", m.say(wNextMoment), "moment", NextMoment{}),
+			round("restart", m.say(wRestart), "restart", Restart{}),
+			round("play", m.say(play), face, TogglePlay{}),
+			round("step", m.say(wStep), "step", StepOnce{}),
+			round("moment", m.say(wNextMoment), "moment", NextMoment{}),
 			el("p.clock", el("b", formatClock(m.now())), el("span", "/ "+formatClock(m.end()))),
 			viewSpeed(m),
 			el("p.counts",

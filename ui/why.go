@@ -23,9 +23,9 @@ func updateWhy(m Model, q api.Question) (Model, []Effect) {
 }
 
 func closeWhy(m Model) (Model, []Effect) {
-	button := whyID(m.Question)
+	asker := whyID(m.Question)
 	m.forgetWhy()
-	return m, []Effect{command(api.Command{Verb: api.Why}), Focus{"play"}, Focus{button}} // the verdict's button may be gone
+	return m, []Effect{command(api.Command{Verb: api.Why}), Focus{"play"}, Focus{asker}} // the verdict's button may be gone
 }
 
 // forgetWhy is for when the run is another, or something else is looked at.
@@ -41,14 +41,14 @@ func whyID(q api.Question) string { return "why-" + string(q.About) + strconv.Fo
 
 // askWhy is the button that asks, beside what is asked about.
 func askWhy(m *Model, q api.Question, label api.Text) *Node {
-	return el("button.number.why", attr("id", whyID(q)), Attr{"type", "button"}, when(q.About != api.AboutCheck, truth("aria-expanded", m.asks(q))), on("click", AskWhy{q}), m.say(label))
+	return button("number.why", AskWhy{q}, attr("id", whyID(q)), when(q.About != api.AboutCheck, truth("aria-expanded", m.asks(q))), m.say(label))
 }
 
 // askWhyFailed asks it of the check that the verdict tells of.
 func askWhyFailed(m *Model) *Node {
 	for i, c := range m.Status.Checks {
 		if c.State == "failed" {
-			return el("button.number.why", Attr{"type", "button"}, on("click", AskWhy{api.Question{About: api.AboutCheck, Number: uint64(i)}}), m.say(wWhy))
+			return button("number.why", AskWhy{api.Question{About: api.AboutCheck, Number: uint64(i)}}, m.say(wWhy))
 		}
 	}
 	return nil
@@ -77,7 +77,7 @@ func viewWhy(m *Model, about api.Subject, number uint64) *Node {
 	}
 	subject.add(linked(m.Lang, m.say(a.Subject)))
 	block.add(el("div.heading", Attr{"key", "head"}, subject,
-		el("button.plain", Attr{"type", "button"}, attr("aria-label", m.say(wClose)), on("click", CloseWhy{}), icon("close"))))
+		m.closer(CloseWhy{})))
 	if len(a.Clauses) == 0 {
 		block.add(el("p.quiet", Attr{"key", "none"}, m.say(wNoCause)))
 		return block
@@ -90,7 +90,7 @@ func viewWhy(m *Model, about api.Subject, number uint64) *Node {
 		}
 		entry := el("li", attr("class", "depth-"+strconv.Itoa(min(c.Depth, maxWhyDepth))), el("b", m.say(join)), " ", linked(m.Lang, m.say(c.Text)))
 		if c.At > 0 {
-			entry.add(" ", el("button.number.time", Attr{"type", "button"}, attr("title", m.say(wVisit)), on("click", Visit{c.At}), formatMicros(c.At)))
+			entry.add(" ", m.instant("number.time", c.At))
 		}
 		list.add(entry)
 	}
