@@ -50,8 +50,7 @@ func openAddress(m Model, address string) (Model, []Effect) {
 	return m, m.start(link.Run, at, !wait)
 }
 
-// start opens a run. For who asked for less motion it stands still at once, where
-// it would have begun to play.
+// start opens a run. If the visitor asked for less motion, it is paused at once.
 func (m *Model) start(run api.Run, at int64, play bool) []Effect {
 	effects := []Effect{command(api.Command{Verb: api.Open, Run: &run, At: at, Play: play})}
 	if m.Still {
@@ -60,7 +59,7 @@ func (m *Model) start(run api.Run, at int64, play bool) []Effect {
 	return effects
 }
 
-// badLink says what of a link was not understood: ParseLink's errors are Texts.
+// badLink says what of a link was not understood: ReadLink's errors are Texts.
 func badLink(err error) api.Text {
 	why, ok := err.(api.Text)
 	if !ok {

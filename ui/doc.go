@@ -11,8 +11,12 @@
 // functions from the model to trees of Nodes. All of this is plain Go and is
 // tested without a browser.
 //
-// Only the files that end in _js.go touch the browser: dom_js.go makes the
-// document equal to the views' trees and main_js.go carries effects out.
+// Update begins in update.go, and takes the engine's frames in frames.go. The views
+// are in view*.go, made of tree.go's elements and controls.go's buttons.
+//
+// Only the files that end in _js.go touch the browser: main_js.go runs the loop,
+// dom_js.go makes the document equal to the views' trees, and effects_js.go
+// carries effects out.
 //
 // One message's journey: the visitor types "3" into the fan-out's field. The
 // listener at the region's root finds the field's handler, which makes

@@ -227,8 +227,8 @@ func (d *document) patch(p *place, n *Node) {
 	p.node = n
 	if n.Tag == "" {
 		if old.Text != n.Text {
-			// Only here for a moment: by whatever keeps one of the library's nodes, all of it
-			// would come into a program that uses reflection, as that of own/... does.
+			// The dom package's node is not kept: in a program that uses reflection, as that of
+			// own/... does, a field of its type would keep the whole package from being dropped.
 			(&dom.BasicNode{Value: p.el}).SetTextContent(n.Text)
 		}
 		return

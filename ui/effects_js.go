@@ -78,7 +78,7 @@ func fromArray(array js.Value) []byte {
 	return bytes
 }
 
-// history calls the browser's own: the dom package's has no body yet.
+// history calls the browser's own, which the dom package does not implement.
 func history(method, url string) { js.Global().Get("history").Call(method, nil, "", url) }
 
 func (p *page) copy(e CopyText) {
@@ -167,8 +167,8 @@ func remember(name, value string) {
 	}
 }
 
-// storage is for try: where cookies are blocked, to ask for localStorage throws, which
-// Go bears in a Call alone.
+// storage is localStorage, to be called within try. Where cookies are blocked, reading
+// that property throws; syscall/js makes a panic of this in Call, but not in Get.
 func storage() js.Value { return js.Global().Get("Reflect").Call("get", js.Global(), "localStorage") }
 
 // try does something that a browser may forbid: storage in a private window.

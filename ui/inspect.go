@@ -12,7 +12,7 @@ import (
 func updateInspect(m Model, msg Msg) (Model, []Effect) {
 	switch msg.(type) {
 	case Trace, AskOdds, AskCompare:
-		m.Present = false // it has no panels, where the answer stands
+		m.Present = false // the answer stands in a panel, and a presentation has none
 	}
 	switch msg := msg.(type) {
 	case Picked:

@@ -151,9 +151,9 @@ func resolve(t Theme) Theme {
 }
 
 // key turns a shortcut into a message, unless the key belongs to the element
-// that has focus. The space bar plays and pauses whatever was clicked last:
-// buttons and links have Enter, only fields, open lists, switches and, for who comes
-// by keyboard, answers keep it.
+// that has focus. The space bar plays and pauses whatever was clicked last, since buttons
+// and links have Enter. It is left to fields, switches and open lists, and to a question's
+// choice that was reached by keyboard.
 func (p *page) key(e js.Value) {
 	if e.Get("ctrlKey").Bool() || e.Get("altKey").Bool() || e.Get("metaKey").Bool() || e.Get("defaultPrevented").Bool() {
 		return

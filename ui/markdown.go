@@ -21,7 +21,7 @@ import "strings"
 // There is no raw HTML and there are no other links: a text is text. A step is an
 // <a> whose Key is what stands in its brackets; see steps.
 func markdown(text string) []*Node {
-	const maxLessonBytes = 256 << 10 // far above what public/given.js takes, for it writes some words between
+	const maxLessonBytes = 256 << 10 // more than public/given.js takes, which adds words of its own
 	if len(text) > maxLessonBytes {
 		text = text[:maxLessonBytes]
 	}

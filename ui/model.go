@@ -58,34 +58,42 @@ type Model struct {
 	SpeedKept   float64
 	SpeedChosen bool
 
-	Node         int          // the picked node, -1 for none
-	Second       int          // the node at the other end, -1 for none
-	Pairing      bool         // the next node picked becomes Second
-	Reselect     bool         // the stage has a new scene coming and must be told what is picked
-	Packet       uint64       // the followed packet, 0 for none
-	Message      int          // the message whose story is told, -1 for none
-	Before       string       // the link of the run that was shown before, "" if it was of another lab
-	BeforeScript []api.Action // what was done in it
-	Latest       string       // the same, also while another one stays beside this one
-	LatestScript []api.Action
-	Question     api.Question  // About is "" while nobody asks why
-	Answer       *api.Answer   // nil until it has come
-	Both         bool          // it is shown beside this one, and stays the one before
-	Beside       ShowBoth      // as JavaScript was told last
-	Compared     *api.Compared // with that run
-	Hunt         api.Hunt      // for a run in which a check fails; Hunt.Check is "" while nobody asks
-	Odds         *api.Odds     // nil: nobody has asked
-	OddsStopped  bool          // they stay as far as they have come
-	Story        *api.MessageReport
-	Span         int64  // of the sequence view, in microseconds; 0: as the speed has it
-	Until        int64  // the instant at which it ends, 0 for the present
-	Hidden       uint64 // the kinds of packets that it leaves out, as bits
-	Watched      window // what the engine was last asked to report as a sequence
-	NodeView     *api.NodeReport
-	PacketView   *api.PacketReport
-	Mark         span   // the bytes under the pointer, lit beside their field
-	NodeText     string // the node's name as being typed
-	NodeLost     bool   // no node has the name that was typed
+	// What is picked, and what the engine reports of it.
+	Node       int    // -1 for none
+	Second     int    // the node at the other end of a link, -1 for none
+	Pairing    bool   // the next node picked becomes Second
+	Reselect   bool   // the stage has a new scene coming and must be told what is picked
+	Packet     uint64 // the followed packet, 0 for none
+	Message    int    // the message whose story is told, -1 for none
+	NodeView   *api.NodeReport
+	PacketView *api.PacketReport
+	Story      *api.MessageReport
+	Mark       span   // the bytes under the pointer, lit beside their field
+	NodeText   string // the node's name as being typed
+	NodeLost   bool   // no node has the name that was typed
+
+	// Latest is the link of the run that was shown last before this one, "" if that was
+	// of another lab. Before is the run to compare with: the same, except that one which
+	// stands beside this one stays Before. The scripts are what was done in them.
+	Latest, Before             string
+	LatestScript, BeforeScript []api.Action
+	Compared                   *api.Compared // with Before; nil: nobody has asked
+	Both                       bool          // Before stands beside this run
+	Beside                     ShowBoth      // what JavaScript was told last
+
+	// What the visitor has asked of the run.
+	Question    api.Question // About is "" while nobody asks why
+	Answer      *api.Answer  // nil until it has come
+	Hunt        api.Hunt     // for a run in which a check fails; Hunt.Check is "" while nobody asks
+	Odds        *api.Odds    // from when on a check was bound to fail; nil: nobody has asked
+	OddsStopped bool         // they stay as far as they have come
+
+	// The sequence view.
+	Span    int64  // its stretch of time, in microseconds; 0: as the speed has it
+	Until   int64  // the instant at which it ends, 0 for the present
+	Hidden  uint64 // the kinds of packets that it leaves out, as bits
+	Watched window // what the engine was last asked to report
+
 	// GoesOn: something was done to a run that had ended, which plays on if there is
 	// more of it now.
 	GoesOn bool

@@ -41,9 +41,11 @@ type Event struct {
 
 // Part is something that an element is made of: an Attr, a Handler, a *Node, a
 // []*Node or a string. nil and a nil *Node are left out, so that parts can be
-// optional. Views have hundreds of them, and every visitor downloads that: an Attr
-// of constants lies ready in the program, and all others come from a function that
-// returns a Part, not an Attr, so that the interface is made in one place.
+// optional.
+//
+// Helpers such as attr return a Part, not an Attr: so the conversion to an interface is
+// compiled once, not at each of hundreds of calls that every visitor downloads. An Attr of
+// constants needs no such code.
 type Part any
 
 // el builds an element. name is a tag, perhaps with classes: "li.lab.open".

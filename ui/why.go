@@ -11,12 +11,12 @@ import (
 
 // updateWhy asks a question; the one that is open, it closes.
 func updateWhy(m Model, q api.Question) (Model, []Effect) {
-	if m.asks(q) && q.About != api.AboutCheck { // whose answer is not beside its button
+	if m.asks(q) && q.About != api.AboutCheck { // a check's answer is not beside its button
 		return closeWhy(m)
 	}
 	m.Question, m.Answer = q, nil
 	m.Present, m.Status.Playing = false, false
-	if m.Panel != Measures { // which has the checks
+	if m.Panel != Measures { // Measures has the checks, and shows their answers itself
 		m.Panel = Inspect
 	}
 	return m, []Effect{command(api.Command{Verb: api.Pause}), command(api.Command{Verb: api.Why, Question: &q}), Focus{"why"}}
