@@ -61,9 +61,9 @@ func TestLegendByKeyboard(t *testing.T) {
 
 // TestListsAreOneStop: the arrows go through a node's events, and Tab goes past them.
 func TestListsAreOneStop(t *testing.T) {
-	tab := chromium(t).Open(browser.Serve(t) + "#queue/kafka?t=15s")
+	tab := chromium(t).Open(browser.Serve(t) + "#queue/kafka?t=9s")
 	opened(tab, "queue/kafka")
-	tab.Wait(`grapevine.stage.picture?.now === 15e6`)
+	tab.Wait(`grapevine.stage.picture?.now === 9e6`)
 	tab.Focus("#stage canvas")
 	tab.Press(kb.ArrowRight, kb.Enter)
 	const events = `[...document.querySelectorAll("#panel .events button")]`
