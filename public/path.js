@@ -128,7 +128,7 @@ function choicesOf(lines, question) {
   /** @type {string[]} */
   const choices = [];
   for (let i = question + 1; lines[i]?.trim(); i++) {
-    if (lines[i].startsWith("    - ")) choices.push(lines[i].slice(6));
+    if (lines[i].startsWith("    - ")) choices.push(lines[i].slice(6).replace(/^\[X\]/, "[x]"));
     else choices.push(`${choices.pop()} ${lines[i].trim()}`);
   }
   return choices;

@@ -15,7 +15,7 @@ Two consumers.
 
 ??? Who?
     - [ ] Both
-    - [x] One
+    - [X] One
       of them
 
     They share.

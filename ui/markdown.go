@@ -89,7 +89,7 @@ func question(text, answer []*Node) *Node {
 	for _, choice := range answer[0].Children {
 		mark, words, _ := strings.Cut(choice.Children[0].Text, "] ")
 		choice.Children[0].Text = words
-		if mark == "[x" {
+		if mark == "[x" || mark == "[X" {
 			choice.Key = "right"
 		}
 	}

@@ -24,7 +24,7 @@ const asking = `# A lesson
     The answer.
 
 ??? And now?
-    - [x] Yes
+    - [X] Yes
     - [ ] No
 
     Yes.
@@ -67,6 +67,8 @@ func TestChoices(t *testing.T) {
 	if got := b.other[len(b.other)-2:]; !slices.Equal(got, want) {
 		t.Errorf("the page around is told %v, expected %v", got, want)
 	}
+	b.answer("Yes") // marked with a capital
+	b.wants("2 of 2 answered, 2 right", true)
 	b.send(fakeOpened(api.Run{Lab: "gossip/spread", Seed: 1}))
 	if b.m.Answers != "" {
 		t.Errorf("another lab's lesson has the answers %q", b.m.Answers)
