@@ -50,8 +50,7 @@ func openAddress(m Model, address string) (Model, []Effect) {
 	return m, m.start(link.Run, at, !wait)
 }
 
-// start opens a run. For who asked for less motion it stands still at once, where
-// it would have begun to play.
+// start opens a run. If the visitor asked for less motion, it is paused at once.
 func (m *Model) start(run api.Run, at int64, play bool) []Effect {
 	effects := []Effect{command(api.Command{Verb: api.Open, Run: &run, At: at, Play: play})}
 	if m.Still {
@@ -60,7 +59,7 @@ func (m *Model) start(run api.Run, at int64, play bool) []Effect {
 	return effects
 }
 
-// badLink says what of a link was not understood: ParseLink's errors are Texts.
+// badLink says what of a link was not understood: ReadLink's errors are Texts.
 func badLink(err error) api.Text {
 	why, ok := err.(api.Text)
 	if !ok {
@@ -144,7 +143,7 @@ func reopen(m Model) (Model, []Effect) {
 	if text, typed := m.Drafts[seedName]; typed {
 		run.Seed, _ = strconv.ParseUint(strings.TrimSpace(text), 10, 64)
 	}
-	return open(m, run, true)
+	return open(m, run)
 }
 
 // run is the run with everything done so far.
@@ -155,8 +154,9 @@ func (m *Model) run() api.Run {
 	return m.Opened.Run
 }
 
-func open(m Model, run api.Run, push bool) (Model, []Effect) {
-	m.Opening, m.Push = true, push
+// open opens a run that the visitor has made: it becomes an entry in the history.
+func open(m Model, run api.Run) (Model, []Effect) {
+	m.Opening, m.Push = true, true
 	m.Notices = nil
 	return m, m.start(run, 0, true)
 }
@@ -178,86 +178,4 @@ func stillWrong(m Model) map[string]string {
 		kept = with(kept, seedName, m.Drafts[seedName])
 	}
 	return kept
-}
-
-// shareText is what a copy button copies.
-func (m *Model) shareText(what Share) string {
-	run := m.run()
-	switch what {
-	case ShareLink:
-		return m.Base + "#" + run.Link()
-	case ShareFrame:
-		return m.frameCode(run)
-	case ShareEmbed:
-		return m.embedCode(run)
-	case ShareMarks:
-		_, name, _ := strings.Cut(run.Lab, "/")
-		return "./build.sh scorm " + quoted(run.Link()) + " " + name + ".zip"
-	case ShareCommand:
-		return m.commandLine(run)
-	}
-	return ""
-}
-
-// embedCode is the custom element. The link inside it stays where the script, or
-// the element itself, is taken away; else the lab stands in its place.
-func (m *Model) embedCode(run api.Run) string {
-	attrs := []string{`lab="` + run.Lab + `"`, `seed="` + strconv.FormatUint(run.Seed, 10) + `"`}
-	if run.Version > 1 {
-		attrs = append(attrs, `version="`+strconv.Itoa(run.Version)+`"`)
-	}
-	if len(run.Params) > 0 {
-		attrs = append(attrs, `params="`+escapeHTML.Replace(settings(run.Params))+`"`)
-	}
-	if run.Scripted {
-		var actions []string
-		for _, a := range run.Script {
-			actions = append(actions, api.FormatTime(a.At)+" "+a.Do)
-		}
-		attrs = append(attrs, `script="`+escapeHTML.Replace(strings.Join(actions, ";"))+`"`)
-	}
-	attrs = append(attrs, `lang="`+string(m.Lang)+`"`)
-	if m.Theme != Auto {
-		attrs = append(attrs, `theme="`+string(m.Theme)+`"`)
-	}
-	// Not the module: from another origin that needs a header of the site's host.
-	return `<script src="` + m.Base + `grapevine-element.js"></script>` + "\n" +
-		"<grapevine-lab " + strings.Join(attrs, " ") + " autoplay>" + m.runLink(run).HTML() + "</grapevine-lab>"
-}
-
-func (m *Model) commandLine(run api.Run) string {
-	line := "./build.sh run " + run.Lab
-	if len(run.Params) > 0 {
-		line += " " + settings(run.Params)
-	}
-	line += " -seed " + strconv.FormatUint(run.Seed, 10)
-	if run.Scripted {
-		line = "./build.sh run -link " + quoted(run.Link())
-	}
-	if !m.Status.Finished {
-		line += " -until " + api.FormatTime(m.Status.Now)
-	}
-	return line + " -digest"
-}
-
-// quoted is a link as one word for a shell.
-func quoted(link string) string { return "'" + strings.ReplaceAll(link, "'", "%27") + "'" }
-
-func settings(params []api.Setting) string {
-	var words []string
-	for _, p := range params {
-		words = append(words, p.Name+"="+p.Value)
-	}
-	return strings.Join(words, " ")
-}
-
-// isLocal reports whether an address is only of use on the machine that it names.
-func isLocal(base string) bool {
-	_, host, _ := strings.Cut(base, "://")
-	for _, own := range []string{"localhost", "127.", "[::1]"} {
-		if strings.HasPrefix(host, own) {
-			return true
-		}
-	}
-	return false
 }

@@ -12,10 +12,7 @@ import (
 func (p *page) do(e Effect) {
 	switch e := e.(type) {
 	case Send:
-		message := api.MarshalCommand(e.Command)
-		bytes := js.Global().Get("Uint8Array").New(len(message))
-		js.CopyBytesToJS(bytes, message)
-		p.glue.Call("post", bytes)
+		p.glue.Call("post", toArray(api.MarshalCommand(e.Command)))
 	case PushURL:
 		method := "pushState"
 		if !js.Global().Get("parent").Equal(js.Global().Get("window")) {
@@ -68,7 +65,20 @@ func (p *page) do(e Effect) {
 	}
 }
 
-// history calls the browser's own: the dom package's has no body yet.
+// toArray copies bytes into a Uint8Array, and fromArray out of one.
+func toArray(bytes []byte) js.Value {
+	array := js.Global().Get("Uint8Array").New(len(bytes))
+	js.CopyBytesToJS(array, bytes)
+	return array
+}
+
+func fromArray(array js.Value) []byte {
+	bytes := make([]byte, array.Length())
+	js.CopyBytesToGo(bytes, array)
+	return bytes
+}
+
+// history calls the browser's own, which the dom package does not implement.
 func history(method, url string) { js.Global().Get("history").Call(method, nil, "", url) }
 
 func (p *page) copy(e CopyText) {
@@ -157,8 +167,8 @@ func remember(name, value string) {
 	}
 }
 
-// storage is for try: where cookies are blocked, to ask for localStorage throws, which
-// Go bears in a Call alone.
+// storage is localStorage, to be called within try. Where cookies are blocked, reading
+// that property throws; syscall/js makes a panic of this in Call, but not in Get.
 func storage() js.Value { return js.Global().Get("Reflect").Call("get", js.Global(), "localStorage") }
 
 // try does something that a browser may forbid: storage in a private window.

@@ -16,13 +16,13 @@ func viewLesson(m *Model) []*Node {
 			claim = m.say(lab.Claim)
 		}
 		return []*Node{optional("p", claim), el("p.quiet", m.say(wLessonNone)),
-			el("button", Attr{"type", "button"}, on("click", RetryLesson{}), m.say(wTryAgain))}
+			button("", RetryLesson{}, m.say(wTryAgain))}
 	case m.Lesson == "":
 		return []*Node{el("p.quiet", m.say(wLessonWaits))}
 	}
 	lab := m.lab()
 	// Keyed by the lesson, so that an opened answer of another lab is not open here.
-	return []*Node{lazy(m.LessonFor, m.Lesson+string(m.Answers), func() *Node {
+	return []*Node{lazy(m.LessonFor, [...]string{m.Lesson, string(m.Answers), m.Opened.Lab}, func() *Node {
 		article := el("article.lesson", attr("key", m.LessonFor), markdown(m.Lesson))
 		m.ask(article)
 		if lab != nil {
@@ -97,4 +97,17 @@ func plainText(n *Node) string {
 		text += plainText(child)
 	}
 	return text
+}
+
+// fetchLesson asks for the lesson's text when it is to be seen and not there.
+func fetchLesson(m Model) (Model, []Effect) {
+	wanted := string(m.Lang) + "/" + strings.ReplaceAll(m.Opened.Lab, "/", "-")
+	if m.Given {
+		wanted = string(m.Lang)
+	}
+	if m.Panel != Lesson || m.Opened.Lab == "" || m.LessonFor == wanted {
+		return m, nil
+	}
+	m.LessonFor, m.Lesson, m.LessonBad = wanted, "", false
+	return m, []Effect{FetchLesson{wanted}}
 }

@@ -72,9 +72,7 @@ func Main() {
 		return nil
 	}))
 	p.glue.Set("onframe", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		message := make([]byte, args[0].Length())
-		js.CopyBytesToGo(message, args[0])
-		frame, err := api.UnmarshalFrame(message)
+		frame, err := api.UnmarshalFrame(fromArray(args[0]))
 		if err != nil {
 			js.Global().Get("console").Call("error", err.Error())
 			return nil
@@ -153,9 +151,9 @@ func resolve(t Theme) Theme {
 }
 
 // key turns a shortcut into a message, unless the key belongs to the element
-// that has focus. The space bar plays and pauses whatever was clicked last:
-// buttons and links have Enter, only fields, open lists, switches and, for who comes
-// by keyboard, answers keep it.
+// that has focus. The space bar plays and pauses whatever was clicked last, since buttons
+// and links have Enter. It is left to fields, switches and open lists, and to a question's
+// choice that was reached by keyboard.
 func (p *page) key(e js.Value) {
 	if e.Get("ctrlKey").Bool() || e.Get("altKey").Bool() || e.Get("metaKey").Bool() || e.Get("defaultPrevented").Bool() {
 		return

@@ -21,7 +21,7 @@ import "strings"
 // There is no raw HTML and there are no other links: a text is text. A step is an
 // <a> whose Key is what stands in its brackets; see steps.
 func markdown(text string) []*Node {
-	const maxLessonBytes = 256 << 10 // far above what public/given.js takes, for it writes some words between
+	const maxLessonBytes = 256 << 10 // more than public/given.js takes, which adds words of its own
 	if len(text) > maxLessonBytes {
 		text = text[:maxLessonBytes]
 	}
@@ -89,7 +89,7 @@ func question(text, answer []*Node) *Node {
 	for _, choice := range answer[0].Children {
 		mark, words, _ := strings.Cut(choice.Children[0].Text, "] ")
 		choice.Children[0].Text = words
-		if mark == "[x" {
+		if mark == "[x" || mark == "[X" {
 			choice.Key = "right"
 		}
 	}
