@@ -84,7 +84,7 @@ func (b *Broker) Gathered() (all []Held) {
 	return all
 }
 
-func (e *entry) held() Held { return Held{e.id, e.body, e.state != waiting, e.again} }
+func (e *entry) held() Held { return Held{e.id, e.body, e.state != waiting, e.returns > 0} }
 
 // Memory returns how many bytes messages take up, and how many they may.
 func (b *Broker) Memory() (used, limit int64) { return b.used, b.config.MemoryBytes }

@@ -26,7 +26,7 @@ type message struct {
 	isBytes                        bool           // it came with a content-length, and leaves with one
 	body                           []byte         `image:"fixed"`
 	isEnd                          bool           // no message, but the mark behind the last one of a queue's browser
-	cameBack                       bool           // only in what selectors see: see entry.selectable
+	cameBack                       int            // how often; only in what selectors see: see entry.selectable
 
 	synced int64 // when the disk has it, where somebody waits for that
 
@@ -45,7 +45,7 @@ func (m *message) size() int64 { return int64(len(m.body) + overheadBytes) }
 type entry struct {
 	*message
 	state   state
-	again   bool          // it was given to a consumer before
+	returns int           // how often consumers have left it behind
 	queue   *queue        // where it waits; nil: for a topic's subscriber
 	turn    uint64        // in which that queue took it up
 	home    *durable      // for a durable one, likewise
@@ -149,7 +149,7 @@ func (c *conn) frame(e *entry, s *subscription) *stomp.Frame {
 	if e.persistent {
 		f.Add("persistent", "true")
 	}
-	if e.again {
+	if e.returns > 0 {
 		f.Add("redelivered", "true")
 	}
 	add("correlation-id", e.correlation)

@@ -14,18 +14,18 @@ import (
 // and smaller, is ActiveMQ's choice.
 //
 // Left out: arithmetic, which ActiveMQ takes and then fails at with each message,
-// as text cannot be multiplied; and JMSXDeliveryCount, as deliveries are not counted.
+// as text cannot be multiplied.
 type selector struct{ value value }
 
 func (s *selector) matches(m *message) bool { return s == nil || s.value(m) == true }
 
 // selectable is an entry's message as selectors see it.
 func (e *entry) selectable() *message {
-	if !e.again {
+	if e.returns == 0 {
 		return e.message
 	}
 	m := *e.message // other entries may share it
-	m.cameBack = true
+	m.cameBack = e.returns
 	return &m
 }
 
@@ -35,16 +35,18 @@ type value func(m *message) any
 
 // headers are those that have a name of their own in selectors.
 var headers = map[string]func(m *message) (string, bool){
-	"JMSMessageID":     func(m *message) (string, bool) { return m.id, true },
-	"JMSCorrelationID": func(m *message) (string, bool) { return m.correlation, m.correlation != "" },
-	"JMSType":          func(m *message) (string, bool) { return m.kind, m.kind != "" },
-	"JMSReplyTo":       func(m *message) (string, bool) { return m.reply.key(), m.reply.name != "" },
-	"JMSDestination":   func(m *message) (string, bool) { return m.to.key(), true },
-	"JMSPriority":      func(m *message) (string, bool) { return strconv.Itoa(m.priority), true },
-	"JMSXGroupID":      func(m *message) (string, bool) { return m.group, m.group != "" },
-	"JMSTimestamp":     func(m *message) (string, bool) { return strconv.FormatInt(m.timestamp, 10), true },
-	"JMSExpiration":    func(m *message) (string, bool) { return strconv.FormatInt(m.expires, 10), true },
-	"JMSRedelivered":   func(m *message) (string, bool) { return strconv.FormatBool(m.cameBack), true },
+	"JMSMessageID":      func(m *message) (string, bool) { return m.id, true },
+	"JMSCorrelationID":  func(m *message) (string, bool) { return m.correlation, m.correlation != "" },
+	"JMSType":           func(m *message) (string, bool) { return m.kind, m.kind != "" },
+	"JMSReplyTo":        func(m *message) (string, bool) { return m.reply.key(), m.reply.name != "" },
+	"JMSDestination":    func(m *message) (string, bool) { return m.to.key(), true },
+	"JMSPriority":       func(m *message) (string, bool) { return strconv.Itoa(m.priority), true },
+	"JMSXGroupID":       func(m *message) (string, bool) { return m.group, m.group != "" },
+	"JMSTimestamp":      func(m *message) (string, bool) { return strconv.FormatInt(m.timestamp, 10), true },
+	"JMSExpiration":     func(m *message) (string, bool) { return strconv.FormatInt(m.expires, 10), true },
+	"JMSRedelivered":    func(m *message) (string, bool) { return strconv.FormatBool(m.cameBack > 0), true },
+	"JMSXDeliveryCount": func(m *message) (string, bool) { return strconv.Itoa(m.cameBack + 1), true },
+	groupSequence:       func(m *message) (string, bool) { return strconv.FormatInt(m.sequence, 10), true },
 	"JMSDeliveryMode": func(m *message) (string, bool) {
 		if m.persistent {
 			return "PERSISTENT", true

@@ -181,7 +181,10 @@ func (b *Broker) giveBack(s *subscription, all []*entry) {
 	for _, e := range all {
 		e.move(leave)
 		s.conn.forget(e)
-		e.sub, e.tx, e.ack, e.again = nil, nil, "", e.home == nil
+		e.sub, e.tx, e.ack = nil, nil, ""
+		if e.home == nil {
+			e.returns++
+		}
 		switch {
 		case e.queue != nil && b.queues[e.queue.is] == e.queue:
 			e.queue.given--
@@ -226,16 +229,16 @@ func (b *Broker) give(now int64, e *entry, s *subscription) {
 	}
 	c.outbox = append(c.outbox, e)
 	b.markReady(c)
-	b.tell(Event{Kind: Dispatched, Conn: c.id, Subscription: s.name, Destination: e.place(), Message: e.id, Body: e.body, Again: e.again})
+	b.tell(Event{Kind: Dispatched, Conn: c.id, Subscription: s.name, Destination: e.place(), Message: e.id, Body: e.body, Again: e.returns > 0})
 }
 
 // browse sends a copy of all that is in the queues, and a mark behind it.
 func (b *Broker) browse(now int64, s *subscription) {
 	s.mode, s.prefetch = stomp.AckAuto, 0
-	show := func(m message, again bool) {
+	show := func(m message, returns int) {
 		m.refs, m.number, m.left = 0, 0, nil
 		b.hold(&m)
-		b.give(now, &entry{message: &m, again: again}, s)
+		b.give(now, &entry{message: &m, returns: returns}, s)
 	}
 	for _, q := range b.inOrder {
 		if !s.wants(q.is) {
@@ -243,9 +246,9 @@ func (b *Broker) browse(now int64, s *subscription) {
 		}
 		for _, e := range q.all() {
 			if s.matches(e.selectable()) {
-				show(*e.message, e.again)
+				show(*e.message, e.returns)
 			}
 		}
 	}
-	show(message{id: "0", to: s.to[0], isEnd: true}, false)
+	show(message{id: "0", to: s.to[0], isEnd: true}, 0)
 }
