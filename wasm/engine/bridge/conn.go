@@ -28,6 +28,7 @@ type conn struct {
 	chunk  []byte // was read and not yet taken by the stream
 	ended  bool   // nothing more will be read
 	gone   bool   // the stream is over
+	wasted int    // bytes that the program was no longer there for, since ended
 	dirty  bool   // to be flushed
 
 	// Shared with the writer.
@@ -107,14 +108,16 @@ func (c *conn) write() {
 			c.live.act(c.member, func(*sim.Host) { c.drain() })
 		}
 		if len(batch) > 0 {
-			// An error is the reader's to tell of.
 			to := io.Writer(c.tcp)
 			if page != nil {
 				to = page
 			}
 			if _, err := to.Write(batch); err != nil {
-				c.refuse()
-				return
+				if page != nil {
+					c.refuse() // the reader tells of it
+					return
+				}
+				c.live.act(c.member, func(*sim.Host) { c.waste(len(batch)) })
 			}
 		}
 		if page != nil && (finish == halfClose || finish == closeAll) {
@@ -170,6 +173,19 @@ func (c *conn) take(chunk []byte, err error) {
 	}
 	c.chunk, c.ended = chunk, err == io.EOF
 	c.fill()
+}
+
+// waste throws away n bytes for a program that has gone. Its socket stays open, as
+// that may still hold what the program wrote last. When all of this is read, a node
+// that goes on writing is reset.
+func (c *conn) waste(n int) {
+	if c.gone || !c.ended {
+		return
+	}
+	if c.wasted += n; c.wasted > maxOut {
+		c.stream.Abort()
+		c.end(reset)
+	}
 }
 
 // fill gives the stream what was read, as far as it takes it.
