@@ -48,6 +48,30 @@ func TestPromotedMirrorsRedeliver(t *testing.T) {
 	}
 }
 
+// When all nodes start anew, a mirror that lacks messages does not take the place of a
+// master that is starting, too.
+func TestAllStartAnew(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
+	w.run(1_000_000)
+	c := w.client(0)
+	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c.publish("q", "old")
+	w.run(1_000_000)
+	for _, nodes := range [][]int{{0}, {0, 1, 2}} { // the first comes back as an empty mirror
+		for _, node := range nodes {
+			w.crash(node)
+		}
+		w.run(5_000_000)
+		for _, node := range nodes {
+			w.start(node)
+		}
+		w.run(5_000_000)
+		if got, _ := w.client(0).ask(&amqp.QueueDeclare{Queue: "q", Passive: true}).(*amqp.QueueDeclareOk); got == nil || got.Messages != 1 {
+			t.Fatalf("after a crash of %v the queue is %+v, expected one message", nodes, got)
+		}
+	}
+}
+
 // TestClusterForwards: any node takes a client, and a mirror takes over.
 func TestClusterForwards(t *testing.T) {
 	w := newWorld(t, Config{Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)

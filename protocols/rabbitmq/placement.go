@@ -33,6 +33,7 @@ type Policy struct {
 type nodeGone struct {
 	Node    uint8
 	Orderly bool
+	joins   bool // it is starting, with its disk. Only the node that begins says so, to itself
 }
 
 func (*nodeGone) ID() amqp.ID { return ownClass | 7 }
@@ -73,7 +74,7 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 			continue
 		case q.isQuorum(): // its members find another leader
 		case q.leader == node:
-			b.succeed(now, q, m.Orderly)
+			b.succeed(now, q, m)
 		case slices.Contains(q.mirrors, node):
 			q.mirrors = slices.DeleteFunc(q.mirrors, func(other int) bool { return other == node })
 			q.synced &^= only(node)
@@ -113,11 +114,11 @@ func (m *nodeUp) apply(b *Broker, now int64) {
 }
 
 // succeed finds a new master for a queue.
-func (b *Broker) succeed(now int64, q *queue, orderly bool) {
+func (b *Broker) succeed(now int64, q *queue, gone *nodeGone) {
 	old := q.leader
 	next := slices.IndexFunc(q.mirrors, func(node int) bool { return q.synced.has(node) && b.running.has(node) })
 	unsynced := next < 0
-	if unsynced && (orderly && q.policy.PromoteAlways || !orderly && !q.policy.PromoteOnlySynced) {
+	if unsynced && !gone.joins && (gone.Orderly && q.policy.PromoteAlways || !gone.Orderly && !q.policy.PromoteOnlySynced) {
 		next = slices.IndexFunc(q.mirrors, func(node int) bool { return b.running.has(node) })
 	}
 	if next >= 0 {
