@@ -26,6 +26,11 @@ func (t *tally) metrics(net *sim.Network) []lab.Metric {
 	}
 }
 
+// sentBack is a metric of those populations that remember who has told whom.
+func (p *population) sentBack() lab.Metric {
+	return lab.Metric{Name: "back", Label: lab.Text{En: "sent back to one who had told", Zh: "传回给告诉过自己的节点的包"}, Value: float64(p.back)}
+}
+
 // per divides; nothing for each of nobody is nothing.
 func per(a, b int64) float64 {
 	if b == 0 {

@@ -36,6 +36,7 @@ type count struct {
 	tally
 	infective int64
 	removed   int64
+	back      int64 // packets to somebody who had told their sender; counted while tellers are remembered
 	// quietAt is when the last update is off the wire, once no site is
 	// infective; noInstant until somebody asks.
 	quietAt sim.Time
@@ -52,10 +53,12 @@ func newPopulation(cfg gossip.RumorConfig, l sim.Link, seed uint64) *population 
 	return p
 }
 
-// rememberTellers lets each site spare everyone who has told it.
-func (p *population) rememberTellers() {
-	p.tellers = make([][]sim.NodeID, len(p.sites))
-	p.machine.Told = func(self, peer int) bool { return slices.Contains(p.tellers[self], sim.NodeID(peer)) }
+// rememberTellers keeps for each site who has told it.
+func (p *population) rememberTellers() { p.tellers = make([][]sim.NodeID, len(p.sites)) }
+
+// told reports whether peer is remembered to have told self.
+func (p *population) told(self, peer int) bool {
+	return p.tellers != nil && slices.Contains(p.tellers[self], sim.NodeID(peer))
 }
 
 func (p *population) Start(ctx *sim.Ctx) {
@@ -102,6 +105,9 @@ func (p *population) drain(ctx *sim.Ctx, s *gossip.Site) {
 	for m, ok := p.machine.Output(); ok; m, ok = p.machine.Output() {
 		if m.Type == gossip.RumorPush || m.Type == gossip.RumorReply {
 			p.updates++
+		}
+		if p.told(ctx.Member(), m.To) {
+			p.back++
 		}
 		ctx.Send(sim.NodeID(m.To), uint8(m.Type), m.Bytes)
 	}

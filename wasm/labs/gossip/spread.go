@@ -70,6 +70,10 @@ const viewPurpose = 1
 // maxEdges is how many connections are drawn.
 const maxEdges = 20_000
 
+// maxCounted is the most nodes for which the packets that go back are counted: that
+// takes a list at each node, and among more hardly any do.
+const maxCounted = 1000
+
 func buildSpread(v lab.Values, seed uint64) (*lab.World, error) {
 	view := &gossip.View{Sight: sights[v.Choice("view")], Sites: v.Int("n"), Size: v.Int("peers"),
 		Seed: sim.NewLuck(seed, viewPurpose).Uint64()}
@@ -90,11 +94,15 @@ func buildSpread(v lab.Values, seed uint64) (*lab.World, error) {
 		return nil, err
 	}
 	p := newPopulation(cfg, l, seed)
-	if v.Choice("spare") == "all" {
-		p.rememberTellers()
-	}
 	p.net.Finished = p.everyone
 	w := p.world()
+	if v.Choice("spare") == "all" {
+		p.machine.Told = p.told
+	}
+	if p.machine.Told != nil || cfg.Sites <= maxCounted {
+		p.rememberTellers()
+		w.Metrics = func() []lab.Metric { return append(p.metrics(p.net), p.sentBack()) }
+	}
 	w.End = p.period*sim.Time(periodsToAll(view, cfg.Fanout)) + 3*(l.Delay+l.Jitter)
 	w.Curves = []lab.Curve{p.unaware(), p.spreading(), p.finished()}
 	if view.Sight == gossip.Full {

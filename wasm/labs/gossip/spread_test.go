@@ -94,6 +94,9 @@ func TestSpreadSparesWhoTold(t *testing.T) {
 		if back != want {
 			t.Errorf("spare=%s: %d packets went to somebody who had told the sender, expected %d", spare, back, want)
 		}
+		if got := figure(t, p, "back"); got != float64(want) {
+			t.Errorf("spare=%s: the measure counts %v packets that went back, expected %d", spare, got, want)
+		}
 	}
 }
 
