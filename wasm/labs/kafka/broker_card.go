@@ -21,7 +21,7 @@ func replicaRows(w *cluster, b *brokerNode) (rows []lab.Row) {
 		sample += " 0"
 	}
 	for _, part := range w.shownParts(b) {
-		line, log := lab.Row{Label: lab.Plain(itoa(part)), Form: lab.Gauge}, lab.Row{Form: lab.Tail}
+		line, log := lab.Row{Label: partName(part), Form: lab.Gauge}, lab.Row{Form: lab.Tail}
 		switch p, ok := b.broker.Partition(topic, part); {
 		case ok:
 			line, log = w.partRow(b, &p), w.replicaRow(b, &p, replicaCells, true)
@@ -31,8 +31,7 @@ func replicaRows(w *cluster, b *brokerNode) (rows []lab.Row) {
 		case b.unfenced:
 			line.Cells = []lab.Cell{{Text: lab.Text{En: "not here", Zh: "不在这里"}}}
 		default:
-			line.Label = lab.Say("%d, epoch –", "%d，纪元 –", part)
-			line.Cells = []lab.Cell{{Text: lab.Text{En: "not known yet", Zh: "还不知道"}, Look: lab.Faded}}
+			line.Cells = []lab.Cell{{Text: lab.Text{En: "not known", Zh: "还不知道"}, Look: lab.Faded}}
 		}
 		line.Sample, log.Room, log.Sample = lab.Plain(sample), replicaCells+1, lab.Plain("00")
 		rows = append(rows, line, log)
@@ -76,7 +75,7 @@ func (w *cluster) partRow(b *brokerNode, p *broker.PartitionState) lab.Row {
 	case lost > 0:
 		cell = lab.Cell{Text: lab.Say("%d lost from memory", "内存里丢了 %d 条", lost), Color: lab.Pink, Look: lab.Lit}
 	case w.down(b):
-		cell.Text = lab.Text{En: "what its disk holds", Zh: "磁盘上还有的"}
+		cell.Text = lab.Text{En: "on its disk", Zh: "磁盘上的"}
 	case p.Leads && len(p.InSync) < int(w.plan.settings.MinInsync) && w.plan.produce.Acks == client.AcksAll:
 		// It refuses records until more are.
 		cell = lab.Cell{Text: lab.Say("refuses: ISR %d of %d", "拒收：同步 %d / 要求 %d", len(p.InSync), w.plan.settings.MinInsync), Color: lab.Pink, Look: lab.Lit}
@@ -85,17 +84,20 @@ func (w *cluster) partRow(b *brokerNode, p *broker.PartitionState) lab.Row {
 	return row
 }
 
+// partName is short: on a phone three brokers stand side by side.
+func partName(part int32) lab.Text { return lab.Plain("P" + itoa(part)) }
+
 // partText is the part that a broker has in a partition.
 func (w *cluster) partText(b *brokerNode, p *broker.PartitionState) lab.Text {
-	switch name := itoa(p.Part); {
+	switch name := partName(p.Part); {
 	case w.down(b):
-		return lab.Plain(name)
+		return name
 	case p.Leads:
-		return lab.Say("★ %s, epoch %d", "★ %s，纪元 %d", name, p.LeaderEpoch)
+		return lab.Plain("★ " + name.En)
 	case !slices.Contains(p.InSync, int32(b.member)):
-		return lab.Say("%s not in sync", "%s 不同步", name)
+		return lab.Say("%s lags", "%s 落后", name.En)
 	default:
-		return lab.Say("%s, epoch %d", "%s，纪元 %d", name, p.LeaderEpoch)
+		return name
 	}
 }
 
@@ -139,16 +141,16 @@ func list(brokers []int32) string {
 
 // officeRow says who the active controller is, as far as the broker knows.
 func (w *cluster) officeRow(b *brokerNode) lab.Row {
-	row := lab.Row{Label: lab.Text{En: "controller", Zh: "控制器"}, Form: lab.Gauge, Sample: lab.Text{En: "none known", Zh: "broker/0"}}
+	row := lab.Row{Label: lab.Text{En: "controller", Zh: "控制器"}, Form: lab.Gauge, Sample: lab.Text{En: "no. 0", Zh: "0 号"}}
 	if w.down(b) {
 		return row
 	}
-	cell := lab.Cell{Text: lab.Text{En: "none known", Zh: "未知"}, Look: lab.Faded, Color: lab.Pink}
+	cell := lab.Cell{Text: lab.Text{En: "?", Zh: "未知"}, Look: lab.Faded, Color: lab.Pink}
 	switch controller, _ := b.broker.Controller(); {
 	case controller == int32(b.member):
-		cell = lab.Cell{Text: lab.Text{En: "this one", Zh: "就是它"}, Color: lab.Orange, Look: lab.Lit}
+		cell = lab.Cell{Text: lab.Text{En: "me", Zh: "就是它"}, Color: lab.Orange, Look: lab.Lit}
 	case controller >= 0:
-		cell = lab.Cell{Text: lab.Plain(fmt.Sprintf("broker/%d", controller))}
+		cell = lab.Cell{Text: lab.Say("no. %d", "%d 号", controller)}
 	}
 	row.Cells = []lab.Cell{cell}
 	return row

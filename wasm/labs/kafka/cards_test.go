@@ -191,3 +191,24 @@ func TestWhatACrashLeaves(t *testing.T) {
 		}
 	}
 }
+
+// On a phone three brokers stand side by side, and a line of their cards has room for 15 letters.
+func TestReplicaLinesFitAPhone(t *testing.T) {
+	long := map[string]bool{}
+	shows(t, &Replicas, func(preset string, p *lab.Play, node sim.NodeID, card lab.Card) {
+		if preset != "default" || p.World.Net.Name(node)[0] != 'b' {
+			return
+		}
+		for _, row := range card.Rows {
+			if row.Form != lab.Gauge || len(row.Cells) == 0 || row.Label.En == "disk" {
+				continue
+			}
+			if label, value := row.Label.En, row.Cells[0].Text.En; len([]rune(label+value)) > 15 {
+				long[label+": "+value] = true
+			}
+		}
+	})
+	if len(long) > 0 {
+		t.Errorf("too long: %v", long)
+	}
+}
