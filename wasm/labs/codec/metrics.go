@@ -53,7 +53,7 @@ func (w *world) checkRead() lab.Check {
 }
 
 func (w *world) checkNothingLost() lab.Check {
-	return w.check("nothing-lost", lab.Text{En: "What was written and has a field at the reader is not taken for missing.", Zh: "只要读取方有对应字段，写出的值就没有被当作缺失。"},
+	return w.check("nothing-lost", lab.Text{En: "A value that was written is found, if the reader has a field for it.", Zh: "只要读取方有对应字段，写出的值就没有被当作缺失。"},
 		lab.Text{En: "nothing was lost", Zh: "什么也没丢"}, func(p *pair) int { return p.taken },
 		func(p *pair) lab.Text { return p.wrongField })
 }

@@ -1,7 +1,6 @@
 package compare
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -120,16 +119,17 @@ func (w *world) checks() []lab.Check {
 				return !slices.ContainsFunc(w.lanes[:], func(l *messages.Lane) bool { return len(which(l)) > 0 })
 			},
 			Detail: func() lab.Text {
-				var counts []string
+				var en, zh []string
 				for i, l := range w.lanes {
 					if numbers := which(l); len(numbers) > 0 {
-						counts = append(counts, fmt.Sprintf("%s %d (%s)", systems[i].name, len(numbers), lab.Numbers(numbers)))
+						count := lab.Say("%[2]d by %[1]s (%[3]s)", "%s 有 %d 条（%s）", systems[i].name, len(numbers), lab.Numbers(numbers))
+						en, zh = append(en, count.En), append(zh, count.Zh)
 					}
 				}
-				if counts == nil {
+				if en == nil {
 					return none
 				}
-				return lab.Text{En: found.En + ": " + strings.Join(counts, ", "), Zh: found.Zh + "：" + strings.Join(counts, "，")}
+				return lab.Text{En: found.En + ": " + strings.Join(en, ", "), Zh: found.Zh + "：" + strings.Join(zh, "，")}
 			}}
 	}
 	return []lab.Check{

@@ -112,18 +112,22 @@ func buildRumor(v lab.Values, seed uint64) (*lab.World, error) {
 		}
 	}
 	allowed, expected := allowedResidue(cfg), expectedResidue(cfg)
+	theory := lab.Say("by the theory of feedback %.1f miss it on average", "按“有反馈”的理论，平均会漏掉 %.1f 个", expected)
+	if cfg.Mode != gossip.Push || cfg.Memory != gossip.Feedback {
+		theory = lab.Say("for comparison, push with feedback would miss about %.1f", "作为对比，“推、有反馈”大约会漏掉 %.1f 个", expected)
+	}
 	w.Checks = []lab.Check{
 		{Name: "hears", Kind: lab.Finally,
 			Claim: lab.Text{
-				En: "No more than twice as many never hear as the theory of feedback expects, plus two.",
-				Zh: "永远听不到的节点，不超过“有反馈”理论预期的两倍再加 2。"},
+				En: "Few never hear: at most twice as many as push with feedback misses in theory, plus two.",
+				Zh: "永远听不到的节点很少：不超过“推、有反馈”时理论值的两倍再加 2。"},
 			Holds: func() bool { return p.living-p.knowing <= allowed },
 			Detail: func() lab.Text {
-				if p.knowing == p.living {
-					return lab.Say("all %d heard; by the theory of feedback %.1f miss it on average", "%d 个节点全都听到了；按“有反馈”的理论，平均会漏掉 %.1f 个", p.living, expected)
+				heard := lab.Say("all %d heard", "%d 个节点全都听到了", p.living)
+				if p.knowing < p.living {
+					heard = lab.Say("%d of %d never heard (%s)", "%[2]d 个节点中有 %[1]d 个没听到（%[3]s）", p.living-p.knowing, p.living, p.deaf())
 				}
-				return lab.Say("%d of %d never heard (%s); by the theory of feedback %.1f miss it on average", "%[2]d 个节点中有 %[1]d 个没听到（%[3]s）；按“有反馈”的理论，平均是 %.1[4]f 个",
-					p.living-p.knowing, p.living, p.deaf(), expected)
+				return lab.Text{En: heard.En + "; " + theory.En, Zh: heard.Zh + "；" + theory.Zh}
 			}},
 		{Name: "quiet", Kind: lab.Finally,
 			Claim: lab.Text{

@@ -2,6 +2,7 @@ package gossip
 
 import (
 	"math"
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -196,6 +197,20 @@ func TestNobodyTakesMoreThanTheLimit(t *testing.T) {
 		w.Net.Advance(w.End, math.MaxInt)
 		if len(taken) == 0 {
 			t.Fatal("nobody called")
+		}
+	}
+}
+
+// The theory is that of push with feedback. Beside any other run it is named as a comparison.
+func TestTheoryIsAComparison(t *testing.T) {
+	for settings, want := range map[string]string{
+		"k=2":              "by the theory of feedback 3.0 miss it on average",
+		"k=5 memory=blind": "all 50 heard; for comparison, push with feedback would miss about 0.1",
+		"mode=pull":        "all 50 heard; for comparison, push with feedback would miss about 3.0",
+	} {
+		got := playOut(t, &Rumor, 1, nil, strings.Fields(settings)...).Checks()[0].Detail.En
+		if !strings.HasSuffix(got, want) {
+			t.Errorf("%s: %q, expected it to end in %q", settings, got, want)
 		}
 	}
 }

@@ -52,9 +52,12 @@ func (w *world) checks() []lab.Check {
 			Holds: func() bool { return w.hangs() == 0 },
 			Detail: func() lab.Text {
 				if number := w.hangs(); number > 0 {
-					return lab.Say("#%d took longer", "#%d 用时更久", number)
+					return lab.Say("#%d kept its caller waiting for more than ten seconds", "#%d 让调用者等了十秒以上", number)
 				}
-				return lab.Say("%d calls have ended", "%d 个调用已经结束", t.ended)
+				if failed := t.ended - t.codes[grpc.OK]; failed > 0 {
+					return lab.Say("calls that have ended: %d, and %d of them not with OK", "%d 个调用已经结束，其中 %d 个的状态不是 OK", t.ended, failed)
+				}
+				return lab.Say("calls that have ended: %d, all with OK", "%d 个调用已经结束，状态都是 OK", t.ended)
 			}},
 		lab.None("none-lost", lab.Always, lab.Text{En: "Whatever a server has begun to work on, it ends.", Zh: "服务器开始处理的调用，都会处理到底。"},
 			"calls lost with their connection: %d", "有 %d 个调用随连接一起丢失", func() int { return len(t.lost) }).

@@ -107,7 +107,7 @@ func (w *calls) checkFlowing() lab.Check {
 			if w.tally.held == 0 {
 				return lab.Text{}
 			}
-			return lab.Say("held up: %d, the longest, of #%d, for %v", "被耽搁的有 %d 个，最久的是 #%d 的，%v", w.tally.held, w.tally.heldWho, w.tally.heldWorst)
+			return lab.Say("messages held up: %d; one of call #%d waited longest, %v", "有 %d 条消息被耽搁；等得最久的属于调用 #%d，等了 %v", w.tally.held, w.tally.heldWho, w.tally.heldWorst)
 		},
 	}
 }

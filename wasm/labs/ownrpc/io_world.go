@@ -224,10 +224,10 @@ func (w *ioWorld) checkAnswered() lab.Check {
 			}
 			for _, t := range w.tallies {
 				if t.late > 0 && t.lateFirst > 0 {
-					return lab.Say("#%d to %s/0 had no answer by then", "发给 %[2]s/0 的 #%[1]d 到时还没有应答", t.lateFirst, ioRoles[t.model])
+					return lab.Say("#%d to %s/0 had no answer within %v", "发给 %[2]s/0 的 #%[1]d 过了 %[3]v 还没有应答", t.lateFirst, ioRoles[t.model], w.plan.limit)
 				}
 				if t.late > 0 {
-					return lab.Say("a request to %s/0 had no answer by then", "发给 %s/0 的一个请求到时还没有应答", ioRoles[t.model])
+					return lab.Say("a request to %s/0 had no answer within %v", "发给 %s/0 的一个请求过了 %v 还没有应答", ioRoles[t.model], w.plan.limit)
 				}
 			}
 			return lab.Text{}

@@ -65,7 +65,7 @@ func (w *world) checkRouted() lab.Check {
 		return numbers
 	}
 	return lab.Check{Name: "routed", Kind: lab.Finally,
-		Claim: lab.Text{En: "No message is confirmed that no queue got.", Zh: "没有进任何队列的消息，不会得到确认。"},
+		Claim: lab.Text{En: "If no queue gets a message, its producer hears of that.", Zh: "消息没有进任何队列时，生产者会知道。"},
 		Holds: func() bool { return len(nowhere()) == 0 },
 		Detail: func() lab.Text {
 			if numbers := nowhere(); len(numbers) > 0 {
