@@ -57,7 +57,7 @@ var Shop = lab.Lab{
 			Script: []lab.Action{{At: dies, Do: "cut shop to customer"}, {At: dies + 2*sim.Second, Do: "heal"}}},
 		{ID: "queue", Label: lab.Text{En: "The queue is down for two seconds", Zh: "队列停了两秒"}, Fails: "once", Remedy: "remembers=true",
 			Script: []lab.Action{{At: dies, Do: "crash queue/0"}, {At: dies + 2*sim.Second, Do: "restart queue/0"}}},
-		{ID: "closes", Label: lab.Text{En: "A shop closes in order", Zh: "商店正常停业"},
+		{ID: "closes", Label: lab.Text{En: "A shop closes in good order", Zh: "商店正常停业"},
 			Script: []lab.Action{{At: dies, Do: "send shop/1 leave"}, {At: dies + 4*sim.Second, Do: "send shop/1 join"}}},
 		{ID: "slow", Label: lab.Text{En: "The gossip is slow, and a dead shop is called again and again", Zh: "Gossip 太慢，一再调用已崩溃的商店"},
 			Settings: lab.Settings("period", "3s"), Script: []lab.Action{{At: dies, Do: "crash shop/1"}}},
