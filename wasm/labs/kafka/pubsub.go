@@ -29,13 +29,13 @@ var PubSub = lab.Lab{
 	Moments: sharedOut(lab.Text{En: "The subscribers are ready: each gets a copy of every record.", Zh: "订阅者已就位：每条记录，人手一份。"}),
 	Presets: []lab.Preset{
 		{ID: "away", Label: lab.Text{En: "Two are away: one durable, one not", Zh: "两个订阅者离开：一个持久，一个不持久"}, Fails: "all-read", Remedy: "durable=3",
-			Settings: lab.Settings("durable", "2", "slow", "100ms"),
+			Settings: lab.Settings("durable", "2", "records", "24", "slow", "100ms"),
 			Script: []lab.Action{
 				{At: 4 * sim.Second, Do: "crash consumer/1-2"},
 				{At: 6500 * sim.Millisecond, Do: "restart consumer/1-2"},
 			}},
 		{ID: "durable", Label: lab.Text{En: "Away, and durable", Zh: "离开，但都是持久的"},
-			Settings: lab.Settings("slow", "100ms"),
+			Settings: lab.Settings("records", "24", "slow", "100ms"),
 			Script: []lab.Action{
 				{At: 4 * sim.Second, Do: "crash consumer/1-2"},
 				{At: 6500 * sim.Millisecond, Do: "restart consumer/1-2"},

@@ -118,7 +118,7 @@ func (r *race) checkOnDisk() lab.Check {
 		Holds: func() bool { inLog, inTable := r.lost(); return inLog+inTable == 0 },
 		Detail: func() lab.Text {
 			inLog, inTable := r.lost()
-			return lab.Say("lost in the log: %d, in the table: %d", "日志丢了 %d 条，表丢了 %d 条", inLog, inTable)
+			return lab.Say("acknowledged records that are lost: %d of the log, %d of the table", "确认过的记录，日志丢了 %d 条，表丢了 %d 条", inLog, inTable)
 		}}
 }
 
