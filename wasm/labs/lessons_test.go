@@ -2,7 +2,9 @@ package labs
 
 import (
 	"os"
+	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -60,6 +62,26 @@ func TestLessonsNameWhatIsThere(t *testing.T) {
 				if !found {
 					t.Errorf("the %s lesson of %s speaks of %q: nothing on the page is called so", lang, l.ID, m[1])
 				}
+			}
+		}
+	}
+}
+
+// A link behind '#' names a lab. With a panel's name alone, it throws the student out of the run.
+func TestLessonsLinkToLabs(t *testing.T) {
+	files, err := filepath.Glob("../../public/lessons/*/*.md")
+	if err != nil || len(files) == 0 {
+		t.Fatal("no lessons", err)
+	}
+	links := regexp.MustCompile(`\]\(#([^?) ]*)`)
+	for _, file := range files {
+		lesson, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range links.FindAllSubmatch(lesson, -1) {
+			if !slices.ContainsFunc(All, func(l *lab.Lab) bool { return l.ID == string(m[1]) }) {
+				t.Errorf("%s links to #%s, which is no lab", file, m[1])
 			}
 		}
 	}
