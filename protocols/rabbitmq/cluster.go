@@ -209,7 +209,7 @@ func (b *Broker) wakeUp(now int64) {
 		b.begin(now)
 		for node := range b.nodes {
 			if node != b.self {
-				b.make(now, &nodeGone{Node: uint8(node), joins: b.config.Guests && here.has(node)}, b.version+1) // until it joins
+				b.make(now, &nodeGone{Node: uint8(node), joins: here.has(node)}, b.version+1) // until it joins
 			}
 		}
 	}

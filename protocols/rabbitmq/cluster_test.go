@@ -51,7 +51,7 @@ func TestPromotedMirrorsRedeliver(t *testing.T) {
 // When all nodes start anew, a mirror that lacks messages does not take the place of a
 // master that is starting, too.
 func TestAllStartAnew(t *testing.T) {
-	w := newWorld(t, Config{Guests: true, Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
+	w := newWorld(t, Config{Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
 	w.run(1_000_000)
 	c := w.client(0)
 	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
