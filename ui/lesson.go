@@ -56,7 +56,9 @@ func steps(n *Node, lab *api.Lab, lang Lang) {
 			}
 		case "a":
 			query, panel, _ := strings.Cut(child.Key[1:], "#")
-			if child.Key[0] == '#' {
+			if child.Key[0] == '#' && !strings.Contains(query, "/") {
+				n.Children[i] = el("span", child.Children) // as an address, "#theory" would open another lab
+			} else if child.Key[0] == '#' {
 				n.Children[i] = step(query, Panel(panel), child.Children)
 			} else if run, err := api.ParseLink(lab.ID + "?" + query); err == nil {
 				run.Run.Version = lab.Version
