@@ -94,6 +94,12 @@ func settings(p *lab.Preset) string {
 	for _, s := range p.Settings {
 		all = append(all, fmt.Sprintf("`%s=%s`", s.Name, s.Value))
 	}
+	if p.Seed > 1 {
+		all = append(all, fmt.Sprintf("`seed=%d`", p.Seed))
+	}
+	if p.Script != nil && len(p.Script) == 0 {
+		all = append(all, "`do=`")
+	}
 	for _, s := range p.Script {
 		all = append(all, fmt.Sprintf("`%v %s`", s.At, s.Do))
 	}

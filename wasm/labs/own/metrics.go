@@ -30,9 +30,11 @@ func (w *world) each() float64 {
 // checkBudget is the claim that they are not too many.
 func (w *world) checkBudget() lab.Check {
 	return lab.Check{Name: "budget", Kind: lab.Finally,
-		Claim:  lab.Say("For each request nodes send one another %d messages at most.", "为每个请求，节点之间最多发 %d 条消息。", w.plan.budget),
-		Holds:  func() bool { return w.between <= w.plan.budget*len(w.ops) },
-		Detail: func() lab.Text { return lab.Say("%.1f for each request", "每个请求 %.1f 条", w.each()) }}
+		Claim: lab.Say("For each request nodes send one another %d messages at most.", "为每个请求，节点之间最多发 %d 条消息。", w.plan.budget),
+		Holds: func() bool { return w.between <= w.plan.budget*len(w.ops) },
+		Detail: func() lab.Text {
+			return lab.Say("nodes sent one another %.1f messages for each request", "为每个请求，节点之间平均发了 %.1f 条消息", w.each())
+		}}
 }
 
 // checkServed is the claim that nodes do what they are asked for: who refuses all requests

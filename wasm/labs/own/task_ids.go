@@ -47,6 +47,6 @@ var idsLab = newLab(lab.Lab{
 	Presets: []lab.Preset{
 		{ID: "answer", Label: lab.Text{En: "An answer", Zh: "参考答案"}, Settings: lab.Settings("program", "answer")},
 		{ID: "cut", Label: lab.Text{En: "The nodes cannot reach one another", Zh: "节点之间互相连不上"}, Settings: lab.Settings("program", "answer"),
-			Script: []lab.Action{{At: sim.Second, Do: "cut n n"}}},
+			Script: []lab.Action{{At: 100 * sim.Millisecond, Do: "cut n n"}}},
 	},
 }, defaults{nodes: 3, clients: 6, ops: 60, every: 7 * sim.Millisecond}, "ids", func(plan) task { return &ids{given: map[string]int{}} })
