@@ -193,7 +193,7 @@ func (s *Session) doImport(c api.Command) error {
 
 func (s *Session) doExport(api.Command) error {
 	if s.play.World.Export == nil {
-		return fmt.Errorf("export: this lab writes no files")
+		return lab.Text{En: "export: this lab writes no files", Zh: "这个实验没有可导出的文件"}
 	}
 	file, err := s.play.World.Export()
 	if err == nil {
