@@ -132,6 +132,9 @@ func (c *conn) next() (f found, m wire.Message, ok bool) {
 	c.value.reader.Reset(f.message)
 	m = c.value.reader.Message()
 	if err = c.value.reader.Err(); err != nil {
+		if h, ok := c.carrier.(*httpServer); ok {
+			c.out.bytes = append(c.out.bytes, h.noMessage(err)...)
+		}
 		c.end(err)
 		return f, m, false
 	}

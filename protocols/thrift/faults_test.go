@@ -33,6 +33,19 @@ func TestHTTPFaults(t *testing.T) {
 	}
 }
 
+// A request needs a response, also where its body is no message.
+func TestHTTPNoMessage(t *testing.T) {
+	s := NewServer(Config{Transport: HTTP, Protocol: wire.JSON})
+	s.Receive(0, []byte("POST / HTTP/1.1\r\nOrigin: https://a\r\nContent-Length: 7\r\n\r\n{\"a\":1}"))
+	e, _ := s.Poll()
+	got := string(s.Output())
+	for _, want := range []string{"HTTP/1.1 400 ", "Access-Control-Allow-Origin: *", "the body is no message of the protocol json: thrift: byte 0: got '{', expected '['"} {
+		if !strings.Contains(got, want) || e.Kind != Ended {
+			t.Errorf("the answer is %q, the event %v; expected %s, and the end", got, e.Kind, want)
+		}
+	}
+}
+
 // A client tells what it got in place of an answer.
 func TestHTTPAnswers(t *testing.T) {
 	for _, c := range []struct{ answer, want string }{

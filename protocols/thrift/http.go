@@ -116,6 +116,15 @@ func (h *httpServer) next(b []byte) (f found, err error) {
 	return f, err
 }
 
+// noMessage is the last response, to a body that does not begin as a message does.
+func (h *httpServer) noMessage(why error) string {
+	fields := "Connection: close\r\nContent-Type: text/plain; charset=utf-8\r\n"
+	if h.foreign {
+		fields += http1.AnyOrigin
+	}
+	return http1.Response(400, fields, "the body is no message of the protocol "+h.protocol.String()+": "+why.Error()+"\n")
+}
+
 func overHTTP(err error) error {
 	if err != nil {
 		err = fmt.Errorf("thrift: over HTTP, %w", err)
