@@ -12,6 +12,7 @@ import (
 type Reader struct {
 	Methods      []string // of requests; without any, it reads responses
 	MaxBodyBytes int
+	BodyOptional bool // a POST that tells no length has no body, and is not refused
 
 	message Message // whose body is still coming
 	size    int     // of its head; 0: that is not all there
@@ -123,7 +124,7 @@ func (r *Reader) readHead(b []byte) error {
 	switch {
 	case r.chunked && (r.length >= 0 || version == "HTTP/1.0"):
 		return &Refused{400, "the body has a Content-Length and comes in chunks, or it does so by HTTP/1.0"}
-	case isRequest && m.Method != "POST" && r.length < 0:
+	case isRequest && (m.Method != "POST" || r.BodyOptional) && r.length < 0:
 		r.length = 0
 	case isRequest && r.length < 0 && !r.chunked:
 		return &Refused{411, "there is no Content-Length"}

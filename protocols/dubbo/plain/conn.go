@@ -123,7 +123,7 @@ func (c *Conn) whoIs(b []byte) person {
 	isLetter := b[0] >= 'A' && b[0] <= 'Z'
 	switch {
 	case c.isTriple && isLetter && string(b[:2]) != "PR": // HTTP/2 begins with PRI
-		return &web{reader: http1.Reader{Methods: []string{"POST", "GET", "OPTIONS"}, MaxBodyBytes: maxInBytes / 2}}
+		return &web{reader: http1.Reader{Methods: []string{"POST", "GET", "OPTIONS"}, MaxBodyBytes: maxBodyBytes, BodyOptional: true}}
 	case !c.isTriple && (b[0] < 0x80 || b[0] == iac): // Dubbo begins with da bb
 		return &telnet{offer: c.offer}
 	}
@@ -219,12 +219,18 @@ func (c *Conn) notFound(i *dubbo.Invocation) string {
 		return noGreeting(i)
 	case !c.isTriple:
 		return ""
+	case len(greetings(i.Service)) > 0 && !strings.HasPrefix(i.Method, "$"):
+		return noMethod(i, greetings(i.Service))
 	case i.Service != o.Service || i.Version != "" && i.Version != o.Version || i.Group != "":
 		return "Service not found:" + i.Service + "; this provider has " + o.Service + ", version " + o.Version
 	case !strings.HasPrefix(i.Method, "$") && !slices.Contains(o.Methods, i.Method):
-		return "Method : " + i.Method + " not found of service:" + o.Service + ", which has: " + strings.Join(o.Methods, ", ")
+		return noMethod(i, o.Methods)
 	}
 	return ""
+}
+
+func noMethod(i *dubbo.Invocation, methods []string) string {
+	return "Method : " + i.Method + " not found of service:" + i.Service + ", which has: " + strings.Join(methods, ", ")
 }
 
 // Reply answers a call.

@@ -16,15 +16,26 @@ var greeters = []struct{ service, method, answer string }{
 	{"GreetingsService", "sayHi", ""},
 	{"GreetingService", "sayHello", ""},
 	{"GreetService", "Greet", "greeting"},
+	{"GreetService", "sayHello", "greeting"},
 	{"ExampleService", "Say", "sentence"},
 	{"Greeter", "sayHello", "message"},
 	{"Greeter", "greet", "message"},
 }
 
+// greetings are the methods of a service, if it is one of those.
+func greetings(service string) (methods []string) {
+	for _, g := range greeters {
+		if strings.HasSuffix("."+service, "."+g.service) {
+			methods = append(methods, g.method)
+		}
+	}
+	return methods
+}
+
 // mayGreet says, before its arguments have come, whether demo may answer a call.
 func mayGreet(i *dubbo.Invocation) bool {
-	for _, g := range greeters {
-		if strings.HasSuffix("."+i.Service, "."+g.service) && (strings.EqualFold(i.Method, g.method) || strings.HasPrefix(i.Method, "$")) {
+	for _, method := range greetings(i.Service) {
+		if strings.EqualFold(i.Method, method) || strings.HasPrefix(i.Method, "$") {
 			return true
 		}
 	}

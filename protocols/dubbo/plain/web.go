@@ -2,6 +2,7 @@ package plain
 
 import (
 	"errors"
+	"fmt"
 	"net/url"
 	"strconv"
 	"strings"
@@ -72,8 +73,11 @@ func (w *web) read(m *http1.Message) (call *dubbo.Invocation, answer string) {
 	kind = strings.ToLower(strings.TrimSpace(kind))
 	isForm := kind == "application/x-www-form-urlencoded"
 	w.proto = kind == "application/proto"
+	if no := unpack(m); no != nil {
+		return nil, w.failure(no.Status, no.Text)
+	}
 	switch {
-	case m.Method == "GET":
+	case m.Method == "GET", len(m.Body) == 0 && (kind == "" || kind == "application/json"):
 		i.Arguments = fields(query)
 	case w.proto: // Dubbo's library for Node
 		i.Arguments = []hessian.Value{hessian.Text("")} // which a message leaves out
@@ -89,10 +93,11 @@ func (w *web) read(m *http1.Message) (call *dubbo.Invocation, answer string) {
 		i.Arguments = fields(query + "&" + string(m.Body))
 	case kind != "application/json":
 		return nil, w.failure(415, "the content-type is "+kind+", expected application/json")
-	case len(m.Body) > 0:
-		value, err := parse(string(m.Body))
-		if err != nil {
-			return nil, w.failure(400, "the body is no JSON: "+err.Error())
+	default:
+		text := strings.TrimPrefix(string(m.Body), "\ufeff") // which Windows puts in front of a file
+		value, err := parse(text)
+		if err != nil { // shells take quotes away, or leave too many
+			return nil, w.failure(400, fmt.Sprintf("the body is no JSON: %v. What came: %.60s", err, text))
 		}
 		if i.Arguments = value.Items; value.Kind != hessian.ListKind {
 			i.Arguments = []hessian.Value{value}
@@ -110,8 +115,7 @@ func fields(text string) []hessian.Value {
 		if name == "" {
 			continue
 		}
-		name, _ = url.QueryUnescape(name)
-		value, _ = url.QueryUnescape(value)
+		name, value = unescaped(name), unescaped(value)
 		field := hessian.Text(value)
 		if n, err := strconv.ParseInt(value, 10, 64); err == nil && strconv.FormatInt(n, 10) == value {
 			field = hessian.Long(n)
@@ -122,6 +126,14 @@ func fields(text string) []hessian.Value {
 		return nil
 	}
 	return []hessian.Value{hessian.MapOf("", items...)}
+}
+
+// unescaped takes what is not escaped properly, such as 100%, as it was typed.
+func unescaped(text string) string {
+	if plain, err := url.QueryUnescape(text); err == nil {
+		return plain
+	}
+	return strings.ReplaceAll(text, "+", " ")
 }
 
 func (w *web) result(r dubbo.Result, _ int64) string {
