@@ -62,6 +62,7 @@ func TestTelnet(t *testing.T) {
 		{"invoke place\r\n", "Invalid parameters, format: service.method(args)\r\ndubbo>"},
 		{"invoke place({)\r\n", "Invalid json argument, cause: "},
 		{"invoke sell(1)\r\n", "Use default service grapevine.Orders.\r\nNo such method sell in service grapevine.Orders\r\ndubbo>"},
+		{"invoke DemoService.sayBye(1)\r\n", "Use default service DemoService.\r\nNo such method sayBye in service DemoService\r\ndubbo>"},
 		{"invoke Tea.place(1)\r\n", "Use default service Tea.\r\nNo such service Tea\r\ndubbo>"},
 		{"invoke org.apache.dubbo.demo.DemoService.sayHello(\"a b\")\r\n", "Use default service org.apache.dubbo.demo.DemoService.\r\nresult: \"Hello a b\"\r\nelapsed: 0 ms.\r\ndubbo>"},
 		{"invoke place({id:7,'of':[1L,'it\\'s \"a\"',],$a_1 : \"b, c: 'd'\",2:true,})\n",

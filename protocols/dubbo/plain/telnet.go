@@ -108,9 +108,9 @@ func (t *telnet) invoke(text string) (*dubbo.Invocation, string) {
 	case greets:
 	case mayGreet(i):
 		return nil, answer + "\r\n" + noGreeting(i)
-	case i.Service != t.offer.Service:
+	case i.Service != t.offer.Service && greetings(i.Service) == nil:
 		return nil, answer + "\r\nNo such service " + i.Service
-	case !slices.Contains(t.offer.Methods, i.Method) && !strings.HasPrefix(i.Method, "$"):
+	case i.Service != t.offer.Service, !slices.Contains(t.offer.Methods, i.Method) && !strings.HasPrefix(i.Method, "$"):
 		return nil, answer + "\r\nNo such method " + i.Method + " in service " + i.Service
 	}
 	return i, answer

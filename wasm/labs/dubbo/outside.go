@@ -45,10 +45,24 @@ func unfit(i, call *dubbo.Invocation) (dubbo.Status, string) {
 	if order.Kind != hessian.ObjectKind && order.Kind != hessian.MapKind { // it would be one of nothing, for nothing
 		return dubbo.ServiceError, "place takes a grapevine.Order, an object or a map, and got: " + order.Kind.String()
 	}
+	if order.Kind == hessian.MapKind && len(order.Items) > 0 && !namesAField(order) {
+		return dubbo.ServiceError, "place takes a grapevine.Order, with id, customer, item or count, and got none of these"
+	}
 	for _, field := range [...]string{"id", "count"} {
 		if kind := order.Get(field).Kind; kind != hessian.NullKind && kind != hessian.IntKind && kind != hessian.LongKind {
 			return dubbo.ServiceError, "the order's " + field + " is a " + kind.String() + ", expected an int or a long"
 		}
 	}
 	return dubbo.OK, ""
+}
+
+// namesAField says whether a map has any of an order's fields. Others beside them are passed over.
+func namesAField(order hessian.Value) bool {
+	for i := 0; i < len(order.Items); i += 2 {
+		switch order.Items[i].Text {
+		case "id", "customer", "item", "count":
+			return true
+		}
+	}
+	return false
 }

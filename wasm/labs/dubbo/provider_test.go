@@ -31,6 +31,9 @@ func TestServe(t *testing.T) {
 		"named arguments": {with(func(i *dubbo.Invocation) {
 			i.Arguments = []hessian.Value{hessian.MapOf("", hessian.Text("order"), dubbo.Generalize(order.Arguments[0]))}
 		}), dubbo.OK, hessian.ObjectKind},
+		"another name": {with(func(i *dubbo.Invocation) {
+			i.Arguments = []hessian.Value{hessian.MapOf("", hessian.Text("request"), dubbo.Generalize(order.Arguments[0]))}
+		}), dubbo.ServiceError, 0},
 		"no order": {with(func(i *dubbo.Invocation) { i.Arguments = []hessian.Value{hessian.Text("tea")} }), dubbo.ServiceError, 0},
 		"a text for a number": {with(func(i *dubbo.Invocation) {
 			i.Arguments = []hessian.Value{hessian.MapOf("", hessian.Text("id"), hessian.Long(5), hessian.Text("count"), hessian.Text("3"))}
