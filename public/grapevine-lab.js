@@ -155,6 +155,11 @@ class GrapevineLab extends Base {
     return folderOf(this.getAttribute("base") ?? (here || linked || ""));
   }
 
+  /** HTML knows no <grapevine-lab />: all that follows one lies inside it, where a link to the run would. */
+  #unclosed() {
+    return !this.nextSibling && !!this.querySelector("h1, h2, h3, h4, h5, h6, p ~ p, grapevine-lab");
+  }
+
   #language() {
     return /^\s*zh/i.test(this.getAttribute("lang") ?? document.documentElement.lang) ? "zh" : "en";
   }
@@ -175,6 +180,7 @@ class GrapevineLab extends Base {
       { rootMargin: "400px" },
     );
     this.near.observe(this);
+    this.ownerDocument.addEventListener("DOMContentLoaded", () => this.#unclosed() && this.render(), { once: true });
     this.render();
   }
 
@@ -204,24 +210,27 @@ class GrapevineLab extends Base {
     const height = heightOf(this.getAttribute("height") ?? "");
     const show = plain(this.getAttribute("show") ?? "") || "playback";
     const least = heights.get(show) ?? 0;
-    // The frame fills the element. Its own measures count where the page leaves the element's to what is in it.
+    const box = height ? `min-height: 240px; height: ${height};` : `min-height: ${least}px; max-width: 100%; aspect-ratio: 4 / 3;`;
+    const rest = this.#unclosed() ? [make("slot", "rest")] : [];
+    // The frame fills the element. Its own measures count where the page leaves the element's to what is in it, or resets all styles.
     this.#dress(`
-      :host { contain: content; ${height ? `min-height: 240px; height: ${height};` : `min-height: ${least}px; max-width: 100%; aspect-ratio: 4 / 3;`} }
-      iframe { display: block; width: 720px; min-width: 100%; max-width: 100%; height: 100%; min-height: inherit; border: 0; color-scheme: normal; }
+      ${rest.length ? `iframe { ${box} }` : `:host { contain: content; ${box} } iframe { height: 100%; min-height: inherit; }`}
+      iframe { display: block; width: 720px; min-width: 100%; max-width: 100%; border: 0; color-scheme: normal; }
+      iframe { ${height ? `contain: size; contain-intrinsic-height: ${height};` : "aspect-ratio: 4 / 3;"} }
       p { margin: 0; padding: 16px; font: 14px/1.5 system-ui, sans-serif; border: 1px solid currentColor; }
-      @media not print { slot { display: none; } }`);
+      @media not print { slot:not(.rest) { display: none; } }`);
     const run = linkOf((name) => this.getAttribute(name));
     if ("wrong" in run) {
       const message = document.createElement("p");
       message.setAttribute("role", "alert");
       message.textContent = words[run.wrong][lang] + run.detail;
-      shadow.replaceChildren(message);
+      shadow.replaceChildren(message, ...rest);
       return;
     }
     const title = `${words.title[lang]}: ${this.getAttribute("lab")}`;
     if (!this.wanted) {
       // Printing waits for no frame: paper gets the link inside, or else the lab's name.
-      shadow.replaceChildren(make("slot", "", title));
+      shadow.replaceChildren(rest[0] ?? make("slot", "", title));
       return;
     }
     const query = new URLSearchParams({ lang });
@@ -242,7 +251,7 @@ class GrapevineLab extends Base {
     frame.src = `${src}?${query}#${run.link}`;
     this.frame = frame;
     this.hears = new Promise((resolve) => frame.addEventListener("load", resolve, { once: true }));
-    shadow.replaceChildren(frame);
+    shadow.replaceChildren(frame, ...rest);
   }
 }
 

@@ -77,7 +77,7 @@ test("a script that was copied into a page finds the site by the link to the run
         shadowRoot = { replaceChildren() {} };
         attachShadow() {}
         getAttribute = (/** @type {string} */ name) => (name === "lab" ? "gossip/rumor" : null);
-        querySelector = () => ({ href: "https://example.org/labs/?lang=en#gossip/rumor" });
+        querySelector = (/** @type {string} */ tag) => (tag === "a" ? { href: "https://example.org/labs/?lang=en#gossip/rumor" } : null);
       },
       customElements: { get() {}, define: (/** @type {string} */ _, /** @type {any} */ Lab) => (made = new Lab()) },
     };
