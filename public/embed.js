@@ -75,6 +75,7 @@ let urgent = "";
 /** @type {Poster | null} */
 let poster = null;
 let started = false;
+let staged = false; // its slide has been shown
 /** @type {import("./engine.js").Engine | null} */
 let engine = null;
 
@@ -220,7 +221,13 @@ const controls = {
   },
   link: () => status.link ?? link,
   theme: setTheme,
-  see: (/** @type {boolean} */ seen) => rest.see(seen),
+  /** @param {boolean} seen */
+  see(seen) {
+    // Slides that are yet to come are in the window, only transparent: it has played for nobody.
+    if (seen && !staged && starts && !stands && run && (status.playing || status.finished)) playFrom(opening(moments, run.start_speed));
+    staged = true;
+    rest.see(seen);
+  },
 };
 
 /** @param {unknown} error */

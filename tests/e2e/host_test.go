@@ -290,3 +290,51 @@ func TestWayBack(t *testing.T) {
 		t.Errorf("the course's history has %s steps, expected %s", after, before)
 	}
 }
+
+// pasted opens a page of another origin with this in it.
+func pasted(t *testing.T, site, code string) *browser.Tab {
+	t.Helper()
+	dir := t.TempDir()
+	page := `<!doctype html><link rel="icon" href="data:,"><title>A course</title>` + code
+	if err := os.WriteFile(filepath.Join(dir, "index.html"), []byte(page), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	elsewhere, _ := plainServer(t, dir)
+	return around(t, site, elsewhere)
+}
+
+// TestCarelessPage: a page may reset the styles of all elements, and leave out an end tag.
+func TestCarelessPage(t *testing.T) {
+	site, _ := plainServer(t, browser.Built(t, "site"))
+	tab := pasted(t, site, `<style>grapevine-lab.reset { all: unset; display: revert }</style>
+		<script src="`+site+`grapevine-element.js"></script><body style="width: 320px">
+		<grapevine-lab class="reset" lab="gossip/rumor" show="stage"></grapevine-lab>
+		<grapevine-lab class="reset" lab="gossip/rumor" height="250"></grapevine-lab>
+		<div><grapevine-lab lab="gossip/rumor" height="260"><p>No lab here.</p></grapevine-lab></div>
+		<grapevine-lab lab="gossip/rumor" height="270" /><h2>Next week</h2>`)
+	tab.Script(`globalThis.labs = [...document.querySelectorAll("grapevine-lab")], labs.forEach((lab) => lab.pause()), "set"`)
+	got := tab.Script(`[...labs.map((lab) => lab.frame.offsetHeight), ...["p", "h2"].map((tag) => document.querySelector(tag).checkVisibility())].join(" ")`)
+	if want := "240 250 260 270 false true"; got != want {
+		t.Errorf("the labs' heights, and whether the stand-in and the heading are seen: %s, expected %s", got, want)
+	}
+}
+
+// TestSlideToCome: what has played on a transparent slide begins anew when that is shown, once.
+func TestSlideToCome(t *testing.T) {
+	site, _ := plainServer(t, browser.Built(t, "site"))
+	tab := pasted(t, site, `<iframe src="`+site+`embed.html?autoplay#gossip/rumor?n=20" width="600" height="450"></iframe>`)
+	tell := func(message string) { tab.Script(`frames[0].postMessage(` + message + `, "*"), "told"`) }
+	tab.Wait(`last("progress")?.playing`)
+	tell(`{ context: "grapevine", action: "seek", time: 1000 }`)
+	tab.Wait(`last("finished")`)
+	tell(`"slide:start"`)
+	tab.Wait(`last("progress").playing && last("progress").time < last("progress").duration`)
+
+	tell(`{ context: "grapevine", action: "seek", time: 1000 }`)
+	tab.Wait(`heard.filter((m) => m.event === "finished").length === 2`)
+	tell(`"slide:stop"`)
+	tell(`"slide:start"`)
+	if got := tab.Script(`new Promise((later) => setTimeout(() => later(String(last("progress").playing)), 600))`); got != "false" {
+		t.Error("a slide that is shown again plays its lab anew")
+	}
+}
