@@ -17,7 +17,7 @@ func TestEveryOfferedLinkOpens(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, described := range frame.(api.Hello).Labs {
-		runs := []api.Preset{{ID: "default", Run: api.Run{Lab: described.ID, Seed: 1}}}
+		runs := []api.Preset{{ID: "default", Run: api.Run{Lab: described.ID, Version: described.Version, Seed: 1}}}
 		for _, p := range append(runs, described.Presets...) {
 			opensWhole(t, p.Run.Link())
 		}
