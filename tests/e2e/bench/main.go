@@ -31,6 +31,7 @@ var measures = []struct {
 	{"first visit Kafka", firstVisit(1.9, "#queue/kafka", "Kafka")},
 	{"first visit ActiveMQ", firstVisit(1.7, "#queue/activemq", "ActiveMQ")},
 	{"first visit RabbitMQ", firstVisit(1.8, "#queue/rabbitmq", "RabbitMQ")},
+	{"first visit ZeroMQ", firstVisit(1.7, "#queue/zeromq", "ZeroMQ")},
 	{"first visit frameworks", firstVisit(1.8, "#rpc/frameworks", "gRPC, Thrift and Dubbo side by side")},
 	{"first visit city", firstVisit(1.8, "#city/shop", "gossip, gRPC and STOMP in one city")},
 	{"first visit own", firstVisit(3.7, "#own/echo", "students' own nodes")},
