@@ -22,8 +22,12 @@ func main() {
 		text, err := os.ReadFile(file)
 		check(err)
 		for line := range strings.Lines(string(text)) {
-			digest, _, _ := strings.Cut(line, "\t")
-			known[digest] = true
+			digest, address, _ := strings.Cut(strings.TrimSpace(line), "\t")
+			link, err := api.ParseLink(address)
+			check(err)
+			if labs.Find(link.Run.Lab).Repeats(link.Run.Version) { // the others are held to nothing
+				known[digest] = true
+			}
 		}
 	}
 	for _, run := range runs() {
