@@ -422,6 +422,7 @@ interop_tests() {
   need_debian amqp-publish amqp-tools
   need_debian thrift thrift-compiler
   need_debian python3-thrift python3-thrift
+  need_debian python3-six python3-six # python3-thrift needs it, and does not say so
   need_debian python3-zmq python3-zmq
   check "vet of the interop tests" in_interop go vet ./...
   # They wait more than they compute; those that wait longest come first.
