@@ -29,15 +29,19 @@ func TestCodeStays(t *testing.T) {
 func TestCommentsAndWildcards(t *testing.T) {
 	const bind = "send producer/0 bind orders terrace "
 	for line, want := range map[string]string{
-		bind + "drink.#":                 bind + "drink.#",
-		bind + "#.tea":                   bind + "#.tea",
-		bind + "#":                       bind + "#",
-		bind + "#   # all of them":       bind + "#",
-		bind + "drink.# #only drinks":    bind + "drink.#",
-		bind + "#; 2s heal":              bind + "#",
-		"send producer/0 record# #1":     "send producer/0 record",
-		"send producer/0 record ## mine": "send producer/0 record",
-		"crash broker/0 #":               "crash broker/0",
+		bind + "drink.#":                    bind + "drink.#",
+		bind + "#.tea":                      bind + "#.tea",
+		bind + "#":                          bind + "#",
+		bind + "#   # all of them":          bind + "#",
+		bind + "drink.# #only drinks":       bind + "drink.#",
+		bind + "#; 2s heal":                 bind + "#",
+		"send producer/0 record# #1":        "send producer/0 record",
+		"send producer/0 record ## mine":    "send producer/0 record",
+		"send producer/0 record #":          "send producer/0 record",
+		"send producer/0 record #... again": "send producer/0 record",
+		bind + "drink #":                    bind + "drink",
+		bind + "#.tea.#":                    bind + "#.tea.#",
+		"crash broker/0 #":                  "crash broker/0",
 	} {
 		file := filepath.Join(t.TempDir(), "script.txt")
 		if err := os.WriteFile(file, []byte("# send drink.#\n1s "+line+"\n"), 0o600); err != nil {

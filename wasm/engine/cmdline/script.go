@@ -6,9 +6,7 @@ import (
 	"io"
 	"os"
 	"regexp"
-	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
 
@@ -70,16 +68,20 @@ func withoutComment(line string) string {
 	return line
 }
 
-// isWildcard reports whether the '#' between two texts belongs to a routing key, as in
-// "send producer/0 bind orders terrace drink.#": it stands in an order, beside a dot or as its last word.
+// isWildcard reports whether the '#' between two texts belongs to a binding's key, as in
+// "send producer/0 bind orders terrace drink.#": it stands beside a dot there, or is the whole key.
 func isWildcard(before, after string) bool {
-	inOrder := slices.Contains(strings.Fields(before), "send")
-	besideDot := strings.HasSuffix(before, ".") || strings.HasPrefix(after, ".")
-	lastWord := strings.TrimRightFunc(before, unicode.IsSpace) != before && endOfAction.MatchString(after)
-	return inOrder && (besideDot || lastWord)
+	key := bindingKey.FindStringSubmatch(before)
+	if key == nil {
+		return false
+	}
+	return strings.HasSuffix(key[1], ".") || strings.HasPrefix(after, ".") || key[1] == "" && endOfAction.MatchString(after)
 }
 
-var endOfAction = regexp.MustCompile(`^\s*(;|$)|^\s+#`)
+var (
+	bindingKey  = regexp.MustCompile(`\bsend\s+\S+\s+(?:un)?bind(?:\s+[^\s;]+){2}\s+([^\s;]*)$`)
+	endOfAction = regexp.MustCompile(`^\s*(;|$)|^\s+#`)
+)
 
 // lineEnds makes one kind of all: of Windows, of old Macs, and of text programs.
 var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u0085", "\n", "\u2028", "\n", "\u2029", "\n")
