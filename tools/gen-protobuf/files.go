@@ -15,6 +15,8 @@ var sources = []source{
 	{proto: "grapevine/orders/v1/orders.proto", out: "orders.go"},
 	{proto: "helloworld/helloworld.proto", out: "helloworld.go"},
 	{proto: "routeguide/route_guide.proto", out: "routeguide.go"},
+	{proto: "dubbo/greet.proto", out: "dubbo_greet.go"},
+	{proto: "dubbo/example.proto", out: "dubbo_example.go"},
 	{proto: "google/protobuf/any.proto", out: "any.go"},
 	{proto: "google/rpc/status.proto", out: "status.go"},
 	{proto: "google/rpc/error_details.proto", out: "error_details.go"},
