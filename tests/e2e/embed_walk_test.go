@@ -77,8 +77,8 @@ func TestWhyARecordVanishedInAFrame(t *testing.T) {
 	end("false")
 	touch("#claim .try")
 	tab.Wait(`last("ready") && !last("ready").link.includes("acks=1")`) // all in-sync replicas are the lab's own setting
-	run := tab.Script(`last("ready").link`)
 	end("true")
+	run := tab.Script(`last("finished").link`) // "ready" may come before the engine has put the link into its own words
 	touch("#link")
 	tab.Focus("textarea")
 	tab.Paste()
