@@ -105,10 +105,16 @@ func startDriver(t browser.T, screen string) string {
 	driver := keep(t, "WebKitWebDriver", "--host=127.0.0.1", "--port="+port)
 	driver.Env = append(os.Environ(), "HOME="+home, "XDG_RUNTIME_DIR="+home, "XDG_CACHE_HOME="+home, "XDG_CONFIG_HOME="+home, "XDG_DATA_HOME="+home,
 		"DISPLAY="+screen, "GDK_BACKEND=x11", "LIBGL_ALWAYS_SOFTWARE=1",
+		// With canvases on the GPU, WebKitGTK 2.50 crashes now and then inside Skia, with which Safari
+		// does not draw. Its settings for Skia and for canvases alone leave them there.
+		"WEBKIT_DISABLE_COMPOSITING_MODE=1",
 		// No desktop: neither its settings nor its helpers for screen readers.
 		"DBUS_SESSION_BUS_ADDRESS=disabled:", "GSETTINGS_BACKEND=memory", "NO_AT_BRIDGE=1",
 		// Root has no sandbox in most containers, and the pages are our own.
 		"WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS=1")
+	// When the page's process crashes, the driver answers only "Could not parse script result".
+	// What has happened stands on its standard error, which go test shows if a test fails.
+	driver.Stderr = os.Stderr
 	start(t, driver)
 	return "http://" + address
 }
