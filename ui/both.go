@@ -44,17 +44,28 @@ func (m *Model) answered() (string, []api.Action) {
 		return "", nil
 	}
 	run := m.run()
-	all, params := len(run.Script), []api.Setting{{Name: "program", Value: "answer"}}
+	answer := answerFor(run.Params)
+	all, params := len(run.Script), []api.Setting{{Name: "program", Value: answer}}
 	run.Script = withoutCode(run.Script)
 	for _, p := range run.Params {
 		if p.Name != "program" {
 			params = append(params, p)
-		} else if p.Value == "answer" && len(run.Script) == all {
+		} else if p.Value == answer && len(run.Script) == all {
 			return "", nil
 		}
 	}
 	run.Params = params
 	return run.Link(), run.Script
+}
+
+// answerFor names the worked answer. A broadcast with a bound on messages or latency has its own.
+func answerFor(settings []api.Setting) string {
+	for _, s := range settings {
+		if s.Value == "tree" || s.Name == "budget" || strings.HasSuffix(s.Name, "-latency") {
+			return "tree"
+		}
+	}
+	return "answer"
 }
 
 // givesCode stands in an action that gives nodes the code behind it.

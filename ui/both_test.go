@@ -100,3 +100,13 @@ func TestAnswerBeside(t *testing.T) {
 		t.Error("beside the answer itself it is offered once more")
 	}
 }
+
+// The plain answer sends too much and is too slow for a broadcast with bounds.
+func TestAnswerKeepsTheBounds(t *testing.T) {
+	for settings, want := range map[string]string{"nodes=25": "answer", "budget=30": "tree", "max-latency=600ms": "tree", "program=tree": "tree"} {
+		name, value, _ := strings.Cut(settings, "=")
+		if got := answerFor([]api.Setting{{Name: name, Value: value}}); got != want {
+			t.Errorf("with %s the answer is %q, want %q", settings, got, want)
+		}
+	}
+}

@@ -79,6 +79,8 @@ func (r *clients) neighbours() []byte {
 func (r *clients) Wake(ctx *sim.Ctx, t sim.Timer) {
 	c := &r.each[ctx.Member()]
 	switch {
+	case t >= timerProbe:
+		r.w.sendProbes(ctx, t)
 	case t <= timerLast && r.w.starting() >= 0:
 		ctx.After(starts, t)
 	case t == timerAsk:
@@ -114,6 +116,7 @@ func (r *clients) ask(ctx *sim.Ctx, c *client) {
 	w.ops = append(w.ops, op{number: number, client: ctx.Member(), node: ctx.Member() % w.plan.nodes, asked: w.task.ask(number, ctx.Intn)})
 	w.heard.all, w.heard.last = append(w.heard.all, 0), append(w.heard.last, 0)
 	r.send(ctx, c, &w.ops[number-1])
+	w.planProbes(ctx, number)
 }
 
 // askLast asks a node what it has, until it has said all, and then the next one.
@@ -151,6 +154,10 @@ func (r *clients) send(ctx *sim.Ctx, c *client, o *op) {
 func (r *clients) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	c := &r.each[ctx.Member()]
 	m, h, err := maelstrom.Read(p.Payload)
+	if asked := r.w.probeOf(h.InReplyTo); asked != nil {
+		asked.answer(m.Body)
+		return
+	}
 	if err != nil || c.now == nil || h.InReplyTo != c.msgID {
 		if c.now != nil {
 			c.now.bare = c.now.bare || err != nil

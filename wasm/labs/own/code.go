@@ -20,7 +20,7 @@ import (
 //go:embed programs
 var programs embed.FS
 
-// program is one of ours: NAME.draft or NAME.answer.
+// program is one of ours: a task's name, a dot, and a value of the parameter program.
 func program(name string) string {
 	source, err := programs.ReadFile("programs/" + name + ".js")
 	if err != nil {

@@ -48,6 +48,8 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 	if d.grid {
 		l.Params = append(l.Params, lab.IntParam("budget", 0, 0, 1000, lab.Text{En: "Messages for each, at most", Zh: "每条最多转发"},
 			lab.Text{En: "How many messages nodes may send one another for each request; 0: any number.", Zh: "为每个请求，节点之间最多可以发多少条消息；0 表示不限。"}))
+		l.Params = append(l.Params, latencyParams(d.calm)...)
+		l.Params[0].Choices = append(l.Params[0].Choices, lab.Option{Value: "tree", Label: lab.Text{En: "an answer with a tree", Zh: "用树的参考答案"}})
 	}
 	if d.commits {
 		l.Params = append(l.Params, lab.BoolParam("commits", false, lab.Text{En: "Clients commit offsets", Zh: "客户端提交偏移量"},
@@ -63,7 +65,7 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 			p.services = []string{d.service}
 		}
 		if d.grid {
-			p.links, p.budget = grid(p.nodes), v.Int("budget")
+			p.links, p.budget, p.bounds = grid(p.nodes), v.Int("budget"), boundsOf(v)
 		}
 		if d.service == seqKV {
 			p.overwrites = &overwrites{keys: map[string]*versions{}}

@@ -90,8 +90,10 @@ var broadcastLab = newLab(lab.Lab{
 			Script: cutForAWhile},
 		{ID: "answer", Label: lab.Text{En: "An answer, with the same cut", Zh: "参考答案，同样中断"}, Settings: lab.Settings("program", "answer"),
 			Script: cutForAWhile},
-		{ID: "many", Label: lab.Text{En: "25 nodes, and at most 30 messages for each", Zh: "25 个节点，每条消息最多转发 30 次"}, Fails: "budget",
+		{ID: "many", Label: lab.Text{En: "25 nodes, and at most 30 messages for each", Zh: "25 个节点，每条消息最多转发 30 次"}, Fails: "budget", Remedy: "program=tree",
 			Settings: lab.Settings("nodes", "25", "budget", "30", "delay", "100ms")},
+		{ID: "soon", Label: lab.Text{En: "25 nodes, and everywhere within 600 ms", Zh: "25 个节点，600 毫秒内传遍"}, Fails: maxLatency, Remedy: "program=tree",
+			Settings: lab.Settings("nodes", "25", maxLatency, "600ms", "delay", "100ms")},
 	},
 }, defaults{nodes: 5, clients: 3, ops: 20, every: 150 * sim.Millisecond, calm: 3 * sim.Second, grid: true, frail: true}, "broadcast", func(plan) task { return &broadcast{} })
 

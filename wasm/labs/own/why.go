@@ -3,6 +3,7 @@ package own
 import (
 	"bytes"
 	"slices"
+	"strconv"
 	"strings"
 
 	"grapevine/protocols/maelstrom"
@@ -219,7 +220,12 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case e.Kind == sim.KindSend && uint8(e.Code) == kindAsk:
 		if o := w.requestIn(e); o != nil {
 			return w.sends(e)
-		} else if e.At > 0 {
+		}
+		id, _ := strconv.Atoi(string(w.part(e, "msg_id")))
+		if p := w.probeOf(id); p != nil {
+			return lab.At(0, "the time for #%d is up, and its client looks whether %s has it", "#%d 的时限到了，客户端去看 %s 有没有它", p.number, w.net.Name(e.Peer)).Because(past.Setting(p.bound.name))
+		}
+		if e.At > 0 {
 			return lab.At(0, "at the end the first client asks every node what it has", "最后，第一个客户端逐个询问各节点有什么")
 		}
 		return lab.At(0, "at the beginning the nodes are told who their neighbours are", "一开始，各节点会得知自己的邻居是谁")

@@ -22,6 +22,8 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		return w.whySilent(past)
 	case "budget":
 		return w.whyMany(past)
+	case medianLatency, maxLatency:
+		return w.whyLate(past, w.late(name)[0])
 	case "served":
 		return w.request(past, w.unserved())
 	}
@@ -138,7 +140,18 @@ func (w *world) whyMany(past *lab.Past) (causes lab.Causes) {
 	for _, kind := range types[:min(len(types), 3)] {
 		causes = lab.All(causes, lab.If(past.Whole(), lab.At(0, "%[2]d of them have the type %[1]s", "其中类型为 %s 的有 %d 条", kind, counts[kind])))
 	}
-	return lab.All(lab.At(0, "for %d requests the nodes have sent one another %d messages", "为了 %d 个请求，节点之间发了 %d 条消息", len(w.ops), w.between).Because(causes), past.Setting("budget"))
+	return lab.All(lab.At(0, "for %d requests the nodes have sent one another %d messages", "为了 %d 个请求，节点之间发了 %d 条消息", len(w.ops), w.between).Because(causes), w.alongGrid(past), past.Setting("budget"))
+}
+
+// whyLate is by which way a broadcast message came to a node too late, or why it never did.
+func (w *world) whyLate(past *lab.Past, p probe) lab.Causes {
+	node, brings := w.nodeID(p.node), w.bringing(sim.KindDeliver, p.number)
+	got := past.First(nil, func(e *sim.Event) bool { return e.Node == node && brings(e) })
+	if got == nil {
+		return lab.All(w.whyLacks(past, node, p.number), past.Setting(p.bound.name))
+	}
+	return lab.All(lab.At(got.At, "#%d needs %v to %s", "#%d 用了 %v 才到 %s", p.number, got.At-w.ops[p.number-1].began, w.net.Name(node)).Because(w.ledTo(past, got)),
+		w.alongGrid(past), past.Setting(p.bound.name))
 }
 
 // forgets is the latest crash or change of code that has emptied a node since an event.
@@ -149,13 +162,20 @@ func (w *world) forgets(past *lab.Past, node sim.NodeID, since sim.EventID) lab.
 	})))
 }
 
-// draft is the setting by which the nodes run the broadcast that sends nothing again; nil if
-// they run another.
-func (w *world) draft(past *lab.Past) lab.Causes {
-	if w.plan.source != program("broadcast.draft") || slices.ContainsFunc(w.net.Script(), func(a sim.Action) bool { return a.Verb() == "send" }) {
+// runs is the setting by which the nodes run this program of ours; nil if they run another.
+func (w *world) runs(past *lab.Past, name string) lab.Causes {
+	if w.plan.source != program(name) || slices.ContainsFunc(w.net.Script(), func(a sim.Action) bool { return a.Verb() == "send" }) {
 		return nil
 	}
 	return past.Setting("program")
+}
+
+// draft is that setting for the broadcast that sends nothing again.
+func (w *world) draft(past *lab.Past) lab.Causes { return w.runs(past, "broadcast.draft") }
+
+// alongGrid says that the nodes run one of our two broadcasts that use the grid.
+func (w *world) alongGrid(past *lab.Past) lab.Causes {
+	return lab.At(0, "each node passes a message on to its neighbours in the grid", "每个节点都把消息转发给网格里的邻居").OnlyBecause(lab.Or(w.draft(past), w.runs(past, "broadcast.answer")))
 }
 
 // bringing is the test for the events of one kind whose packet has a broadcast message.

@@ -25,6 +25,7 @@ type plan struct {
 	overwrites          *overwrites // nil: nobody wants to know
 	commits             bool        // clients tell how far they have read a log
 	budget              int         // messages among nodes for each request; 0: any number
+	bounds              []bound     // on how long a broadcast takes
 	programs            Programs    // in place of the code; nil: none
 }
 
@@ -45,6 +46,7 @@ type world struct {
 	mistakes fault
 	between  int // messages among nodes, and to services
 	heard    heard
+	probes   []probe
 	crashes  []int      // by node
 	waits    []greeting // by node: what its program, outside, has to answer first
 	lines    int        // that programs outside have got
@@ -76,13 +78,16 @@ func newWorld(p plan, t task, seed uint64) (*world, error) {
 	return w, nil
 }
 
-// connect joins all by a link like this. Clients are beside their node.
+// clientDelay is how long a packet from or to a client takes: clients are beside the nodes.
+func clientDelay(between sim.Link) sim.Time { return min(between.Delay, sim.Millisecond) }
+
+// connect joins all by a link like this.
 func (w *world) connect(link sim.Link) {
 	const clients = sim.RoleID(0)
 	for from := range sim.RoleID(w.net.Roles()) {
 		for to := range sim.RoleID(w.net.Roles()) {
 			if from == clients || to == clients {
-				w.net.Connect(from, to, sim.Link{Delay: min(link.Delay, sim.Millisecond)})
+				w.net.Connect(from, to, sim.Link{Delay: clientDelay(link)})
 			} else {
 				w.net.Connect(from, to, link)
 			}

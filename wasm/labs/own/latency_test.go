@@ -1,0 +1,85 @@
+package own
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// playBroadcast plays code; "": that of the settings.
+func playBroadcast(t *testing.T, seed uint64, code, settings string, script ...lab.Action) *lab.Play {
+	t.Helper()
+	if code != "" {
+		script = append([]lab.Action{{Do: "send n program " + pack(code)}}, script...)
+	}
+	return play(t, lab.Run{Lab: &broadcastLab.Lab, Seed: seed, Script: script, Settings: lab.Settings(strings.Fields(strings.ReplaceAll(settings, "=", " "))...)})
+}
+
+// The way from one corner of the grid to the other has 8 hops of 100 ms, and the client's 1 ms;
+// from the other two clients' nodes 7 and 6. The verdict is the same whatever a program calls its fields.
+func TestLatency(t *testing.T) {
+	const hidden = `const all = []; let near;
+		const take = (v, from) => { if (!all.includes(v)) { all.push(v); for (const n of near) if (n !== from) send(n, { type: "tell", v }); } };
+		on("topology", (body) => { near = body.topology[me]; return { type: "topology_ok" }; });
+		on("broadcast", (body) => { take(body.message); return { type: "broadcast_ok" }; });
+		on("tell", (body, from) => take(body.v, from));
+		on("read", () => ({ type: "read_ok", messages: all }));`
+	for _, c := range []struct{ settings, fails, detail string }{
+		{"max-latency=801ms median-latency=701ms", "", ""},
+		{"max-latency=800ms", maxLatency, "after 800 ms n/24 did not have #1; messages that were late: 7 of 20"},
+		{"median-latency=700ms max-latency=3s", medianLatency, "after 700 ms n/19 did not have #1; messages that were late: 13 of 20"},
+	} {
+		for _, code := range []string{"", hidden} {
+			names, details := failed(playBroadcast(t, 1, code, "nodes=25 delay=100ms "+c.settings))
+			if names != c.fails || strings.Join(details, "") != c.detail {
+				t.Errorf("%s, %d bytes of code: %q fails, %v; expected %q, %s", c.settings, len(code), names, details, c.fails, c.detail)
+			}
+		}
+	}
+}
+
+// Nobody waits for a node that is down, nor for a message that it was to take.
+func TestLatencyWithANodeDown(t *testing.T) {
+	if names, details := failed(playBroadcast(t, 1, "", "nodes=4 max-latency=200ms", lab.Action{Do: "crash n/0"})); names != "" {
+		t.Errorf("%s: %v", names, details)
+	}
+}
+
+// The tree keeps the bounds of Gossip Glomers' challenge 3d, and mends what a cut has lost.
+func TestTree(t *testing.T) {
+	for seed := uint64(1); seed <= 10; seed++ {
+		for _, p := range []*lab.Play{
+			playBroadcast(t, seed, "", "program=tree nodes=25 delay=100ms budget=30 median-latency=400ms max-latency=600ms"),
+			playBroadcast(t, seed, "", "program=tree", cutForAWhile...),
+		} {
+			if names, details := failed(p); names != "" {
+				t.Errorf("seed %d: %s: %v", seed, names, details)
+			}
+		}
+	}
+}
+
+// Maelstrom's guide (doc/03-broadcast/02-performance.md) prints what Maelstrom itself has measured of
+// a program like our draft, and of one that also sends a message back to where it came from.
+// It counts reads as operations too, about half of all; here its messages are divided by the broadcasts.
+func TestAgreesWithMaelstrom(t *testing.T) {
+	sendsBack := strings.Replace(program("broadcast.draft"), "if (n !== from) ", "", 1)
+	for _, c := range []struct {
+		code, settings, metric string
+		published              float64
+	}{
+		{sendsBack, "nodes=5", "between", 9980.0 / 998},
+		{"", "nodes=5", "between", 2 * 2.94182},
+		{"", "nodes=25", "between", 2 * 27.806324},
+		{"", "nodes=25 delay=100ms", "t_worst", float64(791 * sim.Millisecond)},
+	} {
+		metrics := playBroadcast(t, 1, c.code, c.settings).World.Metrics()
+		got := metrics[slices.IndexFunc(metrics, func(m lab.Metric) bool { return m.Name == c.metric })].Value
+		if t.Logf("%s, %s: %g, published %.4g", c.settings, c.metric, got, c.published); got < c.published*0.97 || got > c.published*1.03 {
+			t.Errorf("%s, %s: expected within 3 %% of the published figure", c.settings, c.metric)
+		}
+	}
+}
