@@ -37,10 +37,10 @@ type became struct {
 	unroutable bool
 	dead       bool
 	dropped    bool
-	lost       bool
-	buriedFor  int64 // why it is dead, as in whyDropped
-	rounds     int   // how often it could not be worked on
-	order      int   // which of world.orders it belongs to, from 1 on; 0: it is for itself
+	loss       *sim.Event // the note that says that it is lost, or would; nil: it is not
+	buriedFor  int64      // why it is dead, as in whyDropped
+	rounds     int        // how often it could not be worked on
+	order      int        // which of world.orders it belongs to, from 1 on; 0: it is for itself
 }
 
 // begin writes down a new message and returns its number.
@@ -52,7 +52,7 @@ func (w *world) begin(now sim.Time, producer int) int {
 func (w *world) fate(number int) fate {
 	m, b := &w.All[number], &w.became[number]
 	switch {
-	case b.lost:
+	case b.loss != nil:
 		return lost
 	case b.dead:
 		return dead
@@ -95,7 +95,7 @@ func (w *world) of(is fate) (numbers []int) {
 }
 
 // found takes back that a message was lost: a consumer had it.
-func (w *world) found(number int) { w.became[number].lost = false }
+func (w *world) found(number int) { w.became[number].loss = nil }
 
 // happened notes what a broker did.
 func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
@@ -200,13 +200,17 @@ func (w *world) lose(h *sim.Host, member int, by uint16) {
 	if !serves {
 		return
 	}
-	for number := w.Recent(); number < len(w.All); number++ {
+	loss := &sim.Event{ID: sim.EventID(w.net.Journal.Total()) + 1, At: h.Now(), Kind: sim.KindNote, Node: h.Self(), Code: by}
+	for number := range w.All {
 		b := &w.became[number]
 		if w.fate(number) != inQueue || w.All[number].Fate != messages.Acked || b.rounds > 0 {
 			continue
 		}
-		if _, is := slices.BinarySearch(kept, number); !is {
-			b.lost = true
+		if _, is := slices.BinarySearch(kept, number); is {
+			continue
+		}
+		b.loss = loss
+		if number >= w.Recent() { // notes of older ones would change the runs' digests
 			h.Note(by, int64(number))
 		}
 	}

@@ -106,7 +106,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	case dropped:
 		return last(noteDropped)
 	case lost:
-		return last(noteLostDown, noteLostMirror, noteSurrendered)
+		return lab.Or(last(noteLostDown, noteLostMirror, noteSurrendered), w.whyLost(past, w.became[number].loss, number))
 	case returned:
 		return last(noteReturned)
 	case unroutable:

@@ -1,0 +1,35 @@
+package rabbitmq
+
+import (
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// checked plays a run of queue/rabbitmq until an instant, and returns one of its checks.
+func checked(t *testing.T, name string, until sim.Time, script []lab.Action, settings ...string) lab.Standing {
+	t.Helper()
+	p, _, err := lab.Open(lab.Run{Lab: &Exchanges, Seed: 1, Settings: lab.Settings(settings...), Scripted: true, Script: script})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(until, 1<<20) == sim.Budget {
+	}
+	for _, c := range p.Checks() {
+		if c.Check.Name == name {
+			return c
+		}
+	}
+	t.Fatalf("there is no check %s", name)
+	return lab.Standing{}
+}
+
+// TestAllLossesCount: a broker that forgets more messages than cards show has lost them all.
+func TestAllLossesCount(t *testing.T) {
+	c := checked(t, "kept", sim.Forever, restarts, "exchange", "default", "persistent", "false", "messages", "500", "every", "1ms", "work", "100ms")
+	if want := "482 of 500 messages were confirmed and are gone"; !strings.HasPrefix(c.Detail.En, want) {
+		t.Errorf("%s, expected %s", c.Detail.En, want)
+	}
+}
