@@ -94,27 +94,22 @@ func (w *world) checkOnce() lab.Check {
 // maxRounds is how often a message may come back before it counts as going round.
 const maxRounds = 25
 
+// cannot counts that a message could not be worked on.
+func (w *world) cannot(number int) {
+	b := &w.became[number]
+	b.rounds++
+	if b.rounds > w.mostRounds || b.rounds == w.mostRounds && number < w.mostRefused {
+		w.mostRefused, w.mostRounds = number, b.rounds
+	}
+}
+
 // checkEnds: what nobody can work on is put aside.
 func (w *world) checkEnds() lab.Check {
-	most := func() (number, rounds int) {
-		for i := w.Recent(); i < len(w.All); i++ {
-			if r := w.became[i].rounds; r > rounds {
-				number, rounds = i, r
-			}
-		}
-		return number, rounds
-	}
 	return lab.Check{Name: "ends", Kind: lab.Always,
 		Claim: lab.Say("A message that cannot be worked on is put aside after %d times at the latest.", "无法处理的消息，最多重来 %d 次就会被放到一边。", maxRounds),
-		Holds: func() bool {
-			if w.plan.bad == 0 {
-				return true
-			}
-			_, rounds := most()
-			return rounds <= maxRounds
-		},
+		Holds: func() bool { return w.mostRounds <= maxRounds },
 		Detail: func() lab.Text {
-			number, rounds := most()
+			number, rounds := w.mostRefused, w.mostRounds
 			switch {
 			case rounds > maxRounds:
 				return lab.Say("#%d was delivered over %d times, and still goes round", "#%d 已经投递了 %d 次以上，还在打转", number, maxRounds)

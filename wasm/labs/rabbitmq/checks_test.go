@@ -33,3 +33,11 @@ func TestAllLossesCount(t *testing.T) {
 		t.Errorf("%s, expected %s", c.Detail.En, want)
 	}
 }
+
+// TestAnEarlyMessageGoesRound: it counts however many others were sent after it.
+func TestAnEarlyMessageGoesRound(t *testing.T) {
+	c := checked(t, "ends", 10*sim.Second, nil, "exchange", "default", "bad", "5", "refusal", "requeue", "messages", "500", "every", "1ms", "work", "10ms")
+	if want := "#4 was delivered over 25 times"; c.State != lab.Failed || !strings.HasPrefix(c.Detail.En, want) {
+		t.Errorf("%v: %s, expected to fail: %s", c.State, c.Detail.En, want)
+	}
+}

@@ -128,7 +128,7 @@ func (c *consumer) answer(h *sim.Host, j *delivery) {
 	w, now := c.w, int64(h.Now())
 	answers := !w.plan.noAck && c.isOpen()
 	if bad := w.plan.bad; bad > 0 && j.number >= 0 && j.number%bad == bad-1 {
-		w.became[j.number].rounds++
+		w.cannot(j.number)
 		h.Note(noteCannot, int64(j.number))
 		if answers {
 			c.amqp.Nack(now, j.tag, false, w.plan.requeue)

@@ -77,6 +77,8 @@ type world struct {
 	apartAt  sim.Time // since when nobody has served; sim.Forever: somebody does
 	apart    sim.Time // for how long, at most
 	everUp   bool     // somebody has served
+
+	mostRefused, mostRounds int // the message that consumers have refused most often, and how often
 }
 
 // jumboBytes is what a packet holds in a data centre, whose networks take frames of
