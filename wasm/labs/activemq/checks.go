@@ -180,12 +180,6 @@ func (w *world) count(is func(b *became) bool) (n int) {
 	return n
 }
 
-// tolerated is how long something may last that should not be.
-const tolerated = 1500 * sim.Millisecond
-
-// rounded is a time as a sentence has it.
-func rounded(t sim.Time) sim.Time { return t - t%(10*sim.Millisecond) }
-
 // checkPrompt: the broker has room for what is sent.
 func (w *world) checkPrompt() lab.Check {
 	longest := func() sim.Time {
@@ -196,11 +190,11 @@ func (w *world) checkPrompt() lab.Check {
 	}
 	return lab.Check{Name: "room", Kind: lab.Always,
 		Claim: lab.Text{En: "The broker has room for every message within 1.5 seconds.", Zh: "每条消息最多等 1.5 秒，代理就有空间放它。"},
-		Holds: func() bool { return longest() <= tolerated },
+		Holds: func() bool { return longest() <= messages.Tolerated },
 		Detail: func() lab.Text {
-			switch t := rounded(longest()); {
-			case longest() > tolerated:
-				return lab.Say("for over %v the broker's memory was full: it took no message, and told no producer why", "代理的内存满了 %v 以上：它不再接收消息，也没有告诉生产者原因", tolerated)
+			switch t := messages.Rounded(longest()); {
+			case longest() > messages.Tolerated:
+				return lab.Say("for over %v the broker's memory was full: it took no message, and told no producer why", "代理的内存满了 %v 以上：它不再接收消息，也没有告诉生产者原因", messages.Tolerated)
 			case t > 0:
 				return lab.Say("no message waited for room at the broker longer than %v", "消息等代理腾出空间，最久 %v", t)
 			}
@@ -208,46 +202,13 @@ func (w *world) checkPrompt() lab.Check {
 		}}
 }
 
-// checkShared: no consumer stands idle while another one has messages that it
-// has not begun.
+// checkShared: the queue's consumers all have work, or none has any to spare.
 func (w *world) checkShared() lab.Check {
-	// uneven finds the first consumer that has nothing to do, and the one at which
-	// most messages wait; -1: there is none.
-	uneven := func() (idle, full, waiting int) {
-		idle, full = -1, -1
-		for i := range w.plan.consumers {
-			c := w.consumers.Member(i)
-			if c == nil || !c.ready || !w.net.Up(w.broker()+1+sim.NodeID(i)) {
-				continue
-			}
-			if idle < 0 && len(c.jobs)+len(c.inbox) == 0 {
-				idle = i
-			}
-			if len(c.inbox) > waiting {
-				full, waiting = i, len(c.inbox)
-			}
+	return w.sharing.Check(w.net, w.plan.consumers, func(i int) (working, waiting int, ok bool) {
+		c := w.consumers.Member(i)
+		if c == nil || !c.ready || !w.net.Up(w.consumerID(i)) {
+			return 0, 0, false
 		}
-		return idle, full, waiting
-	}
-	return lab.Check{Name: "shared", Kind: lab.Always,
-		Claim: lab.Text{En: "No consumer stands idle for long while messages wait at another one.", Zh: "没有消费者长时间闲着，而消息却在另一个消费者那里排队。"},
-		Holds: func() bool {
-			if w.uneven[0], w.uneven[1], _ = uneven(); min(w.uneven[0], w.uneven[1]) < 0 {
-				w.idleFrom = sim.Forever
-				return true
-			}
-			w.idleFrom = min(w.idleFrom, w.net.Now())
-			w.unfair = max(w.unfair, w.net.Now()-w.idleFrom)
-			return w.unfair <= tolerated
-		},
-		Detail: func() lab.Text {
-			idle, full, waiting := uneven()
-			switch t := rounded(w.unfair); {
-			case w.unfair > tolerated: // just now
-				return lab.Say("for over %v consumer/%d had nothing to do, while %d messages waited at consumer/%d", "有 %[1]v 以上，consumer/%[2]d 闲着，却有 %[3]d 条消息在 consumer/%[4]d 那里排队", tolerated, idle, waiting, full)
-			case t > 0:
-				return lab.Say("no consumer stood idle longer than %v while messages waited at another one", "消息在别处排队时，消费者最多闲了 %v", t)
-			}
-			return lab.Text{En: "no consumer stood idle while messages waited at another one", Zh: "消息在别处排队时，没有消费者闲着"}
-		}}
+		return len(c.jobs), len(c.inbox), true
+	})
 }

@@ -85,7 +85,7 @@ func (w *world) client(node sim.NodeID) messages.Client {
 
 // about is the last of these notes about a message before an event, or of all if that is nil.
 func (w *world) about(past *lab.Past, before *sim.Event, number int, codes ...uint16) *sim.Event {
-	end := w.broker() + 1 + sim.NodeID(w.plan.consumers+w.plan.subscribers)
+	end := w.consumerID(w.plan.consumers + w.plan.subscribers)
 	return past.Last(before, messages.About(w.first, end, number, codes...))
 }
 
@@ -342,7 +342,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	switch name {
 	case "shared":
-		return w.push.Hoarded(past, w.broker()+1+sim.NodeID(w.uneven[1]), w.broker()+1+sim.NodeID(w.uneven[0]), w.idleFrom)
+		return w.push.Hoarded(past, w.consumerID(w.sharing.Full), w.consumerID(w.sharing.Idle), w.sharing.Since)
 	case "room":
 		return past.Event(past.First(nil, lab.Noted(w.broker(), noteWaits)))
 	case "answered":

@@ -47,16 +47,14 @@ type world struct {
 	date        messages.Date
 
 	messages.History
-	push     messages.Push
-	became   []became   // of each message, beside what the History says
-	twice    int        // the first of the queue's messages that was worked on again; -1: none
-	outside  *lab.World // this one, if programs outside take part
-	stuck    int        // messages that wait for the broker's memory
-	since    sim.Time
-	longest  sim.Time // that one had to wait
-	idleFrom sim.Time // since when a consumer has been idle beside a full one; sim.Forever: none
-	uneven   [2]int   // those two
-	unfair   sim.Time // for how long, at most
+	push    messages.Push
+	became  []became   // of each message, beside what the History says
+	twice   int        // the first of the queue's messages that was worked on again; -1: none
+	outside *lab.World // this one, if programs outside take part
+	stuck   int        // messages that wait for the broker's memory
+	since   sim.Time
+	longest sim.Time // that one had to wait
+	sharing messages.Sharing
 }
 
 // became is what only ActiveMQ does to messages.
@@ -76,7 +74,7 @@ func build(seed uint64, p plan) *world { return join(sim.New(seed), p) }
 
 // join adds a broker with its clients to a network.
 func join(net *sim.Network, p plan) *world {
-	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), idleFrom: sim.Forever, twice: -1,
+	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), twice: -1,
 		History: messages.New(p.producers, lab.Text{En: "message", Zh: "消息"}, lab.Text{En: "queue", Zh: "队列"})}
 	w.push = messages.Push{Trail: messages.Trail{Net: net}, Link: p.link, Heartbeat: p.heartbeat, AutoAck: p.ack == stomp.AckAuto, Client: w.client}
 	if p.consumers > 0 {
@@ -112,6 +110,9 @@ func join(net *sim.Network, p plan) *world {
 // broker is the broker's node.
 func (w *world) broker() sim.NodeID { return w.first + sim.NodeID(w.plan.producers) }
 
+// consumerID is a consumer's node; the subscribers' follow.
+func (w *world) consumerID(member int) sim.NodeID { return w.broker() + 1 + sim.NodeID(member) }
+
 // split says what a node is: one of the three is not nil, before the run has
 // begun and for the bridge's nodes none.
 func (w *world) split(node sim.NodeID) (p *producer, s *server, c *consumer) {
@@ -133,10 +134,9 @@ func (w *world) split(node sim.NodeID) (p *producer, s *server, c *consumer) {
 
 // readers calls visit for every consumer and subscriber that has started.
 func (w *world) readers(visit func(node sim.NodeID, c *consumer)) {
-	first := int(w.broker()) + 1
 	for i := range w.plan.consumers + w.plan.subscribers {
-		if _, _, c := w.split(sim.NodeID(first + i)); c != nil {
-			visit(sim.NodeID(first+i), c)
+		if _, _, c := w.split(w.consumerID(i)); c != nil {
+			visit(w.consumerID(i), c)
 		}
 	}
 }

@@ -120,57 +120,25 @@ func (w *world) checkEnds() lab.Check {
 		}}
 }
 
-// tolerated is how long something may last that should not be.
-const tolerated = 1500 * sim.Millisecond
+func rounded(t sim.Time) sim.Time { return messages.Rounded(t) }
 
-// rounded is a time as a sentence has it.
-func rounded(t sim.Time) sim.Time { return t - t%(10*sim.Millisecond) }
-
-// checkShared: no consumer stands idle while another one of its queue has messages
-// that it has not begun.
+// checkShared: the consumers all have work, or none has any to spare. Those of several
+// queues have different work, and are not compared.
 func (w *world) checkShared() lab.Check {
-	uneven := func() (idle, full, waiting int) {
-		idle, full = -1, -1
-		w.eachConsumer(func(i int, c *consumer) {
-			if !c.ready {
-				return
-			}
-			if idle < 0 && len(c.jobs)+len(c.inbox) == 0 {
-				idle = i
-			}
-			if len(c.inbox) > waiting {
-				full, waiting = i, len(c.inbox)
-			}
-		})
-		return idle, full, waiting
-	}
-	return lab.Check{Name: "shared", Kind: lab.Always,
-		Claim: lab.Text{En: "No consumer stands idle for long while messages wait at another one.", Zh: "没有消费者长时间闲着，而消息却在另一个消费者那里排队。"},
-		Holds: func() bool {
-			if len(w.plan.topology.consumed()) > 1 || len(w.plan.vhosts) > 1 {
-				return true // they have different work
-			}
-			if w.uneven[0], w.uneven[1], _ = uneven(); min(w.uneven[0], w.uneven[1]) < 0 {
-				w.idleFrom = sim.Forever
-				return true
-			}
-			w.idleFrom = min(w.idleFrom, w.net.Now())
-			w.unfair = max(w.unfair, w.net.Now()-w.idleFrom)
-			return w.unfair <= tolerated
-		},
-		Detail: func() lab.Text {
-			idle, full, waiting := uneven()
-			if w.unfair > tolerated {
-				return lab.Say("for over %v consumer/%d had nothing to do, while %d messages waited at consumer/%d", "有 %[1]v 以上，consumer/%[2]d 闲着，却有 %[3]d 条消息在 consumer/%[4]d 那里排队", tolerated, idle, waiting, full)
-			}
-			return lab.Say("no consumer stood idle longer than %v while messages waited at another one", "消息在别处排队时，消费者最多闲了 %v", rounded(w.unfair))
-		}}
+	alike := len(w.plan.topology.consumed()) == 1 && len(w.plan.vhosts) == 1
+	return w.sharing.Check(w.net, w.plan.consumers, func(i int) (working, waiting int, ok bool) {
+		c := w.consumers.Member(i)
+		if !alike || c == nil || !c.ready || !w.net.Up(w.consumerID(i)) {
+			return 0, 0, false
+		}
+		return len(c.jobs), len(c.inbox), true
+	})
 }
 
 // checkServes: there is always a node that takes clients.
 func (w *world) checkServes() lab.Check {
 	return lab.Check{Name: "serves", Kind: lab.Always,
-		Claim: lab.Say("There is always a broker that serves clients; at most %v without one.", "总有一个代理在为客户端服务，最多中断 %v。", tolerated),
+		Claim: lab.Say("There is always a broker that serves clients; at most %v without one.", "总有一个代理在为客户端服务，最多中断 %v。", messages.Tolerated),
 		Holds: func() bool {
 			serves := false
 			w.eachBroker(func(_ int, b *rabbitmq.Broker) { serves = serves || b.Serves() })
@@ -180,11 +148,11 @@ func (w *world) checkServes() lab.Check {
 			}
 			w.apartAt = min(w.apartAt, w.net.Now())
 			w.apart = max(w.apart, w.net.Now()-w.apartAt)
-			return w.apart <= tolerated
+			return w.apart <= messages.Tolerated
 		},
 		Detail: func() lab.Text {
-			if w.apart > tolerated {
-				return lab.Say("for over %v no broker served anybody, though not all had crashed", "有 %v 以上，没有一个代理提供服务，尽管并非全部崩溃", tolerated)
+			if w.apart > messages.Tolerated {
+				return lab.Say("for over %v no broker served anybody, though not all had crashed", "有 %v 以上，没有一个代理提供服务，尽管并非全部崩溃", messages.Tolerated)
 			}
 			return lab.Text{En: "there was always a broker that served", Zh: "一直有代理在提供服务"}
 		}}

@@ -388,7 +388,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "urgent":
 		return past.Event(w.about(past, nil, w.hurried, noteBehind))
 	case "shared":
-		return w.push.Hoarded(past, w.consumerID(w.uneven[1]), w.consumerID(w.uneven[0]), w.idleFrom)
+		return w.push.Hoarded(past, w.consumerID(w.sharing.Full), w.consumerID(w.sharing.Idle), w.sharing.Since)
 	case "served":
 		i := slices.Index(w.served, false)
 		if c := w.consumers.Member(i); c != nil {
@@ -399,7 +399,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "serves":
 		var causes lab.Causes
 		for i := range w.plan.brokers {
-			at := min(w.apartAt, past.Now()-tolerated) + tolerated
+			at := min(w.apartAt, past.Now()-messages.Tolerated) + messages.Tolerated
 			causes = lab.All(causes, lab.Or(past.Stopped(w.broker(i), at, at), w.shut(past, w.broker(i), at)))
 		}
 		return causes

@@ -71,9 +71,7 @@ type world struct {
 	told     []string // the messages of transactions, for notes
 	served   []bool   // consumers that ever got a message
 	twice    int      // the first message that was worked on again; -1: none
-	idleFrom sim.Time // since when a consumer has been idle beside a full one; sim.Forever: none
-	uneven   [2]int   // those two
-	unfair   sim.Time // for how long, at most
+	sharing  messages.Sharing
 	apartAt  sim.Time // since when nobody has served; sim.Forever: somebody does
 	apart    sim.Time // for how long, at most
 	everUp   bool     // somebody has served
@@ -92,7 +90,7 @@ func join(net *sim.Network, p plan) *world {
 	if p.vhosts == nil {
 		p.vhosts = vhosts[:1]
 	}
-	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), served: make([]bool, p.consumers), hurried: -1, twice: -1, idleFrom: sim.Forever, apartAt: sim.Forever,
+	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), served: make([]bool, p.consumers), hurried: -1, twice: -1, apartAt: sim.Forever,
 		History: messages.New(p.producers, lab.Text{En: "message", Zh: "消息"}, lab.Text{En: "queue", Zh: "队列"})}
 	w.push = messages.Push{Trail: messages.Trail{Net: net}, Link: p.link, Heartbeat: p.heartbeat, AutoAck: p.noAck, Client: w.client, Shut: w.shut}
 	for _, q := range p.topology.queues {
@@ -192,7 +190,7 @@ func (w *world) eachBroker(visit func(member int, b *rabbitmq.Broker)) {
 // eachConsumer visits the consumers that are up.
 func (w *world) eachConsumer(visit func(member int, c *consumer)) {
 	for i := range w.plan.consumers {
-		if c := w.consumers.Member(i); c != nil && w.net.Up(w.broker(w.plan.brokers)+sim.NodeID(i)) {
+		if c := w.consumers.Member(i); c != nil && w.net.Up(w.consumerID(i)) {
 			visit(i, c)
 		}
 	}

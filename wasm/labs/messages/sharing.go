@@ -1,0 +1,64 @@
+package messages
+
+import (
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// Tolerated is how long something may last that should not be.
+const Tolerated = 1500 * sim.Millisecond
+
+// Rounded is a time as a sentence has it.
+func Rounded(t sim.Time) sim.Time { return t - t%(10*sim.Millisecond) }
+
+// Sharing watches how evenly a broker that pushes shares a queue out among its consumers.
+type Sharing struct {
+	Idle, Full int      // the first consumer with nothing to do, and the one at which most messages wait; -1: none
+	Since      sim.Time // there have been both; sim.Forever: there are not
+	waiting    int      // at Full
+	longest    sim.Time // that there were both
+}
+
+// Hands says how many messages a consumer works on, and how many more it has and has not
+// begun; false: it takes no part now.
+type Hands func(member int) (working, waiting int, ok bool)
+
+// look finds out how it stands now.
+func (s *Sharing) look(now sim.Time, consumers int, hands Hands) {
+	s.Idle, s.Full, s.waiting = -1, -1, 0
+	for i := range consumers {
+		working, waiting, ok := hands(i)
+		if ok && s.Idle < 0 && working+waiting == 0 {
+			s.Idle = i
+		}
+		if ok && waiting > s.waiting {
+			s.Full, s.waiting = i, waiting
+		}
+	}
+	if s.Idle < 0 || s.Full < 0 {
+		s.Since = sim.Forever
+		return
+	}
+	s.Since = min(s.Since, now)
+	s.longest = max(s.longest, now-s.Since)
+}
+
+// Check: no consumer stands idle while another one has messages that it has not begun.
+func (s *Sharing) Check(net *sim.Network, consumers int, hands Hands) lab.Check {
+	s.Since = sim.Forever
+	return lab.Check{Name: "shared", Kind: lab.Always,
+		Claim: lab.Text{En: "No consumer stands idle for long while messages wait at another one.", Zh: "没有消费者长时间闲着，而消息却在另一个消费者那里排队。"},
+		Holds: func() bool {
+			s.look(net.Now(), consumers, hands)
+			return s.Since == sim.Forever || s.longest <= Tolerated
+		},
+		Detail: func() lab.Text {
+			switch t := Rounded(s.longest); {
+			case s.longest > Tolerated: // just now
+				return lab.Say("for over %v consumer/%d had nothing to do, while %d messages waited at consumer/%d", "有 %[1]v 以上，consumer/%[2]d 闲着，却有 %[3]d 条消息在 consumer/%[4]d 那里排队", Tolerated, s.Idle, s.waiting, s.Full)
+			case t > 0:
+				return lab.Say("no consumer stood idle longer than %v while messages waited at another one", "消息在别处排队时，消费者最多闲了 %v", t)
+			}
+			return lab.Text{En: "no consumer stood idle while messages waited at another one", Zh: "消息在别处排队时，没有消费者闲着"}
+		}}
+}
