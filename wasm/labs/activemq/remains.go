@@ -17,7 +17,7 @@ func (s *server) heir() *activemq.Broker {
 	if s.next == nil {
 		var disk activemq.Disk
 		if s.w.plan.store {
-			disk = glance{s.w.disks.Member(0)}
+			disk = messages.Glance{Disk: s.w.disks.Member(0)}
 		}
 		s.next, _ = activemq.New(int64(s.w.net.Now()), s.w.config(), disk)
 	}
@@ -36,18 +36,6 @@ func (w *world) holder() *activemq.Broker {
 		return s.heir()
 	}
 }
-
-// glance is a disk that is only looked at, which takes no time and leaves no trace.
-type glance struct{ *sim.Disk }
-
-func (g glance) ReadAt(_ int64, file string, b []byte, offset int64) (n int, at int64, err error) {
-	n, err = g.Peek(file, b, offset)
-	return n, 0, err
-}
-
-func (glance) Append(int64, string, []byte) (at int64, err error) { return 0, nil }
-func (glance) Sync(int64, string) (at int64, err error)           { return 0, nil }
-func (glance) Delete(int64, string) error                         { return nil }
 
 // holds are the numbers of the messages that a broker has for anybody, in order.
 func (w *world) holds(b *activemq.Broker) (numbers []int) {
