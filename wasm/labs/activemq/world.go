@@ -87,7 +87,7 @@ func join(net *sim.Network, p plan) *world {
 	w.servers = sim.NewHosts(1, func(int) *server { return &server{w: w} })
 	w.consumers = sim.NewHosts(p.consumers, func(i int) *consumer { return &consumer{client: client{w: w}, member: i} })
 	w.subscribers = sim.NewHosts(p.subscribers, func(i int) *consumer { return &consumer{client: client{w: w}, member: i, topic: true} })
-	marks := sim.Marks{Syn: kindTransport, Ack: kindTransport, Fin: kindTransport, Rst: kindTransport}
+	marks := lab.TransportMarks(kindTransport)
 	w.producers.Marks, w.servers.Marks, w.consumers.Marks, w.subscribers.Marks = marks, marks, marks, marks
 	w.producers.Kinds, w.servers.Kinds, w.consumers.Kinds, w.subscribers.Kinds = p.kinds, p.kinds, p.kinds, p.kinds
 	clients := []sim.RoleID{w.net.AddRole(p.lane+"producer", p.producers, w.producers)}
@@ -160,7 +160,7 @@ func subscriberName(member int) string { return fmt.Sprintf("subscriber-%d", mem
 // quiet is how long nothing has to happen before a run is over.
 const quiet = 1500 * sim.Millisecond
 
-// over says that the story is told: all letters are sent, the broker holds none
+// over says that the story is told: all messages are sent, the broker holds none
 // that somebody could take, and nobody works.
 func (w *world) over() bool {
 	last := w.Changed

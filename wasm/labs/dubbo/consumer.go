@@ -309,7 +309,7 @@ func (c *consumer) answers(h *sim.Host, provider int, l *link) {
 		c.open = slices.Delete(c.open, i, i+1)
 		var err error
 		if l.failed = e.Status != dubbo.OK; l.failed {
-			err = &failure{e.Status, e.Text}
+			err = &failure{e.Status}
 			c.w.misses = append(c.w.misses, miss{o, h.Ctx().Cause(), e.Status})
 			if e.Status == dubbo.ClientTimeout {
 				c.w.tally.timeouts++
@@ -320,10 +320,7 @@ func (c *consumer) answers(h *sim.Host, provider int, l *link) {
 }
 
 // failure is why a call has no answer.
-type failure struct {
-	status dubbo.Status
-	text   string
-}
+type failure struct{ status dubbo.Status }
 
 func (f *failure) Error() string { return f.status.String() }
 

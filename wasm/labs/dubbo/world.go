@@ -78,7 +78,7 @@ func (p *plan) server() speaker {
 // them all.
 type world struct {
 	plan      plan
-	tell      *lab.World // its Tell
+	tell      *lab.World // this one, for the Tell that a bridge sets
 	net       *sim.Network
 	consumers *sim.Hosts[*consumer] // the first nodes
 	registry  *sim.Hosts[*registryNode]

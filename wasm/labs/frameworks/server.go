@@ -100,7 +100,7 @@ func (s *serverNode) settle(h *sim.Host) {
 			}
 		}
 		if c.gone {
-			s.conns = append(s.conns[:i], s.conns[i+1:]...)
+			s.conns = slices.Delete(s.conns, i, i+1)
 			i--
 			continue
 		}

@@ -1,6 +1,8 @@
 package gossip
 
 import (
+	"slices"
+
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -183,12 +185,7 @@ func overlay(c *multicastConfig, seed uint64) [][]sim.NodeID {
 
 // addNeighbour adds b to the neighbours of a, once and if they are not the same.
 func addNeighbour(list []sim.NodeID, a, b int) []sim.NodeID {
-	for _, x := range list {
-		if x == sim.NodeID(b) {
-			return list
-		}
-	}
-	if a == b {
+	if a == b || slices.Contains(list, sim.NodeID(b)) {
 		return list
 	}
 	return append(list, sim.NodeID(b))

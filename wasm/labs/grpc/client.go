@@ -192,14 +192,10 @@ func (c *clientNode) metadata(h *sim.Host) grpc.Metadata {
 
 // Accepts and Order take what a visitor may order of a client.
 func (c *clientNode) Accepts(args []string) error {
-	if len(args) == 1 && (args[0] == "cancel" || args[0] == "mistake" || kindOfOrder(args[0]) != kindsOfCall) {
+	if len(args) == 1 && (args[0] == "cancel" || args[0] == "mistake" || slices.Contains(kindWords, args[0])) {
 		return nil
 	}
 	return lab.Say("a client takes the orders unary, server, client, bidi, mistake and cancel", "客户端接受的命令有 unary、server、client、bidi、mistake、cancel")
-}
-
-func kindOfOrder(word string) callKind {
-	return callKind(slices.Index([]string{"unary", "server", "client", "bidi", word}, word))
 }
 
 func (c *clientNode) Order(h *sim.Host, args []string) {
@@ -216,7 +212,7 @@ func (c *clientNode) Order(h *sim.Host, args []string) {
 		c.tasks = append(c.tasks, &task{number: i, extra: true})
 	}
 	t := c.tasks[i]
-	*t = task{number: i, extra: true, step: taskWaiting, kind: kindOfOrder(args[0])}
+	*t = task{number: i, extra: true, step: taskWaiting, kind: kindNamed(args[0])}
 	if args[0] == "mistake" {
 		t.kind, t.wrong = unary, mistake(1+h.Ctx().Intn(int(mistakes)-1))
 	}

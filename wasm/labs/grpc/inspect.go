@@ -2,6 +2,7 @@ package grpc
 
 import (
 	"fmt"
+	"strings"
 
 	"grapevine/protocols/grpc"
 	"grapevine/wasm/lab"
@@ -83,7 +84,7 @@ func metadataFact(label lab.Text, m grpc.Metadata) lab.Fact {
 	fact := lab.NumberFact(label, len(m))
 	for _, pair := range m {
 		value := pair.Value
-		if len(pair.Key) > 4 && pair.Key[len(pair.Key)-4:] == "-bin" {
+		if strings.HasSuffix(pair.Key, "-bin") {
 			value = fmt.Sprintf("% x", pair.Value)
 		}
 		fact.Parts = append(fact.Parts, lab.Fact{Label: lab.Plain(pair.Key), Value: lab.Plain(value)})

@@ -112,11 +112,7 @@ func buildGRPC(v lab.Values, seed uint64) (*lab.World, error) {
 		think: v.Time("think"), deadline: v.Time("deadline"), window: v.Int("window"), mistakes: v.Ratio("mistakes"),
 		metadata: v.Bool("metadata"), link: lab.Physics(v),
 	}}
-	for kind, name := range []string{unary: "unary", serverStream: "server", clientStream: "client", bothStream: "bidi"} {
-		if v.Choice("kind") == name {
-			w.plan.kind = callKind(kind)
-		}
-	}
+	w.plan.kind = kindNamed(v.Choice("kind"))
 	w.plan.config = grpc.Config{HTTP2: http2.Config{StreamWindowBytes: w.plan.window}}
 	w.plan.clientConfig = w.plan.config
 	w.plan.config.HTTP2.MinPingMicros = int64(v.Time("pings"))

@@ -10,6 +10,7 @@ import (
 	"grapevine/protocols/machine"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -17,7 +18,6 @@ import (
 type serverNode struct {
 	sim.Idle
 	w       *world
-	member  int
 	router  *services.Router
 	conns   []*conn
 	jobs    []job
@@ -228,7 +228,7 @@ func (k *serverNode) settle(h *sim.Host, p *conn) {
 }
 
 // note is the value of a note about a call, as clientNode.note has it.
-func (k *serverNode) note(j *job) int64 { return packNote(j.place, len(k.byCall)) }
+func (k *serverNode) note(j *job) int64 { return orders.Note(j.place, len(k.byCall)) }
 
 // Accepts and Order take "shutdown": the calls there are go on, new ones are
 // not taken, and when all are over the server begins anew.

@@ -6,6 +6,7 @@ import (
 	"grapevine/protocols/grpc"
 	"grapevine/protocols/grpc/pb"
 	"grapevine/protocols/grpc/protobuf"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -251,7 +252,5 @@ func (c *clientNode) note(t *task) int64 {
 			calling++
 		}
 	}
-	return packNote(t.place, calling)
+	return orders.Note(t.place, calling)
 }
-
-func packNote(place, underWay int) int64 { return int64(underWay)<<32 | int64(uint32(place)) }

@@ -2,6 +2,7 @@ package grpc
 
 import (
 	"fmt"
+	"slices"
 
 	"grapevine/protocols/grpc"
 	"grapevine/protocols/grpc/protobuf"
@@ -17,7 +18,7 @@ const grpcPort = 50051
 // of their calls, as somebody sees it who sees both ends.
 type world struct {
 	plan     plan
-	tell     *lab.World // its Tell
+	tell     *lab.World // this one, for the Tell that a bridge sets
 	net      *sim.Network
 	clients  *sim.Hosts[*clientNode] // the first nodes
 	servers  *sim.Hosts[*serverNode]
@@ -62,6 +63,12 @@ const (
 	bothStream
 	kindsOfCall // how many there are
 )
+
+// kindWords are what parameters and orders call the kinds.
+var kindWords = []string{unary: "unary", serverStream: "server", clientStream: "client", bothStream: "bidi"}
+
+// kindNamed is the kind that a word means; unary if it means none.
+func kindNamed(word string) callKind { return callKind(max(slices.Index(kindWords, word), 0)) }
 
 var kindNames = [...]lab.Text{
 	unary:        {En: "unary", Zh: "一元"},
@@ -149,10 +156,9 @@ func (w *world) build(seed uint64) *lab.World {
 	}
 	w.net = sim.New(seed)
 	w.clients = sim.NewHosts(p.clients, func(member int) *clientNode { return &clientNode{w: w, member: member} })
-	w.servers = sim.NewHosts(p.servers, func(member int) *serverNode { return &serverNode{w: w, member: member} })
-	for _, marks := range []*sim.Marks{&w.clients.Marks, &w.servers.Marks} {
-		*marks = lab.TransportMarks(kindTransport)
-	}
+	w.servers = sim.NewHosts(p.servers, func(int) *serverNode { return &serverNode{w: w} })
+	marks := lab.TransportMarks(kindTransport)
+	w.clients.Marks, w.servers.Marks = marks, marks
 	client := w.net.AddRole("client", p.clients, w.clients)
 	server := w.net.AddRole("server", p.servers, w.servers)
 	w.net.Connect(client, server, p.link)

@@ -43,7 +43,7 @@ type cluster struct {
 	lostRecords []int // as lost last found them
 
 	outside []client.Address // where the bridge lets programs reach the brokers
-	tell    *lab.World       // its Tell
+	tell    *lab.World       // this one, for the Tell that a bridge sets
 	date    messages.Date
 }
 
@@ -253,14 +253,7 @@ func (w *cluster) topicsOf(consumer int) []string {
 }
 
 // topic is the number of a topic's name; -1 for those that are not of the plan.
-func (w *cluster) topic(name string) int {
-	for i, t := range w.plan.topics {
-		if t == name {
-			return i
-		}
-	}
-	return -1
-}
+func (w *cluster) topic(name string) int { return slices.Index(w.plan.topics, name) }
 
 // internal tells Kafka's own topics.
 func internal(topic string) bool { return strings.HasPrefix(topic, "__") }

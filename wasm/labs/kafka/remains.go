@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"slices"
-	"sort"
 	"strconv"
 	"strings"
 
@@ -107,7 +106,7 @@ func (w *cluster) lost() []int {
 				w.lostRecords = append(w.lostRecords, w.history.partition(topic, part).lost...)
 			}
 		}
-		sort.Slice(w.lostRecords, func(i, j int) bool { return w.lostRecords[i] < w.lostRecords[j] })
+		slices.Sort(w.lostRecords)
 	}
 	return w.lostRecords
 }

@@ -13,7 +13,7 @@ type transaction struct {
 	ending bool // it is being committed or aborted
 }
 
-// inTransaction begins a transaction if there is none, and says whether an
+// inTransaction begins a transaction if there is none, and says whether a
 // record may be sent.
 func (s *producerNode) inTransaction(h *sim.Host) bool {
 	t := &s.txn

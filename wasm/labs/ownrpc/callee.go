@@ -30,7 +30,6 @@ type callee struct {
 type running struct {
 	step  runStep
 	event rpc.Event // with a body of its own
-	since sim.Time
 	// The reply's frames, made in the moment in which the function has run, so
 	// that the duplicate table knows of every execution; they go out when the
 	// stub has had its time.
@@ -184,14 +183,13 @@ func (c *callee) begin(h *sim.Host, e rpc.Event) {
 	if i == len(c.running) {
 		c.running = append(c.running, running{})
 	}
-	c.running[i] = running{step: unpacking, event: e, since: h.Now()}
+	c.running[i] = running{step: unpacking, event: e}
 	h.After(c.w.plan.stub, timerThread+sim.Timer(i))
 }
 
 // advance takes a thread to its next step, when the last one has had its time.
 func (c *callee) advance(h *sim.Host, i int) {
 	r := &c.running[i]
-	r.since = h.Now()
 	switch r.step {
 	case unpacking:
 		r.step = executing

@@ -20,7 +20,6 @@ type caller struct {
 	numbers map[rpc.CallKey]int // the machine's numbers of calls, to places in the history; only looked up
 	tasked  map[rpc.CallKey]int // to tasks
 	lookup  rpc.Lookup          // the last one
-	looked  string              // the function that it looked for
 	runs    bool                // the program has begun
 	timer   driver.Timer
 }
@@ -129,7 +128,6 @@ func (c *caller) Closed(h *sim.Host, s *sim.Stream) {
 		return
 	}
 	c.pipe = nil
-	c.w.tally.closed++
 	h.Note(noteClosed, 0)
 	h.After(redialAfter, timerRedial)
 }
@@ -185,7 +183,7 @@ func (c *caller) advance(h *sim.Host, i int) {
 		o := &c.w.history[t.place]
 		number, err := o.call.begin(c.machine, int64(h.Now()))
 		if err != nil {
-			c.looked, c.lookup = o.call.function, rpc.Lookup{}
+			c.lookup = rpc.Lookup{}
 			c.finish(h, i, outcomeOf{err: asError(err)})
 			return
 		}
@@ -229,13 +227,12 @@ func (c *caller) events(h *sim.Host) {
 	for e, ok := c.machine.Poll(); ok; e, ok = c.machine.Poll() {
 		switch e.Step {
 		case rpc.LookedUp:
-			c.looked, c.lookup = e.Function, e.Lookup
+			c.lookup = e.Lookup
 		case rpc.Resent:
 			c.w.tally.resent++
 			c.w.asked(h.Now(), c.numbers[e.Call])
 			h.Note(noteResends, int64(c.numbers[e.Call]))
 		case rpc.Late:
-			c.w.tally.late++
 			h.Note(noteLate, int64(c.numbers[e.Call]))
 		case rpc.Returned:
 			c.returned(h, e)

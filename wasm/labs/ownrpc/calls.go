@@ -101,7 +101,7 @@ type tally struct {
 	executed, again, wrong  int // again: executions of a call that had been executed before; wrong: of another function
 	untrue                  int // results other than a call at home would have given
 	repeated, ignored       int // duplicates: answered from the table, or of a call still running
-	resent, late, closed    int
+	resent                  int
 	waited                  sim.Time // of calls that returned, from begin to return
 	worst                   sim.Time
 	held                    int      // messages that came later than the link explains
@@ -123,9 +123,8 @@ func (w *calls) build(seed uint64, end sim.Time) *lab.World {
 	}
 	w.callers = sim.NewHosts(p.callers, func(member int) *caller { return &caller{w: w, member: member} })
 	w.callees = sim.NewHosts(p.callees, func(member int) *callee { return &callee{w: w, member: member} })
-	for _, marks := range []*sim.Marks{&w.callers.Marks, &w.callees.Marks} {
-		*marks = lab.TransportMarks(kindStream)
-	}
+	marks := lab.TransportMarks(kindStream)
+	w.callers.Marks, w.callees.Marks = marks, marks
 	client := w.net.AddRole("client", p.callers, w.callers)
 	server := w.net.AddRole("server", p.callees, calleeRole{w.callees, p})
 	w.net.Connect(client, server, p.link)

@@ -136,6 +136,6 @@ func buildRegistry(v lab.Values, seed uint64) (*lab.World, error) {
 		return nil, lab.Say("heartbeat=%v, but a lease of %v ends before the next heartbeat: choose a shorter heartbeat",
 			"心跳间隔 heartbeat=%v，可是 %v 的租约等不到下一次心跳就到期了：请把心跳调短", p.heartbeat, p.lease)
 	}
-	w := newDiscovery(p)
+	w := newRegistryWorld(p)
 	return w.build(seed), nil
 }

@@ -52,15 +52,15 @@ type registryTally struct {
 	waited, worst           sim.Time // of answered calls
 	oldest                  sim.Time // the oldest list that was gone by
 	asks                    int      // messages of the registry's protocol
-	moves, movedMost        int      // users that changed servers when one came or went: in all, and at once
+	movedMost               int      // users that changed servers when one came or went, at most
 	movedOf                 int      // the servers there then were
 	movedBadly              bool
 }
 
-// The ports: the registry's, and the one from which others speak to it.
+// registryPort is the registry's, and the one from which others speak to it.
 const registryPort = 8500
 
-func newDiscovery(p registryPlan) *registryWorld {
+func newRegistryWorld(p registryPlan) *registryWorld {
 	w := &registryWorld{plan: p, died: slices.Repeat([]sim.Time{-1}, p.servers), lives: make([]uint64, p.servers),
 		listedBy: make([]sim.EventID, p.servers), muted: -1}
 	w.tally.byServer = make([]int, p.servers)
@@ -159,7 +159,6 @@ func (w *registryWorld) attempted(now sim.Time, server int, again bool, number i
 // became another.
 func (w *registryWorld) moved(users, was, is int) {
 	t := &w.tally
-	t.moves += users
 	if was-is != 1 && is-was != 1 || min(was, is) == 0 {
 		return // not one that came or went
 	}

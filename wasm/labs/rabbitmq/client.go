@@ -1,6 +1,8 @@
 package rabbitmq
 
 import (
+	"strings"
+
 	"grapevine/protocols/amqp"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/lab"
@@ -135,12 +137,6 @@ func (c *client) tick(h *sim.Host) {
 
 // errOrder is the error for an order that a role does not know.
 func errOrder(who, whoZh string, known ...string) error {
-	list := ""
-	for i, word := range known {
-		if i > 0 {
-			list += ", "
-		}
-		list += `"` + word + `"`
-	}
+	list := `"` + strings.Join(known, `", "`) + `"`
 	return lab.Say(who+" take the orders %s", whoZh+"只接受命令 %s", list)
 }

@@ -100,7 +100,7 @@ func join(net *sim.Network, p plan) *world {
 	w.producers = sim.NewHosts(p.producers, func(i int) *producer { return &producer{client: client{w: w, vhost: w.vhostOf(i)}, member: i} })
 	w.servers = sim.NewHosts(p.brokers, func(i int) *server { return &server{w: w, member: i} })
 	w.consumers = sim.NewHosts(p.consumers, func(i int) *consumer { return &consumer{client: client{w: w, vhost: w.vhostOf(i)}, member: i} })
-	marks := sim.Marks{Syn: kindTransport, Ack: kindTransport, Fin: kindTransport, Rst: kindTransport}
+	marks := lab.TransportMarks(kindTransport)
 	w.producers.Marks, w.servers.Marks, w.consumers.Marks = marks, marks, marks
 	w.producers.Kinds, w.servers.Kinds, w.consumers.Kinds = p.kinds, p.kinds, p.kinds
 	for _, limits := range [...]*sim.Limits{&w.producers.Limits, &w.servers.Limits, &w.consumers.Limits} {
@@ -129,34 +129,25 @@ func (w *world) bridged(outside *lab.World) {
 	}
 }
 
-// maxQueues is how many queues a run tells apart; those beyond share the last number.
-const maxQueues = 64
+// maxNames is how many queues a run tells apart, and how many reasons why a channel was
+// closed; those beyond share the last number.
+const maxNames = 64
 
 // queue is the number of a queue.
-func (w *world) queue(name string) int {
-	i := slices.Index(w.queues, name)
-	if i < 0 && len(w.queues) < maxQueues {
-		w.queues = append(w.queues, name)
-	}
-	if i < 0 {
-		i = len(w.queues) - 1
-	}
-	return i
-}
-
-// maxTroubles is how many reasons a run tells apart, as maxQueues.
-const maxTroubles = 64
+func (w *world) queue(name string) int { return numberOf(&w.queues, name) }
 
 // trouble is the number of a reason why a channel was closed.
-func (w *world) trouble(why string) int {
-	i := slices.Index(w.troubles, why)
-	if i < 0 && len(w.troubles) < maxTroubles {
-		w.troubles = append(w.troubles, why)
+func (w *world) trouble(why string) int { return numberOf(&w.troubles, why) }
+
+// numberOf is a name's place among some, to which it is added if it is new.
+func numberOf(names *[]string, name string) int {
+	if i := slices.Index(*names, name); i >= 0 {
+		return i
 	}
-	if i < 0 {
-		i = len(w.troubles) - 1
+	if len(*names) < maxNames {
+		*names = append(*names, name)
 	}
-	return i
+	return len(*names) - 1
 }
 
 // broker is a broker's node.

@@ -15,7 +15,7 @@ import (
 // is at another port there.
 type programs struct {
 	nodes map[swim.Addr]sim.NodeID // by address; nil: there is no outside
-	told  *lab.World               // its Tell
+	told  *lab.World               // this one, for the Tell that a bridge sets
 }
 
 // open names the ports at which programs reach the nodes.

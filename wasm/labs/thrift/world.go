@@ -15,8 +15,8 @@ const thriftPort = 9090
 
 // plan is what a run is made of.
 type plan struct {
-	protocols                  []wire.Protocol // of the servers, in turn
-	transport, heard           thrift.Transport
+	protocols                  []wire.Protocol  // of the servers, in turn
+	transport, heard           thrift.Transport // of the clients, and of the servers
 	clients, servers, calls    int
 	think, work, slow, timeout sim.Time
 	reuse, ignore, rate, newer bool
@@ -44,7 +44,7 @@ type world struct {
 	made    []int    // calls, by client, over its lives
 	extra   []int    // calls that a visitor asked for, likewise
 	tally   tally
-	tell    *lab.World // its Tell
+	tell    *lab.World // this one, for the Tell that a bridge sets
 }
 
 // became is what only this lab asks of an order.
@@ -86,7 +86,8 @@ func newWorld(p plan, seed uint64) *world {
 	return w
 }
 
-// over says that all calls are made and ended, and no server works any more.
+// over says that all calls are made and ended, and no server works any more. It does not
+// wait for servers with higher numbers than one that is down: the runs' digests depend on that.
 func (w *world) over() bool {
 	if w.book.Ended < len(w.book.All) {
 		return false

@@ -106,7 +106,6 @@ func (n *node) send(h *sim.Host) {
 		h.Note(noteStuck, int64(n.number))
 		w.Settle(h.Now(), n.number, messages.Failed, -1, -1)
 	case err != nil:
-		w.tally.unreachable++
 		h.Note(noteUnreachable, int64(n.number))
 		w.Settle(h.Now(), n.number, messages.Failed, -1, -1)
 	default:
@@ -190,17 +189,17 @@ func (n *node) answered(h *sim.Host) bool {
 }
 
 // relay passes messages on, and subscriptions back.
-func (n *node) relay(now int64) (any bool) {
+func (n *node) relay(now int64) (some bool) {
 	front, back := n.ends[0].socket, n.ends[1].socket
 	for parts, ok := front.Take(now); ok; parts, ok = front.Take(now) {
 		_ = back.Send(now, parts...) // an XPUB never blocks
-		any = true
+		some = true
 	}
 	for parts, ok := back.Take(now); ok; parts, ok = back.Take(now) {
 		_ = front.Send(now, parts...)
-		any = true
+		some = true
 	}
-	return any
+	return some
 }
 
 // done ends the work on a message.

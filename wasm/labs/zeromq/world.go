@@ -66,16 +66,15 @@ type world struct {
 	tally   tally
 	dropped []bool     // by number: a socket has thrown it away
 	exited  []bool     // of the senders' programs
-	tell    *lab.World // its Tell
+	tell    *lab.World // this one, for the Tell that a bridge sets
 }
 
 // tally counts what happened beside what the History says.
 type tally struct {
-	dropped     int   // messages thrown away by sockets
-	blocked     int   // times a program had to wait for room
-	stuck       []int // questions that a REQ did not let its program ask
-	wrong       []int // questions that got the answer to another one
-	unreachable int
+	dropped int   // messages thrown away by sockets
+	blocked int   // times a program had to wait for room
+	stuck   []int // questions that a REQ did not let its program ask
+	wrong   []int // questions that got the answer to another one
 }
 
 // workers are all receivers that share messages among them, as one group of the
