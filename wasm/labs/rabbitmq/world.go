@@ -71,12 +71,12 @@ type world struct {
 	told     []string // the messages of transactions, for notes
 	served   []bool   // consumers that ever got a message
 	twice    int      // the first message that was worked on again; -1: none
-	idleFrom sim.Time // since when a consumer has been idle beside a full one; sim.Forever: none
-	uneven   [2]int   // those two
-	unfair   sim.Time // for how long, at most
+	sharing  messages.Sharing
 	apartAt  sim.Time // since when nobody has served; sim.Forever: somebody does
 	apart    sim.Time // for how long, at most
 	everUp   bool     // somebody has served
+
+	mostRefused, mostRounds int // the message that consumers have refused most often, and how often
 }
 
 // jumboBytes is what a packet holds in a data centre, whose networks take frames of
@@ -90,7 +90,7 @@ func join(net *sim.Network, p plan) *world {
 	if p.vhosts == nil {
 		p.vhosts = vhosts[:1]
 	}
-	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), served: make([]bool, p.consumers), hurried: -1, twice: -1, idleFrom: sim.Forever, apartAt: sim.Forever,
+	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), served: make([]bool, p.consumers), hurried: -1, twice: -1, apartAt: sim.Forever,
 		History: messages.New(p.producers, lab.Text{En: "message", Zh: "消息"}, lab.Text{En: "queue", Zh: "队列"})}
 	w.push = messages.Push{Trail: messages.Trail{Net: net}, Link: p.link, Heartbeat: p.heartbeat, AutoAck: p.noAck, Client: w.client, Shut: w.shut}
 	for _, q := range p.topology.queues {
@@ -100,7 +100,7 @@ func join(net *sim.Network, p plan) *world {
 	w.producers = sim.NewHosts(p.producers, func(i int) *producer { return &producer{client: client{w: w, vhost: w.vhostOf(i)}, member: i} })
 	w.servers = sim.NewHosts(p.brokers, func(i int) *server { return &server{w: w, member: i} })
 	w.consumers = sim.NewHosts(p.consumers, func(i int) *consumer { return &consumer{client: client{w: w, vhost: w.vhostOf(i)}, member: i} })
-	marks := sim.Marks{Syn: kindTransport, Ack: kindTransport, Fin: kindTransport, Rst: kindTransport}
+	marks := lab.TransportMarks(kindTransport)
 	w.producers.Marks, w.servers.Marks, w.consumers.Marks = marks, marks, marks
 	w.producers.Kinds, w.servers.Kinds, w.consumers.Kinds = p.kinds, p.kinds, p.kinds
 	for _, limits := range [...]*sim.Limits{&w.producers.Limits, &w.servers.Limits, &w.consumers.Limits} {
@@ -129,34 +129,25 @@ func (w *world) bridged(outside *lab.World) {
 	}
 }
 
-// maxQueues is how many queues a run tells apart; those beyond share the last number.
-const maxQueues = 64
+// maxNames is how many queues a run tells apart, and how many reasons why a channel was
+// closed; those beyond share the last number.
+const maxNames = 64
 
 // queue is the number of a queue.
-func (w *world) queue(name string) int {
-	i := slices.Index(w.queues, name)
-	if i < 0 && len(w.queues) < maxQueues {
-		w.queues = append(w.queues, name)
-	}
-	if i < 0 {
-		i = len(w.queues) - 1
-	}
-	return i
-}
-
-// maxTroubles is how many reasons a run tells apart, as maxQueues.
-const maxTroubles = 64
+func (w *world) queue(name string) int { return numberOf(&w.queues, name) }
 
 // trouble is the number of a reason why a channel was closed.
-func (w *world) trouble(why string) int {
-	i := slices.Index(w.troubles, why)
-	if i < 0 && len(w.troubles) < maxTroubles {
-		w.troubles = append(w.troubles, why)
+func (w *world) trouble(why string) int { return numberOf(&w.troubles, why) }
+
+// numberOf is a name's place among some, to which it is added if it is new.
+func numberOf(names *[]string, name string) int {
+	if i := slices.Index(*names, name); i >= 0 {
+		return i
 	}
-	if i < 0 {
-		i = len(w.troubles) - 1
+	if len(*names) < maxNames {
+		*names = append(*names, name)
 	}
-	return i
+	return len(*names) - 1
 }
 
 // broker is a broker's node.
@@ -190,7 +181,7 @@ func (w *world) eachBroker(visit func(member int, b *rabbitmq.Broker)) {
 // eachConsumer visits the consumers that are up.
 func (w *world) eachConsumer(visit func(member int, c *consumer)) {
 	for i := range w.plan.consumers {
-		if c := w.consumers.Member(i); c != nil && w.net.Up(w.broker(w.plan.brokers)+sim.NodeID(i)) {
+		if c := w.consumers.Member(i); c != nil && w.net.Up(w.consumerID(i)) {
 			visit(i, c)
 		}
 	}
