@@ -173,6 +173,10 @@ func (x *exchange) tidy(v *vhost) {
 func (ch *channel) change(now int64, c change, then func() *amqp.Error) {
 	ch.conn.waiting++
 	ch.conn.broker.change(now, c, func() {
+		if ch.conn.vhost == nil { // it has left meanwhile
+			ch.conn.abandon(c)
+			return
+		}
 		ch.conn.waiting--
 		if !ch.closing {
 			ch.check(now, then())
@@ -181,6 +185,16 @@ func (ch *channel) change(now int64, c change, then func() *amqp.Error) {
 			}
 		}
 	})
+}
+
+// abandon deletes an exclusive queue that was made only after its connection had left.
+func (c *conn) abandon(made change) {
+	b := c.broker
+	if m, ok := made.(*queueMade); ok {
+		if q := b.vhosts[m.VHost].queues[m.Queue]; q != nil && q.exclusive && q.owner == c.ref() {
+			b.deleteQueue(b.now, q)
+		}
+	}
 }
 
 // bind binds or unbinds, and answers. To unbind what is not bound is fine, be its
