@@ -338,6 +338,9 @@ func (d *Definitions) check() error {
 			p.ApplyTo = "all"
 		}
 		for _, e := range p.Definition {
+			if slices.Contains(madeWith, e.Name) {
+				return fault("policy", p.Name, "no policy can set %q: declare the queue with the argument x-%[1]s", e.Name)
+			}
 			if !policyKnows(e) {
 				return fault("policy", p.Name, "it sets %q in a way that is not known here", e.Name)
 			}
@@ -345,6 +348,9 @@ func (d *Definitions) check() error {
 	}
 	return nil
 }
+
+// madeWith are the arguments that a queue keeps as it was made.
+var madeWith = []string{"queue-type", "max-priority", "single-active-consumer"}
 
 // policyKnows says whether policies can have an entry.
 func policyKnows(e amqp.Entry) bool {
