@@ -184,7 +184,9 @@ func (b *Broker) dispatchQueue(now int64, q *queue) {
 		q.again = b.hand(now, q, q.again)
 		some := q.takeUp()
 		q.page = b.hand(now, q, q.page)
-		if !some || len(q.page) == pageSize {
+		// A page that was full before has room now for what waits behind it.
+		wanted := len(q.rows[0])+len(q.rows[1]) > 0 && slices.ContainsFunc(q.subs, (*subscription).hasRoom)
+		if !some && !wanted || len(q.page) == pageSize {
 			return
 		}
 	}

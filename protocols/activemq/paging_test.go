@@ -1,0 +1,25 @@
+package activemq
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+)
+
+// A consumer that finds a full page gets what is behind it too: as much as its prefetch
+// takes, and also if all on the page are too old.
+func TestWhatIsBehindAFullPage(t *testing.T) {
+	for expires, want := range map[string]int{"0": 300, "1000": 100} {
+		v := &virtual{now: 1}
+		v.start()
+		v.Open("a")
+		v.Write("a", []byte("CONNECT\naccept-version:1.2\n\n\x00SUBSCRIBE\nid:1\nactivemq.prefetchSize:0\ndestination:/queue/q\n\n\x00"+
+			strings.Repeat("SEND\ndestination:/queue/q\nexpires:"+expires+"\n\nx\x00", pageSize)+strings.Repeat("SEND\ndestination:/queue/q\n\nx\x00", 100)))
+		v.Do("wait 2000")
+		v.Write("a", []byte("SUBSCRIBE\nid:2\nack:client\ndestination:/queue/q\n\n\x00"))
+		got, _ := v.Read("a", 0)
+		if n := bytes.Count(got, []byte("MESSAGE\n")); n != want {
+			t.Errorf("expires:%s: %d messages came, expected %d", expires, n, want)
+		}
+	}
+}
