@@ -95,10 +95,11 @@ func (b *Broker) activate(now int64, s *subscription, name string, f *stomp.Fram
 		}
 		d = &durable{number: b.journal.next(), client: client, name: name, to: s.to, topic: topic, selects: selects, selector: s.selector}
 		b.journal.durable(d)
+		b.durables = append(b.durables, d) // before keep, which may write all anew
 		if done, err = b.keep(now, true); err != nil {
+			b.durables = b.durables[:len(b.durables)-1]
 			return 0, err
 		}
-		b.durables = append(b.durables, d)
 	}
 	d.sub, s.home = s, d
 	return done, nil
@@ -128,14 +129,18 @@ func (b *Broker) forgetDurable(now int64, client, name string, f *stomp.Frame) (
 
 func (b *Broker) removeDurable(now int64, d *durable, sync bool) (done int64, err error) {
 	b.journal.noDurable(d)
+	for _, e := range d.backlog {
+		b.journal.drop(e)
+	}
+	at := slices.Index(b.durables, d)
+	b.durables = slices.Delete(b.durables, at, at+1) // before keep, which may write all anew
 	if done, err = b.keep(now, sync); err != nil {
+		b.durables = slices.Insert(b.durables, at, d)
 		return 0, err
 	}
 	for _, e := range d.backlog {
 		e.move(expire)
-		b.journal.drop(e)
 		b.release(e.message)
 	}
-	b.durables = slices.DeleteFunc(b.durables, func(other *durable) bool { return other == d })
 	return done, nil
 }
