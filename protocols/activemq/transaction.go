@@ -57,13 +57,13 @@ func (b *Broker) onCommit(now int64, c *conn, f *stomp.Frame) (int64, error) {
 	}
 	// A NACK cannot be part of a transaction: the message is its consumer's again.
 	refused := slices.DeleteFunc(slices.Clone(tx.entries), func(e *entry) bool { return !e.refused })
-	tx.entries = slices.DeleteFunc(tx.entries, func(e *entry) bool { return e.refused })
+	acknowledged := slices.DeleteFunc(slices.Clone(tx.entries), func(e *entry) bool { return e.refused })
 	var puts []put
 	for _, s := range tx.sends {
 		puts = append(puts, b.route(now, s)...)
 	}
 	_, sync := f.Look("receipt")
-	done, err := b.commit(now, puts, tx.entries, sync)
+	done, err := b.commit(now, puts, acknowledged, sync)
 	if err != nil {
 		b.abort(now, c, tx)
 		return 0, err
@@ -71,7 +71,7 @@ func (b *Broker) onCommit(now int64, c *conn, f *stomp.Frame) (int64, error) {
 	for _, s := range tx.sends {
 		b.release(s.message)
 	}
-	for _, e := range tx.entries {
+	for _, e := range acknowledged {
 		b.finish(now, e, commit)
 	}
 	tx.sends, tx.entries = nil, refused
