@@ -46,7 +46,7 @@
 //		case stomp.Connected:
 //			c.Subscribe(now, "0", "/queue/orders", stomp.AckClient)
 //		case stomp.Message:
-//			c.Ack(now, &e.Frame, "")
+//			c.Ack(now, &e.Frame)
 //		}
 //	}
 //	c.Sent(write(c.Output()))
