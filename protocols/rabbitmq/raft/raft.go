@@ -88,6 +88,7 @@ type Node struct {
 	role    Role
 	leader  int    // -1: nobody knows
 	stored  uint64 // up to there the disk has the log
+	checked uint64 // up to there the log was compared with this term's leader's, or that has decided it
 	commit  uint64
 	told    uint64 // up to there Decided was told
 	reached map[int]bool
@@ -231,7 +232,7 @@ func (n *Node) Lost(now int64, member int) {
 // follow makes the member a follower; leader -1: of nobody yet.
 func (n *Node) follow(term uint64, leader int) {
 	if term > n.Term {
-		n.Term, n.Vote = term, -1
+		n.Term, n.Vote, n.checked = term, -1, 0
 		n.save(n.last() + 1)
 	}
 	if n.role == Follower && n.leader == leader {
@@ -254,7 +255,7 @@ func (n *Node) ask(first bool) {
 	n.role, n.first, n.votes = Candidate, first, 1
 	term := n.Term + 1
 	if !first {
-		n.Term, n.Vote = term, n.self
+		n.Term, n.Vote, n.checked = term, n.self, 0
 		n.save(n.last() + 1)
 	}
 	for _, member := range n.members {
@@ -310,8 +311,14 @@ func (n *Node) Stored(now int64, index uint64) {
 	if n.role == Leader {
 		n.decide()
 	} else if n.leader >= 0 {
-		n.send(n.leader, &Message{Kind: Appended, Term: n.Term, Index: n.stored, OK: true})
+		n.acknowledge()
 	}
+}
+
+// acknowledge tells the leader how far the disk has its log. What lies beyond checked may
+// be left from a former leader, and must not count for a majority.
+func (n *Node) acknowledge() {
+	n.send(n.leader, &Message{Kind: Appended, Term: n.Term, Index: min(n.stored, n.checked), OK: true})
 }
 
 // decide finds out how far a majority has the log.
@@ -424,6 +431,7 @@ func (n *Node) judge(from int, m *Message) {
 
 // accept takes entries, if they fit to what is here.
 func (n *Node) accept(from int, m *Message) {
+	n.checked = max(n.checked, m.Commit)
 	if m.Index < n.Index { // what the snapshot has is decided, and so the same
 		known := min(n.Index-m.Index, uint64(len(m.Entries)))
 		m.Index, m.EntryTerm, m.Entries = n.Index, n.SnapshotTerm, m.Entries[known:]
@@ -447,9 +455,10 @@ func (n *Node) accept(from int, m *Message) {
 			break
 		}
 	}
+	n.checked = max(n.checked, m.Index+uint64(len(m.Entries)))
 	n.advance(min(m.Commit, m.Index+uint64(len(m.Entries))))
 	if n.stored == n.last() {
-		n.send(from, &Message{Kind: Appended, Term: n.Term, Index: n.stored, OK: true})
+		n.acknowledge()
 	}
 }
 
@@ -459,7 +468,7 @@ func (n *Node) install(from int, m *Message) {
 		n.commit, n.told = m.Index, m.Index
 		n.tell(Event{Kind: Restore, Index: m.Index, Data: m.Snapshot})
 		n.save(m.Index + 1)
-		n.stored = m.Index
+		n.stored, n.checked = m.Index, max(n.checked, m.Index)
 	}
 	n.send(from, &Message{Kind: Appended, Term: n.Term, Index: n.commit, OK: true})
 }
