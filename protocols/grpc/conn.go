@@ -30,6 +30,18 @@ type Config struct {
 	_ struct{}
 }
 
+// Tolerant returns c for a server that stock clients call. Their own servers have next to
+// none of http2's limits, and so they reach its defaults in ordinary use: they keep hundreds
+// of streams open, reset every call whose deadline passes, and have a window full of small
+// messages under way when an error ends their call.
+func (c Config) Tolerant() Config {
+	h := &c.HTTP2
+	h.MaxStreams = max(h.MaxStreams, 1000)
+	h.MaxResets, h.ResetsPerSecond = max(h.MaxResets, 100_000), max(h.ResetsPerSecond, 10_000)
+	h.MaxIdleFrames = max(h.MaxIdleFrames, 1<<18) // the connection's window holds fewer empty messages
+	return c
+}
+
 func (c Config) withDefaults() Config {
 	if c.MaxReceiveBytes <= 0 {
 		c.MaxReceiveBytes = 4 << 20

@@ -53,6 +53,8 @@
 // A slow reader uses Hold and Resume: what is held gives the peer no credit,
 // so its messages pile up in its own queue, until Send says ErrFull.
 //
+// A server for other people's programs takes the limits of Config.Tolerant.
+//
 // Left out: choosing among several connections, retries and hedging, the
 // binary log, call credentials and TLS; messages that are not Protocol Buffers
 // (content-types like application/grpc+json), but for one kind that Config names:

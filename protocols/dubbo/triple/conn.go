@@ -43,6 +43,11 @@ func NewClient(config Config) *Conn { return newConn(grpc.NewClient, config) }
 // NewServer is a provider's end.
 func NewServer(config Config) *Conn { return newConn(grpc.NewServer, config) }
 
+// NewTolerantServer is a provider's end for other people's programs: see grpc.Config.Tolerant.
+func NewTolerantServer(config Config) *Conn {
+	return newConn(func(c grpc.Config) *grpc.Conn { return grpc.NewServer(c.Tolerant()) }, config)
+}
+
 // maxStreams is how many calls may be open at once: as good as any number, as in Dubbo.
 const maxStreams = 1 << 20
 

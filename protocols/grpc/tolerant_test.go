@@ -1,0 +1,53 @@
+package grpc
+
+import (
+	"testing"
+
+	"grapevine/protocols/http2"
+)
+
+// What stock clients do in ordinary use does not cost them their connection, and with it
+// the call that they began first.
+func TestTolerant(t *testing.T) {
+	call := func(p *pair) *Call {
+		call, err := p.client.Call(0, "/s/m", Options{})
+		if err != nil {
+			p.t.Fatalf("after %d calls that are open: %v", p.client.Calls(), err)
+		}
+		return call
+	}
+	for name, do := range map[string]func(p *pair){
+		"streams that stay open": func(p *pair) {
+			for range 500 {
+				call(p)
+			}
+		},
+		"calls that are given up": func(p *pair) {
+			for range 2000 {
+				call(p).Cancel()
+				p.run()
+			}
+		},
+		"messages that cross an error": func(p *pair) {
+			p.handle = func(e Event) {
+				if e.Kind == Received {
+					e.Call.Finish(Errorf(NotFound, "no such tea"), nil)
+				}
+			}
+			stream := call(p)
+			for range 4000 {
+				stream.Send(Raw("tea"))
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newPair(t, Config{HTTP2: http2.Config{MaxStreams: 1 << 20}}, Config{}.Tolerant())
+			first := call(p)
+			p.run()
+			do(p)
+			if p.run(); first.State() == Over || p.server.Closed() {
+				t.Errorf("the first call is %v, and the server has closed the connection: %v", first.State(), p.server.Closed())
+			}
+		})
+	}
+}
