@@ -1,6 +1,7 @@
 package plain
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -36,8 +37,10 @@ type Conn struct {
 	person   person // nil: a program, or nobody yet
 	in, out  []byte
 	busy     bool // a call is being worked on
+	last     bool // the person sends no more, and may still wait for answers
 	ended    bool
-	told     bool
+	why      error // it has ended, if the person is not told
+	told     bool  // that it has
 
 	// Requests by HTTP/2 that are no gRPC: those not yet read, and those being worked on, by their streams.
 	requests []*grpc.Request
@@ -78,7 +81,12 @@ func NewJSON(programs Programs, offer Offer) *Conn {
 }
 
 // maxInBytes is how much may come before a call is answered.
-const maxInBytes = 1 << 20
+func (c *Conn) maxInBytes() int {
+	if c.isTriple {
+		return 2 * maxBodyBytes
+	}
+	return 1 << 20
+}
 
 // Receive takes bytes of the transport.
 func (c *Conn) Receive(now int64, b []byte) {
@@ -87,8 +95,8 @@ func (c *Conn) Receive(now int64, b []byte) {
 		c.Programs.Receive(now, b)
 		return
 	}
-	if len(c.in)+len(b) > maxInBytes {
-		c.ended = true
+	if most := c.maxInBytes(); !c.ended && len(c.in)+len(b) > most {
+		c.ended, c.why = true, fmt.Errorf("more than %d bytes came before a call was answered", most)
 	}
 	if c.ended {
 		return
@@ -118,7 +126,7 @@ func (c *Conn) asks(b []byte) bool {
 	return true
 }
 
-// whoIs tells a person by how he begins; nil: a program.
+// whoIs tells a person by the first bytes; nil: a program.
 func (c *Conn) whoIs(b []byte) person {
 	isLetter := b[0] >= 'A' && b[0] <= 'Z'
 	switch {
@@ -174,9 +182,12 @@ func (c *Conn) Poll() (dubbo.Event, bool) {
 			return dubbo.Event{Kind: dubbo.Called, Invocation: *call, Bytes: n}, true
 		}
 	}
+	if w, ok := c.person.(*web); !c.busy && (c.last || ok && w.last) {
+		c.ended = true
+	}
 	if c.ended && !c.told {
 		c.told = true
-		return dubbo.Event{Kind: dubbo.Ended}, true
+		return dubbo.Event{Kind: dubbo.Ended, Err: c.why}, true
 	}
 	return dubbo.Event{}, false
 }
@@ -285,10 +296,11 @@ func (c *Conn) Sent(n int) {
 	c.out = c.out[n:]
 }
 
-// Closed says that the transport is no more.
+// Closed says that no more will come. What a person has sent is still answered: netcat
+// and its like say so behind their last line, and wait.
 func (c *Conn) Closed(now int64) {
 	if c.person == nil {
 		c.Programs.Closed(now)
 	}
-	c.ended = c.person != nil
+	c.last = c.person != nil
 }

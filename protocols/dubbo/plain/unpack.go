@@ -11,8 +11,9 @@ import (
 	"grapevine/protocols/http1"
 )
 
-// maxBodyBytes is the longest body of a request by HTTP/1.1, and of any once it is unpacked.
-const maxBodyBytes = maxInBytes / 2
+// maxBodyBytes is the longest body of a request by HTTP/1.1, and of any once it is unpacked:
+// Dubbo's default for all its messages.
+const maxBodyBytes = 8 << 20
 
 // unpack undoes the compression of a request's body, if it has one.
 func unpack(m *http1.Message) *http1.Refused {

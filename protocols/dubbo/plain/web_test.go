@@ -28,7 +28,7 @@ func TestBodies(t *testing.T) {
 		{coded("br", `["a"]`), "415", "the content-encoding is br, expected gzip, deflate or none"},
 		{coded("gzip", `["not packed"]`), "400", "the body is no gzip"},
 		{coded("gzip", packed(gzip.NewWriter, `["a"]`)[:20]), "400", "the body is no gzip"},
-		{coded("gzip", packed(gzip.NewWriter, strings.Repeat(" ", maxInBytes))), "413", "expected at most 524288 bytes"},
+		{coded("gzip", packed(gzip.NewWriter, strings.Repeat(" ", maxBodyBytes+1))), "413", "expected at most 8388608 bytes"},
 		{post("", isJSON, "\ufeff[\"a\"]"), "200", `"Hello a"`},
 		{post("", isJSON, "'[{id:7}]'"), "400", "What came: '[{id:7}]'"},
 		{greet + "?name=a HTTP/1.1\r\n\r\n", "200", `"Hello a"`},
