@@ -22,13 +22,16 @@ func NewServer(c Config) *Server { return &Server{conn: newConn(c, false)} }
 // served no more: a thread would hang in its write.
 const maxUnsentBytes = 1 << 20
 
+// Stalled says that further calls wait until more of Output is sent. Poll tells them then.
+func (s *Server) Stalled() bool { return len(s.out.rest()) > maxUnsentBytes }
+
 // Poll returns the next event, until there is none. The next call is told when
 // the one before is answered, as a server does that has a thread for each
 // connection.
 //
 // A message of any type is a call, as in the processors of Java, Go and Python.
 func (s *Server) Poll() (Event, bool) {
-	if s.busy || s.ended || len(s.out.rest()) > maxUnsentBytes {
+	if s.busy || s.ended || s.Stalled() {
 		return s.over()
 	}
 	f, m, ok := s.next()
@@ -64,7 +67,7 @@ func (s *Server) answer(t wire.MessageType, content Struct, isHeard bool) {
 }
 
 // Fail ends the call that was told last with an error that its interface does not
-// declare. The client is told what an *ApplicationError says, that his arguments
+// declare. The client is told what an *ApplicationError says, that its arguments
 // cannot be read (ProtocolError), and of all else no more than InternalError; with
 // CloseOnFailure it hears of an InternalError by the connection's end. So does
 // ProcessFunction of lib/java.
