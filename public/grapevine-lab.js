@@ -13,6 +13,7 @@
 
 import { folderOf, heightOf, heights, isOn, linkOf, plain } from "./attributes.js";
 import { make, sheet } from "./element.js";
+import { Outbox } from "./outbox.js";
 
 export { linkOf };
 
@@ -64,8 +65,7 @@ class GrapevineLab extends Base {
     this.pending = false;
     /** @type {HTMLIFrameElement | null} */
     this.frame = null;
-    /** @type {Promise<unknown>} the lab hears what it is told */
-    this.hears = Promise.resolve();
+    this.outbox = new Outbox();
     this.attachShadow({ mode: "open" });
     // What was set before this script came hides the properties below.
     for (const name of GrapevineLab.observedAttributes.filter((name) => Object.hasOwn(this, name))) {
@@ -91,8 +91,6 @@ class GrapevineLab extends Base {
   /** Plays another run. @param {string} link as behind the # of an address */
   run(link) {
     this.#tell({ action: "run", link });
-    // It loads anew: what is said meanwhile waits for it.
-    this.hears = this.hears.then(() => Promise.race([this.#next("ready"), this.#next("error")]));
   }
 
   /** The link of the run, with all that was done in it. @returns {Promise<string>} */
@@ -101,14 +99,14 @@ class GrapevineLab extends Base {
     return (await this.#next("link")).link;
   }
 
-  /** @param {Record<string, unknown>} message */
+  /** @param {import("./outbox.js").Message} message */
   #tell(message) {
     // What was changed just before is meant, too: the frame that there is now is about to go.
     if (!this.wanted || this.pending) {
       this.wanted = true;
       this.render();
     }
-    this.hears = this.hears.then(() => this.frame?.contentWindow?.postMessage({ context: "grapevine", ...message }, "*"));
+    this.outbox.send(message);
   }
 
   /** @param {string} event @returns {Promise<any>} */
@@ -125,6 +123,7 @@ class GrapevineLab extends Base {
   /** What the lab tells becomes an event here. @param {MessageEvent} message */
   #hear({ source, data }) {
     if (!source || source !== this.frame?.contentWindow || data?.context !== "grapevine") return;
+    this.outbox.heard(data.event);
     this.dispatchEvent(new CustomEvent(String(data.event), { detail: data }));
     // Slides listen for keys, some by their old numbers.
     const keyCode = data.event === "key" && pageKeys.get(data.key);
@@ -181,30 +180,37 @@ class GrapevineLab extends Base {
     );
     this.near.observe(this);
     this.ownerDocument.addEventListener("DOMContentLoaded", () => this.#unclosed() && this.render(), { once: true });
+    this.wanted ||= this.outbox.waiting.length > 0;
     this.render();
   }
+
+  /** By moveBefore, as htmx moves what it preserves, the frame stays as it is. */
+  connectedMoveCallback() {}
 
   disconnectedCallback() {
     this.view.removeEventListener("message", this);
     this.view.removeEventListener("securitypolicyviolation", this);
     this.near?.disconnect();
+    this.outbox.close();
     this.wanted = false;
   }
 
-  /** @param {string} name */
-  attributeChangedCallback(name) {
+  /** @param {string} name @param {string | null} before @param {string | null} now */
+  attributeChangedCallback(name, before, now) {
     // Several attributes often change together: one reload for all.
-    if (!this.isConnected || this.pending) return;
+    if (!this.isConnected || this.pending || before === now) return;
     if (name === "theme" && this.wanted && this.frame) {
       this.#tell({ action: "theme", theme: plain(this.getAttribute("theme") ?? "") || "auto" });
       return;
     }
+    this.outbox.forget();
     this.pending = true;
     queueMicrotask(() => this.pending && this.render());
   }
 
   render() {
     this.pending = false;
+    this.outbox.close();
     const shadow = /** @type {ShadowRoot} */ (this.shadowRoot);
     const lang = this.#language();
     const height = heightOf(this.getAttribute("height") ?? "");
@@ -250,7 +256,7 @@ class GrapevineLab extends Base {
     }
     frame.src = `${src}?${query}#${run.link}`;
     this.frame = frame;
-    this.hears = new Promise((resolve) => frame.addEventListener("load", resolve, { once: true }));
+    frame.addEventListener("load", () => this.outbox.open((message) => frame.contentWindow?.postMessage({ context: "grapevine", ...message }, "*")), { once: true });
     shadow.replaceChildren(frame, ...rest);
   }
 }

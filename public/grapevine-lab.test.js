@@ -87,3 +87,86 @@ test("a script that was copied into a page finds the site by the link to the run
     assert.equal(made.frame.src, "https://example.org/labs/embed.html?lang=en#gossip/rumor");
   }
 });
+
+/** The element, in a page that notes each frame that is made and what it is told. */
+async function inPage() {
+  const entryPoints = [fileURLToPath(new URL("grapevine-lab.js", import.meta.url))];
+  const bundled = await build({ entryPoints, bundle: true, write: false, define: { "import.meta.url": '"https://example.org/"' } });
+  /** @type {any[]} */
+  const frames = [];
+  const nothing = () => {};
+  const view = { addEventListener: nothing, CSSStyleSheet: class { replaceSync() {} }, IntersectionObserver: class { observe() {} } };
+  function createElement() {
+    const /** @type {string[]} */ told = [];
+    const contentWindow = { postMessage: (/** @type {any} */ { action }) => told.push(action) };
+    frames.push({ told, contentWindow, setAttribute: nothing, addEventListener: (/** @type {string} */ _, /** @type {any} */ load) => (frames.at(-1).load = load) });
+    return frames.at(-1);
+  }
+  /** @type {any} */
+  let lab;
+  runInNewContext(bundled.outputFiles[0].text, {
+    URL,
+    URLSearchParams,
+    queueMicrotask,
+    CustomEvent,
+    window: view,
+    CSS: { supports: () => false },
+    location: {},
+    document: { baseURI: "https://course.example/", documentElement: {}, createElement },
+    HTMLElement: class {
+      isConnected = true;
+      ownerDocument = { defaultView: view, addEventListener: nothing };
+      shadowRoot = { replaceChildren: nothing };
+      attachShadow = nothing;
+      addEventListener = nothing;
+      querySelector = nothing;
+      dispatchEvent = nothing;
+      getAttribute = (/** @type {string} */ name) => (name === "lab" ? "gossip/rumor" : null);
+    },
+    customElements: { get: nothing, define: (/** @type {string} */ _, /** @type {any} */ Lab) => (lab = new Lab()) },
+  });
+  /** Lets the latest frame load, and returns what it is told. */
+  async function load() {
+    await new Promise(setImmediate);
+    frames.at(-1).load();
+    await new Promise(setImmediate);
+    return frames.at(-1).told;
+  }
+  return { lab, frames, load };
+}
+
+test("what is said before the element is put into the page is heard", async () => {
+  const { lab, load } = await inPage();
+  lab.seek(2);
+  lab.play();
+  lab.connectedCallback();
+  assert.deepEqual(await load(), ["seek", "play"]);
+});
+
+test("the link is asked of the run that has taken another's place", async () => {
+  const { lab, load } = await inPage();
+  lab.seek(2);
+  lab.link();
+  lab.attributeChangedCallback("seed", "1", "2");
+  assert.deepEqual(await load(), ["link"]);
+});
+
+test("an attribute that is set to what it was leaves the run alone", async () => {
+  const { lab, frames, load } = await inPage();
+  lab.play();
+  lab.attributeChangedCallback("seed", "7", "7");
+  await load();
+  assert.equal(frames.length, 1);
+});
+
+test("what follows run() is for that run, also while the first is loading", async () => {
+  const { lab, frames, load } = await inPage();
+  lab.run("queue/kafka");
+  lab.seek(5);
+  const told = await load();
+  const ready = () => lab.handleEvent({ type: "message", source: frames[0].contentWindow, data: { context: "grapevine", event: "ready" } });
+  ready();
+  assert.deepEqual(told, ["run"]);
+  ready();
+  assert.deepEqual(told, ["run", "seek"]);
+});
