@@ -88,6 +88,8 @@ export async function findPlatform(version) {
   }
   const began = Date.now();
   let /** @type {Mark} */ last = { done: false };
+  const before = call("GetValue", "cmi.suspend_data");
+  const looks = ["browse", "review"].includes(call("GetValue", isNew ? "cmi.mode" : "cmi.core.lesson_mode"));
   let over = false; // the session: what comes later is for the next one
   /** Lists an answer, for the reports that teachers read. @param {Answer} answer */
   function list({ question, text, number, right }) {
@@ -100,11 +102,12 @@ export async function findPlatform(version) {
   }
   return {
     learner: call("GetValue", isNew ? "cmi.learner_id" : "cmi.core.student_id"),
-    saved: call("GetValue", "cmi.suspend_data"),
+    saved: before,
     /** Says whether the platform has taken it. @param {string} saved for the next visit @param {Mark} mark @param {Answer} [answer] the latest */
     report(saved, mark, answer) {
       last = mark;
       if (over) return false;
+      if (looks && saved === before) return true; // to have looked in changes no mark
       if (answer) list(answer);
       const fields = (isNew ? newFields : oldFields)(mark, (Date.now() - began) / 1000);
       for (const [name, value] of Object.entries({ ...fields, "cmi.suspend_data": saved })) call("SetValue", name, value);

@@ -1,0 +1,32 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { findPlatform } from "./scorm.js";
+
+/** A platform of SCORM 1.2 that holds these values. @param {Record<string, string>} held */
+async function platformWith(held) {
+  const API = {
+    LMSInitialize: () => "true",
+    LMSCommit: () => "true",
+    LMSFinish: () => "true",
+    LMSGetValue: (/** @type {string} */ name) => held[name] ?? "",
+    LMSSetValue: (/** @type {string} */ name, /** @type {string} */ value) => ((held[name] = value), "true"),
+  };
+  Object.assign(globalThis, { API, window: globalThis, parent: globalThis });
+  const platform = await findPlatform("1.2");
+  assert.ok(platform);
+  return platform;
+}
+
+test("who only looks at a lesson again keeps the mark", async () => {
+  const held = { "cmi.core.lesson_mode": "review", "cmi.core.lesson_status": "passed" };
+  const platform = await platformWith(held);
+  assert.ok(platform.report("", { done: false }));
+  platform.close("");
+  assert.equal(held["cmi.core.lesson_status"], "passed");
+});
+
+test("what is answered in a review is handed in", async () => {
+  const held = { "cmi.core.lesson_mode": "review", "cmi.core.lesson_status": "failed", "cmi.suspend_data": "1" };
+  (await platformWith(held)).report("12 done", { done: true, score: 1, passed: true });
+  assert.equal(held["cmi.core.lesson_status"], "passed");
+});
