@@ -124,7 +124,7 @@ func (c *Conn) Reply(now int64, id uint64, r dubbo.Result) {
 		answer = &wrapper{serialization: r.Value.Text}
 	}
 	if err := call.grpc.Send(answer); errors.Is(err, grpc.ErrTooLong) {
-		call.grpc.Finish(grpc.Errorf(codeOf(dubbo.BadResponse), "%v", &dubbo.TooLong{Max: c.config.MaxBodyBytes}), nil)
+		call.grpc.Finish(grpc.Errorf(codeOf(dubbo.BadResponse), "%v", &dubbo.TooLong{Bytes: len(answer.Append(nil)), Max: c.config.MaxBodyBytes}), nil)
 		return
 	}
 	call.grpc.Finish(grpc.Status{}, trailers)

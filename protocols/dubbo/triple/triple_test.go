@@ -250,3 +250,17 @@ func TestNoWrapper(t *testing.T) {
 		t.Errorf("no arguments are %v, %v", v, err)
 	}
 }
+
+// A result that is too long is refused with its length.
+func TestLongResult(t *testing.T) {
+	c, s := NewClient(Config{}), NewServer(Config{MaxBodyBytes: 200})
+	ask(t, c, dubbo.Invocation{Service: "s", Method: "long"}, dubbo.Options{})
+	said := ""
+	reply := func(now int64, e dubbo.Event) {
+		s.Reply(now, e.ID, dubbo.Result{Value: hessian.Text(strings.Repeat("a", 300))})
+	}
+	prototest.Run(end(c, func(_ int64, e dubbo.Event) { said += e.Text }), end(s, reply), prototest.Pipe{}, 500_000)
+	if want := "Data length too large: 333, max payload: 200"; said != want {
+		t.Errorf("%q, expected %q", said, want)
+	}
+}
