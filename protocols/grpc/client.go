@@ -62,7 +62,7 @@ func (c *Conn) Call(now int64, method string, o Options) (*Call, error) {
 // answered takes the response's header fields: initial metadata, or, when the
 // stream ends with them, everything there is.
 func (c *Conn) answered(call *Call, e http2.Event) {
-	status, ok := readStatus(e.Fields)
+	_, ok := readStatus(e.Fields)
 	code, typ := http2.Value(e.Fields, ":status"), http2.Value(e.Fields, "content-type")
 	if code != "200" && !ok {
 		c.refusedBy(call, e.End, Errorf(ofHTTP(code), "the server answered with HTTP status %s", code))
@@ -73,13 +73,7 @@ func (c *Conn) answered(call *Call, e http2.Event) {
 		return
 	}
 	if e.End {
-		trailers, good := readMetadata(e.Fields)
-		switch {
-		case !ok:
-			status = Errorf(Unknown, "the server's trailers have no grpc-status")
-		case !good:
-			status = Errorf(Internal, "the server's trailers have a binary value that is not base64")
-		}
+		status, trailers := readTrailers(e.Fields)
 		c.finished(call, status, trailers)
 		return
 	}
@@ -90,6 +84,19 @@ func (c *Conn) answered(call *Call, e http2.Event) {
 	}
 	call.peerEncoding = http2.Value(e.Fields, "grpc-encoding")
 	c.emit(Event{Kind: Header, Call: call, Metadata: metadata})
+}
+
+// readTrailers finds how a call has ended in the server's last fields.
+func readTrailers(fields []http2.HeaderField) (Status, Metadata) {
+	status, ok := readStatus(fields)
+	trailers, good := readMetadata(fields)
+	switch {
+	case !ok:
+		status = Errorf(Unknown, "the server's trailers have no grpc-status")
+	case !good:
+		status = Errorf(Internal, "the server's trailers have a binary value that is not base64")
+	}
+	return status, trailers
 }
 
 // refusedBy ends a call that something answered which speaks no gRPC.

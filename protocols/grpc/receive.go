@@ -20,7 +20,7 @@ func (c *Conn) data(call *Call, e http2.Event) {
 		call.owed += len(e.Bytes)
 	default:
 		call.owed += len(e.Bytes)
-		if call.reset(); len(call.in) > 0 {
+		if call.rewind(); len(call.in) > 0 {
 			call.in = append(call.in, e.Bytes...)
 		} else {
 			c.chunk = e.Bytes
@@ -41,8 +41,8 @@ func (c *Conn) credit(call *Call, n int) {
 	call.owed -= n
 }
 
-// reset forgets what was read of in.
-func (call *Call) reset() {
+// rewind empties in, if all of it was read.
+func (call *Call) rewind() {
 	if call.read == len(call.in) {
 		call.in, call.read = call.in[:0], 0
 	}
@@ -159,15 +159,10 @@ func (c *Conn) ended(call *Call) {
 		}
 		return
 	}
-	status, ok := readStatus(e.Fields)
-	trailers, good := readMetadata(e.Fields)
+	status, trailers := readTrailers(e.Fields)
 	switch {
-	case !ok && e.Kind == http2.Data:
+	case e.Kind == http2.Data:
 		status = Errorf(Internal, "the server ended the stream without a status")
-	case !ok:
-		status = Errorf(Unknown, "the server's trailers have no grpc-status")
-	case !good:
-		status = Errorf(Internal, "the server's trailers have a binary value that is not base64")
 	case torn && status.Code == OK:
 		status = Errorf(Internal, "the response ends inside a message")
 	}
