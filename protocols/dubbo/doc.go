@@ -36,8 +36,10 @@
 // Time counts from the first call or byte on. Heartbeats are sent after a minute in
 // which either end was silent, and three minutes of the peer's end the connection.
 //
-// Left out: other serializations, arguments that are callbacks, and the commands
-// that a provider takes from a person with telnet.
+// Package hessian writes the bodies, package cluster chooses a provider for each call, and
+// package plain takes calls from people with telnet or curl.
+//
+// Left out: other serializations, and arguments that are callbacks.
 //
 // # What is done with it
 //

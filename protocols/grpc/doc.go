@@ -56,8 +56,7 @@
 // A server for other people's programs takes the limits of Config.Tolerant.
 //
 // Left out: choosing among several connections, retries and hedging, the
-// binary log, call credentials and TLS; messages that are not Protocol Buffers
-// (content-types like application/grpc+json), but for one kind that Config names:
-// it reads none of them itself. The machine does not know which
-// calls are unary: that exactly one message came is for the caller to see.
+// binary log, call credentials and TLS. A content-type such as application/grpc+json
+// is refused, unless Config.Subtype names it. The machine reads no message itself, and
+// does not know which calls are unary: its caller checks that exactly one came.
 package grpc

@@ -15,7 +15,7 @@ import (
 //	length u32 | 0FFF | flags u16 | sequence ID u32 | size of the rest, in words, u16 |
 //	protocol | transforms | info headers | padding, up to a whole word | message
 //
-// The rest is in varints. Who is written to answers as he is spoken to: a server
+// The rest is in varints. An end answers in the way it is spoken to: a server
 // also takes framed and unframed clients, binary and compact, and finds out with
 // each message which it has (THeaderTransport.readFrame of lib/py, ReadFrame of
 // lib/go). Read is the zlib transform; none is written. What Apache's libraries do not

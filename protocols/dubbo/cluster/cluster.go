@@ -73,8 +73,7 @@ type try struct {
 
 // New makes a Cluster that knows no provider.
 func New(config Config) *Cluster {
-	c := &Cluster{config: config.withDefaults(), luck: config.Seed}
-	return c
+	return &Cluster{config: config.withDefaults(), luck: config.Seed}
 }
 
 // Notify takes the list of providers from the registry.

@@ -7,6 +7,7 @@ import (
 
 	"grapevine/protocols/dubbo"
 	"grapevine/protocols/grpc"
+	"grapevine/protocols/machine"
 )
 
 // Header fields of Triple's own.
@@ -17,9 +18,9 @@ const (
 	businessError  = "3" // any but 0 says that the result is an exception
 )
 
-// told are header fields that are no attachments: what the call says otherwise, what
+// reserved are header fields that are no attachments: what the call says otherwise, what
 // only the consumer means, and HTTP's own.
-var told = []string{"interface", "path", "group", "version", "timeout", "retries", "async", "environment", "accept-encoding", "content-length"}
+var reserved = []string{"interface", "path", "group", "version", "timeout", "retries", "async", "environment", "accept-encoding", "content-length"}
 
 // metadata are attachments as header fields. A value that a field cannot hold goes
 // as bytes, in a key that ends in -bin.
@@ -29,7 +30,7 @@ func metadata(m grpc.Metadata, all []dubbo.Attachment) grpc.Metadata {
 		if strings.IndexFunc(a.Value, func(r rune) bool { return r < ' ' || r > '~' }) >= 0 {
 			key += "-bin"
 		}
-		if !isKey(key) || slices.Contains(told, key) || strings.HasPrefix(key, "tri-") || strings.HasPrefix(key, "grpc-") {
+		if !isKey(key) || slices.Contains(reserved, key) || strings.HasPrefix(key, "tri-") || strings.HasPrefix(key, "grpc-") {
 			continue
 		}
 		m = append(m, grpc.Pair{Key: key, Value: a.Value})
@@ -47,7 +48,7 @@ func isKey(key string) bool {
 
 func attachments(m grpc.Metadata) (all []dubbo.Attachment) {
 	for _, p := range m {
-		if slices.Contains(told, p.Key) || strings.HasPrefix(p.Key, "tri-") {
+		if slices.Contains(reserved, p.Key) || strings.HasPrefix(p.Key, "tri-") {
 			continue
 		}
 		all = append(all, dubbo.Attachment{Key: strings.TrimSuffix(p.Key, "-bin"), Value: p.Value})
@@ -56,11 +57,11 @@ func attachments(m grpc.Metadata) (all []dubbo.Attachment) {
 }
 
 // invocation is what a request's header fields say of a call.
-func invocation(call *grpc.Call, now, never int64) dubbo.Invocation {
+func invocation(call *grpc.Call, now int64) dubbo.Invocation {
 	service, method, _ := strings.Cut(strings.TrimPrefix(call.Method, "/"), "/")
 	i := dubbo.Invocation{Service: service, Method: method, Version: call.Metadata.Get(serviceVersion), Group: call.Metadata.Get(serviceGroup),
 		Attachments: attachments(call.Metadata)}
-	if call.Deadline != never {
+	if call.Deadline != machine.Never {
 		i.Attachments = append(i.Attachments, dubbo.Attachment{Key: "timeout", Value: strconv.FormatInt((call.Deadline-now+999)/1000, 10)})
 	}
 	return i

@@ -51,14 +51,14 @@ func NewTolerantServer(config Config) *Conn {
 // maxStreams is how many calls may be open at once: as good as any number, as in Dubbo.
 const maxStreams = 1 << 20
 
-func newConn(make func(grpc.Config) *grpc.Conn, config Config) *Conn {
+func newConn(end func(grpc.Config) *grpc.Conn, config Config) *Conn {
 	config = config.WithDefaults()
 	c := grpc.Config{Subtype: hessian2, UserAgent: "grpc-grapevine-triple/1", MaxReceiveBytes: config.MaxBodyBytes, MaxSendBytes: config.MaxBodyBytes,
 		HTTP2: http2.Config{MaxStreams: maxStreams}}
 	if config.HeartbeatMicros > 0 {
 		c.HTTP2.KeepaliveMicros, c.HTTP2.KeepaliveTimeoutMicros = config.HeartbeatMicros, 2*config.HeartbeatMicros
 	}
-	return &Conn{grpc: make(c), config: config, open: map[uint64]*call{}}
+	return &Conn{grpc: end(c), config: config, open: map[uint64]*call{}}
 }
 
 // Exports has a provider's end refuse calls as soon as they begin: missing says what the
@@ -187,7 +187,7 @@ func (c *Conn) happened(e grpc.Event) {
 	}
 	id := uint64(e.Call.Stream())
 	if e.Kind == grpc.Start {
-		call := &call{grpc: e.Call, invocation: invocation(e.Call, c.now, machine.Never)}
+		call := &call{grpc: e.Call, invocation: invocation(e.Call, c.now)}
 		c.open[id] = call
 		if c.missing != nil {
 			if text := c.missing(&call.invocation); text != "" {

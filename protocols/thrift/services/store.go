@@ -23,7 +23,7 @@ type Good struct {
 type Sale struct {
 	Receipt Receipt
 	Item    Item
-	Stars   int32 // what the customer thinks of it; 0: he has not said
+	Stars   int32 // what the customer thinks of it; 0: not rated
 }
 
 // Goods are what a store has that was told nothing else.
@@ -89,7 +89,7 @@ func (s *Store) Find(id int64) (*Receipt, error) {
 	return nil, nil
 }
 
-// Rate notes what a customer thinks of his order.
+// Rate notes what a customer thinks of an order.
 func (s *Store) Rate(id int64, stars int32) error {
 	if sale := s.find(id); sale != nil {
 		sale.Stars = stars
