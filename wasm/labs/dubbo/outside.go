@@ -6,6 +6,7 @@ import (
 	"grapevine/protocols/dubbo"
 	"grapevine/protocols/dubbo/hessian"
 	"grapevine/protocols/dubbo/plain"
+	"grapevine/protocols/dubbo/triple"
 	"grapevine/protocols/http2"
 	"grapevine/wasm/sim"
 )
@@ -15,7 +16,7 @@ import (
 func (p *plan) toOutside() speaker {
 	offer := plain.Offer{Service: serviceName, Version: serviceVersion, Methods: []string{"place"}}
 	if p.triple {
-		return plain.NewJSON(p.server(), offer)
+		return plain.NewJSON(triple.NewTolerantServer(triple.Config{}), offer)
 	}
 	return plain.NewTelnet(p.server(), offer)
 }

@@ -88,7 +88,11 @@ func (s *provider) Data(h *sim.Host, stream *sim.Stream) {
 	s.attend(h, c)
 }
 
-func (s *provider) Writable(h *sim.Host, stream *sim.Stream) { stream.User.(*session).Flush(h) }
+func (s *provider) Writable(h *sim.Host, stream *sim.Stream) {
+	c := stream.User.(*session)
+	c.Flush(h)
+	s.attend(h, c) // Triple sends the rest of a long answer from within Poll
+}
 
 func (s *provider) Closed(h *sim.Host, stream *sim.Stream) {
 	c := stream.User.(*session)
@@ -256,6 +260,7 @@ func (s *provider) finish(h *sim.Host, thread int) {
 		s.waiting = s.waiting[1:]
 		s.begin(h, next)
 	}
+	s.attend(h, j.from) // a person's next call has waited for this answer
 }
 
 // Accepts takes "leave" and "join".

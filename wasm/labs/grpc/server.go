@@ -56,6 +56,7 @@ func (k *serverNode) Start(h *sim.Host) {
 func (k *serverNode) Opened(h *sim.Host, s *sim.Stream) {
 	calls, config := k.w.callsOf(s.Peer(), s.PeerPort()), k.w.plan.config
 	if calls == nil {
+		config = config.Tolerant()
 		config.HTTP2.HTTP1Answer = grpc.HTTP1Answer
 	}
 	p := newConn(grpc.NewServer(config), s, calls, k)

@@ -79,7 +79,14 @@ func (k *serverNode) Data(h *sim.Host, s *sim.Stream) {
 	}
 }
 
-func (k *serverNode) Writable(h *sim.Host, s *sim.Stream) { s.User.(*thread).Flush(h) }
+func (k *serverNode) Writable(h *sim.Host, s *sim.Stream) {
+	t := s.User.(*thread)
+	stalled := t.machine.Stalled()
+	t.Flush(h)
+	if stalled {
+		k.serve(h, t)
+	}
+}
 
 func (k *serverNode) Closed(h *sim.Host, s *sim.Stream) {
 	t := s.User.(*thread)
@@ -109,7 +116,7 @@ func (k *serverNode) serve(h *sim.Host, t *thread) {
 		t.puzzled = true
 		h.Note(notePuzzled, int64(unread))
 	}
-	if t.last && !t.works {
+	if t.last && !t.works && !t.machine.Stalled() {
 		t.Close()
 	}
 	t.Flush(h)
