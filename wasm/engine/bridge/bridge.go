@@ -196,9 +196,6 @@ func (b *Bridge) Nodes() []Node {
 // the nodes serve programs, as some have to find each other first.
 func (b *Bridge) Run(ctx context.Context, ready func()) {
 	b.live.run(ctx, b.listeners, ready)
-	for _, l := range b.listeners {
-		l.Close()
-	}
 	b.live.closeSockets()
 }
 

@@ -238,6 +238,7 @@ func TestFaults(t *testing.T) {
 			t.Errorf("%q: the connection was closed otherwise than by RST", script)
 		}
 		for !answers(t, b) {
+			time.Sleep(time.Millisecond)
 		}
 		other.SetReadDeadline(time.Now().Add(10 * time.Millisecond))
 		if _, err := other.Read(got); !errors.Is(err, os.ErrDeadlineExceeded) {
@@ -253,13 +254,7 @@ func TestRefusedWhileDown(t *testing.T) {
 		if !wasReset(dial(t, b, 0)) {
 			t.Fatalf("%q: the connection was closed otherwise than by RST", script)
 		}
-		c, err := net.Dial("tcp", b.Nodes()[0].Addr)
-		if err == nil {
-			defer c.Close()
-			c.SetReadDeadline(time.Now().Add(time.Second / 2))
-			_, err = c.Read(make([]byte, 1))
-		}
-		if !errors.Is(err, syscall.ECONNRESET) {
+		if _, err := net.Dial("tcp", b.Nodes()[0].Addr); !errors.Is(err, syscall.ECONNREFUSED) {
 			t.Errorf("%q: who comes later gets %v", script, err)
 		}
 	}
@@ -291,8 +286,8 @@ func answers(t *testing.T, b *Bridge) bool {
 			_, err = io.ReadFull(c, make([]byte, 1))
 		}
 	}
-	if err != nil && !errors.Is(err, syscall.ECONNRESET) && !errors.Is(err, syscall.EPIPE) {
-		t.Fatalf("expected an echo or RST, got %v", err)
+	if err != nil && !errors.Is(err, syscall.ECONNRESET) && !errors.Is(err, syscall.EPIPE) && !errors.Is(err, syscall.ECONNREFUSED) {
+		t.Fatalf("expected an echo, a refusal or RST, got %v", err)
 	}
 	return err == nil
 }

@@ -40,7 +40,7 @@
 //
 // The script acts on a bridged run as on any other. A crash of the node, or a
 // cut of the way to it, ends the connections there at once (by RST), and new
-// ones as soon as they come; in a cut the node learns of it as it would in
+// ones are refused (doors.go); in a cut the node learns of it as it would in
 // life, by waiting in vain. What else befalls a stream ends the connection in
 // the same way: FIN as FIN, all else as RST.
 //

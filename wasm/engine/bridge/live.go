@@ -48,6 +48,7 @@ type live struct {
 	served  bool
 	serving chan struct{} // closed once all nodes have served programs
 
+	doors    []door           // by member
 	conns    []map[*conn]bool // by member; the order in which they are walked decides nothing
 	touched  []*conn
 	total    int
@@ -77,10 +78,8 @@ func (l *live) run(ctx context.Context, listeners []net.Listener, ready func()) 
 	l.date()
 	l.start()
 	l.alarm = time.AfterFunc(0, l.wake)
+	l.openDoors(listeners)
 	l.mu.Unlock()
-	for i, listener := range listeners {
-		go l.accept(i, listener)
-	}
 	for i, socket := range l.mail.sockets {
 		go l.receive(i, socket)
 	}
@@ -265,6 +264,7 @@ func (l *live) advance(to sim.Time) (behind bool) {
 		}
 		l.tell(fmt.Sprintf("%v: the script does \"%s\"", script[l.acted].At, script[l.acted].Text))
 		l.acted++
+		l.tendDoors()
 		l.sever()
 	}
 }
@@ -304,6 +304,7 @@ func (l *live) end() {
 	defer l.mu.Unlock()
 	l.over = true
 	l.alarm.Stop()
+	l.tendDoors()
 	for _, conns := range l.conns {
 		for c := range conns {
 			c.end(reset)

@@ -1,0 +1,42 @@
+package bridge
+
+import (
+	"fmt"
+	"net"
+)
+
+// door is an address at which programs reach a node. Nobody listens there while the node
+// is down or cut off: clients turn to their next address, or keep their calls for later,
+// only when connecting fails, and not when a connection is taken and then reset.
+type door struct {
+	addr     string
+	listener net.Listener // nil: shut
+}
+
+// openDoors takes in the connections to each listener.
+func (l *live) openDoors(listeners []net.Listener) {
+	for member, listener := range listeners {
+		l.doors = append(l.doors, door{listener.Addr().String(), listener})
+		go l.accept(member, listener)
+	}
+	l.tendDoors()
+}
+
+// tendDoors listens for the nodes that can be reached, and for no others.
+func (l *live) tendDoors() {
+	for member := range l.doors {
+		switch d, open := &l.doors[member], !l.over && l.reaches(member); {
+		case !open && d.listener != nil:
+			d.listener.Close()
+			d.listener = nil
+		case open && d.listener == nil:
+			listener, err := net.Listen("tcp", d.addr)
+			if err != nil {
+				l.tell(fmt.Sprintf("%s is back, but not at its address: %v", l.play.World.Net.Name(l.targets[member].Node), err))
+				continue
+			}
+			d.listener = listener
+			go l.accept(member, listener)
+		}
+	}
+}
