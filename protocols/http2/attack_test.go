@@ -234,3 +234,20 @@ func TestPatience(t *testing.T) {
 		t.Error("closed")
 	}
 }
+
+// A whole window of small messages may have been under way when we reset their stream.
+// They are no flood; what comes beyond them is.
+func TestDataThatCrossedAReset(t *testing.T) {
+	const window, size, idle = 8000, 4, 1000
+	c, r := NewServer(Config{StreamWindowBytes: window, MaxIdleFrames: idle}), newRaw(true)
+	r.frame(frameSettings, flagAck, 0, nil)
+	tell(c, r.headers(1, false, get...).take())
+	c.Reset(1, Cancel)
+	frames := 0
+	for ; !c.Closed() && frames < 100_000; frames++ {
+		tell(c, r.data(1, false, "late").take())
+	}
+	if want := window/size + idle + 1; frames != want {
+		t.Errorf("the connection ended at frame %d, expected %d", frames, want)
+	}
+}

@@ -48,8 +48,9 @@ type Config struct {
 	ResetsPerSecond int
 	// MaxIdleFrames frames in a row may come that move no message on (PING,
 	// SETTINGS, PRIORITY, empty DATA, unknown types, frames for streams that
-	// are over) before the connection ends; header blocks and DATA, of
-	// either side, forgive them all, and time gives IdleFramesPerSecond.
+	// are over, beyond the DATA that a Reset may have crossed) before the
+	// connection ends; header blocks and DATA, of either side, forgive them
+	// all, and time gives IdleFramesPerSecond.
 	// Against PING, SETTINGS and empty-frame floods (CVE-2019-9512, -9515,
 	// -9518). Defaults 1000 and 100.
 	MaxIdleFrames       int

@@ -35,6 +35,7 @@ type Conn struct {
 	openPeer  int
 	ended     memory // over by END_STREAM, or reset by the peer
 	reset     memory // reset by us
+	underWay  int    // bytes of DATA that the peer may have sent before it heard of our Resets
 
 	// Flow control of the connection; flow.go.
 	sendWindow, receiveWindow, credit int

@@ -134,6 +134,10 @@ func (c *Conn) onData(f *frame) *Error {
 // connection's window all the same.
 func (c *Conn) lateData(f *frame, size int) *Error {
 	c.giveCredit(size)
+	if len(f.payload) > 0 && size <= c.underWay && c.reset.has(f.stream) {
+		c.underWay -= size
+		return nil
+	}
 	if fault := c.idleFrame(f); fault != nil {
 		return fault
 	}

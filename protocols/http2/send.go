@@ -163,6 +163,7 @@ func (c *Conn) Reset(stream uint32, code Code) {
 	}
 	c.writeReset(stream, code)
 	c.reset.add(stream, maxResetRemembered)
+	c.underWay = min(c.underWay+max(s.receiveWindow, 0), c.config.ConnWindowBytes)
 	c.remove(s)
 }
 

@@ -9,7 +9,7 @@ import (
 
 // GRPC is the lab rpc/grpc: the four kinds of call, and what ends them.
 var GRPC = lab.Lab{
-	ID: "rpc/grpc", Version: 1,
+	ID: "rpc/grpc", Version: 2,
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{
 		En: "A gRPC call is one HTTP/2 stream: messages go one way, the other, or both, a window holds back who sends too fast, and a status ends it.",
