@@ -9,7 +9,7 @@ import (
 
 // ActiveMQ is the lab queue/activemq.
 var ActiveMQ = lab.Lab{
-	ID: "queue/activemq", Version: 1,
+	ID: "queue/activemq", Version: 2,
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{
 		En: "A broker pushes messages to its consumers and forgets them when they are acknowledged. When, for which messages, and what becomes of the others, surprises most who use it.",
