@@ -90,7 +90,7 @@ func (b *Broker) send(now int64, q *queue, c *command) {
 	if q.leader == b.self {
 		return // nobody leads the quorum queue now: who does next is told to all
 	}
-	if l := b.linkTo(q.leader); l != nil && b.running.has(q.leader) {
+	if l := b.linkTo(q.leader); l != nil && b.reachesLeader(q) {
 		l.passOn(q, c)
 		return
 	}
@@ -333,7 +333,7 @@ func (ch *channel) moved(now int64, q *queue, gone bool) {
 		ch.settledAt(i, q, !gone)
 	}
 	b := ch.conn.broker
-	lives := !gone && b.running.has(q.leader)
+	lives := !gone && b.reachesLeader(q)
 	for _, tag := range sorted(ch.consumers) {
 		s := ch.consumers[tag]
 		switch {

@@ -36,8 +36,9 @@ type Config struct {
 	// exchange, is answered at once, and not with the next heartbeat. A consumer's end waits for
 	// what was on its way to it. A message does not expire behind one of a higher priority. What is
 	// sent to a new quorum queue waits for its first leader. A connection's end is answered when
-	// its exclusive queues are gone at all nodes. And a silent client is given up after three
-	// times its heartbeat, not two: RabbitMQ looks once in that time, and twice in vain.
+	// its exclusive queues are gone at all nodes. After a partition, a quorum queue serves both
+	// sides. And a silent client is given up after three times its heartbeat, not two: RabbitMQ
+	// looks once in that time, and twice in vain.
 	Guests bool
 }
 

@@ -193,18 +193,18 @@ func (l *link) passOn(q *queue, c *command) {
 		return
 	}
 	if c.msg != nil {
-		l.publish = wirePublish{Queue: q.number, Version: l.broker.version, Conn: uint64(c.from.conn), Channel: c.from.channel, Life: c.from.life, Seq: c.seq,
+		l.publish = wirePublish{Queue: q.number, Version: l.version(), Conn: uint64(c.from.conn), Channel: c.from.channel, Life: c.from.life, Seq: c.seq,
 			Exchange: c.msg.exchange, First: c.msg.key(), Keys: furtherKeys(c.msg)}
 		l.sayMessage(&l.publish, &c.msg.Message)
 		return
 	}
-	l.say(&wireCommand{Queue: q.number, Version: l.broker.version, Op: uint8(c.op), Conn: uint64(c.from.conn), Channel: c.from.channel, Life: c.from.life, IDs: packIDs(c.ids), Tag: c.tag,
+	l.say(&wireCommand{Queue: q.number, Version: l.version(), Op: uint8(c.op), Conn: uint64(c.from.conn), Channel: c.from.channel, Life: c.from.life, IDs: packIDs(c.ids), Tag: c.tag,
 		NoAck: c.noAck, Alone: c.alone, Prefetch: uint32(c.prefetch), Priority: uint64(c.priority)})
 }
 
 // obey gives a command of another node's channel to its queue.
 func (b *Broker) obey(now int64, l *link, queue uint64, c command) {
-	if q := b.led(queue); q != nil && b.running.has(l.node) && q.process.leading {
+	if q := b.led(queue); q != nil && q.process.leading && (b.running.has(l.node) || q.quorum != nil && q.quorum.told.has(l.node)) {
 		q.process.do(now, &c)
 	}
 }
@@ -311,7 +311,7 @@ func (l *link) sayGathered() {
 	if g.count > 0 {
 		l.say(&wireConfirmed{uint64(g.of.conn), g.of.channel, g.of.life, g.queue.number, g.seq, g.count})
 	} else {
-		l.say(&wireCommand{Queue: g.queue.number, Version: l.broker.version, Op: uint8(acknowledge), Conn: uint64(g.of.conn), Channel: g.of.channel, Life: g.of.life, IDs: packIDs(g.ids)})
+		l.say(&wireCommand{Queue: g.queue.number, Version: l.version(), Op: uint8(acknowledge), Conn: uint64(g.of.conn), Channel: g.of.channel, Life: g.of.life, IDs: packIDs(g.ids)})
 	}
 }
 

@@ -25,6 +25,7 @@ type link struct {
 	behind    bool // so much waits to be sent that publishers are not read from
 	pulse     machine.Pulse
 	greeted   bool // it has said hello
+	apart     bool // it leads to the other side of a partition: see apart.go
 }
 
 // redialMicros is how long a node waits before it tries another one again.
@@ -167,6 +168,9 @@ func (l *link) end(now int64) {
 			m.node.Lost(now, l.node)
 			m.settle(now)
 		})
+		if l.apart {
+			b.loseApart(now, l.node)
+		}
 		b.lost(now, l.node)
 	}
 }

@@ -307,6 +307,8 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		b.hearNotice(&m.wireNotice, msg)
 	case *wireNotice:
 		b.hearNotice(m, nil)
+	case *quorumLeads:
+		b.hearLeads(now, l, m)
 	case *quorumHere, *quorumSaid:
 		b.hearQuorum(now, l, m)
 	default:

@@ -38,6 +38,9 @@ func (b *Broker) checkPartition(now int64, node int) {
 		return
 	}
 	b.tell(Event{Kind: Partitioned, Node: node})
+	if b.config.Partitions == Ignore && b.config.Guests {
+		b.meetApart(b.linkTo(node))
+	}
 	if b.config.Partitions != Autoheal {
 		return
 	}

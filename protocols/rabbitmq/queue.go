@@ -23,6 +23,7 @@ type queue struct {
 	process             *process    // that has its messages, here; nil: neither the master nor a mirror is
 	quorum              *quorum     // this node's member of a quorum queue
 	kept                *raft.Saved // what the disk has of it, until it begins
+	across              *link       // by which a leader that is apart has told of itself: see apart.go
 	unled               bool        // a new quorum queue, of whose first leader this node has not heard
 	held                []func()    // what channels have for that one
 }

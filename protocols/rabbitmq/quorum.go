@@ -28,6 +28,8 @@ type quorum struct {
 	arrives map[uint64]arrival // what is not decided yet, by its place in the log
 	bytes   int64              // of the log
 	dirty   bool               // among Broker.proposed
+	told    nodeSet            // the nodes that are apart, and have heard that it leads
+	proof   uint64             // the entry after which they hear it
 	unheard Event              // of a member that does not lead
 }
 
@@ -51,12 +53,18 @@ func (m *queueLed) Arguments(see func(string, any)) {
 }
 func (m *queueLed) durable(*Broker) bool { return true }
 func (m *queueLed) apply(b *Broker, now int64) {
-	q := b.queues[m.Queue]
-	if q == nil || !slices.Contains(q.quorumMembers(), int(m.Node)) {
+	if q := b.queues[m.Queue]; q != nil {
+		b.ledBy(now, q, int(m.Node), nil)
+	}
+}
+
+// ledBy has channels turn to a quorum queue's new leader; across is the link to one that is apart.
+func (b *Broker) ledBy(now int64, q *queue, leader int, across *link) {
+	members := q.quorumMembers()
+	if !slices.Contains(members, leader) {
 		return
 	}
-	members := q.quorumMembers()
-	q.leader = int(m.Node)
+	q.leader, q.across = leader, across
 	q.mirrors = slices.DeleteFunc(members, func(node int) bool { return node == q.leader })
 	q.synced = only(q.leader)
 	b.tell(Event{Kind: Promoted, Queue: q.name, Node: q.leader})
@@ -187,7 +195,7 @@ func (m *quorum) follow(now int64) {
 	for _, index := range sorted(m.arrives) {
 		b.release(m.arrives[index].entry)
 	}
-	m.leads = false
+	m.leads, m.told, m.proof = false, 0, 0
 	clear(m.arrives)
 	b.processes = slices.DeleteFunc(b.processes, func(p *process) bool { return p.queue == q })
 	q.process = newProcess(now, q, m)
@@ -207,6 +215,9 @@ func (m *quorum) decided(now int64, e *raft.Event) {
 	if e.Data == nil {
 		if m.node.Role() == raft.Leader && e.Term == m.node.Term && !m.leads {
 			m.lead(now) // all that was before is here now
+		}
+		if m.leads && e.Index >= m.proof {
+			m.tellApart()
 		}
 		return
 	}
@@ -258,6 +269,10 @@ func (m *quorum) propose(record amqp.Method, msg *amqp.Message) (index uint64) {
 	} else {
 		b = e.AppendMessage(make([]byte, 0, 2*recordBytes+len(msg.Properties)+len(msg.Body)), 0, record, msg, 0)
 	}
+	return m.proposeBytes(b)
+}
+
+func (m *quorum) proposeBytes(b []byte) (index uint64) {
 	index, _ = m.node.Propose(b)
 	if !m.dirty {
 		m.dirty = true

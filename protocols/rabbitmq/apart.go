@@ -1,0 +1,77 @@
+package rabbitmq
+
+import "grapevine/protocols/amqp"
+
+// Nodes that are apart: a partition is over, they reach one another again, and each side
+// goes on by itself (Ignore). What is declared stays divided, and so do mirrored queues. A
+// quorum queue has one leader all the same, and with Guests that one serves the channels of
+// both sides. No change tells the other side who it is, so the leader does.
+
+// quorumLeads says to a node that is apart that the sender leads a quorum queue.
+type quorumLeads struct {
+	Queue, Term uint64
+	Name        string // each side numbers the queues that were declared since
+}
+
+func (*quorumLeads) ID() amqp.ID { return ownClass | 92 }
+func (m *quorumLeads) Arguments(see func(string, any)) {
+	see("queue", &m.Queue)
+	see("term", &m.Term)
+	see("name", &m.Name)
+}
+
+// meetApart hears that a link leads to the other side. Who leads a queue here may have been
+// deposed there, and says nothing until one more entry of its log is decided.
+func (b *Broker) meetApart(l *link) {
+	if l.apart {
+		return
+	}
+	l.apart = true
+	b.eachQuorum(func(m *quorum) {
+		if m.leads {
+			m.proof = m.proposeBytes(nil)
+		}
+	})
+}
+
+// tellApart tells those of the other side who have not heard it that this member leads.
+func (m *quorum) tellApart() {
+	b, q := m.broker, m.queue
+	for node := range b.nodes {
+		if l := b.linkTo(node); l != nil && l.apart && !m.told.has(node) {
+			m.told |= only(node)
+			l.say(&quorumLeads{q.number, m.node.Term, q.name})
+		}
+	}
+}
+
+// hearLeads has this node's channels turn to a leader of the other side.
+func (b *Broker) hearLeads(now int64, l *link, m *quorumLeads) {
+	b.meetApart(l)
+	q := b.queues[m.Queue]
+	if q != nil && q.name == m.Name && (q.quorum == nil || q.quorum.node.Term <= m.Term) {
+		b.ledBy(now, q, l.node, l)
+	}
+}
+
+// loseApart takes back what the channels of a node of the other side have.
+func (b *Broker) loseApart(now int64, node int) {
+	b.eachQuorum(func(m *quorum) {
+		if m.told &^= only(node); m.leads {
+			m.queue.process.leaveAll(now, func(r ref) bool { return r.node == node })
+		}
+	})
+}
+
+// reachesLeader says whether a queue's leader listens to this node's channels.
+func (b *Broker) reachesLeader(q *queue) bool {
+	return b.running.has(q.leader) || q.across != nil && q.across == b.linkTo(q.leader)
+}
+
+// version is the one that a command for the other end counts on. The sides count each for itself.
+func (l *link) version() uint64 {
+	if l.apart {
+		return 0
+	}
+	return l.broker.version
+}
