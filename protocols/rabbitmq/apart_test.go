@@ -26,6 +26,28 @@ func (c *client) bodies() (all string) {
 	return all
 }
 
+// The smaller side of a partition confirms nothing of a stream: that would be lost.
+func TestStreamNeedsMajority(t *testing.T) {
+	for alone := range 3 {
+		w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
+		w.run(1_000_000)
+		w.client(0).ask(asStream())
+		w.run(1_000_000)
+		few, most := w.client(alone), w.client((alone+1)%3)
+		few.ask(&amqp.ConfirmSelect{})
+		most.ask(&amqp.ConfirmSelect{})
+		w.cut(alone, (alone+1)%3, true)
+		w.cut(alone, (alone+2)%3, true)
+		few.publish("s", "before the others are missed")
+		w.isolate(alone)
+		few.expect("basic.nack")
+		few.publish("s", "after")
+		few.expect("basic.nack")
+		most.publish("s", "safe")
+		most.expect("basic.ack")
+	}
+}
+
 // When a partition is over, a quorum queue serves the clients of every node, whoever was cut
 // off, and however often: also those who have waited meanwhile.
 func TestQuorumQueueAfterPartition(t *testing.T) {
@@ -63,6 +85,30 @@ func TestQuorumQueueAfterPartition(t *testing.T) {
 					}
 				}
 			})
+		}
+	}
+}
+
+// When two nodes of three are lost at once, the mirror at the third takes over, whichever that is.
+func TestLastMirrorTakesOver(t *testing.T) {
+	for i := range 9 {
+		master, last := i%3, i/3
+		w := newWorld(t, Config{Guests: true, Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
+		w.run(1_000_000)
+		c := w.client(master)
+		c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+		w.run(1_000_000)
+		c.publish("q", "one")
+		w.run(1_000_000)
+		w.draw = func(n int) int { return n - 1 } // the others hear of a crash
+		for node := range w.nodes {
+			if node != last {
+				w.crash(node)
+			}
+		}
+		w.run(5_000_000)
+		if _, ok := w.client(last).ask(&amqp.BasicGet{Queue: "q"}).(*amqp.BasicGetOk); !ok {
+			t.Errorf("node %d does not give out what the master at node %d had", last, master)
 		}
 	}
 }

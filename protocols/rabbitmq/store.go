@@ -16,6 +16,10 @@ func (b *Broker) keeps(q *queue, m *message) bool {
 // stored counts a new entry, and has it confirmed when all have it who are to.
 func (b *Broker) stored(p *process, e *entry, from ref, seq uint64) (now bool) {
 	q := p.queue
+	if seq != 0 && b.lacksMajority(q) {
+		b.confirm(from, q, seq)
+		return false
+	}
 	b.used += e.msg.size()
 	waits := q.synced &^ only(b.self) // one that is gone counts until all know that
 	var record []byte                 // the disk and all mirrors get the same
@@ -51,9 +55,12 @@ func (b *Broker) stored(p *process, e *entry, from ref, seq uint64) (now bool) {
 	return true
 }
 
-// confirm tells a publisher that a queue has its message.
+// confirm tells a publisher that a queue has its message, or that it is not safe there.
 func (b *Broker) confirm(to ref, q *queue, seq uint64) {
 	b.notice = notice{kind: confirmed, queue: q, seq: seq}
+	if b.lacksMajority(q) {
+		b.notice.kind = refused
+	}
 	b.notify(to, &b.notice)
 }
 

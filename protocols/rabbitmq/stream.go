@@ -13,6 +13,12 @@ import (
 
 func (q *queue) isStream() bool { return q.settings.kind == "stream" }
 
+// lacksMajority says whether a stream has lost half of its copies or more. These may be going
+// on without it, and so it confirms nothing.
+func (b *Broker) lacksMajority(q *queue) bool {
+	return b.config.Guests && q.isStream() && 2*(1+len(q.mirrors)) <= 1+b.mirrorsWanted(q)
+}
+
 // cannot refuses what streams do not know.
 func (q *queue) cannot(what string) *amqp.Error {
 	return amqp.Errorf(amqp.NotImplemented, "%s not supported by stream queues queue '%s' in vhost '%s'", what, q.name, q.vhost.name)
