@@ -18,9 +18,10 @@ import (
 // Limits of a live network.
 const (
 	maxConnections = 4096
-	stepsAtOnce    = 4096             // of the network, before others get their turn
-	longestSleep   = 1 << 40          // microseconds: for ever, for a timer
-	longestStart   = 10 * time.Second // that ready waits for nodes that do not serve
+	stepsAtOnce    = 4096                // of the network, before others get their turn
+	longestSleep   = 1 << 40             // microseconds: for ever, for a timer
+	longestStart   = 10 * time.Second    // that ready waits for nodes that do not serve
+	longestLeap    = 5 * 60 * sim.Second // of virtual time, that start plays until they do
 )
 
 // target is where the connections of one listener go.
@@ -87,6 +88,9 @@ func (l *live) run(ctx context.Context, listeners []net.Listener, ready func()) 
 	select {
 	case <-l.serving:
 	case <-time.After(longestStart):
+		l.mu.Lock()
+		l.advise("not all nodes serve programs yet: they have not found one another, over this network and with this script")
+		l.mu.Unlock()
 	case <-ctx.Done():
 	}
 	ready()
@@ -102,7 +106,12 @@ func (l *live) start() {
 	}
 	const step = 10 * sim.Millisecond
 	net := l.play.World.Net
-	for !l.serves() && net.Now() < sim.Time(longestStart/time.Microsecond) {
+	until := longestLeap
+	if script := net.Script(); len(script) > 0 {
+		// The script is for programs to see.
+		until = min(until, max(script[0].At-step, sim.Time(longestStart/time.Microsecond)))
+	}
+	for !l.serves() && net.Now() < until {
 		for to := net.Now() + step; l.advance(to); {
 		}
 	}
