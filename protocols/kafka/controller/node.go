@@ -101,6 +101,7 @@ func New(now int64, c Config, disk log.Disk) (*Node, error) {
 	q, err := quorum.New(now, quorum.Config{
 		Self: c.Self, Voters: c.Voters, ClusterID: c.ClusterID, Rand: c.Rand, Wall: c.Wall,
 		ElectionMicros: c.ElectionMicros, FetchMicros: c.FetchMicros,
+		RequestMicros: max(c.FetchMicros, 2_000_000), // who waits longer for the leader does so for an answer, too
 	}, disk)
 	if err != nil {
 		return nil, err
