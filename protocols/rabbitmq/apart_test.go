@@ -93,7 +93,7 @@ func TestQuorumQueueAfterPartition(t *testing.T) {
 func TestLastMirrorTakesOver(t *testing.T) {
 	for i := range 9 {
 		master, last := i%3, i/3
-		w := newWorld(t, Config{Guests: true, Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
+		w := newWorld(t, Config{Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
 		w.run(1_000_000)
 		c := w.client(master)
 		c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})

@@ -312,10 +312,8 @@ func (b *Broker) lost(now int64, node int) {
 	}
 	if wasSenior {
 		b.takeOver(now)
-		if b.config.Guests {
-			// Those that were missed before it: it may not have lived to say that they are gone.
-			(b.present &^ b.running &^ only(node)).each(func(other int) { b.change(now, &nodeGone{Node: uint8(other)}, nil) })
-		}
+		// Those that were missed before it: it may not have lived to say that they are gone.
+		(b.present &^ b.running &^ only(node)).each(func(other int) { b.change(now, &nodeGone{Node: uint8(other)}, nil) })
 	}
 	b.change(now, &nodeGone{Node: uint8(node)}, nil)
 }

@@ -12,7 +12,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 3, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 4, Older: neverRecovered,
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
 		En: "Each queue has its master at one node and mirrors at others, which carry no load. When the master's node dies, a mirror is promoted: and what it lacks is lost.",
