@@ -7,5 +7,5 @@
 //
 // A file here is never edited; a new release adds its own, by command add. A run whose result
 // was wrong and has been corrected may have another digest: then its lab has a
-// higher version, and says by SameSince that links of the old one differ.
+// higher version, and says by SameSince or Corrections that links of the old one differ.
 package released

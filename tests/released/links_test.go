@@ -10,6 +10,7 @@ import (
 
 	"grapevine/wasm/api"
 	"grapevine/wasm/engine/headless"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/labs"
 )
 
@@ -53,7 +54,11 @@ func replay(t *testing.T, link, want string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if which := labs.Find(l.Run.Lab); which.Repeats(l.Run.Version) {
+	run := lab.Run{Lab: labs.Find(l.Run.Lab), Version: l.Run.Version}
+	for _, s := range l.Run.Params {
+		run.Settings = append(run.Settings, lab.Setting(s))
+	}
+	if run.Repeats() {
 		t.Errorf("the digest is %s, and was %s when %s was released: keep the run, or correct it and raise the lab's version", got, want, link)
 	}
 }

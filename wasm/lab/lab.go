@@ -12,8 +12,9 @@ type Lab struct {
 	// Version is raised when equal parameters and seed stop giving equal runs.
 	Version int
 	// SameSince is the oldest version whose links still give the runs they gave,
-	// thanks to Older; 0 means that only those of Version do.
-	SameSince int
+	// thanks to Older and but for Corrections; 0 means that only those of Version do.
+	SameSince   int
+	Corrections []Correction
 	// Older holds the defaults that have changed, in order of their versions: a
 	// link of such a version that leaves the parameter out means the old one.
 	Older []OldDefault
@@ -46,13 +47,6 @@ type Lab struct {
 	Build func(v Values, seed uint64) (*World, error)
 
 	_ struct{}
-}
-
-// OldDefault is the default that a parameter had up to and including a version
-// of its lab.
-type OldDefault struct {
-	Version int
-	Setting Setting
 }
 
 // The palette: six colours that people who see few colours tell apart, in a light

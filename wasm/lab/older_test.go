@@ -36,3 +36,23 @@ func TestOlderDefaults(t *testing.T) {
 		}
 	}
 }
+
+// Only links that a correction may have changed are said to differ.
+func TestCorrections(t *testing.T) {
+	l := crowded
+	l.Version, l.SameSince = 3, 1
+	l.Older = []OldDefault{{Version: 1, Setting: Setting{"n", "11"}}}
+	l.Corrections = []Correction{{Version: 3, Touches: func(v Values) bool { return v.Int("n") == 11 }}}
+	for _, c := range []struct {
+		version int
+		set     []Setting
+		repeats bool
+	}{{1, nil, false}, {1, Settings("n", "20"), true}, {2, nil, true}, {2, Settings("n", "11"), false}, {3, Settings("n", "11"), true}, {4, nil, false}} {
+		if got := (Run{Lab: &l, Version: c.version, Settings: c.set}).Repeats(); got != c.repeats {
+			t.Errorf("version %d with %v: Repeats is %v", c.version, c.set, got)
+		}
+	}
+	if l.Repeats(2) {
+		t.Error("all links of version 2 are said to repeat")
+	}
+}

@@ -22,29 +22,6 @@ func (l *Lab) Defaults() Values {
 	return v
 }
 
-// defaultsOf returns the values that a link of this version means where it says
-// nothing; version 0 is the present one.
-func (l *Lab) defaultsOf(version int) Values {
-	v := l.Defaults()
-	if version == 0 {
-		return v
-	}
-	// The newest first: of several old defaults that of the version itself stays.
-	for i := len(l.Older) - 1; i >= 0; i-- {
-		if old := &l.Older[i]; version <= old.Version {
-			if err := v.Set(old.Setting.Name, old.Setting.Value); err != nil {
-				panic("lab: " + l.ID + " has an old default that it does not take: " + err.Error())
-			}
-		}
-	}
-	return v
-}
-
-// Repeats reports whether links of this version give the runs that they gave.
-func (l *Lab) Repeats(version int) bool {
-	return version == 0 || version == l.Version || l.SameSince != 0 && l.SameSince <= version && version < l.Version
-}
-
 // Set changes the parameter called name. An error leaves it as it was.
 func (v *Values) Set(name, text string) error {
 	for i := range v.params {

@@ -225,9 +225,8 @@ func (r *Request) setLink(s string) error {
 	return nil
 }
 
-// Open builds the run, to be played forward only. What the lab does not
-// understand of it is an error.
-func (r *Request) Open(which *lab.Lab) (*lab.Play, error) {
+// runOf is the run of a lab that the line asks for.
+func (r *Request) runOf(which *lab.Lab) lab.Run {
 	run := lab.Run{Lab: which, Version: r.Run.Version, Seed: r.Run.Seed, Scripted: r.Run.Scripted, Once: true}
 	for _, s := range append(r.Run.Params[:len(r.Run.Params):len(r.Run.Params)], r.Settings...) {
 		run.Settings = append(run.Settings, lab.Setting(s))
@@ -235,7 +234,13 @@ func (r *Request) Open(which *lab.Lab) (*lab.Play, error) {
 	for _, a := range r.Run.Script {
 		run.Script = append(run.Script, lab.Action{At: sim.Time(a.At), Do: a.Do})
 	}
-	p, faults, err := lab.Open(run)
+	return run
+}
+
+// Open builds the run, to be played forward only. What the lab does not
+// understand of it is an error.
+func (r *Request) Open(which *lab.Lab) (*lab.Play, error) {
+	p, faults, err := lab.Open(r.runOf(which))
 	if err != nil {
 		return nil, err
 	}
@@ -262,7 +267,7 @@ func (r *Request) where(action string) string {
 // OlderVersion says that a link was made with another version of the lab, whose
 // runs were others, "" if not.
 func (r *Request) OlderVersion(which *lab.Lab) string {
-	if v := r.Run.Version; !which.Repeats(v) {
+	if v := r.Run.Version; !r.runOf(which).Repeats() {
 		return fmt.Sprintf("the link was made with version %d of %s, this is version %d: the run may differ", v, which.ID, which.Version)
 	}
 	return ""

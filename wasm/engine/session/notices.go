@@ -104,7 +104,7 @@ func labOf(r api.Run, labs []*lab.Lab) (*lab.Lab, []api.Text) {
 }
 
 func olderVersion(l *lab.Lab, r api.Run) []api.Text {
-	if l.Repeats(r.Version) {
+	if runOf(l, r).Repeats() {
 		return nil
 	}
 	return []api.Text{{

@@ -4,13 +4,14 @@ import (
 	"strings"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/kafka"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 1,
+	ID: "queue/compare", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: kafka.FarClients}},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{
 		En: "Kafka, RabbitMQ, ActiveMQ and ZeroMQ get the same messages, the same consumers and, in many presets, the same fault at the same instant. What is lost, repeated or late depends on who still has a copy.",

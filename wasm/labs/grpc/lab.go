@@ -9,8 +9,10 @@ import (
 
 // GRPC is the lab rpc/grpc: the four kinds of call, and what ends them.
 var GRPC = lab.Lab{
-	ID: "rpc/grpc", Version: 2,
-	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
+	ID: "rpc/grpc", Version: 2, SameSince: 1,
+	// Over 1,000 frames of cancelled calls ended a connection.
+	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values) bool { return v.Int("calls")*v.Int("messages") > 200 }}},
+	Title:       lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{
 		En: "A gRPC call is one HTTP/2 stream: messages go one way, the other, or both, a window holds back who sends too fast, and a status ends it.",
 		Zh: "一次 gRPC 调用就是一个 HTTP/2 流：消息单向或双向流动，窗口挡住发得太快的一方，最后以一个状态码结束。"},

@@ -31,9 +31,6 @@ func (b *brokerNode) Start(h *sim.Host) {
 	if len(b.w.outside) > 0 {
 		at := b.w.outside[b.member]
 		config.Listeners = append(config.Listeners, broker.Listener{Name: "OUTSIDE", Host: at.Host, Port: at.Port})
-		if p.brokers > 1 {
-			config.Settings = patientBroker(config.Settings, p.link.Delay+p.link.Jitter)
-		}
 	}
 	for i := range min(p.brokers, maxVoters) {
 		config.Voters = append(config.Voters, int32(i))

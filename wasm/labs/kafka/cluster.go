@@ -54,6 +54,9 @@ func join(net *sim.Network, p plan) *cluster {
 	if p.disk == (sim.DiskPhysics{}) {
 		p.disk = sim.HardDisk()
 	}
+	if !p.table { // the race has timeouts of its own
+		p.bePatient()
+	}
 	w := &cluster{plan: p, net: net, first: sim.NodeID(net.Nodes()), history: newHistory(p.producers), heardOf: make([]int32, p.brokers), unfenced: make([]bool, p.brokers), inTxn: make([]txnRecords, p.producers)}
 	w.producers = sim.NewHosts(p.producers, func(i int) *producerNode { return &producerNode{w: w, member: i} })
 	w.brokers = sim.NewHosts(p.brokers, func(i int) *brokerNode { return &brokerNode{w: w, member: i} })
@@ -216,7 +219,7 @@ func (w *cluster) over() bool {
 	}
 	idle := p.idle
 	if l.Unread == 0 {
-		idle = min(idle, quickEnd)
+		idle = min(idle, quickEnd+4*beyond(p.link, nearClients))
 	}
 	if p.idle == 0 || last+idle > w.net.Now() {
 		return false

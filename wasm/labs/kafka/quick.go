@@ -36,26 +36,6 @@ func quickBroker(s broker.Settings) broker.Settings {
 	return s
 }
 
-// quickDelay is the longest delay for which quickBroker's timeouts are made.
-const quickDelay = 100 * sim.Millisecond
-
-// patientBroker lengthens them for brokers that are further apart. Otherwise no vote comes in
-// time, and nobody is ever elected. To open a connection and ask twice takes six delays; a
-// decision of the controller eight, for which a broker waits half a session.
-func patientBroker(s broker.Settings, delay sim.Time) broker.Settings {
-	more := int64(max(delay-quickDelay, 0))
-	lengthen := func(timeout *int64, delays int64) {
-		if *timeout > 0 { // else it is Kafka's own
-			*timeout += delays * more
-		}
-	}
-	lengthen(&s.ElectionMicros, 6)
-	lengthen(&s.QuorumFetchMicros, 6)
-	lengthen(&s.ReplicaLagMicros, 6)
-	lengthen(&s.SessionMicros, 16)
-	return s
-}
-
 // keepOwn says how a cluster of that many brokers keeps Kafka's own topics:
 // what groups have committed, and what becomes of transactions. A partition of
 // each is enough for a lab. There are three replicas, as by default in Kafka,
@@ -68,7 +48,7 @@ func keepOwn(s broker.Settings, brokers int) broker.Settings {
 }
 
 func quickConsumer(v lab.Values) client.ConsumerConfig {
-	c := client.ConsumerConfig{Reset: client.ResetEarliest, SessionMicros: int64(2 * sim.Second), HeartbeatMicros: int64(700 * sim.Millisecond), RebalanceMicros: int64(5 * sim.Second)}
+	c := client.ConsumerConfig{Reset: client.ResetEarliest, SessionMicros: quickSession(lab.Physics(v)), HeartbeatMicros: int64(700 * sim.Millisecond), RebalanceMicros: int64(5 * sim.Second)}
 	for _, p := range v.Settings(true) {
 		if p.Name == "commit" && commitOf(v) == commitAuto {
 			c.AutoCommitMicros = int64(sim.Second)

@@ -1,0 +1,59 @@
+package lab
+
+import "slices"
+
+// What a link of an older version of a lab means, and whether it still gives its run.
+
+// OldDefault is the default that a parameter had up to and including a version
+// of its lab.
+type OldDefault struct {
+	Version int
+	Setting Setting
+}
+
+// Correction is a version that has mended some runs, and left all others as they were.
+type Correction struct {
+	Version int
+	// Touches reports whether a run with these values may have changed, whatever its script.
+	Touches func(Values) bool
+}
+
+// defaultsOf returns the values that a link of this version means where it says
+// nothing; version 0 is the present one.
+func (l *Lab) defaultsOf(version int) Values {
+	v := l.Defaults()
+	if version == 0 {
+		return v
+	}
+	// The newest first: of several old defaults that of the version itself stays.
+	for i := len(l.Older) - 1; i >= 0; i-- {
+		if old := &l.Older[i]; version <= old.Version {
+			if err := v.Set(old.Setting.Name, old.Setting.Value); err != nil {
+				panic("lab: " + l.ID + " has an old default that it does not take: " + err.Error())
+			}
+		}
+	}
+	return v
+}
+
+// Repeats reports whether all links of this version give the runs that they gave.
+func (l *Lab) Repeats(version int) bool {
+	return l.repeats(version, func(Correction) bool { return true })
+}
+
+// Repeats reports whether the run is still the one that its version gave.
+func (r Run) Repeats() bool {
+	v := r.Lab.defaultsOf(r.Version)
+	for _, s := range r.Settings {
+		_ = v.Set(s.Name, s.Value) // Open leaves a wrong one out too, and says so
+	}
+	return r.Lab.repeats(r.Version, func(c Correction) bool { return c.Touches(v) })
+}
+
+func (l *Lab) repeats(version int, touched func(Correction) bool) bool {
+	if version == 0 || version == l.Version {
+		return true
+	}
+	return l.SameSince != 0 && l.SameSince <= version && version < l.Version &&
+		!slices.ContainsFunc(l.Corrections, func(c Correction) bool { return version < c.Version && touched(c) })
+}

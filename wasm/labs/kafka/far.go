@@ -1,0 +1,53 @@
+package kafka
+
+import (
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// The timeouts of quick.go are made for short links. Over longer ones no vote and no answer would
+// come in time, where Kafka's own timeouts would do; so they grow with the delay.
+
+// Up to these delays they stay as they are.
+const (
+	nearBrokers = 100 * sim.Millisecond
+	nearClients = 250 * sim.Millisecond
+)
+
+// beyond is how much longer than that a packet may take.
+func beyond(link sim.Link, near sim.Time) sim.Time { return max(link.Delay+link.Jitter-near, 0) }
+
+// farBrokers reports whether the brokers of a run wait longer for one another.
+func farBrokers(v lab.Values) bool {
+	return v.Int("brokers") > 1 && beyond(lab.Physics(v), nearBrokers) > 0
+}
+
+// FarClients reports whether its clients wait longer for them.
+func FarClients(v lab.Values) bool { return beyond(lab.Physics(v), nearClients) > 0 }
+
+// quickSession is how long a member of a group may be silent. After a rebalance its first
+// heartbeat may need a new connection.
+func quickSession(link sim.Link) int64 { return int64(2*sim.Second + 8*beyond(link, nearClients)) }
+
+// bePatient lengthens the other timeouts. To open a connection and ask twice takes six delays; a
+// decision of the controller eight, for which a broker waits half a session.
+func (p *plan) bePatient() {
+	if p.brokers > 1 {
+		more := int64(beyond(p.link, nearBrokers))
+		p.settings.ElectionMicros += 6 * more
+		p.settings.QuorumFetchMicros += 6 * more
+		p.settings.ReplicaLagMicros += 6 * more
+		p.settings.SessionMicros += 16 * more
+	}
+	more := beyond(p.link, nearClients)
+	if p.patience > 0 {
+		p.patience += 12 * more
+	}
+	if p.consume.RebalanceMicros > 0 {
+		p.consume.RebalanceMicros += int64(12 * more)
+	}
+	if p.idle > 0 {
+		p.idle += 40 * more
+	}
+	p.end += 200 * more
+}
