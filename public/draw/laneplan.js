@@ -30,15 +30,17 @@ function lanesOf(scene) {
 const caption = 18; // above each lane, in pixels at scale 1
 const margin = 8;
 const between = 6; // two cards of one role
+const apart = 8; // two lanes that stand abreast, besides their margins
 
 /**
  * @param {Scene} scene
  * @param {Size[]} wanted by role
  * @param {number} w @param {number} h of the stage, in CSS pixels
  * @param {number} scale of texts
+ * @param {number} abreast so many lanes stand side by side
  * @returns {import("./layout.js").Plan} of dots, when cards would be too small to be read
  */
-export function lanesPlan(scene, wanted, w, h, scale) {
+export function lanesPlan(scene, wanted, w, h, scale, abreast = 1) {
   const lanes = lanesOf(scene);
   const columns = Math.max(...lanes.map(({ roles }) => roles.length));
   /** The column of a lane's role: the last one stands at the right, however many there are. @param {number[]} roles @param {number} i */
@@ -51,41 +53,42 @@ export function lanesPlan(scene, wanted, w, h, scale) {
       side.needed = Math.max(side.needed, wanted[role].whole ?? 0);
     });
   }
-  const leastFly = 30 * scale;
-  const room = w - 2 * margin * scale - (columns - 1) * leastFly;
+  const leastFly = (abreast > 1 ? 26 : 30) * scale;
+  const laneW = (w - (abreast - 1) * apart * scale) / abreast;
+  const room = laneW - 2 * margin * scale - (columns - 1) * leastFly;
   const widths = share(sides, sides.map(() => 1), room);
   const fly = columns > 1 ? leastFly + (room - widths.reduce((sum, side) => sum + side, 0)) / (columns - 1) : 0;
   const lefts = widths.map((_, c) => margin * scale + widths.slice(0, c).reduce((sum, side) => sum + side + fly, 0));
 
-  // A lane is as high as its highest column.
-  const needs = lanes.map(({ roles }) => Math.max(...roles.map((r) => scene.roles[r].count * (wanted[r].h + between * scale))));
-  const free = h - lanes.length * caption * scale;
-  const heights = needs.reduce((sum, need) => sum + need, 0) > free ? level(needs, lanes.map(() => 1), free) : needs;
-  const rest = (free - heights.reduce((sum, height) => sum + height, 0)) / lanes.length;
+  // A row of lanes is as high as its highest column.
+  const rows = Array.from({ length: Math.ceil(lanes.length / abreast) }, (_, row) => lanes.slice(row * abreast, (row + 1) * abreast));
+  const needs = rows.map((row) => Math.max(...row.flatMap(({ roles }) => roles).map((r) => scene.roles[r].count * (wanted[r].h + between * scale))));
+  const free = h - rows.length * caption * scale;
+  const heights = needs.reduce((sum, need) => sum + need, 0) > free ? level(needs, rows.map(() => 1), free) : needs;
+  const rest = (free - heights.reduce((sum, height) => sum + height, 0)) / rows.length;
 
   const n = scene.nodes;
   const [x, y, cw, ch] = [new Float32Array(n), new Float32Array(n), new Float32Array(n), new Float32Array(n)];
   let smallest = 30 * scale; // of the heights, with what is enough to be read
   /** @type {{text: string, x: number, y: number}[]} */
   const captions = [];
-  let top = 0;
   for (const [l, { name, roles }] of lanes.entries()) {
-    top += rest / 2;
-    captions.push({ text: name, x: lefts[0], y: top + (caption / 2) * scale });
-    top += caption * scale;
+    const row = Math.floor(l / abreast);
+    const left = (l % abreast) * (laneW + apart * scale);
+    const top = heights.slice(0, row).reduce((sum, height) => sum + height + rest + caption * scale, rest / 2 + caption * scale);
+    captions.push({ text: name, x: left + lefts[0], y: top - (caption / 2) * scale });
     for (const [i, r] of roles.entries()) {
       const { first, count } = scene.roles[r];
       const c = columnOf(roles, i);
-      const each = Math.min(wanted[r].h, heights[l] / count - between * scale);
+      const each = Math.min(wanted[r].h, heights[row] / count - between * scale);
       smallest = Math.min(smallest, each);
       for (let k = 0; k < count; k++) {
         const node = first + k;
-        x[node] = lefts[c] + widths[c] / 2;
-        y[node] = top + heights[l] / 2 + (k - (count - 1) / 2) * (each + between * scale);
+        x[node] = left + lefts[c] + widths[c] / 2;
+        y[node] = top + heights[row] / 2 + (k - (count - 1) / 2) * (each + between * scale);
         [cw[node], ch[node]] = [widths[c], each];
       }
     }
-    top += heights[l] + rest / 2;
   }
   if (smallest < 30 * scale || Math.min(...widths) < 60 * scale) {
     return { x, y, r: Math.max(3, Math.min(8 * scale, smallest / 2)), spacing: smallest, lx: null, ly: null, captions, grid: null, cards: null };
@@ -95,12 +98,22 @@ export function lanesPlan(scene, wanted, w, h, scale) {
 }
 
 /**
- * The same for a screen whose letters are enlarged: cards in the usual size say more than large dots.
- * @type {typeof lanesPlan}
+ * The plan that suits a screen. On a wide and low one, two lanes abreast show more
+ * of each card. Where letters are enlarged, cards in the usual size say more than large dots.
+ * @param {Scene} scene @param {Size[]} wanted by role
+ * @param {number} w @param {number} h @param {number} scale
+ * @returns {import("./layout.js").Plan}
  */
 export function lanesOnScreen(scene, wanted, w, h, scale) {
-  const large = lanesPlan(scene, wanted, w, h, scale);
+  const [single, double] = [1, 2].map((abreast) => lanesPlan(scene, wanted, w, h, scale, abreast));
+  const large = said(scene, wanted, double) > Math.max(said(scene, wanted, single) + 0.1, 0.8) ? double : single;
   if (large.cards || scale === 1) return large;
   const small = lanesPlan(scene, wanted.map((size) => ({ w: size.w / scale, h: size.h / scale, whole: (size.whole ?? 0) / scale })), w, h, 1);
   return small.cards ? { ...small, cards: { ...small.cards, zoom: 1 / scale } } : large;
+}
+
+/** How much of what it must say the worst card has room for: 1 is all. @param {Scene} scene @param {Size[]} wanted @param {import("./layout.js").Plan} plan */
+function said(scene, wanted, { cards }) {
+  if (!cards) return 0;
+  return Math.min(1, ...scene.roles.flatMap(({ first }, r) => [cards.w[first] / (wanted[r].whole ?? wanted[r].w), cards.h[first] / (wanted[r].bare ?? wanted[r].h)]));
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { lanesPlan } from "./laneplan.js";
+import { lanesOnScreen, lanesPlan } from "./laneplan.js";
 
 const names = ["red-producer", "red-broker", "red-consumer", "blue-push", "blue-pull"];
 const counts = [1, 1, 2, 1, 2];
@@ -28,4 +28,18 @@ test("on a low stage the nodes are dots, and keep to their lanes", () => {
   const { cards, y, r } = lanesPlan(scene, wanted, 370, 140, 1);
   assert.equal(cards, null);
   assert.ok(y[2] + r <= y[3] - r && y[3] < y[4]);
+});
+
+test("at a projector four lanes stand two abreast, and their letters stay large", () => {
+  const four = ["a", "b", "c", "d"].flatMap((lane, l) => ["producer", "broker", "consumer"].map((role, i) => ({ name: `${lane}-${role}`, first: 4 * l + i, count: i === 2 ? 2 : 1 })));
+  /** @param {number} w @param {number} h @param {number} scale */
+  const plan = (w, h, scale) => lanesOnScreen({ ...scene, nodes: 16, roles: four }, four.map(({ count }) => ({ w: 150 * scale, whole: 110 * scale, h: (count === 2 ? 55 : 100) * scale, bare: 50 * scale })), w, h, scale);
+  const { x, y, cards, captions } = plan(1280, 416, 1.5);
+  assert.ok(cards);
+  assert.equal(cards.zoom, 1);
+  assert.ok(cards.h[2] >= 75, "a consumer has a line below its name");
+  assert.ok(y[0] === y[4] && x[2] + cards.w[2] / 2 < captions[1].x && x[8] === x[0] && y[8] > y[0], "a and b above c and d");
+  assert.ok(x[6] + cards.w[6] / 2 <= 1280);
+  const desk = plan(1100, 700, 1);
+  assert.equal(desk.x[4], desk.x[0], "where there is room, one below the other");
 });
