@@ -5,7 +5,7 @@ import { Deaths, nearestFlight, placeOf, progress } from "./flights.js";
 import { neighbourInDirection, nodeAt } from "./hands.js";
 import { placeLabels } from "./labels.js";
 import { arrange } from "./layout.js";
-import { packetSide } from "./packets.js";
+import { drawPackets, packetSide } from "./packets.js";
 import { wayOf, wayX, wayY } from "./ways.js";
 
 /** @typedef {import("./frames.js").Picture} Picture */
@@ -86,6 +86,19 @@ test("a packet is where virtual time says", () => {
   assert.ok(Math.abs(wayX(wayOf(plan, 0, 1), 0.3) - 30) < 1e-9);
   assert.deepEqual([wayX(wayOf(plan, 0, 1), 0), wayY(wayOf(plan, 0, 1), 0)], [0, 20]);
   assert.deepEqual([wayX(wayOf(plan, 0, 1), 1), wayY(wayOf(plan, 0, 1), 1)], [100, 20]);
+});
+
+test("of two packets at one place, the upper covers the other's letter", () => {
+  const label = { en: "", zh: "" };
+  const world = { ...scene(8), kinds: [{ id: "m", label, mark: "M", color: "orange" }, { id: "t", label, mark: "T", color: "grey" }] };
+  /** @type {string[]} */
+  const painted = [];
+  const c = new Proxy({ fillRect: () => painted.push("□"), fillText: (/** @type {string} */ text) => painted.push(text) },
+    { get: (target, name) => /** @type {any} */ (target)[name] ?? (() => {}), set: () => true });
+  const together = picture(1500, { from: Uint32Array.of(0, 0), to: Uint32Array.of(4, 4), kind: Uint8Array.of(0, 1) });
+  const view = { picture: together, scene: world, plan: arrange(world, 800, 600, 1, 1), theme: { scale: 1, color: () => "#000000" }, deaths: new Deaths() };
+  drawPackets(/** @type {any} */ (c), /** @type {any} */ (view));
+  assert.equal(painted.join(""), "□□T□□M");
 });
 
 test("opposite packets do not meet", () => {

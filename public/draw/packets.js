@@ -27,6 +27,7 @@ export function drawPackets(c, view) {
   const side = packetSide(scene.nodes, p.from.length, theme.scale);
   if (p.from.length <= tailPackets) drawTails(c, view);
   drawDeaths(c, view, Math.min(5 * theme.scale, Math.max(scene.nodes > 500 ? 2 : 3, side * 0.4)));
+  if (side >= letterSide) return drawLettered(c, view, side);
   if (side > 6) {
     c.fillStyle = theme.paper; // a rim that parts a packet from what it flies over
     drawSquares(c, view, -1, side + 2);
@@ -36,7 +37,6 @@ export function drawPackets(c, view) {
     drawSquares(c, view, kind, side);
   }
   if (side > 6) hollowCopies(c, view, side);
-  if (side >= letterSide) drawLetters(c, view, side);
 }
 
 /** @param {CanvasRenderingContext2D} c @param {View} view @param {number} kind -1: all @param {number} side */
@@ -94,16 +94,28 @@ function drawDeaths(c, { picture: p, plan, scene, theme, deaths, still }, arm) {
   c.globalAlpha = 1;
 }
 
-/** @param {CanvasRenderingContext2D} c @param {View} view @param {number} side */
-function drawLetters(c, { picture: p, plan, scene, theme }, side) {
+/**
+ * Each packet whole before the next, so that one covers the letter of another.
+ * A lab's first kinds are what it is about: they lie on top.
+ * @param {CanvasRenderingContext2D} c @param {View} view @param {number} side
+ */
+function drawLettered(c, { picture: p, plan, scene, theme }, side) {
   c.font = `600 ${Math.max(12, Math.round(side * 0.72))}px ${theme.font}`;
   c.textAlign = "center";
   c.textBaseline = "middle";
-  for (let i = 0; i < p.from.length; i++) {
+  for (const i of [...p.from.keys()].sort((a, b) => p.kind[b] - p.kind[a])) {
     const kind = scene.kinds[p.kind[i]];
-    if (!kind) continue;
-    const at = placeOf(p, plan, i);
-    c.fillStyle = p.copy[i] ? theme.ink : textOn(theme.color(kind.color));
-    c.fillText(kind.mark, at.x, at.y + side * 0.06);
+    const color = theme.color(kind?.color ?? "yellow");
+    const { x, y } = placeOf(p, plan, i);
+    /** @param {string} fill @param {number} size */
+    const square = (fill, size) => {
+      c.fillStyle = fill;
+      c.fillRect(x - size / 2, y - size / 2, size, size);
+    };
+    square(theme.paper, side + 2);
+    square(color, side);
+    if (p.copy[i]) square(theme.paper, side - 4);
+    c.fillStyle = p.copy[i] ? theme.ink : textOn(color);
+    if (kind) c.fillText(kind.mark, x, y + side * 0.06);
   }
 }
