@@ -96,40 +96,18 @@ func toMoment(m Model) (Model, []Effect) {
 	return m, effects
 }
 
-// verdict is what a finished run has shown: what was found by the first check that
-// failed, or else by the lab's first, and the claim that does not hold.
-func (m *Model) verdict() (found string, broken *api.Text) {
-	checks := m.Status.Checks
-	say := func(c *api.Check) string {
-		if c.Detail.En == "" {
-			return m.say(c.Claim)
-		}
-		return m.say(c.Detail.Sentence())
-	}
-	for i := range checks {
-		if checks[i].State == "failed" {
-			return say(&checks[i]), &checks[i].Claim
-		}
-	}
-	if len(checks) == 0 {
-		return "", nil
-	}
-	return say(&checks[0]), nil
-}
-
 // remedy leads from a preset whose claim has just failed to the same run with the
 // one setting that would have kept it; nil if none is known.
 func (m *Model) remedy() *Node {
-	lab := m.lab()
-	i := slices.IndexFunc(lab.Presets, func(p api.Preset) bool { return p.Remedy != "" && p.Run.Link() == m.Status.Link })
-	if i < 0 {
+	p := m.preset()
+	if p == nil || p.Remedy == "" {
 		return nil
 	}
-	run := lab.Presets[i].Run
-	name, value, _ := strings.Cut(lab.Presets[i].Remedy, "=")
+	run := p.Run
+	name, value, _ := strings.Cut(p.Remedy, "=")
 	run.Params = slices.DeleteFunc(slices.Clone(run.Params), func(s api.Setting) bool { return s.Name == name })
 	run.Params = append(run.Params, api.Setting{Name: name, Value: value})
-	return step(run.Link(), Folded, m.setting(lab, name, value))
+	return step(run.Link(), Folded, m.setting(m.lab(), name, value))
 }
 
 // setting says a parameter's value as the form has it.

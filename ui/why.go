@@ -46,10 +46,8 @@ func askWhy(m *Model, q api.Question, label api.Text) *Node {
 
 // askWhyFailed asks it of the check that the verdict tells of.
 func askWhyFailed(m *Model) *Node {
-	for i, c := range m.Status.Checks {
-		if c.State == "failed" {
-			return button("number.why", AskWhy{api.Question{About: api.AboutCheck, Number: uint64(i)}}, m.say(wWhy))
-		}
+	if i := m.failure(); i >= 0 {
+		return button("number.why", AskWhy{api.Question{About: api.AboutCheck, Number: uint64(i)}}, m.say(wWhy))
 	}
 	return nil
 }
