@@ -11,6 +11,18 @@ addEventListener("mousedown", (event) => {
   if (event.target instanceof Element && event.target.closest(".switch")) event.preventDefault();
 });
 
+// The timeline lies over its marks, so that it can be dragged anywhere. It takes the titles of those under the pointer.
+addEventListener("pointermove", ({ target, clientX }) => {
+  if (!(target instanceof HTMLElement) || target.id !== "timeline") return;
+  const reach = 6; // pixels
+  const marks = /** @type {HTMLElement[]} */ ([...document.querySelectorAll(".timeline .mark")]);
+  const near = marks.filter((mark) => {
+    const { left, width } = mark.getBoundingClientRect();
+    return Math.abs(left + width / 2 - clientX) <= reach;
+  });
+  target.title = near.slice(0, 5).map((mark) => mark.title).join("\n");
+});
+
 // A long list is one stop for the Tab key (oneStop in ui/tree.go): these keys go through it.
 addEventListener("keydown", (event) => {
   const { target, key } = event;
