@@ -202,17 +202,16 @@ func (w *world) consumerRows(c *consumer, up bool) []lab.Row {
 	}
 	// Where it gets them, and all in one row: they come one at a time.
 	from := queueName
-	read.Label = lab.Text{En: "its messages", Zh: "它处理的消息"}
 	if c.topic {
 		from = topicName
-		read.Label = lab.Text{En: "its copies", Zh: "它的那一份"}
 	}
+	read.Label = lab.Say("from %s", "来自 %s", from)
 	read.Cells = slices.Concat(read.Cells, works.Cells, inbox.Cells)
 	read.Room = 6 // two lines: the broker's card is to have room, on a phone as well
 	if over := len(read.Cells) - read.Room; over > 0 {
 		read.Cells, read.More = read.Cells[over:], read.More+over
 	}
-	return []lab.Row{{Label: lab.Text{En: "from", Zh: "来自"}, Form: lab.Gauge, Cells: []lab.Cell{{Text: lab.Plain(from)}}}, read}
+	return []lab.Row{read}
 }
 
 func (w *world) inspect(node sim.NodeID) (facts []lab.Fact) {
