@@ -93,13 +93,13 @@ func (w *world) registryRows(k *registryNode) []lab.Row {
 
 func (w *world) providerRows(s *provider) []lab.Row {
 	p := &w.plan
-	threads := lab.Row{Label: lab.Text{En: "threads busy", Zh: "忙的线程"}, Form: lab.Gauge}
+	threads := lab.Row{Label: lab.Text{En: "threads", Zh: "忙的线程"}, Form: lab.Gauge}
 	working := min(s.busy, p.threads)
 	color := lab.Orange
 	if working == p.threads {
 		color = lab.Pink
 	}
-	threads.Cells = []lab.Cell{{Text: lab.Say("%d of %d", "%d / %d", working, p.threads), Color: color, Value: int64(working), Max: int64(p.threads)}}
+	threads.Cells = []lab.Cell{{Text: lab.Say("%d/%d", "%d/%d", working, p.threads), Color: color, Value: int64(working), Max: int64(p.threads)}}
 	works := lab.Row{Label: lab.Text{En: "works on", Zh: "正在处理"}}
 	for _, j := range s.threads {
 		switch {
