@@ -8,7 +8,7 @@
  * @typedef {object} Cards
  * @property {Float32Array} w @property {Float32Array} h of each node's card
  * @property {(import("./ways.js").Way | undefined)[]} ways found so far, by sender * nodes + receiver
- * @property {number} zoom of their contents: more than 1 on a stage with room to spare
+ * @property {number} zoom of their contents: more than 1 on a stage with room to spare, less where enlarged letters have none
  * @property {number} stageW @property {number} stageH
  * @property {Lines} lines how the roles are broken, to stay with it
  */
@@ -23,7 +23,8 @@
  */
 
 /** Of the cards' contents, with the least gap between neighbours, in pixels at scale 1. */
-const zooms = [[1, 14], [1, 6], [1.15, 14], [1.3, 14]];
+const zooms = [[1, 14], [1, 6], [1.15, 14], [1.3, 14], [0.85, 6]];
+const leastLetters = 1.2; // only enlarged letters are made smaller, and stay so much larger than the usual ones
 const oneLine = 50; // height of a card in which a line stands below its name, at scale 1
 const shortFly = 26; // room for a packet between two cards, at scale 1
 const maxMergedRoles = 6;
@@ -58,10 +59,12 @@ export function cardsPlan(scene, wanted, w, h, scale, before) {
       if (pairs && lines.some((k) => k !== lines[0])) continue;
       for (const tall of [h > w, h <= w]) {
         for (const [i, [zoom, gap]] of zooms.entries()) {
+          if (zoom < 1 && zoom * scale < leastLetters) continue;
           const wishes = pairs ? opposite(sizes[i], tall) : sizes[i];
           const layout = tryLines(counts, wishes, w, h, scale, { tall, bands, lines, zoom, gap });
           if (!layout || (zoom > 1 && layout.shown < 1)) continue;
           layout.score -= (tall ? 0.1 : 0.3) * merged;
+          if (fork && mixes(scene, layout.broken)) layout.score -= 0.3;
           if (tall === h > w) layout.score *= 1.05;
           if (before && JSON.stringify(layout.broken) === kept) present = layout;
           if (!best || layout.score > best.score) best = layout;
@@ -100,6 +103,14 @@ function partitions(roles) {
 
 /** A band for each role, but the last two share one: both are fed by the role before. @param {number} roles */
 const forked = (roles) => [...Array.from({ length: roles - 2 }, (_, r) => [r]), [roles - 2, roles - 1]];
+
+/** Whether a fork's last two roles, broken into several rows and columns, meet within a row. @param {import("./frames.js").Scene} scene @param {Lines} broken */
+function mixes(scene, { tall, lines }) {
+  const [first, second] = scene.roles.slice(-2).map((role) => role.count);
+  const k = lines[lines.length - 1];
+  const inRow = tall ? Math.ceil((first + second) / k) : k;
+  return inRow < first + second && first % inRow !== 0;
+}
 
 /** Every way to break each band into a few lines; roles that share one stand in one line, but in a fork. @param {number[][]} bands @param {number[]} counts @param {boolean} fork @returns {number[][]} */
 function breaks(bands, counts, fork) {
@@ -160,7 +171,7 @@ function tryLines(counts, wanted, w, h, scale, broken) {
   const between = (alone ? 4 * gap : gap) * scale;
   const across = between;
   // Flights side by side are shorter if that keeps texts whole, not for more lines or larger letters.
-  let leastFly = (tall || (zoom === 1 && lines.every((k) => k === 1)) ? 44 : 72) * scale;
+  let leastFly = (tall || (zoom <= 1 && lines.every((k) => k === 1)) ? 44 : 72) * scale;
   const [long, wide] = [(tall ? h : w) - 2 * margin, (tall ? w : h) - 2 * margin];
   const totalLines = lines.reduce((sum, k) => sum + k, 0);
   const inBands = (totalLines - lines.length) * between;
@@ -173,7 +184,7 @@ function tryLines(counts, wanted, w, h, scale, broken) {
   const gaps = inBands + (lines.length - 1) * leastFly;
   if (long <= gaps) return null;
   const along = share(sides, lines, long - gaps);
-  let [shown, total, used, empty, cut] = [0, 0, 0, 0, 0];
+  let [shown, total, used, empty, cut, unlabelled] = [0, 0, 0, 0, 0, 0];
   /** @type {Size[]} */
   const sizes = [];
   for (let i = 0; i < counts.length; i++) {
@@ -183,8 +194,9 @@ function tryLines(counts, wanted, w, h, scale, broken) {
       ? { w: Math.min(wanted[i].w, free), h: along[i] }
       : { w: along[i], h: Math.min(wanted[i].h, free) };
     if (counts[i] > 0 && (size.w < least.w || size.h < least.h)) return null;
-    if (size.h < Math.min(wanted[i].h, oneLine * scale)) empty += counts[i];
+    if (size.h < Math.min(wanted[i].h, oneLine * scale * Math.min(1, zoom))) empty += counts[i];
     if (size.w < wanted[i].name) cut += counts[i];
+    if (scale >= leastLetters && size.h + 0.5 < wanted[i].bare) unlabelled += counts[i];
     shown += counts[i] * (size.w / wanted[i].w) * (size.h / wanted[i].h);
     total += counts[i];
     used += lines[i] * (tall ? size.h : size.w) + (lines[i] - 1) * between;
@@ -194,9 +206,10 @@ function tryLines(counts, wanted, w, h, scale, broken) {
   const fly = lines.length > 1 ? Math.min(most, (long - used) / (lines.length - 1)) : 0;
   used += (lines.length - 1) * fly;
   shown /= Math.max(1, total);
-  // A longer flight is better seen, and so are larger letters; a card of which nothing but the name is left says little, and so does half a name.
+  // A longer flight is better seen, and so are larger letters; a card of which nothing but the name is left says little, and so does half a name,
+  // or, to a hall that cannot look into a panel, a row without its label.
   const score = shown + 0.3 * Math.min(1, fly / (0.7 * most)) + 0.4 * (zoom - 1) - 0.02 * (totalLines - lines.length)
-    - (empty + 0.2 * cut) / Math.max(1, total) - (gap < 14 ? 0.03 : 0);
+    - (empty + 0.2 * cut + 0.3 * unlabelled) / Math.max(1, total) - (gap < 14 ? 0.03 : 0);
   return { broken, sizes, score, shown, between, across, fly, used };
 }
 

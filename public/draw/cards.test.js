@@ -50,6 +50,14 @@ test("a few cards fit a desktop and a phone; fifty do not, and are nodes again",
   assert.equal(cardsPlan(scene([40, 10]), wanted, 390, 460, 1, null), null);
 });
 
+test("at a projector letters give way a little before a card's rows lose their labels", () => {
+  /** @param {number} h */
+  const cards = (h) => cardsPlan(scene([1, 3, 1]), Array(3).fill({ w: 240, h: 138, whole: 240, bare: 138 }), 1280, h, 1.5, null)?.cards;
+  const low = cards(416);
+  assert.ok(low && low.zoom < 1 && low.h[1] / low.zoom >= 137.9);
+  assert.ok((cards(700)?.zoom ?? 0) >= 1);
+});
+
 test("on a phone the roles are rows, on a desktop columns", () => {
   const wanted = [{ w: 120, h: 150 }, { w: 120, h: 150 }];
   const [wide, tall] = [cardsPlan(scene([3, 1]), wanted, 716, 620, 1, null), cardsPlan(scene([3, 1]), wanted, 390, 480, 1, null)];
@@ -70,6 +78,12 @@ test("in a fork the last two roles stand side by side, and none behind the other
   const along = plan.x[0] === plan.x[1] ? plan.y : plan.x;
   assert.ok(along[1] < along[2]);
   assert.equal(new Set(along.subarray(2)).size, 1);
+});
+
+test("in a fork the last two roles share no row", () => {
+  const wanted = [{ w: 255, h: 240, whole: 170, bare: 160 }, { w: 255, h: 205, whole: 220, bare: 160 }, ...Array(2).fill({ w: 255, h: 140, whole: 200, bare: 101 })];
+  const plan = cardsPlan({ ...scene([1, 1, 4, 4]), layout: "fork" }, wanted, 1280, 416, 1.5, null);
+  assert.ok(plan && plan.y[5] < plan.y[6]);
 });
 
 test("on a short stage the tallest cards are cut first", () => {
