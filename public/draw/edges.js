@@ -4,6 +4,8 @@
 /** @typedef {import("./stage.js").View} View */
 /** @typedef {{edge_from: Uint32Array, edge_to: Uint32Array, edge_strong?: Uint8Array}} Edges */
 
+const fewEdges = 100; // so many are a structure to be read, also from the back of a hall
+
 /** Those to be seen now. @param {Pick<View, "scene" | "picture">} view @returns {Edges} */
 export const edgesOf = ({ scene, picture }) => (scene.layout === "radial" ? picture : scene);
 
@@ -24,7 +26,7 @@ export function drawEdges(g, view) {
     }
     g.stroke();
   };
-  g.strokeStyle = theme.line;
+  g.strokeStyle = !edges.edge_strong && count <= fewEdges ? theme.edge : theme.line;
   g.lineWidth = 1;
   g.globalAlpha = Math.max(0.15, Math.min(1, 400 / count));
   draw(0);
