@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -102,6 +103,9 @@ func (m *Model) verdict() (found string, broken *api.Text) {
 		}
 		for _, metric := range m.Status.Metrics {
 			if "="+metric.Name == name {
+				if metric.Unit == "" {
+					metric.Value = math.Round(10*metric.Value) / 10 // the panel has the further digits
+				}
 				figures = append(figures, m.say(metric.Label)+m.say(wColon)+formatMetric(metric, m.Lang))
 			}
 		}

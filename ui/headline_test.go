@@ -17,7 +17,7 @@ func TestHeadlineIsWhatThePresetIsAbout(t *testing.T) {
 	metrics := []api.Metric{
 		{Name: "packets", Label: api.Text{En: "packets sent"}, Value: 1043},
 		{Name: "bytes", Label: api.Text{En: "bytes sent"}, Value: 500, Unit: "bytes"},
-		{Name: "blocked", Label: api.Text{En: "times waited"}, Value: 12},
+		{Name: "blocked", Label: api.Text{En: "times waited"}, Value: 12.349},
 	}
 	for _, c := range []struct {
 		lab, preset string
@@ -31,7 +31,7 @@ func TestHeadlineIsWhatThePresetIsAbout(t *testing.T) {
 		{"queue/kafka", "compacted", 1, broken, "<strong>One came late.</strong>"},
 		{"queue/zeromq", "hangs", 1, hanging, "<strong>push/0 cannot exit.</strong>"},
 		{"queue/zeromq", "hangs", 1, hanging, "should have held: Claim of exits."},
-		{"queue/zeromq", "blocks", 1, []api.Check{check("read", "held", "all were read")}, "<strong>All were read. Times waited: 12.</strong>"},
+		{"queue/zeromq", "blocks", 1, []api.Check{check("read", "held", "all were read")}, "<strong>All were read. Times waited: 12.3.</strong>"},
 	} {
 		b := newBrowser(t)
 		run := api.Run{Lab: c.lab, Seed: 1}
