@@ -210,7 +210,7 @@ func (w *calls) repliesRow(c *callee) lab.Row {
 		row.More, list = 2*(len(list)-most), list[len(list)-most:]
 	}
 	for _, r := range list {
-		key := lab.Cell{Text: lab.Say("call %d of client %d", "客户端 %[2]d 的调用 %[1]d", r.Call.Number, r.Call.Client&0xffff)}
+		key := lab.Cell{Text: lab.Say("call %d, client %d", "客户端 %[2]d 的调用 %[1]d", r.Call.Number, r.Call.Client&0xffff)}
 		value := lab.Cell{Text: lab.Say("reply, %d B", "应答，%d B", r.Bytes), Color: lab.Green, Value: r.Expires - now, Max: expiry}
 		if r.Running {
 			value = lab.Cell{Text: lab.Text{En: "running", Zh: "执行中"}, Color: lab.Orange}
