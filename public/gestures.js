@@ -20,7 +20,8 @@ addEventListener("pointermove", ({ target, clientX }) => {
     const { left, width } = mark.getBoundingClientRect();
     return Math.abs(left + width / 2 - clientX) <= reach;
   });
-  target.title = near.slice(0, 5).map((mark) => mark.title).join("\n");
+  const titles = new Set(near.map((mark) => mark.title.replace(/[.。]$/, ""))); // a crash is an action and a moment
+  target.title = [...titles].slice(0, 5).join("\n");
 });
 
 // A long list is one stop for the Tab key (oneStop in ui/tree.go): these keys go through it.
