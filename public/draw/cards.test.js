@@ -217,6 +217,7 @@ test("a row in words", () => {
   assert.equal(describeRow({ label, form: "tail", cells: [cell("a"), cell("b")], more: 3 }), "threads: +3, a, b");
   assert.equal(describeRow({ label, form: "tail", cells: [cell("", 2), cell(""), cell("", 2)] }), "threads: 2 × waiting");
   assert.equal(describeRow({ label, form: "table", cells: [cell("17", 1), cell("add")] }), "threads: 17 = add (now)");
+  assert.equal(describeRow({ label, form: "table", cells: ["0", "4, 2", "1", "5, 5"].map((text) => cell(text)) }), "threads: 0 = 4, 2; 1 = 5, 5");
   assert.equal(describeRow({ label, form: "gauge", cells: [["", "", "", 0, 3, 4]] }), "threads: 3 / 4");
   for (const form of ["strip", "tail", "table", "stations", "gauge"]) assert.equal(describeRow({ label, form, cells: [] }), "threads: none");
   assert.equal(describeRow({ label, form: "strip", cells: [cell(""), cell("")] }), "threads: 2");

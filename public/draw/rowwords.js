@@ -35,5 +35,6 @@ export function describeRow(row, signs = []) {
   for (const [look, count] of marks) parts.push(count > 1 ? `${count} × ${look}` : look);
   if (parts.length === 0 && row.cells.length > 0) parts.push(String(row.cells.length)); // squares that are all alike
   if (row.more) parts[row.form === "tail" ? "unshift" : "push"](`+${row.more}`);
-  return label ? `${label}: ${parts.join(", ") || say(none)}` : parts.join(", ");
+  const all = parts.join(parts.some((part) => part.includes(", ")) && row.form === "table" ? "; " : ", "); // its values may be lists
+  return label ? `${label}: ${all || say(none)}` : all;
 }
