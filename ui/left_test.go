@@ -142,3 +142,14 @@ func TestLessMotion(t *testing.T) {
 		}
 	}
 }
+
+// gossip/faults comes with twenty actions, and the stage lies behind them.
+func TestLongScriptIsOneStop(t *testing.T) {
+	b := newBrowser(t)
+	for i := range int64(20) {
+		b.act(1000*(i+1), "heal")
+		if want := i >= 4; strings.Contains(markup([]*Node{viewScript(&b.m)}), "one-stop") != want {
+			t.Errorf("a script of %d actions: one stop for the Tab key should be %v", i+1, want)
+		}
+	}
+}

@@ -184,6 +184,10 @@ func viewScript(m *Model) *Node {
 			when(!strings.Contains(a.Do, givesCode), // code is changed in the editor
 				tool("plain.without", without, TakeBack{i}, icon("close")))))
 	}
+	const mostStops = 4 // actions that the Tab key visits one by one
+	if len(m.Status.Script) > mostStops {
+		list = oneStop(list)
+	}
 	section.add(list)
 	return section
 }
