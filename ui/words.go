@@ -40,7 +40,7 @@ var (
 	// The head.
 	wFoldLeft   = api.Text{En: "Labs and parameters", Zh: "实验与参数"}
 	wOtherLang  = api.Text{En: "中文", Zh: "English"}
-	wTheme      = api.Text{En: "Theme", Zh: "主题"}
+	wTheme      = api.Text{En: "Theme", Zh: "配色"}
 	wThemeAuto  = api.Text{En: "Auto", Zh: "自动"}
 	wThemeLight = api.Text{En: "Light", Zh: "浅色"}
 	wThemeDark  = api.Text{En: "Dark", Zh: "深色"}
