@@ -3,7 +3,7 @@
 
 import { say } from "./draw/theme.js";
 import { button, make } from "./element.js";
-import { headline, remedy } from "./moments.js";
+import { failure, headline, presetOf, remedy } from "./moments.js";
 import { words } from "./why.js";
 
 const visit = { en: "Go to the moment that tells of it", zh: "回到说起它的那一刻" };
@@ -34,7 +34,8 @@ export class Caption {
   /** @param {Run} run */
   tell({ urgent, status, moments, opened, lab }) {
     const notices = opened?.notices?.map(say).join(" ");
-    const happens = urgent ? [urgent, ""] : headline(status, moments, opened?.start_speed);
+    const about = presetOf(opened, lab)?.about;
+    const happens = urgent ? [urgent, ""] : headline(status, moments, opened?.start_speed, about);
     const [first, verdict] = happens ?? ["", ""];
     // What could not be read stays: whoever wrote the page has to see it, and the first moment comes at once.
     const more = verdict || notices || (happens ? "" : say(lab?.claim));
@@ -42,12 +43,13 @@ export class Caption {
     const text = [first, more, better?.name].join(" ");
     if (text === this.told) return; // a screen reader would say it again
     this.told = text;
-    this.host.replaceChildren(make("strong", "", ...(status.finished ? this.linked(first, moments) : [first])), " ", ...(urgent ? [] : this.why(status)), ...(better ? [`${better.before} `, this.locked ? better.name : way(better), better.after] : [more]));
+    this.host.replaceChildren(make("strong", "", ...(status.finished ? this.linked(first, moments) : [first])), " ", ...(urgent ? [] : this.why(status, about)), ...(better ? [`${better.before} `, this.locked ? better.name : way(better), better.after] : [more]));
   }
 
-  /** The question that a verdict leaves. @param {import("./moments.js").Status} status */
-  why({ finished, checks }) {
-    const failed = checks?.findIndex((check) => check.state === "failed") ?? -1;
+  /** The question that a verdict leaves. @param {import("./moments.js").Status} status @param {string} [about] */
+  why({ finished, checks }, about) {
+    const told = failure(checks, about);
+    const failed = checks?.findIndex((check) => check === told) ?? -1;
     if (!finished || failed < 0) return [];
     return [button("number why", () => this.ask(failed), say(words.why)), " "];
   }

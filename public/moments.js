@@ -1,14 +1,15 @@
 // What stands above the stage of an embedded run: its moments as they happen, and
 // what it has shown when it is over. All of it comes with the engine's frames. The
-// full page says the same (ui/moments.go); tests/e2e/embed_test.go compares the two.
+// full page says the same (ui/moments.go), and adds a preset's measures;
+// tests/e2e/embed_test.go compares the two.
 
 import { fill, say } from "./draw/theme.js";
 import { setting } from "./setting.js";
 
 /** @typedef {import("./draw/frames.js").Text} Text */
 /** @typedef {{at: number, text: Text}} Moment */
-/** @typedef {{state: string, claim: Text, detail: Text}} Check */
-/** @typedef {{run: object, remedy?: string}} Preset */
+/** @typedef {{name?: string, state: string, claim: Text, detail: Text}} Check */
+/** @typedef {{run: object, remedy?: string, about?: string}} Preset */
 /** @typedef {{now: number, speed: number, finished: boolean, cut_off?: boolean, checks?: Check[] | null}} Status what is needed of the engine's frame */
 
 // Real time in microseconds: how long a moment's words stand, and how long before it a run begins.
@@ -34,19 +35,29 @@ export const opening = (moments, speed) => (moments.length > 0 ? Math.max(0, Mat
 /**
  * What is to be said now, and what explains it; null if nothing has just happened.
  * @param {Status} status @param {Moment[]} moments @param {number} usual the lab's own speed
+ * @param {string} [about] the check that the run's preset is about
  * @returns {[headline: string, more: string] | null}
  */
-export function headline(status, moments, usual) {
-  if (status.finished) return verdict(status);
+export function headline(status, moments, usual, about) {
+  if (status.finished) return verdict(status, about);
   const last = moments.filter((moment) => moment.at <= status.now).pop();
   const virtual = momentMicros * (status.speed || usual); // 0: as fast as it goes
   return last && status.now - last.at <= virtual ? [say(last.text), ""] : null;
 }
 
-/** @param {Status} status @returns {[string, string]} */
-function verdict({ now, cut_off: cutOff, checks }) {
-  const failed = checks?.find((check) => check.state === "failed");
-  const check = failed ?? checks?.[0];
+/** The preset that is played as it is, if one is. @param {{run: object} | null} opened @param {{presets?: Preset[] | null} | undefined} lab */
+export const presetOf = (opened, lab) => lab?.presets?.find((preset) => JSON.stringify(preset.run) === JSON.stringify(opened?.run));
+
+/** The failed check that the verdict tells of: the one that the run is about, or else the first. @param {Status["checks"]} checks @param {string} [about] */
+export function failure(checks, about) {
+  const failed = checks?.filter((check) => check.state === "failed");
+  return failed?.find((check) => about && check.name === about) ?? failed?.[0];
+}
+
+/** @param {Status} status @param {string} [about] @returns {[string, string]} */
+function verdict({ now, cut_off: cutOff, checks }, about) {
+  const failed = failure(checks, about);
+  const check = failed ?? checks?.find((check) => about && check.name === about) ?? checks?.[0];
   const found = say(check?.detail) || say(check?.claim).slice(0, -1);
   const over = fill(cutOff ? words.cutOff : words.finished, seconds(now));
   if (!found || (cutOff && !failed)) return [over, ""];
@@ -61,10 +72,9 @@ function verdict({ now, cut_off: cutOff, checks }) {
  * @returns {{before: string, name: string, link: string, after: string} | null}
  */
 export function remedy(status, opened, lab) {
-  const failed = status.checks?.find((check) => check.state === "failed");
+  const { remedy: found, about } = presetOf(opened, lab) ?? {};
+  const failed = failure(status.checks, about);
   if (!status.finished || !opened || !failed) return null;
-  const run = JSON.stringify(opened.run);
-  const found = lab?.presets?.find((preset) => preset.remedy && JSON.stringify(preset.run) === run)?.remedy;
   if (!lab || !found) return null;
   const [name, value] = found.split("=");
   const [path, query] = opened.link.split("?");

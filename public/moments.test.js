@@ -31,6 +31,13 @@ test("the verdict is what the first check that failed has found", () => {
   assert.deepEqual(end({ checks: [held], cut_off: true }), ["Stopped at 1.50 s: the run's time was up before all was done.", ""]);
 });
 
+test("a preset's verdict is of the check that it is about, unless another has failed", () => {
+  const check = (/** @type {string} */ name, /** @type {string} */ state) => ({ name, state, claim: text("Claim."), detail: text(name) });
+  const end = (/** @type {string} */ first, /** @type {string} */ second) =>
+    headline({ now: 1, speed: 1, finished: true, checks: [check("first", first), check("second", second)] }, moments, 1, "second")?.[0];
+  assert.deepEqual([end("held", "held"), end("failed", "failed"), end("failed", "held")], ["Second.", "Second.", "First."]);
+});
+
 test("a preset's broken claim leads to the setting that keeps it", () => {
   const status = { now: 1, speed: 1, finished: true, checks: [{ state: "failed", claim: text("Kept."), detail: text("lost") }] };
   const run = { lab: "queue/kafka", params: [{ name: "acks", value: "1" }], seed: 1 };

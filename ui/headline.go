@@ -8,46 +8,6 @@ import (
 	"grapevine/wasm/api"
 )
 
-// Subjects says what a preset is about, where that is not its lab's first check. A key
-// is a lab and one of its presets; its value names a check, or measures, or a check and
-// then measures. A measure's name begins with "=".
-var Subjects = map[string]string{
-	"gossip/exchange push":        "all-equal =traffic",
-	"gossip/exchange pull":        "all-equal =traffic",
-	"gossip/exchange push-pull":   "all-equal =traffic",
-	"gossip/exchange digest":      "all-equal =traffic",
-	"gossip/exchange conflicts":   "all-equal =settled",
-	"gossip/anti-entropy full":    "all-equal =bytes",
-	"gossip/anti-entropy merkle":  "all-equal =bytes",
-	"gossip/membership thousand":  "=suspected",
-	"rpc/call slow-function":      "returns =t_call",
-	"rpc/call far-server":         "returns =t_call",
-	"rpc/call stream":             "returns =messages",
-	"rpc/registry failover":       "=elsewhere =failed",
-	"rpc/registry slow-turns":     "=t_call",
-	"rpc/registry slow-least":     "=t_call",
-	"rpc/registry hash":           "users-stay",
-	"rpc/codec protobuf":          "=protobuf",
-	"rpc/codec thrift":            "=thrift",
-	"rpc/codec hessian":           "=hessian",
-	"rpc/codec json":              "=json",
-	"rpc/codec large":             "=hessian =json",
-	"rpc/transport doubled":       "never-twice",
-	"rpc/thrift json":             "=json_call =json_answer",
-	"rpc/thrift http":             "=binary_call =binary_answer",
-	"rpc/dubbo failfast":          "=unjust",
-	"rpc/dubbo failsafe":          "=ignored",
-	"rpc/dubbo failback":          "=calls =elsewhere",
-	"rpc/dubbo least":             "=t_call",
-	"queue/kafka compacted":       "kept",
-	"queue/kafka singly":          "=packets =bytes",
-	"queue/kafka batches":         "=packets =bytes",
-	"queue/idempotence committed": "only-committed",
-	"queue/rabbitmq restart":      "kept =again",
-	"queue/zeromq blocks":         "read =blocked",
-	"queue/zeromq hangs":          "exits",
-}
-
 // preset is the one that is being played as it is, nil for any other run.
 func (m *Model) preset() *api.Preset {
 	if lab := m.lab(); lab != nil {
@@ -60,22 +20,23 @@ func (m *Model) preset() *api.Preset {
 	return nil
 }
 
-// subject is what the run is about, in the words of Subjects.
-func (m *Model) subject() []string {
+// subject is the check and the measures that the run is about; a run that is no preset has none.
+func (m *Model) subject() (check string, measures []string) {
 	if p := m.preset(); p != nil {
-		return strings.Fields(Subjects[p.Run.Lab+" "+p.ID])
+		return p.About, p.Measures
 	}
-	return nil
+	return "", nil
 }
 
 // failure is the place of the failed check that the verdict tells of, -1 if none has
 // failed: the one that the run is about, or else the first.
 func (m *Model) failure() int {
+	about, _ := m.subject()
 	first := -1
 	for i, c := range m.Status.Checks {
 		switch {
 		case c.State != "failed":
-		case slices.Contains(m.subject(), c.Name):
+		case about != "" && c.Name == about:
 			return i
 		case first < 0:
 			first = i
@@ -94,15 +55,14 @@ func (m *Model) verdict() (found string, broken *api.Text) {
 	if len(checks) == 0 || !m.Status.Finished {
 		return "", nil
 	}
+	about, measures := m.subject()
+	if i := slices.IndexFunc(checks, func(c api.Check) bool { return c.Name == about }); about != "" && i >= 0 {
+		found = m.finding(&checks[i])
+	}
 	var figures []string
-	for _, name := range m.subject() {
-		for i := range checks {
-			if checks[i].Name == name {
-				found = m.finding(&checks[i])
-			}
-		}
+	for _, name := range measures {
 		for _, metric := range m.Status.Metrics {
-			if "="+metric.Name == name {
+			if metric.Name == name {
 				if metric.Unit == "" {
 					metric.Value = math.Round(10*metric.Value) / 10 // the panel has the further digits
 				}

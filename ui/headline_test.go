@@ -19,6 +19,10 @@ func TestHeadlineIsWhatThePresetIsAbout(t *testing.T) {
 		{Name: "bytes", Label: api.Text{En: "bytes sent"}, Value: 500, Unit: "bytes"},
 		{Name: "blocked", Label: api.Text{En: "times waited"}, Value: 12.349},
 	}
+	presets := map[string]api.Preset{
+		"compacted": {About: "kept"}, "batches": {Measures: []string{"packets", "bytes"}},
+		"hangs": {About: "exits"}, "blocks": {About: "read", Measures: []string{"blocked"}},
+	}
 	for _, c := range []struct {
 		lab, preset string
 		seed        uint64
@@ -35,7 +39,9 @@ func TestHeadlineIsWhatThePresetIsAbout(t *testing.T) {
 	} {
 		b := newBrowser(t)
 		run := api.Run{Lab: c.lab, Seed: 1}
-		b.m.Labs = []api.Lab{{ID: c.lab, Presets: []api.Preset{{ID: c.preset, Run: run}}}}
+		preset := presets[c.preset]
+		preset.Run = run
+		b.m.Labs = []api.Lab{{ID: c.lab, Presets: []api.Preset{preset}}}
 		b.m.Opened.Lab, run.Seed = c.lab, c.seed
 		b.m.Status = api.Status{Now: 9_000_000, Finished: true, Link: run.Link(), Checks: c.checks, Metrics: metrics}
 		if got := markup([]*Node{viewVerdict(&b.m)}); !strings.Contains(got, c.want) {

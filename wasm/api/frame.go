@@ -59,6 +59,9 @@ type Preset struct {
 	// Remedy is a setting, such as "acks=all", with which no check fails that
 	// fails without it.
 	Remedy string `cbor:"remedy,omitempty"`
+	// About names the check, and Measures the metrics, that the verdict tells of.
+	About    string   `cbor:"about,omitempty"`
+	Measures []string `cbor:"measures,omitempty"`
 }
 
 // Button is an action that a visitor can click.

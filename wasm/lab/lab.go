@@ -126,6 +126,10 @@ type Preset struct {
 	// Remedy is a setting with which they hold, such as "acks=all": the page
 	// offers it once they have failed.
 	Remedy string
+	// About names the check, and Measures the metrics, that the verdict tells of.
+	// Without them it is the lab's first check. One that fails goes before all.
+	About    string
+	Measures []string
 }
 
 // Setting is one parameter's name and its value as text.

@@ -60,8 +60,31 @@ func TestNewsComeAfterTheRestart(t *testing.T) {
 	}
 }
 
-// The page's headline is what the first check that failed has found, or else the first of all.
-// It tells what the preset is about, and is understood without its claim.
+// What a preset is about is there to be told.
+func TestPresetsNameWhatThereIs(t *testing.T) {
+	for _, l := range All {
+		for _, preset := range l.Presets {
+			if preset.About == "" && preset.Measures == nil {
+				continue
+			}
+			p, _, err := lab.Open(lab.Run{Lab: l, Seed: 1, Settings: preset.Settings})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if preset.About != "" && !slices.ContainsFunc(p.World.Checks, func(c lab.Check) bool { return c.Name == preset.About }) {
+				t.Errorf("%s, %s: there is no check %q", l.ID, preset.ID, preset.About)
+			}
+			for _, name := range preset.Measures {
+				if !slices.ContainsFunc(p.World.Metrics(), func(m lab.Metric) bool { return m.Name == name }) {
+					t.Errorf("%s, %s: there is no metric %q", l.ID, preset.ID, name)
+				}
+			}
+		}
+	}
+}
+
+// Where a preset names nothing, the headline is what the first check that failed has found, or else
+// the first of all. It is understood without its claim.
 func TestHeadlines(t *testing.T) {
 	for _, c := range []struct{ lab, preset, want string }{
 		{"queue/kafka-disk", "power", "acknowledged records that are lost: 207 of the log, 17 of the table"},

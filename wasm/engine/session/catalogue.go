@@ -74,7 +74,7 @@ func describe(l *lab.Lab) api.Lab {
 		}
 		r := api.Run{Lab: l.ID, Version: l.Version, Params: settings(values.Settings(false)), Seed: max(p.Seed, 1),
 			Script: actions(p.Script), Scripted: p.Script != nil}
-		d.Presets = append(d.Presets, api.Preset{ID: p.ID, Label: text(p.Label), Run: r, Remedy: p.Remedy})
+		d.Presets = append(d.Presets, api.Preset{ID: p.ID, Label: text(p.Label), Run: r, Remedy: p.Remedy, About: p.About, Measures: p.Measures})
 	}
 	return d
 }

@@ -39,11 +39,11 @@ var AntiEntropy = lab.Lab{
 	}, linkParams(250*sim.Millisecond, 250*sim.Millisecond, 0)...),
 	Moments: []lab.Moment{{Note: noteWrite}, {Note: noteSettled}, {Note: noteCurrent}},
 	Presets: []lab.Preset{
-		{ID: "full", Label: lab.Text{En: "Send everything", Zh: "发送全部数据"}, Settings: []lab.Setting{{Name: "compare", Value: "full"}}},
+		{ID: "full", Label: lab.Text{En: "Send everything", Zh: "发送全部数据"}, About: "all-equal", Measures: []string{"bytes"}, Settings: []lab.Setting{{Name: "compare", Value: "full"}}},
 		{ID: "repair", Label: lab.Text{En: "Regular repair, a checksum first", Zh: "定期修复，先比校验和"},
 			Settings: lab.Settings("compare", "checksum", "updates", "4", "join", "0s", "period", "3s"),
 			Script:   []lab.Action{{At: 2 * sim.Second, Do: "cut gossiper/3"}, {At: 14 * sim.Second, Do: "heal"}}},
-		{ID: "merkle", Label: lab.Text{En: "A tree of hashes, 2000 keys", Zh: "哈希树，2000 个键"},
+		{ID: "merkle", Label: lab.Text{En: "A tree of hashes, 2000 keys", Zh: "哈希树，2000 个键"}, About: "all-equal", Measures: []string{"bytes"},
 			Settings: []lab.Setting{{Name: "compare", Value: "merkle"}, {Name: "keys", Value: "2000"}}},
 		{ID: "theory-pull", Label: lab.Text{En: "One update, pull: against theory", Zh: "一条更新，拉：对照理论"}, Settings: oneUpdate("pull")},
 		{ID: "theory-push", Label: lab.Text{En: "One update, push: against theory", Zh: "一条更新，推：对照理论"}, Settings: oneUpdate("push")},

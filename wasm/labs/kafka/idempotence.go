@@ -37,7 +37,7 @@ var Idempotence = lab.Lab{
 			Settings: lab.Settings("idempotent", "false")},
 		{ID: "dirty", Label: lab.Text{En: "Transactions, and a consumer that reads everything", Zh: "有事务，消费者却什么都读"}, Fails: "only-committed", Remedy: "isolation=committed",
 			Settings: lab.Settings("txn", "4", "aborts", "40%", "isolation", "uncommitted", "partitions", "2"), Script: []lab.Action{}},
-		{ID: "committed", Label: lab.Text{En: "Transactions, read committed", Zh: "有事务，只读已提交"},
+		{ID: "committed", Label: lab.Text{En: "Transactions, read committed", Zh: "有事务，只读已提交"}, About: "only-committed",
 			Settings: lab.Settings("txn", "4", "aborts", "40%", "partitions", "2"), Script: []lab.Action{}},
 	},
 	States: loneStates, Signs: producerSigns, Kinds: clusterKinds, Layout: "columns", SpeedPermille: 250,

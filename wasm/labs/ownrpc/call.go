@@ -29,9 +29,9 @@ var Call = lab.Lab{
 		lab.LinkParams(20*sim.Millisecond, 0, 0)...),
 	Moments: callMoments,
 	Presets: []lab.Preset{
-		{ID: "slow-function", Label: lab.Text{En: "The function is slow", Zh: "函数很慢"}, Settings: []lab.Setting{{Name: "execute", Value: "300ms"}}},
-		{ID: "far-server", Label: lab.Text{En: "The server is far away", Zh: "服务器很远"}, Settings: []lab.Setting{{Name: "delay", Value: "150ms"}}},
-		{ID: "stream", Label: lab.Text{En: "Over a stream", Zh: "通过流传送"}, Settings: []lab.Setting{{Name: "transport", Value: "stream"}}},
+		{ID: "slow-function", Label: lab.Text{En: "The function is slow", Zh: "函数很慢"}, About: "returns", Measures: []string{"t_call"}, Settings: []lab.Setting{{Name: "execute", Value: "300ms"}}},
+		{ID: "far-server", Label: lab.Text{En: "The server is far away", Zh: "服务器很远"}, About: "returns", Measures: []string{"t_call"}, Settings: []lab.Setting{{Name: "delay", Value: "150ms"}}},
+		{ID: "stream", Label: lab.Text{En: "Over a stream", Zh: "通过流传送"}, About: "returns", Measures: []string{"messages"}, Settings: []lab.Setting{{Name: "transport", Value: "stream"}}},
 		{ID: "server-crash", Label: lab.Text{En: "The server dies, the caller waits", Zh: "服务器崩溃，调用者一直等"}, Fails: "returns",
 			Settings: []lab.Setting{{Name: "wait", Value: "forever"}}, Script: []lab.Action{{At: 250 * sim.Millisecond, Do: "crash server/0"}}},
 	},

@@ -35,7 +35,7 @@ var Transport = lab.Lab{
 			Settings: []lab.Setting{{Name: "transport", Value: "stream"}, {Name: "loss", Value: "5%"}}},
 		{ID: "datagrams", Label: lab.Text{En: "Datagrams: each call for itself", Zh: "数据报：各走各的"},
 			Settings: []lab.Setting{{Name: "transport", Value: "datagram"}, {Name: "loss", Value: "5%"}}},
-		{ID: "doubled", Label: lab.Text{En: "Datagrams that arrive twice", Zh: "数据报重复到达"},
+		{ID: "doubled", Label: lab.Text{En: "Datagrams that arrive twice", Zh: "数据报重复到达"}, About: "never-twice",
 			Settings: []lab.Setting{{Name: "transport", Value: "datagram"}, {Name: "duplicate", Value: "30%"}}},
 	},
 	States: callStates, Signs: callSigns[:2], Kinds: callKinds, Layout: "columns", SpeedPermille: 50,

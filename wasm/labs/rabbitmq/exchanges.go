@@ -89,7 +89,7 @@ var Exchanges = lab.Lab{
 			Settings: lab.Settings("exchange", "default", "transactions", "first", "producers", "2", "every", "0s", "work", "50ms"), Script: []lab.Action{}},
 		{ID: "elsewhere", Label: lab.Text{En: "Another virtual host, another queue", Zh: "换个虚拟主机，同名的是另一个队列"}, Fails: "served", Remedy: "vhosts=1",
 			Settings: lab.Settings("exchange", "default", "vhosts", "2", "messages", "8"), Script: []lab.Action{}},
-		{ID: "restart", Label: lab.Text{En: "The broker restarts", Zh: "代理重启"}, Settings: lab.Settings("work", "1500ms"), Script: restarts},
+		{ID: "restart", Label: lab.Text{En: "The broker restarts", Zh: "代理重启"}, About: "kept", Measures: []string{"again"}, Settings: lab.Settings("work", "1500ms"), Script: restarts},
 		{ID: "forgotten", Label: lab.Text{En: "It restarts and has forgotten them", Zh: "代理重启后忘了消息"}, Fails: "kept", Remedy: "persistent=true",
 			Settings: lab.Settings("work", "1500ms", "persistent", "false"), Script: restarts},
 	},

@@ -70,7 +70,7 @@ var Membership = lab.Lab{
 		{ID: "name", Label: lab.Text{En: "An old name from a new address", Zh: "旧名称，新地址"},
 			Script: []lab.Action{{At: 500 * sim.Millisecond, Do: "crash member/7"}, {At: 16 * sim.Second, Do: "send newcomer/0 join member/7"}},
 			Fails:  "one-list", Remedy: "reclaim=2s"},
-		{ID: "thousand", Label: lab.Text{En: "A thousand members, found as soon", Zh: "一千个成员，发现得一样快"},
+		{ID: "thousand", Label: lab.Text{En: "A thousand members, found as soon", Zh: "一千个成员，发现得一样快"}, Measures: []string{"suspected"},
 			Settings: lab.Settings("n", "1000"), Script: []lab.Action{{At: 500 * sim.Millisecond, Do: "crash member/500"}}},
 	},
 	States: []lab.State{

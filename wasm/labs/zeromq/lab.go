@@ -76,7 +76,7 @@ var presets = []lab.Preset{
 		Settings: lab.Settings("pattern", "pub-sub", "subscribe", "nothing")},
 	{ID: "drops", Label: lab.Text{En: "PUB drops at the mark", Zh: "PUB 满了就丢"}, Fails: "read", Remedy: "hwm=1000",
 		Settings: lab.Settings("pattern", "pub-sub", "hwm", "3", "every", "5ms", "messages", "60", "work", "60ms", "size", "20000")},
-	{ID: "blocks", Label: lab.Text{En: "PUSH waits at the mark", Zh: "PUSH 满了就等"},
+	{ID: "blocks", Label: lab.Text{En: "PUSH waits at the mark", Zh: "PUSH 满了就等"}, About: "read", Measures: []string{"blocked"},
 		Settings: lab.Settings("hwm", "3", "every", "5ms", "messages", "60", "work", "60ms", "size", "20000")},
 	{ID: "stuck", Label: lab.Text{En: "After a lost reply, a REQ is stuck", Zh: "丢了一个应答，REQ 就卡住了"}, Fails: "asks", Remedy: "relaxed=true",
 		Settings: lab.Settings("pattern", "req-rep", "receivers", "1", "messages", "6", "correlate", "true"),
@@ -87,7 +87,7 @@ var presets = []lab.Preset{
 		Settings: lab.Settings("pattern", "router-dealer", "strays", "4")},
 	{ID: "absent", Label: lab.Text{En: "PUSH queues for a peer that was never there", Zh: "PUSH 为从未上线的对端排队"}, Fails: "read exits", Remedy: "immediate=true",
 		Settings: lab.Settings("absent", "1")},
-	{ID: "hangs", Label: lab.Text{En: "Close, and wait for ever", Zh: "关闭之后，永远等下去"}, Fails: "read exits",
+	{ID: "hangs", Label: lab.Text{En: "Close, and wait for ever", Zh: "关闭之后，永远等下去"}, About: "exits", Fails: "read exits",
 		Settings: lab.Settings("messages", "3"), Script: []lab.Action{{At: sim.Millisecond, Do: "crash pull"}}},
 	{ID: "proxy", Label: lab.Text{En: "A proxy in the middle", Zh: "中间放一个转发程序"}, Settings: lab.Settings("pattern", "proxy", "senders", "2")},
 }
