@@ -9,7 +9,7 @@ import (
 
 // Thrift is the lab rpc/thrift.
 var Thrift = lab.Lab{
-	ID: "rpc/thrift", Version: 1,
+	ID: "rpc/thrift", Version: 2,
 	Title: lab.Text{En: "Thrift: one interface, several protocols", Zh: "Thrift：一个接口，多种协议"},
 	Claim: lab.Text{
 		En: "The same call, written in binary, compact or JSON, over one transport or another. Nothing on the wire says which, so both ends have to agree; and what a client is told depends on more than the interface.",

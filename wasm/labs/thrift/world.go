@@ -86,8 +86,7 @@ func newWorld(p plan, seed uint64) *world {
 	return w
 }
 
-// over says that all calls are made and ended, and no server works any more. It does not
-// wait for servers with higher numbers than one that is down: the runs' digests depend on that.
+// over says that all calls are made and ended, and no server works any more.
 func (w *world) over() bool {
 	if w.book.Ended < len(w.book.All) {
 		return false
@@ -97,18 +96,23 @@ func (w *world) over() bool {
 			return false
 		}
 	}
-	handled := 0
+	asked, handled := 0, 0
 	for i := range w.plan.servers {
 		k := w.servers.Member(i)
 		if k == nil || !w.net.Up(w.server(i)) {
-			return true // what it was asked for is lost
+			continue // what it was asked for is lost
 		}
 		if k.working() > 0 {
 			return false
 		}
 		handled += k.calls
+		for client, made := range w.made {
+			if w.plan.serverOf(client) == i {
+				asked += made
+			}
+		}
 	}
-	return !w.plan.rate || handled >= len(w.book.All) // oneway calls may still be on their way
+	return !w.plan.rate || handled >= asked // oneway calls may still be on their way
 }
 
 func (w *world) server(member int) sim.NodeID { return sim.NodeID(w.plan.clients + member) }
