@@ -113,6 +113,8 @@ func (w *world) checkEnds() lab.Check {
 			switch {
 			case rounds > maxRounds:
 				return lab.Say("#%d was delivered over %d times, and still goes round", "#%d 已经投递了 %d 次以上，还在打转", number, maxRounds)
+			case rounds > 0 && w.fate(number) == inQueue && !w.plan.noAck: // without acks it left its queue when it was delivered
+				return lab.Say("#%d was delivered %d times, and has not been put aside", "#%d 投递了 %d 次，还没有被放到一边", number, rounds)
 			case rounds > 0:
 				return lab.Say("#%d was delivered %d times, and then put aside", "#%d 投递了 %d 次，然后被放到一边", number, rounds)
 			}

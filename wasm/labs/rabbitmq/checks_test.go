@@ -41,3 +41,13 @@ func TestAnEarlyMessageGoesRound(t *testing.T) {
 		t.Errorf("%v: %s, expected to fail: %s", c.State, c.Detail.En, want)
 	}
 }
+
+// TestPutAsideOnlyWhenItIs: a message that was refused and is back in its queue has not been put aside.
+func TestPutAsideOnlyWhenItIs(t *testing.T) {
+	for refusal, want := range map[string]string{"requeue": "and has not been put aside", "reject": "and then put aside"} {
+		c := checked(t, "ends", 2*sim.Second, nil, "exchange", "default", "bad", "1", "refusal", refusal, "messages", "1", "work", "200ms")
+		if said := c.Check.Detail().En; !strings.HasSuffix(said, want) {
+			t.Errorf("%s: %s, expected: %s", refusal, said, want)
+		}
+	}
+}
