@@ -234,3 +234,26 @@ func TestLabsAreComplete(t *testing.T) {
 		}
 	}
 }
+
+// A wrong order is refused in words of its own in Chinese too, not in those that fit every action.
+func TestWrongOrdersAreExplained(t *testing.T) {
+	long := strings.Repeat("x", 300)
+	eachLab(t, func(t *testing.T, l *lab.Lab) {
+		p, _, err := lab.Open(lab.Run{Lab: l, Seed: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i := range p.World.Net.Roles() {
+			role, nodes := p.World.Net.Role(sim.RoleID(i))
+			if nodes.Count == 0 {
+				continue
+			}
+			for _, order := range []string{"dance", "write k0", "write k1 " + long, "write " + long} {
+				err := p.Act("send " + role + "/0 " + order)
+				if err != nil && !strings.HasSuffix(err.Error(), "these nodes take no orders") && strings.HasPrefix(lab.Explain(err).Zh, "看不懂") {
+					t.Errorf("%s: %.80q has no Chinese of its own", role, err)
+				}
+			}
+		}
+	})
+}

@@ -1,7 +1,6 @@
 package city
 
 import (
-	"errors"
 	"slices"
 
 	"grapevine/wasm/lab"
@@ -73,7 +72,7 @@ func (r role) Accepts(args []string) error {
 	case r.number == roleShop:
 		return lab.Say("shops take the orders %q and %q", "商店只接受命令 %q 和 %q", orderLeave, orderJoin)
 	}
-	return errors.New("only customers and shops take orders")
+	return lab.Say("only customers and shops take orders", "只有顾客和商店接受命令")
 }
 
 // Crash writes down what was in hand there.

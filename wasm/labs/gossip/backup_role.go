@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"grapevine/protocols/gossip"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -260,12 +261,10 @@ func (b *backed) Accepts(args []string) error {
 	case len(args) == 1 && args[0] == "delete", len(args) == 1 && args[0] == "write":
 		return nil
 	case len(args) == 2 && args[0] == "write":
-		if len(args[1]) > gossip.MaxValueBytes {
-			return fmt.Errorf("a value of %d bytes, expected at most %d", len(args[1]), gossip.MaxValueBytes)
-		}
-		return nil
+		return acceptValue(args[1])
 	}
-	return fmt.Errorf("%q: expected \"write\", with a value if you like, or \"delete\"", strings.Join(args, " "))
+	return lab.Say("%q: expected \"write\", with a value if you like, or \"delete\"",
+		"没有“%s”这个命令，节点只接受“write”（后面可以跟一个值）和“delete”", strings.Join(args, " "))
 }
 
 // Order does what a script or a visitor says.

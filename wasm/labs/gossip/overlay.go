@@ -1,11 +1,11 @@
 package gossip
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
 	"grapevine/protocols/gossip"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -101,7 +101,7 @@ func (r sourceRole) Wake(ctx *sim.Ctx, t sim.Timer) {
 // Accepts takes "message".
 func (r sourceRole) Accepts(args []string) error {
 	if len(args) != 1 || args[0] != "message" {
-		return errors.New("expected \"message\": the source can send one more")
+		return lab.Say("expected \"message\": the source can send one more", "源头只接受命令“message”（再发一条消息）")
 	}
 	return nil
 }

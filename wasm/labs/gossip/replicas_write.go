@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"grapevine/protocols/gossip"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -45,15 +46,24 @@ func (r *replicas) write(ctx *sim.Ctx, key int, value string) {
 // Accepts takes "write", "write KEY" and "write KEY VALUE".
 func (r *replicas) Accepts(args []string) error {
 	if len(args) < 1 || len(args) > 3 || args[0] != "write" {
-		return fmt.Errorf("%q: expected \"write\", a key from k1 to k%d if you like, and a value", strings.Join(args, " "), r.config.keys)
+		return lab.Say("%q: expected \"write\", a key from k1 to k%d if you like, and a value",
+			"没有“%s”这个命令，节点只接受“write”，后面可以跟键（k1 到 k%d）和值", strings.Join(args, " "), r.config.keys)
 	}
 	if len(args) > 1 {
 		if k := keyNumber(args[1]); k < 0 || k >= r.config.keys {
-			return fmt.Errorf("%q: expected a key from k1 to k%d", args[1], r.config.keys)
+			return lab.Say("%q: expected a key from k1 to k%d", "没有“%s”这个键，键是 k1 到 k%d", args[1], r.config.keys)
 		}
 	}
-	if len(args) > 2 && len(args[2]) > gossip.MaxValueBytes {
-		return fmt.Errorf("a value of %d bytes, expected at most %d", len(args[2]), gossip.MaxValueBytes)
+	if len(args) > 2 {
+		return acceptValue(args[2])
+	}
+	return nil
+}
+
+// acceptValue refuses a value that is too long for a store.
+func acceptValue(value string) error {
+	if len(value) > gossip.MaxValueBytes {
+		return lab.Say("a value of %d bytes, expected at most %d", "值有 %d 字节，最多只能有 %d 字节", len(value), gossip.MaxValueBytes)
 	}
 	return nil
 }

@@ -1,12 +1,12 @@
 package kafka
 
 import (
-	"fmt"
 	"slices"
 
 	"grapevine/protocols/kafka/client"
 	"grapevine/protocols/kafka/wire"
 	"grapevine/wasm/driver"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
@@ -228,7 +228,7 @@ func (*consumerNode) Accepts(args []string) error {
 	if len(args) == 1 && (args[0] == orderLeave || args[0] == orderJoin) {
 		return nil
 	}
-	return fmt.Errorf("consumers take the orders %q and %q", orderLeave, orderJoin)
+	return lab.Say("consumers take the orders %q and %q", "消费者只接受命令“%s”和“%s”", orderLeave, orderJoin)
 }
 
 func (r *consumerNode) Order(h *sim.Host, args []string) {

@@ -7,6 +7,7 @@ import (
 	"grapevine/protocols/kafka/client"
 	"grapevine/protocols/kafka/wire"
 	"grapevine/wasm/driver"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
@@ -173,7 +174,7 @@ func (*producerNode) Accepts(args []string) error {
 	if len(args) == 1 && (args[0] == orderRecord || args[0] == orderAbort) {
 		return nil
 	}
-	return fmt.Errorf("producers take the orders %q and %q", orderRecord, orderAbort)
+	return lab.Say("producers take the orders %q and %q", "生产者只接受命令“%s”和“%s”", orderRecord, orderAbort)
 }
 
 func (s *producerNode) Order(h *sim.Host, args []string) {

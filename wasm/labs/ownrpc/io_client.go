@@ -1,10 +1,9 @@
 package ownrpc
 
 import (
-	"errors"
-
 	"grapevine/protocols/rpc"
 	"grapevine/protocols/rpc/pipeline"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -303,7 +302,7 @@ func (c *ioClient) sweep(h *sim.Host) {
 // Accepts takes "burst".
 func (c *ioClient) Accepts(args []string) error {
 	if len(args) != 1 || args[0] != "burst" {
-		return errors.New("expected \"burst\": all who think, ask")
+		return lab.Say("expected \"burst\": all who think, ask", "客户端只接受命令“burst”（没在等应答的连接同时发出请求）")
 	}
 	return nil
 }

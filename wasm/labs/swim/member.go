@@ -2,11 +2,11 @@ package swim
 
 import (
 	"encoding/binary"
-	"errors"
 	"fmt"
 
 	"grapevine/protocols/swim"
 	"grapevine/wasm/driver"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -210,7 +210,8 @@ func (m *member) Accepts(args []string) error {
 			return nil
 		}
 	}
-	return errors.New("expected \"join\", perhaps with a name of at most 40 letters, \"leave\", \"overload\" or \"relieve\"")
+	return lab.Say("expected \"join\", perhaps with a name of at most 40 letters, \"leave\", \"overload\" or \"relieve\"",
+		"节点只接受命令“join”（后面可以跟名字，最多 40 字节）、“leave”、“overload”和“relieve”")
 }
 
 // Order carries it out, if it makes sense now.

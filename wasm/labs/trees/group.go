@@ -1,11 +1,11 @@
 package trees
 
 import (
-	"errors"
 	"fmt"
 
 	"grapevine/protocols/hyparview"
 	"grapevine/protocols/plumtree"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -95,7 +95,7 @@ func (r role) Crash(member int) {
 // Accepts takes "message".
 func (r role) Accepts(args []string) error {
 	if len(args) != 1 || args[0] != "message" {
-		return errors.New("expected \"message\": any node can broadcast one")
+		return lab.Say("expected \"message\": any node can broadcast one", "节点只接受命令“message”（广播一条消息）")
 	}
 	return nil
 }
