@@ -205,6 +205,22 @@ func SetAppendTime(b []byte, ms int64) {
 	setCRC(b)
 }
 
+// SetMaxTimestamp gives a batch the latest of its records' timestamps, in place,
+// and a new CRC. b is one whole batch that Parse took.
+func SetMaxTimestamp(b []byte, l Limits) error {
+	records, err := Records(nil, b, l)
+	if err != nil || len(records) == 0 {
+		return err
+	}
+	latest := records[0].TimestampDelta
+	for i := range records {
+		latest = max(latest, records[i].TimestampDelta)
+	}
+	binary.BigEndian.PutUint64(b[maxTimestampAt:], binary.BigEndian.Uint64(b[firstTimestampAt:])+uint64(latest))
+	setCRC(b)
+	return nil
+}
+
 // setCRC puts the CRC of one whole batch into its header.
 func setCRC(b []byte) {
 	binary.BigEndian.PutUint32(b[crcAt:], crc32.Checksum(b[attributesAt:], castagnoli))

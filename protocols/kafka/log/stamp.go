@@ -76,13 +76,13 @@ func (l *Log) TimestampRange(now int64) (oldest, latest int64) {
 }
 
 // judgeRecords looks at the records of a batch, if there is anything to judge.
-// The latest of their timestamps is believed to be what the header says.
+// The latest of their timestamps is believed to be what the header says, if it says.
 func (l *Log) judgeRecords(now int64, h *batch.Header, b []byte) error {
 	if h.Control() {
 		return nil
 	}
 	oldest, latest := l.TimestampRange(now)
-	if !l.config.Compact && oldest == math.MinInt64 && h.MaxTimestamp <= latest {
+	if !l.config.Compact && oldest == math.MinInt64 && h.MaxTimestamp <= latest && !lacksLatest(h) {
 		return nil
 	}
 	faults, err := l.Faults(now, b)
@@ -96,6 +96,10 @@ func (l *Log) judgeRecords(now int64, h *batch.Header, b []byte) error {
 	}
 	return nil
 }
+
+// lacksLatest reports whether a producer has left it to the leader to find a batch's
+// latest timestamp. Sarama 1.43 sends -1.
+func lacksLatest(h *batch.Header) bool { return h.MaxTimestamp < h.FirstTimestamp }
 
 // stamp puts batches into l.buffer as they are to be kept, and brings l.headers
 // up to date.
@@ -120,6 +124,8 @@ func (l *Log) stamp(now int64, batches []byte, epoch int32) error {
 		}
 		if l.config.AppendTime {
 			batch.SetAppendTime(l.buffer[at:], l.config.Wall(now))
+		} else if lacksLatest(h) && batch.SetMaxTimestamp(l.buffer[at:], unpackLimits) != nil {
+			return kerr.InvalidRecord
 		}
 		batch.SetOffset(l.buffer[at:], next, epoch)
 		*h, _, _ = batch.Peek(l.buffer[at:])
