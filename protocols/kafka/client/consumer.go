@@ -353,9 +353,13 @@ func (k *Consumer) emit(e ConsumerEvent) { k.events.push(e) }
 func (k *Consumer) stop(err error) {
 	if k.fatal == nil {
 		k.fatal = err
+		closing := k.member.state == leaving
 		k.unassign(k.owned(), Lost)
 		k.member.halt()
 		k.emit(ConsumerEvent{Kind: ConsumerFatal, Err: err})
+		if closing {
+			k.end()
+		}
 	}
 }
 

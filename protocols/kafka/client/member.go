@@ -164,6 +164,8 @@ func (m *member) expel() {
 	m.k.workBy = math.MaxInt64
 	if m.move(expelled) {
 		m.join()
+	} else if m.state == leaving { // the commits that it waited for are over
+		m.leave()
 	}
 }
 

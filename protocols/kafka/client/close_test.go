@@ -1,0 +1,34 @@
+package client
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kmsg"
+)
+
+// refuseCommits has the coordinator answer each commit with an error.
+func (f *fake) refuseCommits(err *kerr.Error) {
+	f.answers[8] = func(*asked) kmsg.Response {
+		resp := kmsg.NewPtrOffsetCommitResponse()
+		resp.Topics = []kmsg.OffsetCommitResponseTopic{{Topic: "t", Partitions: []kmsg.OffsetCommitResponseTopicPartition{{ErrorCode: err.Code}}}}
+		return resp
+	}
+}
+
+// A member learns from its last commit that the group has gone on without it.
+func TestCloseOfOneThrownOut(t *testing.T) {
+	for _, err := range []*kerr.Error{kerr.UnknownMemberID, kerr.IllegalGeneration, kerr.FencedInstanceID} {
+		t.Run(err.Message, func(t *testing.T) {
+			f := newFake(t, Config{})
+			f.coordinatorOf()
+			f.fill(0, 0, 10)
+			r := newTaker(t, f, shared(ConsumerConfig{Reset: ResetEarliest, AutoCommitMicros: 60_000_000}))
+			r.until("all", func() bool { return len(r.values) == 10 })
+			f.refuseCommits(err)
+			f.do(r.k.Close)
+			r.until("left", func() bool { return slices.Contains(r.events, "left") })
+		})
+	}
+}
