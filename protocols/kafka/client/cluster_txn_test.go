@@ -185,3 +185,30 @@ func (r *writer) transact(from, n int, commit bool) client.ProducerEventKind {
 		}
 	}
 }
+
+// A batch that is refused as too large after Abort is not split and kept: the next
+// transaction would commit its records.
+func TestABatchTooLargeAfterTheAbort(t *testing.T) {
+	w := newWorld(t, 1, broker.Settings{Partitions: 1})
+	p := w.producer(client.ProducerConfig{Acks: client.AcksAll, TransactionalID: "x", BatchBytes: 2 << 20, MaxRequestBytes: 2 << 20})
+	w.until("initialized", p.had(client.Initialized))
+	p.do(p.p.Begin)
+	p.send(0, 1)
+	w.until("acknowledged", func() bool { return p.p.Pending() == 0 })
+	for id := range uint64(2) {
+		if err := p.p.Send(w.Now, client.Message{Topic: "t", Value: make([]byte, 600<<10), ID: 100 + id}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	w.Drain(p.number)
+	p.do(p.p.Abort)
+	w.until("aborted", p.had(client.TxnAborted))
+	k := w.consumer(client.ConsumerConfig{Group: "g", Topics: []string{"t"}, Reset: client.ResetEarliest, ReadCommitted: true})
+	p.do(p.p.Begin)
+	p.transact(1, 1, true)
+	w.until("the committed one is read", func() bool { return k.values["v1"] == 1 })
+	w.Run(kafkatest.Second)
+	if len(k.values) != 1 || len(p.failed) != 2 {
+		t.Errorf("%d values are read and %d records failed, expected 1 and 2", len(k.values), len(p.failed))
+	}
+}

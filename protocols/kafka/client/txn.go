@@ -174,7 +174,7 @@ func (t *txn) breaks(b *outgoing, err error) bool {
 	case !t.on():
 		return false
 	case err == kerr.MessageTooLarge && len(b.ids) > 1:
-		return false
+		return t.state == broken || t.state == aborting // its halves would wait for the next transaction
 	case err == kerr.OutOfOrderSequenceNumber && b.target.series.outstanding[0] != b:
 		return false // an older one failed, and both come again
 	case mayPass(err) && !sequenceLost(err):
