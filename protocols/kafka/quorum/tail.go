@@ -40,7 +40,7 @@ func (t *tail) add(b []byte) {
 	if len(t.b) <= 2*maxTailBytes {
 		return
 	}
-	i := 1
+	i := min(1, len(t.batches)-1) // the last batch stays, however large
 	for i < len(t.batches)-1 && len(t.b)-t.batches[i].at > maxTailBytes {
 		i++
 	}
