@@ -120,7 +120,9 @@ func (c *commits) send() {
 		c.asking = false
 		if resp, ok := r.(*kmsg.OffsetCommitResponse); ok && err == nil {
 			err = commitError(resp)
+			c.asking = err == kerr.RebalanceInProgress // the rebalance commits too, and must not send this one again
 			k.notice(err)
+			c.asking = false
 		}
 		c.answered(err)
 	})

@@ -85,3 +85,20 @@ func TestCloseWhileJoining(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+// A commit's answer begins a rebalance, which commits too: each is sent once, and has its own answer.
+func TestCommitThatBeginsARebalance(t *testing.T) {
+	f := newFake(t, Config{})
+	_, committed := f.coordinatorOf()
+	f.fill(0, 0, 10)
+	r := newTaker(t, f, shared(ConsumerConfig{Reset: ResetEarliest, AutoCommitMicros: 60_000_000}))
+	r.until("all", func() bool { return len(r.values) == 10 })
+	good := f.answers[8]
+	f.refuseCommits(kerr.RebalanceInProgress)
+	f.do(func(now int64) { _ = r.k.Commit(now, []Offset{{Topic: "t", Offset: 3, LeaderEpoch: -1}}) })
+	f.answers[8] = good
+	r.run(f.now + 1_000_000)
+	if got := committed[TopicPartition{"t", 0}]; got != 10 {
+		t.Errorf("offset %d is committed, expected 10; the consumer said: %s", got, r.said())
+	}
+}
