@@ -32,3 +32,15 @@ func TestCloseOfOneThrownOut(t *testing.T) {
 		})
 	}
 }
+
+// Who closes before the coordinator is found does not join afterwards.
+func TestCloseBeforeJoining(t *testing.T) {
+	f := newFake(t, Config{})
+	f.coordinatorOf()
+	r := newTaker(t, f, shared(ConsumerConfig{InstanceID: "i"}))
+	f.do(r.k.Close)
+	r.run(1_000_000)
+	if n := f.requests[11]; n != 0 || f.k() {
+		t.Errorf("%d JoinGroup after Left; connections left over: %v", n, f.k())
+	}
+}

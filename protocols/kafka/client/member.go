@@ -63,6 +63,9 @@ func (m *member) cooperative() bool { return m.k.config.Assignors[0] == Cooperat
 func (k *Consumer) coordinate(lane lane, req kmsg.Request, timeout int64, done func(kmsg.Response, error)) {
 	c, co := k.client, k.coordinator
 	send := func(err error) {
+		if k.closed {
+			err = ErrClosed
+		}
 		if err != nil {
 			done(nil, err)
 			return
