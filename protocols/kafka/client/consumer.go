@@ -298,7 +298,7 @@ func (k *Consumer) pause(now int64, partitions []TopicPartition, paused bool) {
 	for _, tp := range partitions {
 		if s := k.source(tp.Topic, tp.Partition); s != nil {
 			s.paused = paused
-			if !paused && len(s.chunks) > 0 {
+			if !paused && s.untaken() {
 				k.announce()
 			}
 		}

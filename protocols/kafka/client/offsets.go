@@ -214,7 +214,7 @@ func (k *Consumer) validate() {
 		for _, s := range sources {
 			epoch := s.topic.leads(s.partition).epoch
 			if epoch < 0 { // the broker is too old to know
-				s.become(reading)
+				k.trust(s)
 				continue
 			}
 			if m := len(req.Topics); m == 0 || req.Topics[m-1].Topic != s.topic.name {
@@ -234,7 +234,7 @@ func (k *Consumer) validate() {
 			if err == kerr.UnsupportedVersion {
 				for _, q := range questions {
 					if q.holds() {
-						q.source.become(reading)
+						k.trust(q.source)
 					}
 				}
 				k.dirty = true
@@ -277,7 +277,15 @@ func (k *Consumer) validated(s *source, epoch int32, end int64, leaderEpoch int3
 			k.truncated(s, was)
 		}
 	default:
-		s.become(reading)
+		k.trust(s)
+	}
+}
+
+// trust ends the validation of a position: what was fetched before may be taken.
+func (k *Consumer) trust(s *source) {
+	s.become(reading)
+	if s.untaken() && !s.paused {
+		k.announce()
 	}
 }
 

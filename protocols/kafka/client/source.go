@@ -149,6 +149,9 @@ func (s *source) discard() {
 	s.chunks, s.bytes, s.open, s.openAt = nil, 0, nil, 0
 }
 
+// untaken says whether something was fetched that Take has not given yet.
+func (s *source) untaken() bool { return len(s.chunks) > 0 || s.openAt < len(s.open) }
+
 // become has a question asked about the position.
 func (s *source) become(state sourceState) {
 	s.asked++
