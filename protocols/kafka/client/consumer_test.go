@@ -427,3 +427,14 @@ func TestCorruptBatchIsFetchedAgain(t *testing.T) {
 		t.Error(n, r.said())
 	}
 }
+
+// Without a group there is no position to begin with either, and ResetNone chooses none.
+func TestResetNoneWithoutAGroup(t *testing.T) {
+	f := newFake(t, Config{})
+	f.fill(0, 0, 10)
+	r := newTaker(t, f, solo(ConsumerConfig{Reset: ResetNone}))
+	r.run(3_000_000)
+	if got, at := r.said(), r.k.Positions()[0].Offset; got != "out of range t-0" || at != -1 {
+		t.Errorf("%q at offset %d, expected out of range and no position", got, at)
+	}
+}

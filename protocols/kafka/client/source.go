@@ -95,7 +95,7 @@ func (k *Consumer) own(partitions []TopicPartition) {
 		s := &source{topic: k.client.topic(tp.Topic), partition: tp.Partition, next: -1, epoch: -1, done: -1, doneEpoch: -1,
 			committed: -1, sent: -1, fetchAt: -1, fetchEpoch: -1, leaderEpoch: -1, leaderNode: -1, high: -1, stable: -1, start: -1}
 		if k.config.Group == "" {
-			s.state = resetting
+			k.outOfRange(s) // nothing is committed
 		}
 		k.sources = slices.Insert(k.sources, at, s)
 	}
