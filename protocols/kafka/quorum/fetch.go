@@ -114,6 +114,14 @@ func (n *Node) noteFetch(r *replica, in *kmsg.FetchRequestTopicPartition) {
 	}
 }
 
+// answerFetches answers all who wait, if there is something to say.
+func (n *Node) answerFetches() {
+	replicas := n.lead.replicas // a read that fails ends the leadership, and empties n.lead
+	for i := range replicas {
+		n.answerFetch(&replicas[i])
+	}
+}
+
 // answerFetch answers one who waits, if there is something to say.
 func (n *Node) answerFetch(r *replica) {
 	if !r.waits {
@@ -132,8 +140,10 @@ func (n *Node) answerFetch(r *replica) {
 
 // sendFetched answers one who waits, now.
 func (n *Node) sendFetched(r *replica) {
-	in := fetchPartition(r.request)
-	resp := r.request.ResponseKind().(*kmsg.FetchResponse)
+	request := r.request
+	r.waits, r.request = false, nil // first: a read that fails answers all who wait
+	in := fetchPartition(request)
+	resp := request.ResponseKind().(*kmsg.FetchResponse)
 	p := kmsg.NewFetchResponseTopicPartition()
 	p.ErrorCode, p.DivergingEpoch = n.judgeFetch(in)
 	p.HighWatermark, p.LastStableOffset, p.LogStartOffset = n.highWatermark, n.highWatermark, n.log.Start()
@@ -145,10 +155,9 @@ func (n *Node) sendFetched(r *replica) {
 		p.RecordBatches = slices.Clone(p.RecordBatches)
 	}
 	t := kmsg.NewFetchResponseTopic()
-	t.Topic, t.TopicID = r.request.Topics[0].Topic, r.request.Topics[0].TopicID
+	t.Topic, t.TopicID = request.Topics[0].Topic, request.Topics[0].TopicID
 	t.Partitions = []kmsg.FetchResponseTopicPartition{p}
 	resp.Topics = []kmsg.FetchResponseTopic{t}
-	r.waits, r.request = false, nil
 	n.emit(Event{Kind: Reply, Token: r.token, Response: resp}, at)
 }
 

@@ -67,9 +67,7 @@ func (n *Node) append(b []byte) (last int64, err error) {
 	batch.SetOffset(b, first, n.epoch)
 	n.tail.add(b)
 	n.advanceHighWatermark()
-	for i := range n.lead.replicas {
-		n.answerFetch(&n.lead.replicas[i])
-	}
+	n.answerFetches()
 	return last, nil
 }
 
@@ -88,9 +86,7 @@ func (n *Node) advanceHighWatermark() {
 		return
 	}
 	n.highWatermark = end
-	for i := range n.lead.replicas {
-		n.answerFetch(&n.lead.replicas[i])
-	}
+	n.answerFetches()
 }
 
 // Ready says whether this node leads and everything that was decided in

@@ -197,9 +197,7 @@ func (n *Node) Tick(now int64) {
 		n.timeOut()
 	}
 	n.askPeers()
-	for i := range n.lead.replicas {
-		n.answerFetch(&n.lead.replicas[i]) // some have waited long enough
-	}
+	n.answerFetches() // some have waited long enough
 	n.settle()
 }
 
