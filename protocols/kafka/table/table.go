@@ -191,7 +191,9 @@ func (t *Table) serve(c *conn, r wire.Request) {
 	case *kmsg.MetadataRequest:
 		answer = t.describe()
 	case *kmsg.ProduceRequest:
-		answer, at = t.produce(q)
+		if answer, at = t.produce(q); q.Acks == 0 {
+			return
+		}
 	default:
 		t.events = append(t.events, Event{Hangup, c.id})
 		return

@@ -179,3 +179,19 @@ func FuzzReceive(f *testing.F) {
 		}
 	})
 }
+
+// Who asks for no acknowledgement gets none: a client hangs up on an answer that it did not ask for.
+func TestNoAcks(t *testing.T) {
+	table := newTable(t, &plate{}, false)
+	c := table.Accept()
+	r, err := wire.ParseRequest(produce(1, "7")[4:])
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.Body.(*kmsg.ProduceRequest).Acks = 0
+	table.Receive(0, c, wire.AppendRequest(nil, 1, "test", r.Body))
+	table.Tick(1000)
+	if out := table.Output(c); len(out) != 0 || table.Count() != 1 {
+		t.Errorf("%d bytes of answer and %d rows, expected 0 and 1", len(out), table.Count())
+	}
+}
