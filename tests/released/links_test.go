@@ -12,6 +12,7 @@ import (
 	"grapevine/wasm/engine/headless"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs"
+	"grapevine/wasm/sim"
 )
 
 var large = regexp.MustCompile(`\bn=\d{5}`)
@@ -57,6 +58,9 @@ func replay(t *testing.T, link, want string) {
 	run := lab.Run{Lab: labs.Find(l.Run.Lab), Version: l.Run.Version}
 	for _, s := range l.Run.Params {
 		run.Settings = append(run.Settings, lab.Setting(s))
+	}
+	for _, a := range l.Run.Script {
+		run.Script = append(run.Script, lab.Action{At: sim.Time(a.At), Do: a.Do})
 	}
 	if run.Repeats() {
 		t.Errorf("the digest is %s, and was %s when %s was released: keep the run, or correct it and raise the lab's version", got, want, link)

@@ -42,7 +42,7 @@ func TestCorrections(t *testing.T) {
 	l := crowded
 	l.Version, l.SameSince = 3, 1
 	l.Older = []OldDefault{{Version: 1, Setting: Setting{"n", "11"}}}
-	l.Corrections = []Correction{{Version: 3, Touches: func(v Values) bool { return v.Int("n") == 11 }}}
+	l.Corrections = []Correction{{Version: 3, Touches: func(v Values, _ []Action) bool { return v.Int("n") == 11 }}}
 	for _, c := range []struct {
 		version int
 		set     []Setting

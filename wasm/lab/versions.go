@@ -14,8 +14,8 @@ type OldDefault struct {
 // Correction is a version that has mended some runs, and left all others as they were.
 type Correction struct {
 	Version int
-	// Touches reports whether a run with these values may have changed, whatever its script.
-	Touches func(Values) bool
+	// Touches reports whether a run with these values and the script of its link may have changed.
+	Touches func(Values, []Action) bool
 }
 
 // defaultsOf returns the values that a link of this version means where it says
@@ -47,7 +47,7 @@ func (r Run) Repeats() bool {
 	for _, s := range r.Settings {
 		_ = v.Set(s.Name, s.Value) // Open leaves a wrong one out too, and says so
 	}
-	return r.Lab.repeats(r.Version, func(c Correction) bool { return c.Touches(v) })
+	return r.Lab.repeats(r.Version, func(c Correction) bool { return c.Touches(v, r.Script) })
 }
 
 func (l *Lab) repeats(version int, touched func(Correction) bool) bool {

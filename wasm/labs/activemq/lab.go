@@ -11,7 +11,7 @@ import (
 var ActiveMQ = lab.Lab{
 	ID: "queue/activemq", Version: 2, SameSince: 1,
 	// A consumer got nothing of what waited behind the broker's page of 200 messages.
-	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values) bool { return v.Int("producers")*v.Int("messages") > 200 }}},
+	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("producers")*v.Int("messages") > 200 }}},
 	Title:       lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{
 		En: "A broker pushes messages to its consumers and forgets them when they are acknowledged. When, for which messages, and what becomes of the others, surprises most who use it.",

@@ -11,7 +11,7 @@ import (
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: kafka.FarClients}},
+	ID: "queue/compare", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: kafka.Corrected}},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{
 		En: "Kafka, RabbitMQ, ActiveMQ and ZeroMQ get the same messages, the same consumers and, in many presets, the same fault at the same instant. What is lost, repeated or late depends on who still has a copy.",

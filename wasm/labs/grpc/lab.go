@@ -11,7 +11,7 @@ import (
 var GRPC = lab.Lab{
 	ID: "rpc/grpc", Version: 2, SameSince: 1,
 	// Over 1,000 frames of cancelled calls ended a connection.
-	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values) bool { return v.Int("calls")*v.Int("messages") > 200 }}},
+	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("calls")*v.Int("messages") > 200 }}},
 	Title:       lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{
 		En: "A gRPC call is one HTTP/2 stream: messages go one way, the other, or both, a window holds back who sends too fast, and a status ends it.",

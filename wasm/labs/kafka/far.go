@@ -1,9 +1,6 @@
 package kafka
 
-import (
-	"grapevine/wasm/lab"
-	"grapevine/wasm/sim"
-)
+import "grapevine/wasm/sim"
 
 // The timeouts of quick.go are made for short links. Over longer ones no vote and no answer would
 // come in time, where Kafka's own timeouts would do; so they grow with the delay.
@@ -16,14 +13,6 @@ const (
 
 // beyond is how much longer than that a packet may take.
 func beyond(link sim.Link, near sim.Time) sim.Time { return max(link.Delay+link.Jitter-near, 0) }
-
-// farBrokers reports whether the brokers of a run wait longer for one another.
-func farBrokers(v lab.Values) bool {
-	return v.Int("brokers") > 1 && beyond(lab.Physics(v), nearBrokers) > 0
-}
-
-// FarClients reports whether its clients wait longer for them.
-func FarClients(v lab.Values) bool { return beyond(lab.Physics(v), nearClients) > 0 }
 
 // quickSession is how long a member of a group may be silent. After a rebalance its first
 // heartbeat may need a new connection.

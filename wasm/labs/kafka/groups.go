@@ -9,7 +9,7 @@ import (
 
 // Groups is the lab queue/kafka-groups.
 var Groups = lab.Lab{
-	ID: "queue/kafka-groups", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: FarClients}},
+	ID: "queue/kafka-groups", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: Corrected}},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{
 		En: "The members of a group share a topic's partitions: each partition has one owner, and when members come or go, a new generation shares them anew.",

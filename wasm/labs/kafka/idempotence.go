@@ -9,7 +9,7 @@ import (
 
 // Idempotence is the lab queue/idempotence.
 var Idempotence = lab.Lab{
-	ID: "queue/idempotence", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: FarClients}},
+	ID: "queue/idempotence", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: Corrected}},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{
 		En: "When an acknowledgement is lost, the producer sends again; an idempotent one numbers its records, so that the broker writes each once.",

@@ -12,7 +12,7 @@ import (
 // Replicas is the lab queue/kafka-replicas.
 var Replicas = lab.Lab{
 	ID: "queue/kafka-replicas", Version: 3, SameSince: 1, Older: oneOwnReplica,
-	Corrections: []lab.Correction{{Version: 3, Touches: func(v lab.Values) bool { return farBrokers(v) || FarClients(v) }}},
+	Corrections: []lab.Correction{{Version: 3, Touches: correctedCluster}},
 	Title:       lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
 		En: "Every partition has replicas: one leader serves reads and writes, the followers only copy it; a new leader comes out of the in-sync set.",

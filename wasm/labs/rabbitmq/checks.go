@@ -122,8 +122,6 @@ func (w *world) checkEnds() lab.Check {
 		}}
 }
 
-func rounded(t sim.Time) sim.Time { return messages.Rounded(t) }
-
 // checkShared: the consumers all have work, or none has any to spare. Those of several
 // queues have different work, and are not compared.
 func (w *world) checkShared() lab.Check {

@@ -148,7 +148,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteRollsBack:
 		return lab.Say("rolls %s back: no queue ever gets them", "回滚 %s：它们不会进任何队列", w.told[n%len(w.told)])
 	case noteSafe:
-		return lab.Say("knows that all its messages are safe, %v after it began", "得知自己的消息全都存好了，从开始发布算起用了 %v", rounded(sim.Time(e.Value)))
+		return lab.Say("knows that all its messages are safe, %v after it began", "得知自己的消息全都存好了，从开始发布算起用了 %v", messages.Rounded(sim.Time(e.Value)))
 	case noteImports:
 		return lab.Text{En: "makes what the definitions have", Zh: "按定义文件建立交换器、队列和绑定"}
 	case noteStops:
