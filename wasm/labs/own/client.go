@@ -132,6 +132,7 @@ func (r *clients) askLast(ctx *sim.Ctx, c *client, before *op) {
 		}
 		before = nil
 	}
+	w.giveUpProbes()
 	r.done = true
 }
 

@@ -3,6 +3,7 @@ package own
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"grapevine/protocols/maelstrom"
 	"grapevine/wasm/lab"
@@ -11,7 +12,8 @@ import (
 
 // Bounds on how long a broadcast takes. A program may pass messages on in any form, so packets
 // cannot prove that one is late: when its time is up, its client reads at each node that no
-// packet was seen to bring it to.
+// packet was seen to bring it to. No program can be in time across a cut, so a message that
+// meets one does not count.
 
 // The names of the bounds, and of their checks.
 const (
@@ -22,9 +24,9 @@ const (
 func latencyParams(most sim.Time) []lab.Param {
 	return []lab.Param{
 		lab.SpanParam(medianLatency, 0, most, lab.Text{En: "Median latency, at most", Zh: "延迟中位数上限"},
-			lab.Text{En: "Half of the messages have to reach every node within this time; 0: no bound.", Zh: "半数消息必须在这段时间内传遍所有节点；0 表示不限。"}),
+			lab.Text{En: "Half of the messages have to reach every node within this time, unless the network is cut meanwhile; 0: no bound.", Zh: "半数消息必须在这段时间内传遍所有节点，其间网络中断的不算；0 表示不限。"}),
 		lab.SpanParam(maxLatency, 0, most, lab.Text{En: "Latency, at most", Zh: "延迟上限"},
-			lab.Text{En: "Every message has to reach every node within this time; 0: no bound.", Zh: "每条消息都必须在这段时间内传遍所有节点；0 表示不限。"}),
+			lab.Text{En: "Every message has to reach every node within this time, unless the network is cut meanwhile; 0: no bound.", Zh: "每条消息都必须在这段时间内传遍所有节点，其间网络中断的不算；0 表示不限。"}),
 	}
 }
 
@@ -34,14 +36,17 @@ type bound struct {
 	within  sim.Time
 	percent int // of the messages that may be late
 	claim   lab.Text
+
+	missed  []probe // for each message that a node has not shown, the first that has found so
+	excused []int   // the messages that have met a cut
 }
 
 // boundsOf are those that are set.
 func boundsOf(v lab.Values) []bound {
 	median, most := v.Time(medianLatency), v.Time(maxLatency)
 	return slices.DeleteFunc([]bound{
-		{medianLatency, median, 50, lab.Say("Half of the messages are at every node within %v.", "半数消息在 %v 内传遍所有节点。", median)},
-		{maxLatency, most, 0, lab.Say("Every message is at every node within %v.", "每条消息都在 %v 内传遍所有节点。", most)},
+		{name: medianLatency, within: median, percent: 50, claim: lab.Say("Half of the messages are at every node within %v.", "半数消息在 %v 内传遍所有节点。", median)},
+		{name: maxLatency, within: most, claim: lab.Say("Every message is at every node within %v.", "每条消息都在 %v 内传遍所有节点。", most)},
 	}, func(b bound) bool { return b.within == 0 })
 }
 
@@ -49,7 +54,7 @@ func boundsOf(v lab.Values) []bound {
 type probe struct {
 	bound        *bound
 	number, node int
-	has          bool // the node has said so
+	over         bool // it is known how it has ended
 }
 
 // The probes' msg_ids and timers lie above those of all requests.
@@ -69,12 +74,32 @@ func (w *world) planProbes(ctx *sim.Ctx, number int) {
 func (w *world) sendProbes(ctx *sim.Ctx, t sim.Timer) {
 	which := int(t - timerProbe)
 	b, number := &w.plan.bounds[which%len(w.plan.bounds)], which/len(w.plan.bounds)
+	if w.cutSince(w.ops[number-1].began) {
+		b.excused = append(b.excused, number)
+		return
+	}
 	for node := range w.plan.nodes {
 		if to := w.nodeID(node); w.net.Up(to) && !w.heard.by[node][number] {
 			_ = w.send(ctx, kindAsk, w.idOf(to), maelstrom.With([]byte(`{"type":"read"}`), "msg_id", firstProbe+len(w.probes)))
 			w.probes = append(w.probes, probe{bound: b, number: number, node: node})
 		}
 	}
+}
+
+// cutSince reports whether any link has been cut at some time from then until now.
+func (w *world) cutSince(then sim.Time) bool {
+	isCut := func(a sim.Action) bool { return strings.HasPrefix(a.Verb(), "cut") }
+	if !slices.ContainsFunc(w.net.Script(), isCut) {
+		return false
+	}
+	for from := range sim.NodeID(w.net.Nodes()) {
+		for to := range sim.NodeID(w.net.Nodes()) {
+			if slices.ContainsFunc(w.net.FaultsBetween(from, to, then, w.net.Now()), isCut) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // probeOf is the one with that msg_id; nil: there is none.
@@ -85,34 +110,73 @@ func (w *world) probeOf(id int) *probe {
 	return nil
 }
 
-// answer takes in what the node has said.
+// answer takes in what the node has said; nil: nothing.
 func (p *probe) answer(body []byte) {
+	if p.over {
+		return
+	}
+	p.over = true
 	var has struct{ Messages []int }
 	_ = json.Unmarshal(body, &has) // without a list it has not shown the message
-	p.has = slices.Contains(has.Messages, p.number)
+	if b := p.bound; !slices.Contains(has.Messages, p.number) && !slices.ContainsFunc(b.missed, func(q probe) bool { return q.number == p.number }) {
+		b.missed = append(b.missed, *p)
+	}
+}
+
+// giveUpProbes ends those that have no answer at the end of the run.
+func (w *world) giveUpProbes() {
+	for i := range w.probes {
+		w.probes[i].answer(nil)
+	}
 }
 
 // late has, for each message that was taken and has missed a bound, the first probe that shows it.
-func (w *world) late(name string) []probe {
-	var all []probe
-	for _, p := range w.probes {
-		if p.bound.name == name && !p.has && w.ops[p.number-1].fate == answered {
+func (w *world) late(b *bound) (all []probe) {
+	for _, p := range b.missed {
+		if w.ops[p.number-1].fate == answered {
 			all = append(all, p)
 		}
 	}
-	return slices.CompactFunc(all, func(a, b probe) bool { return a.number == b.number })
+	return all
 }
 
-// checkLatency is the claim that a bound is kept.
-func (w *world) checkLatency(b bound) lab.Check {
-	return lab.Check{Name: b.name, Kind: lab.Finally, Claim: b.claim,
-		Holds: func() bool { return len(w.late(b.name))*100 <= w.count(answered)*b.percent },
-		Detail: func() lab.Text {
-			late := w.late(b.name)
-			if len(late) == 0 {
-				return lab.Text{}
-			}
-			return lab.Say("after %[1]v n/%[2]d did not have #%[3]d; messages that were late: %[4]d of %[5]d", "过了 %[1]v，n/%[2]d 还没有 #%[3]d；%[5]d 条消息里有 %[4]d 条迟到",
-				b.within, late[0].node, late[0].number, len(late), w.count(answered))
-		}}
+// counted is how many of the messages that were taken count for a bound, and how many do not.
+func (w *world) counted(b *bound) (counted, excused int) {
+	for _, number := range b.excused {
+		if w.ops[number-1].fate == answered {
+			excused++
+		}
+	}
+	return w.count(answered) - excused, excused
+}
+
+// checkLatency is the claim that a bound is kept. Where one late message breaks it, it fails
+// at that instant: there the page opens the run, and a right answer beside it looks different.
+func (w *world) checkLatency(b *bound) lab.Check {
+	check := lab.Check{Name: b.name, Kind: lab.Always, Counts: true, Claim: b.claim,
+		Holds:  func() bool { return w.late(b) == nil },
+		Detail: func() lab.Text { return w.tellLate(b) }}
+	if b.percent > 0 {
+		check.Kind, check.Counts, check.Holds = lab.Finally, false, func() bool {
+			counted, _ := w.counted(b)
+			return len(w.late(b))*100 <= counted*b.percent
+		}
+	}
+	return check
+}
+
+func (w *world) tellLate(b *bound) (said lab.Text) {
+	counted, excused := w.counted(b)
+	if late := w.late(b); late != nil {
+		said = lab.Say("after %[1]v n/%[2]d did not have #%[3]d; messages that were late: %[4]d of %[5]d", "过了 %[1]v，n/%[2]d 还没有 #%[3]d；%[5]d 条消息里有 %[4]d 条迟到",
+			b.within, late[0].node, late[0].number, len(late), counted)
+	}
+	if excused == 0 {
+		return said
+	}
+	cut := lab.Say("not counted, because of a cut: %d", "有 %d 条因网络中断而不算", excused)
+	if said.En == "" {
+		return cut
+	}
+	return lab.Text{En: said.En + "; " + cut.En, Zh: said.Zh + "；" + cut.Zh}
 }

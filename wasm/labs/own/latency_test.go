@@ -83,3 +83,32 @@ func TestAgreesWithMaelstrom(t *testing.T) {
 		}
 	}
 }
+
+// No program can be in time across a cut: a search for a run that breaks a bound would find one for all.
+func TestLatencyAcrossACut(t *testing.T) {
+	cut := []lab.Action{{At: sim.Second, Do: "cut n/3 n/0"}, {At: 2 * sim.Second, Do: "heal"}}
+	const bounds = "nodes=25 delay=100ms max-latency=600ms"
+	if names, details := failed(playBroadcast(t, 1, "", "program=tree median-latency=400ms "+bounds, cut...)); names != "" {
+		t.Errorf("the tree: %s: %v", names, details)
+	}
+	const want = "after 600 ms n/20 did not have #11; messages that were late: 10 of 10; not counted, because of a cut: 10"
+	if names, details := failed(playBroadcast(t, 1, "", bounds, cut...)); names != maxLatency || details[0] != want {
+		t.Errorf("the draft: %q fails, %v; expected %s", names, details, want)
+	}
+}
+
+// The first message is sent at 500 ms, and the answer to the read at its bound takes 1 ms.
+// A read that is never answered counts at the end.
+func TestLatencyFailsWhenTheTimeIsUp(t *testing.T) {
+	const mute = `on("broadcast", () => ({ type: "broadcast_ok" })); on("read", () => {});`
+	for _, code := range []string{"", mute} {
+		p := playBroadcast(t, 1, code, "nodes=25 delay=100ms max-latency=600ms")
+		want := 1101 * sim.Millisecond
+		if code == mute {
+			want = p.Now()
+		}
+		if s := p.Checks()[len(p.Checks())-1]; s.State != lab.Failed || s.At != want {
+			t.Errorf("%d bytes of code: %s has %v at %v; expected to fail at %v", len(code), s.Check.Name, s.State, s.At, want)
+		}
+	}
+}

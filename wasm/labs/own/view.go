@@ -75,8 +75,8 @@ func (w *world) world() *lab.World {
 	if p.budget > 0 {
 		world.Checks = append(world.Checks, w.checkBudget())
 	}
-	for _, b := range p.bounds {
-		world.Checks = append(world.Checks, w.checkLatency(b))
+	for i := range p.bounds {
+		world.Checks = append(world.Checks, w.checkLatency(&p.bounds[i]))
 	}
 	if p.links != nil {
 		world.Edges = w.edges

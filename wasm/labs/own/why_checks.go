@@ -23,7 +23,8 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "budget":
 		return w.whyMany(past)
 	case medianLatency, maxLatency:
-		return w.whyLate(past, w.late(name)[0])
+		i := slices.IndexFunc(w.plan.bounds, func(b bound) bool { return b.name == name })
+		return w.whyLate(past, w.late(&w.plan.bounds[i])[0])
 	case "served":
 		return w.request(past, w.unserved())
 	}
@@ -143,15 +144,31 @@ func (w *world) whyMany(past *lab.Past) (causes lab.Causes) {
 	return lab.All(lab.At(0, "for %d requests the nodes have sent one another %d messages", "为了 %d 个请求，节点之间发了 %d 条消息", len(w.ops), w.between).Because(causes), w.alongGrid(past), past.Setting("budget"))
 }
 
-// whyLate is by which way a broadcast message came to a node too late, or why it never did.
+// whyLate is by which way a broadcast message came to a node too late, or how far it has come.
 func (w *world) whyLate(past *lab.Past, p probe) lab.Causes {
-	node, brings := w.nodeID(p.node), w.bringing(sim.KindDeliver, p.number)
-	got := past.First(nil, func(e *sim.Event) bool { return e.Node == node && brings(e) })
-	if got == nil {
-		return lab.All(w.whyLacks(past, node, p.number), past.Setting(p.bound.name))
+	node, brings, o := w.nodeID(p.node), w.bringing(sim.KindDeliver, p.number), &w.ops[p.number-1]
+	settings := lab.All(w.alongGrid(past), past.Setting(p.bound.name))
+	if got := past.First(nil, func(e *sim.Event) bool { return e.Node == node && brings(e) }); got != nil {
+		return lab.All(lab.At(got.At, "#%d needs %v to %s", "#%d 用了 %v 才到 %s", p.number, got.At-o.began, w.net.Name(node)).Because(w.ledTo(past, got)), settings)
 	}
-	return lab.All(lab.At(got.At, "#%d needs %v to %s", "#%d 用了 %v 才到 %s", p.number, got.At-w.ops[p.number-1].began, w.net.Name(node)).Because(w.ledTo(past, got)),
-		w.alongGrid(past), past.Setting(p.bound.name))
+	if drop := past.First(nil, w.naming(sim.KindDrop, node, o)); drop != nil {
+		return lab.All(w.lost(past, drop), settings)
+	}
+	if got := past.First(nil, w.naming(sim.KindDeliver, node, o)); got != nil {
+		return lab.All(lab.At(got.At, "the first packet with the number %d needs %v to %s", "第一个带有数字 %d 的数据包用了 %v 才到 %s", p.number, got.At-o.began, w.net.Name(node)).Because(w.ledTo(past, got)), settings)
+	}
+	if sent := past.Last(nil, w.naming(sim.KindSend, sim.Nobody, o)); sent != nil {
+		return lab.All(lab.At(0, "no packet with the number %d has come to %s", "还没有带数字 %d 的数据包到达 %s", p.number, w.net.Name(node)), w.sends(sent).Because(w.ledTo(past, sent)), settings)
+	}
+	return lab.All(w.sends(w.asking(past, o)), lab.If(past.Whole(), lab.At(0, "no node has sent a packet with the number %d since", "之后还没有节点发出过带数字 %d 的数据包", p.number)), settings)
+}
+
+// naming is the test for the events of one kind at a node, or at any, whose packet among nodes has a
+// request's number in some field. Code may call its fields as it likes; but the number may mean something else.
+func (w *world) naming(kind sim.Kind, node sim.NodeID, o *op) func(*sim.Event) bool {
+	return func(e *sim.Event) bool {
+		return e.Kind == kind && (node == sim.Nobody || e.Node == node) && uint8(e.Code) == kindBetween && e.At >= o.began && w.carries(e, o.number)
+	}
 }
 
 // forgets is the latest crash or change of code that has emptied a node since an event.
@@ -215,7 +232,11 @@ func (w *world) whyLacks(past *lab.Past, node sim.NodeID, number int) lab.Causes
 	if !past.Whole() {
 		return nil
 	}
-	return lab.All(w.sends(w.asking(past, &w.ops[number-1])),
+	o := &w.ops[number-1]
+	if drop = past.First(nil, w.naming(sim.KindDrop, node, o)); drop == nil {
+		drop = past.First(nil, w.naming(sim.KindDrop, sim.Nobody, o))
+	}
+	return lab.All(w.sends(w.asking(past, o)), w.lost(past, drop),
 		lab.At(0, "no packet that has come to %s has it in the field message or messages", "%s 收到的数据包里，message 和 messages 字段都没有它", name))
 }
 

@@ -46,3 +46,39 @@ func TestWhyOfOwnCode(t *testing.T) {
 		}
 	}
 }
+
+// Code need not call its fields message or messages, and a bound fails before the late message has come.
+func TestWhyOfABroadcast(t *testing.T) {
+	const direct = `const all = [];
+		on("broadcast", (b) => { all.push(b.message); after(WAIT, () => { for (const n of nodes) if (n !== me) send(n, { type: "tell", v: b.message }); }); return { type: "broadcast_ok" }; });
+		on("tell", (b) => { all.push(b.v); });
+		on("topology", () => ({ type: "topology_ok" }));
+		on("read", () => ({ type: "read_ok", messages: all }));`
+	for _, c := range []struct {
+		wait, settings, do string
+		until              sim.Time
+		answer             string
+	}{
+		{"0", "", "cut n/0 n/3", sim.Forever, "a message from n/0 does not reach n/3: tell, v 1\n"},
+		{"0", "max-latency=50ms", "lose n/0 n/3 100%", 600 * sim.Millisecond, "a message from n/0 does not reach n/3: tell, v 1\n"},
+		{"300", "max-latency=50ms", "heal", sim.Forever, "the first packet with the number 1 needs 321 ms to n/"},
+		{"300", "max-latency=50ms", "heal", 600 * sim.Millisecond, "no node has sent a packet with the number 1 since"},
+		{"0", "max-latency=50ms delay=200ms", "heal", 600 * sim.Millisecond, "n/0 sends n/4: tell, v 1\n"},
+	} {
+		p := playBroadcast(t, 1, strings.Replace(direct, "WAIT", c.wait, 1), c.settings, lab.Action{Do: c.do})
+		check := 0
+		if c.settings != "" {
+			check = len(p.Checks()) - 1
+		}
+		past := p.Recall(c.until)
+		for !past.Advance(1 << 20) {
+		}
+		got := ""
+		for _, clause := range past.WhyCheck(check).Clauses() {
+			got += clause.Text.En + "\n"
+		}
+		if !strings.Contains(got, c.answer) {
+			t.Errorf("%+v:\n%s", c, got)
+		}
+	}
+}
