@@ -10,6 +10,7 @@ import { Drafts } from "./drafts.js";
 import { addStyle, button, download, make, write } from "./element.js";
 import { hunt } from "./hunt.js";
 import { forMaelstrom } from "./maelstrom.js";
+import { reference } from "./reference.js";
 import { typing } from "./typing.js";
 
 const words = {
@@ -110,7 +111,8 @@ export class Editor {
       action("", words.maelstrom, () => save("maelstrom-node.js", forMaelstrom(this.source))),
       action("", words.hand, () => this.hand()),
     ];
-    place.replaceChildren(make("div", "actions", ...actions, this.yours), this.said, code);
+    const { toggle, text } = reference(code);
+    place.replaceChildren(make("div", "actions", ...actions, toggle, this.yours), this.said, code, text);
     this.ask();
   }
 
