@@ -112,7 +112,7 @@ func (r *report) list(out io.Writer, stages []stage, about string, asJSON bool) 
 		json.NewEncoder(out).Encode(all)
 		return
 	}
-	fmt.Fprintf(out, "What a %s server has to be able to do, in the order in which to build it:\n\n", r.title)
+	fmt.Fprintf(out, "What your %s server has to be able to do, in the order in which to build it:\n\n", r.title)
 	for i, s := range stages {
 		fmt.Fprintf(out, "%3d  %-14s %s\n", i+1, s.name, s.asks)
 	}
