@@ -2,6 +2,7 @@ package own
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -157,7 +158,8 @@ func (w *world) whyLate(past *lab.Past, p probe) lab.Causes {
 	if got := past.First(nil, w.naming(sim.KindDeliver, node, o)); got != nil {
 		return lab.All(lab.At(got.At, "the first packet with the number %d needs %v to %s", "第一个带有数字 %d 的数据包用了 %v 才到 %s", p.number, got.At-o.began, w.net.Name(node)).Because(w.ledTo(past, got)), settings)
 	}
-	if sent := past.Last(nil, w.naming(sim.KindSend, sim.Nobody, o)); sent != nil {
+	sends := w.naming(sim.KindSend, sim.Nobody, o)
+	if sent := cmp.Or(past.First(nil, func(e *sim.Event) bool { return e.Peer == node && sends(e) }), past.Last(nil, sends)); sent != nil {
 		return lab.All(lab.At(0, "no packet with the number %d has come to %s", "还没有带数字 %d 的数据包到达 %s", p.number, w.net.Name(node)), w.sends(sent).Because(w.ledTo(past, sent)), settings)
 	}
 	return lab.All(w.sends(w.asking(past, o)), lab.If(past.Whole(), lab.At(0, "no node has sent a packet with the number %d since", "之后还没有节点发出过带数字 %d 的数据包", p.number)), settings)

@@ -63,7 +63,7 @@ func TestWhyOfABroadcast(t *testing.T) {
 		{"0", "max-latency=50ms", "lose n/0 n/3 100%", 600 * sim.Millisecond, "a message from n/0 does not reach n/3: tell, v 1\n"},
 		{"300", "max-latency=50ms", "heal", sim.Forever, "the first packet with the number 1 needs 321 ms to n/"},
 		{"300", "max-latency=50ms", "heal", 600 * sim.Millisecond, "no node has sent a packet with the number 1 since"},
-		{"0", "max-latency=50ms delay=200ms", "heal", 600 * sim.Millisecond, "n/0 sends n/4: tell, v 1\n"},
+		{"0", "max-latency=50ms delay=200ms", "heal", 600 * sim.Millisecond, "n/0 sends n/1: tell, v 1\n"},
 	} {
 		p := playBroadcast(t, 1, strings.Replace(direct, "WAIT", c.wait, 1), c.settings, lab.Action{Do: c.do})
 		check := 0
