@@ -21,6 +21,7 @@ const words = {
   maelstrom: { en: "Save for Maelstrom", zh: "保存为 Maelstrom 程序" },
   hand: { en: "Copy the link", zh: "复制链接" },
   copied: { en: "Copied. Whoever opens the link sees this code, this run and its verdict.", zh: "已复制。打开这个链接的人会看到这份代码、这次运行和结论。" },
+  copiedLong: { en: "Copied. The link has more than 2,000 characters, and a chat or a form may cut it: Save the code, and hand in the file too.", zh: "已复制。这个链接超过 2,000 个字符，聊天软件或表单可能把它截断：请点“保存”，把文件也一起交上。" },
   running: { en: "All nodes run this code.", zh: "所有节点都在运行这份代码。" },
   held: { en: "All nodes run this code, and every check holds in this run.", zh: "所有节点都在运行这份代码，这次运行通过了全部检验。" },
   hunt: { en: "Look for a run that breaks it", zh: "找找有没有做不到的运行" },
@@ -35,6 +36,7 @@ const words = {
 };
 
 const maxBytes = 64 << 10;
+const safeLink = 2000; // characters
 
 /**
  * Our own programs have their comments in both languages, the Chinese ones behind "//|".
@@ -254,7 +256,8 @@ export class Editor {
     const page = location.href.replace(/[?#].*/, "").replace(/embed\.html$/, "index.html");
     const link = page + location.hash.replace(/&t=[^&]*/, "");
     const taken = await navigator.clipboard?.writeText(link).then(() => true, () => false);
-    this.tell(taken ? words.copied : link); // a frame may have no right to copy: then the link is there to be marked
+    const copied = link.length > safeLink ? words.copiedLong : words.copied;
+    this.tell(taken ? copied : link); // a frame may have no right to copy: then the link is there to be marked
   }
 
   choose() {
