@@ -80,6 +80,13 @@ func TestAnswerBeside(t *testing.T) {
 	if !strings.Contains(b.html(), ">Show a right answer beside it</button>") {
 		t.Fatal("nobody offers the answer")
 	}
+	midway := api.Status{Now: 2_000_000, Link: link, Script: run.Run.Script, Checks: []api.Check{{Name: "all", State: "failed", At: 2_000_000}}}
+	b.m.Moments = []api.Moment{{At: midway.Now, Text: api.Text{En: "It is late."}}}
+	b.status(midway)
+	if html := b.html(); !strings.Contains(html, "It is late.") || !strings.Contains(html, ">Show a right answer beside it</button>") {
+		t.Error("nobody offers the answer at the moment at which the check fails")
+	}
+	b.status(broken)
 	b.send(ToggleBoth{Answer: true})
 	var shown ShowBoth
 	for _, e := range b.other {

@@ -24,7 +24,12 @@ func viewCaption(m *Model) []*Node {
 		return []*Node{viewVerdict(m)}
 	}
 	if moment := m.moment(); moment != nil {
-		return []*Node{el("p", el("strong", linked(m.Lang, m.say(moment.Text))))}
+		line := el("p", el("strong", linked(m.Lang, m.say(moment.Text))))
+		// A run that was found opens at the moment at which the visitor's code breaks a rule.
+		if m.hasCode() && slices.ContainsFunc(m.Status.Checks, func(c api.Check) bool { return c.State == "failed" && c.At == moment.At }) {
+			line.add(" ", askWhyFailed(m), " ", askAnswer(m))
+		}
+		return []*Node{line}
 	}
 	if found, broken := m.verdict(); broken != nil {
 		return []*Node{el("p", el("strong", linked(m.Lang, found)), " ", askWhyFailed(m), " ", askAnswer(m))}

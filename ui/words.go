@@ -181,7 +181,7 @@ var (
 	wHunting      = api.Text{En: "Other seeds, then faults: %d runs tried.", Zh: "换种子、加故障，已试 %d 次。"}
 	wHunted       = api.Text{En: "Found after %d runs:", Zh: "试了 %d 次后找到："}
 	wOpenIt       = api.Text{En: "open it", Zh: "打开这次运行"}
-	wNotHunted    = api.Text{En: "None of %d runs breaks it, whatever the seed, crashes or cuts.", Zh: "试了 %d 次，换种子、崩溃、断网，都没有一次做不到。"}
+	wNotHunted    = api.Text{En: "None of %d runs breaks it, with other seeds and with faults.", Zh: "试了 %d 次，换种子、加故障，都没有一次做不到。"}
 	wOdds         = api.Text{En: "When was it decided?", Zh: "从哪一刻起注定如此？"}
 	wOddsRuns     = api.Text{En: "Played on with other luck: %d of %d runs.", Zh: "正在换运气继续运行：%d / %d 次。"}
 	wOddsStopped  = api.Text{En: "Stopped after %d of %d runs.", Zh: "已停止，运行了 %d / %d 次。"}
