@@ -190,6 +190,9 @@ func (c *conn) waste(n int) {
 
 // fill gives the stream what was read, as far as it takes it.
 func (c *conn) fill() {
+	if c.gone { // its stream outlives it if the outside was paused then
+		return
+	}
 	if len(c.chunk) > 0 {
 		c.chunk = c.chunk[c.stream.Write(0, c.chunk):]
 		if len(c.chunk) > 0 {

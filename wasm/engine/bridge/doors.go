@@ -3,6 +3,7 @@ package bridge
 import (
 	"fmt"
 	"net"
+	"time"
 )
 
 // door is an address at which programs reach a node. Nobody listens there while the node
@@ -32,11 +33,27 @@ func (l *live) tendDoors() {
 		case open && d.listener == nil:
 			listener, err := net.Listen("tcp", d.addr)
 			if err != nil {
-				l.tell(fmt.Sprintf("%s is back, but not at its address: %v", l.play.World.Net.Name(l.targets[member].Node), err))
+				l.advise(fmt.Sprintf("%s is back, and waits for its address to be free: %v", l.play.World.Net.Name(l.targets[member].Node), err))
+				l.retryDoors()
 				continue
 			}
 			d.listener = listener
 			go l.accept(member, listener)
 		}
 	}
+}
+
+// retryDoors tends them again in a while. The port of a shut door is anybody's: the system
+// may have given it to another program's connection.
+func (l *live) retryDoors() {
+	if l.retries {
+		return
+	}
+	l.retries = true
+	time.AfterFunc(50*time.Millisecond, func() {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.retries = false
+		l.tendDoors()
+	})
 }

@@ -50,6 +50,7 @@ type live struct {
 	serving chan struct{} // closed once all nodes have served programs
 
 	doors    []door           // by member
+	retries  bool             // a door could not be opened, and is tried again soon
 	conns    []map[*conn]bool // by member; the order in which they are walked decides nothing
 	touched  []*conn
 	total    int
@@ -261,17 +262,15 @@ func (l *live) advance(to sim.Time) (behind bool) {
 	net := l.play.World.Net
 	for {
 		script := net.Script()
-		until, acted := to, l.acted < len(script) && script[l.acted].At <= to
-		if acted {
-			until = script[l.acted].At
+		if l.acted == len(script) || script[l.acted].At > to {
+			return net.Advance(to, stepsAtOnce) == sim.Budget
 		}
-		if net.Advance(until, stepsAtOnce) == sim.Budget {
+		action := script[l.acted]
+		if net.Advance(action.At-1, stepsAtOnce) == sim.Budget {
 			return true
 		}
-		if !acted {
-			return false
-		}
-		l.tell(fmt.Sprintf("%v: the script does \"%s\"", script[l.acted].At, script[l.acted].Text))
+		net.Advance(action.At, 1) // this action alone: the next one may undo it in the same instant
+		l.tell(fmt.Sprintf("%v: the script does \"%s\"", action.At, action.Text))
 		l.acted++
 		l.tendDoors()
 		l.sever()

@@ -67,7 +67,9 @@ func (c *conn) admit(config *websocket.Config, r *http.Request) error {
 	}
 	if from := r.Header.Get("Origin"); from != "" && !c.live.remote && !isHere(from) {
 		// Browsers show the status alone.
+		c.live.mu.Lock()
 		c.live.tell(fmt.Sprintf("a page of %s was refused: open it from http://localhost, or begin with -allow-remote", from))
+		c.live.mu.Unlock()
 		return errors.New("this page is not from here")
 	}
 	return nil
