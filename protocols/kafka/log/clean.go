@@ -145,6 +145,7 @@ type cleaner struct {
 	latest  map[string]int64 // the last offset of each key; only looked up, never walked
 	kept    map[int64]bool   // producers of whose present transaction a batch was kept; likewise
 	before  map[int64]bool   // producers whose transaction was open before the segment that is being made; likewise
+	changed bool             // the segment that is being made differs; its size does not tell, where batches are compressed anew
 	records []batch.Record
 	out     []byte
 }
@@ -200,6 +201,9 @@ func (c *cleaner) learn() error {
 				c.records, _ = batch.Records(c.records[:0], b, unpackLimits)
 				for i := range c.records {
 					r := &c.records[i]
+					if r.Key == nil { // which is not the empty key
+						continue
+					}
 					if bytes += len(r.Key); len(c.latest) >= c.log.config.MaxCleanKeys || bytes > maxCleanKeyBytes {
 						c.result.done = max(h.BaseOffset, c.log.cleaned)
 						return nil
@@ -235,9 +239,8 @@ func (c *cleaner) rewrite(group []*segment) error {
 	for _, p := range l.producersAt(c.now, n.segment.base) {
 		c.before[p.id] = p.open >= 0
 	}
-	before := int64(0)
+	c.changed = false
 	for _, s := range group {
-		before += s.bytes
 		if err := c.copy(me, s, file); err != nil {
 			return err
 		}
@@ -245,7 +248,7 @@ func (c *cleaner) rewrite(group []*segment) error {
 	if err := c.flush(file, 0); err != nil {
 		return err
 	}
-	if len(group) == 1 && me.segment.bytes == before {
+	if len(group) == 1 && !c.changed {
 		c.result.new = c.result.new[:len(c.result.new)-1] // nothing was to be done
 		return l.disk.Delete(c.now, file)
 	}
@@ -269,6 +272,7 @@ func (c *cleaner) copy(n *cleanSegment, s *segment, file string) error {
 		from := len(c.out)
 		if h.BaseOffset < c.result.done {
 			c.clean(n, &h, b, h.Next() == s.next)
+			c.changed = c.changed || !slices.Equal(c.out[from:], b)
 		} else {
 			c.out = append(c.out, b...)
 		}

@@ -163,8 +163,15 @@ func (l *Log) MaxTimestamp(now int64) (offset, timestamp int64, ok bool) {
 			latest = s
 		}
 	}
-	if latest != nil {
-		look(latest, latest.index.position(latest.latest.last))
+	if latest == nil {
+		return offset, timestamp, ok
+	}
+	look(latest, latest.index.position(latest.latest.last))
+	if !ok || timestamp < latest.latest.timestamp { // that was of a batch which compaction has emptied
+		ok = false
+		for _, s := range l.segments {
+			look(s, 0)
+		}
 	}
 	return offset, timestamp, ok
 }
