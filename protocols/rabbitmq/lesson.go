@@ -29,16 +29,18 @@ func (b *Broker) learned(now int64) {
 	if b.lesson = nil; l == nil {
 		return
 	}
-	known := map[uint64]bool{}
 	for _, name := range sorted(b.vhosts) {
 		b.vhosts[name].exchanges, b.vhosts[name].policies = newVhost(name).exchanges, nil
 	}
 	for _, number := range sorted(b.queues) {
 		b.govern(b.queues[number])
 	}
+	known := map[uint64]bool{}
 	for _, c := range l.changes {
 		if m, ok := c.(*queueMade); ok {
-			known[m.Number] = true
+			// The number alone does not tell: both sides of a partition give out the same ones.
+			q := b.queues[m.Number]
+			known[m.Number] = q != nil && q.name == m.Queue && q.vhost.name == m.VHost
 		}
 	}
 	for _, number := range sorted(b.queues) {
