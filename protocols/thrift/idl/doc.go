@@ -30,6 +30,6 @@
 // defaults.
 //
 // Left out, and refused with their line: includes, fields without numbers, constants
-// and defaults that are structs, defaults of arguments, and what Thrift itself has
-// given up (senum, slist, xsd_all ...).
+// and defaults that are structs or UUIDs, defaults of arguments, and what Thrift itself
+// has given up (senum, slist, xsd_all ...).
 package idl

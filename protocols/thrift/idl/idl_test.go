@@ -84,6 +84,7 @@ func TestFaults(t *testing.T) {
 		"struct E {}\nservice S { void f() throws (1: E e) }":         `line 2: f throws E, expected an exception`,
 		"service S { void f(1: i32 a = 1) }":                          `a has a default, which is left out`,
 		"service S { void f(":                                         `got the end of the text, expected the number of a field of f`,
+		"\xff\xfes\x00":                                               `line 1: this is UTF-16, expected UTF-8`,
 		"/* never":                                                    `line 1: a comment that begins here has no end`,
 		"const string S = 'never":                                     `a text that begins here has no end`,
 		`const string S = "\x"`:                                       `'x' after a backslash`,
@@ -100,6 +101,28 @@ func TestFaults(t *testing.T) {
 		}
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, expected %q in it", text, err, want)
+		}
+	}
+}
+
+// What Apache's compiler takes is taken, and gives Go in which no two names clash.
+func TestAsPeopleWrite(t *testing.T) {
+	for text, want := range map[string]string{
+		"\ufeffstruct A { 1: i32 a }\r\n":                     "type A struct",
+		"service Base {}":                                     `"grapevine/protocols/thrift/idl/stub"`,
+		"service S { void client() }":                         "func (s SClient) Client_(",
+		"service Process { void f() }":                        "return p.Process_.F()",
+		"service S { void f(1: string String, 2: bool Nil) }": "F(string_ string, nil_ bool)",
+		"enum C { RED = 16 } const i32 X = C.RED":             "const X int32 = 16",
+		"enum C { RED = 0x10 } const C X = 0x10":              "const X C = CRED",
+	} {
+		f, err := Parse(text)
+		var code []byte
+		if err == nil {
+			code, err = Generate(f, "p", "p.thrift")
+		}
+		if err != nil || !strings.Contains(string(code), want) {
+			t.Errorf("%q: %v, expected %q in\n%s", text, err, want, code)
 		}
 	}
 }

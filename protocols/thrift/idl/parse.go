@@ -12,6 +12,10 @@ const maxDepth = 16
 
 // Parse reads a description. The error names the line.
 func Parse(text string) (*File, error) {
+	if strings.HasPrefix(text, "\xff\xfe") || strings.HasPrefix(text, "\xfe\xff") {
+		return &File{}, fault(1, "this is UTF-16, expected UTF-8: save the file as that")
+	}
+	text = strings.TrimPrefix(text, "\ufeff") // which Windows puts in front of a file
 	p := parser{scanner: scanner{rest: text, line: 1}, file: &File{}, lines: map[string]int{}}
 	p.step()
 	for p.err == nil && p.word.kind != ' ' {

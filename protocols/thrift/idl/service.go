@@ -26,7 +26,7 @@ func (g *generator) client(service string, functions []Function) {
 		if p := g.parameters(f); p != "" {
 			all += ", " + p
 		}
-		g.line("\nfunc (s %s) %s(%s) (seq int32, err error) {", client, name, all)
+		g.line("\nfunc (s %s) %s(%s) (seq int32, err error) {", client, beside(f.Name, "Client", "Service"), all)
 		if f.Oneway {
 			g.line("o.Oneway = true")
 		}
@@ -40,8 +40,8 @@ func (g *generator) client(service string, functions []Function) {
 }
 
 func (g *generator) processor(service string, functions []Function) {
-	name := g.declare(service + "Processor")
-	g.line("\n// %s answers the calls of %s.\ntype %s struct{ %s %s }", name, service, name, service, service)
+	name, handler := g.declare(service+"Processor"), beside(service, "Process", "Describe")
+	g.line("\n// %s answers the calls of %s.\ntype %s struct{ %s %s }", name, service, name, handler, service)
 	g.line("\n// Process answers one. What the function is declared to throw is part of the result;\n// other errors are returned.")
 	g.line("func (p %s) Process(e *thrift.Event) (thrift.Struct, error) { return stub.Process(e, p.function) }", name)
 	g.line("\n// Describe is for a thrift.Dissector.")
@@ -55,7 +55,7 @@ func (g *generator) processor(service string, functions []Function) {
 			g.line("var %s %s", parameter(a.Name), g.fieldType(a))
 		}
 		of, kind := g.returns(f)
-		call := fmt.Sprintf("func() %s { return p.%s.%s(%s) }", g.results(f), service, title(f.Name), strings.Join(arguments, ", "))
+		call := fmt.Sprintf("func() %s { return p.%s.%s(%s) }", g.results(f), handler, title(f.Name), strings.Join(arguments, ", "))
 		if of = "Returns" + of; f.Oneway {
 			of = "Oneway"
 		}

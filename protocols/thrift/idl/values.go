@@ -33,7 +33,7 @@ func (f *File) goValue(t Type, v Value, depth int) (string, error) {
 		}
 	case "i8", "i16", "i32", "i64":
 		bits, _ := strconv.Atoi(t.Name[1:])
-		if n, err := parseInt(v.Text, bits); err == nil && v.Kind == '0' {
+		if n, ok := f.number(v, bits); ok {
 			return strconv.FormatInt(n, 10), nil
 		}
 	case "double":
@@ -56,10 +56,23 @@ func (f *File) goValue(t Type, v Value, depth int) (string, error) {
 	return "", wrong
 }
 
+// number reads a whole number of so many bits, for which an enum's value may stand.
+func (f *File) number(v Value, bits int) (n int64, ok bool) {
+	text := v.Text
+	if enum, name, _ := strings.Cut(text, "."); v.Kind == 'a' && f.enum(enum) != nil {
+		if one := find(f.enum(enum).Values, name, func(one *EnumValue) string { return one.Name }); one != nil {
+			text = strconv.Itoa(int(one.Number))
+		}
+	}
+	n, err := parseInt(text, bits)
+	return n, err == nil && v.Kind != '"'
+}
+
 // enumValue takes Numberz.ONE, and the number of one.
 func (f *File) enumValue(e *Enum, v Value) (string, error) {
+	n, isNumber := f.number(v, 32)
 	for _, one := range e.Values {
-		if v.Kind == 'a' && v.Text == e.Name+"."+one.Name || v.Kind == '0' && v.Text == strconv.Itoa(int(one.Number)) {
+		if v.Kind == 'a' && v.Text == e.Name+"."+one.Name || v.Kind == '0' && isNumber && n == int64(one.Number) {
 			return title(e.Name) + title(one.Name), nil
 		}
 	}
