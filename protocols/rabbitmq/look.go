@@ -68,14 +68,18 @@ func (b *Broker) look(vhost, name string, most int, compare func(p *process, a, 
 	}
 	p := v.queues[name].process
 	var entries []*entry
-	add := func(f *fifo) {
+	add := func(f *fifo, most int) {
 		entries = append(entries, f.all()[:min(most, f.len())]...)
 		more += f.len()
 	}
 	for i := range p.ready {
-		add(&p.ready[i])
+		add(&p.ready[i], most)
 	}
-	add(&p.taken)
+	if p.queue.settings.maxPriority > 0 {
+		add(&p.taken, math.MaxInt) // they are kept by their place, which is not their turn
+	} else {
+		add(&p.taken, most)
+	}
 	slices.SortFunc(entries, func(a, b *entry) int { return compare(p, a, b) })
 	for _, e := range entries[:min(most, len(entries))] {
 		front = append(front, Held{e.msg.Body, p.isTaken(e), e.again})
