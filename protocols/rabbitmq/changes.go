@@ -64,7 +64,7 @@ func (m *exchangeGone) apply(b *Broker, now int64) {
 // queueMade makes a queue, or says where it is now.
 type queueMade struct {
 	VHost  string
-	Number uint64 // no other queue has or had it; 0: the next one
+	Number uint64 // no other queue on this side of a partition has or had it; 0: the next one
 	amqp.QueueDeclare
 	Owner     uint64 // connection of an exclusive one
 	OwnerNode uint8

@@ -120,3 +120,9 @@ func FuzzParse(f *testing.F) {
 		}
 	})
 }
+
+func TestFileSavedOnWindows(t *testing.T) {
+	if _, err := Parse("\ufeff" + strings.ReplaceAll(shop, "\n", "\r\n")); err != nil {
+		t.Error(err)
+	}
+}

@@ -45,6 +45,7 @@ type Field struct{ Name, Type string }
 
 // Parse reads a description. The error names the line.
 func Parse(text string) (*File, error) {
+	text = strings.TrimPrefix(text, "\ufeff") // which Windows puts in front of a file
 	p := parser{words: scan(text), file: &File{Text: text}}
 	for p.fault == nil && p.peek() != "" {
 		switch text := p.next(); text {
