@@ -53,6 +53,11 @@ func TestOwnCode(t *testing.T) {
 		t.Errorf("the first draft: %+v", s.Checks)
 	}
 	tab.Click("#tab-code")
+	const reference = `#editor .actions [aria-expanded]`
+	tab.Wait(`document.querySelector("` + reference + `")`)
+	tab.Click(reference)
+	tab.Wait(`document.querySelector("#editor").innerText.includes("200,000 loops")`)
+	tab.Click(reference)
 	write(tab, "on(\"echo\", (body) => {\n  return { type: \"echo_ok\" echo: body.echo };\n});")
 	const told = `/line 2 of the code/.test(document.querySelector("#editor .said").textContent)`
 	tab.Wait(told)

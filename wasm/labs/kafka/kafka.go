@@ -17,7 +17,7 @@ var Kafka = lab.Lab{
 		// Compaction took a segment that it had compressed anew to the same size for unchanged.
 		return correctedCluster(v, script) || v.Choice("cleanup") == "compact" && v.Choice("codec") != "none"
 	}}},
-	Title:       lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
+	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{
 		En: "A topic is split into partitions, each an ordered log on a broker's disk; producers append to them, and consumers pull at their own pace.",
 		Zh: "主题分成若干分区，每个分区是代理磁盘上一份有序的日志；生产者往里追加，消费者按自己的节奏来拉取。"},
