@@ -18,7 +18,7 @@ import (
 // command has, which stands beside the button, also after a lab of another program.
 func TestPackedHere(t *testing.T) {
 	const caught = `URL.createObjectURL = (saved) => ((globalThis.saved = saved), "data:,")`
-	for _, link := range []string{"gossip/rumor", "rpc/grpc?calls=2&seed=7&v=1&do=1s+crash+server/0"} {
+	for _, link := range []string{"gossip/rumor", "rpc/grpc?calls=2&seed=7&v=2&do=1s+crash+server/0"} {
 		tab := chromium(t).OpenView(browser.Serve(t)+"#gossip/rumor", browser.View{Before: caught})
 		tab.Wait(plays)
 		opened(tab, "gossip/rumor")
