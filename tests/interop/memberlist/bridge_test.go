@@ -29,6 +29,10 @@ func here(t *testing.T, name string, change ...func(*memberlist.Config)) *member
 	return node
 }
 
+// syncsSoon is for two nodes that join at once by different members. In one run of forty gossip does
+// not tell one of the other; the exchange of whole lists does, by default only after 30 s.
+func syncsSoon(c *memberlist.Config) { c.PushPullInterval = 5 * time.Second }
+
 // within waits until something is so.
 func within(t *testing.T, limit time.Duration, what string, so func() bool) {
 	t.Helper()
@@ -46,7 +50,7 @@ func TestStockNodesJoinOverTheBridge(t *testing.T) {
 	t.Parallel()
 	const n = 8
 	cluster := labtest.Start(t, "gossip/membership", fmt.Sprint("n=", n), "lifeguard=true")
-	a, b := here(t, "stock/a"), here(t, "stock/b")
+	a, b := here(t, "stock/a", syncsSoon), here(t, "stock/b", syncsSoon)
 	for node, at := range map[*memberlist.Memberlist]string{a: cluster.Nodes[0].Addr, b: cluster.Nodes[5].Addr} {
 		if _, err := node.Join([]string{at}); err != nil {
 			t.Fatal(err)
@@ -114,7 +118,7 @@ func TestNodesWithADelegateJoin(t *testing.T) {
 	serf := func(c *memberlist.Config) {
 		c.DelegateProtocolMin, c.DelegateProtocolMax, c.DelegateProtocolVersion = 2, 5, 5
 	}
-	a, b := here(t, "serf/a", serf), here(t, "serf/b", serf, func(c *memberlist.Config) { c.ProtocolVersion = memberlist.ProtocolVersionMax })
+	a, b := here(t, "serf/a", serf, syncsSoon), here(t, "serf/b", serf, syncsSoon, func(c *memberlist.Config) { c.ProtocolVersion = memberlist.ProtocolVersionMax })
 	for i, node := range []*memberlist.Memberlist{a, b} {
 		if _, err := node.Join([]string{cluster.Nodes[i].Addr}); err != nil {
 			t.Fatal(err)
