@@ -36,26 +36,49 @@ func viewCompared(m *Model) *Node {
 	section.add(
 		el("p", Attr{"key", "until"}, m.say(wAlikeUntil), " ", m.instant("number", at), m.say(wFullStop)),
 		el("dl.memory", Attr{"key", "first"}, el("dt", m.say(wHere)), el("dd", m.eventText(c.Here)), el("dt", m.say(wBefore)), el("dd", m.eventText(c.There))))
-	rows := el("tbody")
-	for i, check := range c.HereChecks {
-		if i < len(c.ThereChecks) && check.State != c.ThereChecks[i].State {
-			rows.add(el("tr", attr("key", "check-"+check.Name), el("th", Attr{"scope", "row"}, m.say(check.Claim)),
-				el("td", checkStates[check.State].mark), el("td", checkStates[c.ThereChecks[i].State].mark)))
-		}
-	}
-	for i, metric := range c.HereMetrics {
-		if i < len(c.ThereMetrics) && formatMetric(metric, m.Lang) != formatMetric(c.ThereMetrics[i], m.Lang) {
-			label := m.say(metric.Label)
-			if metric.Of != nil {
-				label = m.say(*metric.Of) + m.say(wColon) + label
-			}
-			rows.add(el("tr", attr("key", "metric-"+metric.Name), el("th", Attr{"scope", "row"}, label),
-				el("td", formatMetric(metric, m.Lang)), el("td", formatMetric(c.ThereMetrics[i], m.Lang))))
-		}
-	}
+	rows := differences(m.outcomes(c.HereChecks, c.HereMetrics), m.outcomes(c.ThereChecks, c.ThereMetrics))
 	section.add(el("table.metrics", Attr{"key", "table"}, el("thead", el("tr", el("th"), el("th", Attr{"scope", "col"}, m.say(wHere)), el("th", Attr{"scope", "col"}, m.say(wBefore)))), rows),
 		el("p", Attr{"key", "open"}, el("a", attr("href", "#"+m.Before), m.say(wOpenBefore))))
 	return section
+}
+
+// outcome is a check or a measure of a run, as the table shows it.
+type outcome struct{ key, label, value string }
+
+func (m *Model) outcomes(checks []api.Check, metrics []api.Metric) (all []outcome) {
+	for _, check := range checks {
+		all = append(all, outcome{"check-" + check.Name, m.say(check.Claim), checkStates[check.State].mark})
+	}
+	for _, metric := range metrics {
+		label := m.say(metric.Label)
+		if metric.Of != nil {
+			label = m.say(*metric.Of) + m.say(wColon) + label
+		}
+		all = append(all, outcome{"metric-" + metric.Name, label, formatMetric(metric, m.Lang)})
+	}
+	return all
+}
+
+// differences has a row for each outcome in which two runs differ. They are paired by
+// name: with other settings a lab may have other checks and measures.
+func differences(here, there []outcome) *Node {
+	const none = "–"
+	valueOf := func(all []outcome, key string) string {
+		for _, o := range all {
+			if o.key == key {
+				return o.value
+			}
+		}
+		return none
+	}
+	rows := el("tbody")
+	for i, o := range append(slices.Clip(here), there...) {
+		now, before := valueOf(here, o.key), valueOf(there, o.key)
+		if told := i >= len(here) && slices.ContainsFunc(here, func(h outcome) bool { return h.key == o.key }); now != before && !told {
+			rows.add(el("tr", attr("key", o.key), el("th", Attr{"scope", "row"}, o.label), el("td", now), el("td", before)))
+		}
+	}
+	return rows
 }
 
 // parted is the instant from which on two runs differ, -1 if none is known.

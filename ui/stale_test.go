@@ -1,0 +1,41 @@
+package ui
+
+import (
+	"strings"
+	"testing"
+
+	"grapevine/wasm/api"
+)
+
+// What belongs to one run or one lab goes with it, and what the visitor is at stays.
+
+func (b *browser) shows(want string) {
+	b.t.Helper()
+	if !strings.Contains(b.html(), want) {
+		b.t.Errorf("the page does not show %q", want)
+	}
+}
+
+func (b *browser) lacks(text string) {
+	b.t.Helper()
+	if strings.Contains(b.html(), text) {
+		b.t.Errorf("the page shows %q", text)
+	}
+}
+
+// With other settings a lab may have other checks and measures.
+func TestComparedByName(t *testing.T) {
+	b := newBrowser(t)
+	b.send(NewLuck{})
+	b.status(api.Status{Metrics: []api.Metric{{Name: "t_ack"}}})
+	b.send(AskCompare{}, api.Compared{Over: true, Here: &api.EventReport{At: 1},
+		HereChecks:   []api.Check{{Name: "urgent", State: "failed", Claim: api.Text{En: "Urgent first."}}, {Name: "kept", State: "held", Claim: api.Text{En: "Kept."}}},
+		ThereChecks:  []api.Check{{Name: "kept", State: "held"}},
+		HereMetrics:  []api.Metric{{Name: "rolled_back", Label: api.Text{En: "Rolled back"}, Value: 2}, {Name: "t_ack", Label: api.Text{En: "Wait"}, Value: 300, Unit: "us"}},
+		ThereMetrics: []api.Metric{{Name: "t_ack", Value: 400, Unit: "us"}, {Name: "json", Label: api.Text{En: "JSON"}, Value: 7}}})
+	b.shows("Urgent first.</th><td>✗</td><td>–</td>")
+	b.lacks("Kept.")
+	b.shows("Rolled back</th><td>2</td><td>–</td>")
+	b.shows("Wait</th><td>300 µs</td><td>400 µs</td>")
+	b.shows("JSON</th><td>–</td><td>7</td>")
+}
