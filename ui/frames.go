@@ -109,8 +109,8 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 // opened takes in a new run: what belonged to the old one goes.
 func opened(m Model, frame api.Opened) (Model, []Effect) {
 	var effects []Effect
+	m.Welcome = m.Welcome && m.Opened.Lab == ""
 	if frame.Lab != m.Opened.Lab {
-		m.Welcome = m.Welcome && m.Opened.Lab == ""
 		if m.Opened.Lab != "" && !m.Given {
 			m.Answers = ""
 		}

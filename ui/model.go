@@ -18,7 +18,7 @@ type Model struct {
 	Present bool   // presentation mode: the stage and the transport bar, large
 	Legend  bool   // the legend is unfolded
 	Help    bool   // the list of shortcuts is open
-	Welcome bool   // somebody is here for the first time, and has not chosen a lab yet
+	Welcome bool   // somebody is here for the first time, and has not chosen or changed a run yet
 
 	LeftFolded bool  // on a desktop: labs and parameters are folded away
 	Panel      Panel // what the right side, or the sheet on a phone, shows

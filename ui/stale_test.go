@@ -39,3 +39,19 @@ func TestComparedByName(t *testing.T) {
 	b.shows("Wait</th><td>300 µs</td><td>400 µs</td>")
 	b.shows("JSON</th><td>–</td><td>7</td>")
 }
+
+func TestWelcomeEnds(t *testing.T) {
+	for name, do := range map[string]func(*browser){
+		"the first lab is chosen": func(b *browser) { b.send(AddressChanged{"gossip/rumor"}) },
+		"a setting is changed":    func(b *browser) { b.send(SetParam{"mode", "pull"}) },
+		"a node is crashed":       func(b *browser) { b.act(1_500_000, "crash gossiper/3") },
+		"a link is being picked":  func(b *browser) { b.send(Picked{"node", 3}, PairUp{}) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newBrowser(t)
+			b.m.Welcome = true
+			do(b)
+			b.lacks(wWelcome.En)
+		})
+	}
+}

@@ -14,10 +14,10 @@ func viewCaption(m *Model) []*Node {
 	switch {
 	case lab == nil:
 		return []*Node{el("p", m.say(wFirstClaim))}
-	case m.Welcome && !m.Status.Finished:
-		return []*Node{el("p", el("strong", m.say(wWelcome)), beginnings(m))}
 	case m.Pairing:
 		return []*Node{el("p", el("strong", m.say(wPickSecond)))}
+	case m.Welcome && !m.Status.Finished:
+		return []*Node{el("p", el("strong", m.say(wWelcome)), beginnings(m))}
 	case m.Status.Seeking:
 		return []*Node{el("p", el("strong", m.say(wSeeking, formatMicros(m.now()))), " ", m.say(wSeekingHow))}
 	case m.Status.Finished:

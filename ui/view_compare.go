@@ -112,7 +112,7 @@ func (m *Model) passed(link string) {
 	if before == "" || before == link {
 		return
 	}
-	m.Compared = nil
+	m.Compared, m.Welcome = nil, false
 	m.forgetWhy()
 	m.Latest, m.LatestScript = before, m.Status.Script
 	if !m.Both || link == m.Before {
