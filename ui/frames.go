@@ -94,6 +94,9 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Odds != nil && len(m.Odds.Chances) == 0 {
 			m.Odds = nil
 		}
+		if m.Hunt.Tried == 0 {
+			m.Hunt = api.Hunt{}
+		}
 		if m.Compared != nil && !m.Compared.Over {
 			m.Compared = nil
 		}

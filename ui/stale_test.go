@@ -55,3 +55,18 @@ func TestWelcomeEnds(t *testing.T) {
 		})
 	}
 }
+
+// The engine drops its searches when something is done to the run, and begins none in a large network.
+func TestSearchesEnd(t *testing.T) {
+	status := api.Status{Checks: []api.Check{{Name: "kept", State: "held"}}}
+	b := newBrowser(t)
+	b.send(AskOdds{}, api.Odds{Rounds: 100, Chances: []api.Chance{{Runs: 8}}}, AskHunt{"kept"}, api.Hunt{Check: "kept", Tried: 7})
+	b.act(1_500_000, "crash gossiper/3")
+	status.Link = b.m.Status.Link
+	b.status(status)
+	b.lacks(">Stop<")
+	b.shows(wHunt.En)
+
+	b.send(AskHunt{"kept"}, api.Problem{Text: api.Text{En: "Too large."}})
+	b.lacks("0 runs tried")
+}

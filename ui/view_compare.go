@@ -112,7 +112,8 @@ func (m *Model) passed(link string) {
 	if before == "" || before == link {
 		return
 	}
-	m.Compared, m.Welcome = nil, false
+	m.Welcome = false
+	m.Compared, m.Odds, m.Hunt = nil, nil, api.Hunt{} // the engine has dropped them, too
 	m.forgetWhy()
 	m.Latest, m.LatestScript = before, m.Status.Script
 	if !m.Both || link == m.Before {
