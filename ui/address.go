@@ -24,6 +24,7 @@ func openAddress(m Model, address string) (Model, []Effect) {
 	}
 	m.Address = address
 	m.Drafts, m.Changed = nil, nil
+	m.Edits++ // what was typed last opens nothing any more
 	m.Notices = nil
 	link, err := api.ReadLink(address)
 	if err != nil && address != "" {
@@ -156,26 +157,30 @@ func (m *Model) run() api.Run {
 
 // open opens a run that the visitor has made: it becomes an entry in the history.
 func open(m Model, run api.Run) (Model, []Effect) {
-	m.Opening, m.Push = true, true
+	m.Opening, m.Push, m.Taken = true, true, m.Edits
 	m.Notices = nil
 	return m, m.start(run, 0, true)
 }
 
-// stillWrong keeps the drafts that make no sense yet: what the visitor is
-// typing must not vanish because another field changed the run.
-func stillWrong(m Model) map[string]string {
+// stillTyped keeps the drafts that the visitor may be in the middle of when a run opens:
+// those that make no sense yet, those that are newer than the run, and those that spell
+// its value otherwise, as "0." does on the way to "0.5".
+func stillTyped(m Model) map[string]string {
 	lab := m.lab()
 	if lab == nil {
 		return nil
 	}
 	var kept map[string]string
+	newer := m.Edits != m.Taken
 	for _, p := range lab.Params {
-		if m.fault(p) != nil {
-			kept = with(kept, p.Name, m.Drafts[p.Name])
+		text, typed := m.Drafts[p.Name]
+		isField := p.Kind != "choice" && p.Kind != "bool"
+		if typed && isField && (newer || m.fault(p) != nil || spells(p, text, m.value(p.Name))) {
+			kept = with(kept, p.Name, text)
 		}
 	}
-	if m.seedFault() != nil {
-		kept = with(kept, seedName, m.Drafts[seedName])
+	if text, typed := m.Drafts[seedName]; typed && (newer || m.seedFault() != nil) {
+		kept = with(kept, seedName, text)
 	}
 	return kept
 }

@@ -95,6 +95,20 @@ func checkValue(p api.Param, typed string) (value string, fault *api.Text) {
 	return text, nil
 }
 
+// spells reports whether a sound text means the percentage or the duration that a run has.
+func spells(p api.Param, typed, value string) bool {
+	text, _ := checkValue(p, typed)
+	switch p.Kind {
+	case "ratio":
+		return bare(text) == bare(value)
+	case "duration":
+		meant, _ := api.ParseTime(text)
+		is, _ := api.ParseTime(value)
+		return meant == is
+	}
+	return false
+}
+
 // parsePercent reads "12.5%" as 12.5, and "0.125" as the same. For display and
 // comparison on the page only, so a float will do.
 func parsePercent(s string) (float64, bool) {

@@ -144,7 +144,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 	}
 	m.Watched, m.Until = window{}, 0 // the engine begins anew
 	m.Notices = append(slices.Clip(m.Notices), frame.Notices...)
-	m.Drafts = stillWrong(m)
+	m.Drafts = stillTyped(m)
 	if frame.Link != plainLink(m.Address) {
 		m.Address = frame.Link
 		if m.Push {

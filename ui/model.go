@@ -39,10 +39,11 @@ type Model struct {
 	Opening bool
 	Push    bool
 
-	// Drafts are fields as typed, while they differ from the run's values.
+	// Drafts are fields as typed, which stand in the place of the run's values.
 	// Edits counts changes, so that only the last one of a burst opens a run.
-	Drafts map[string]string
-	Edits  int
+	// Taken is their count when the fields last opened one.
+	Drafts       map[string]string
+	Edits, Taken int
 	// Changed are the parameters set by hand since the address brought a run:
 	// their fields stay where they are, also at the default value.
 	Changed map[string]string

@@ -70,3 +70,30 @@ func TestSearchesEnd(t *testing.T) {
 	b.send(AskHunt{"kept"}, api.Problem{Text: api.Text{En: "Too large."}})
 	b.lacks("0 runs tried")
 }
+
+// A run that opens must not change a field under the visitor's fingers.
+func TestTypingGoesOn(t *testing.T) {
+	b := newBrowser(t)
+	b.send(TypeParam{"loss", "0."}) // on the way to 0.5, with a pause
+	b.shows(`value="0."`)
+
+	b.mute = true // the engine takes its time
+	b.send(TypeParam{"n", "20"})
+	asked := *b.last().Run
+	var later []Effect
+	b.m, later = Update(b.m, TypeParam{"n", "200"})
+	b.send(fakeOpened(asked))
+	b.shows(`value="200"`)
+	if b.do(later[0]); !strings.Contains(b.last().Run.Link(), "n=200") {
+		t.Errorf("opened %s, expected n=200", b.last().Run.Link())
+	}
+
+	b.send(fakeOpened(asked)) // a locked run stays as it is
+	b.shows(`value="20"`)
+
+	b.m, later = Update(b.m, TypeParam{"n", "30"})
+	b.send(AddressChanged{"gossip/spread"})
+	if b.do(later[0]); b.last().Run.Lab != "gossip/spread" {
+		t.Errorf("opened %s, expected the lab that was clicked after the last key", b.last().Run.Link())
+	}
+}
