@@ -120,8 +120,8 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 		m.SpeedChosen = false
 		m.Status.Link, m.Before, m.Latest, m.Compared, m.Both = "", "", "", nil, false
 		m.Node, m.Second, m.Message = -1, -1, -1
-		m.NodeText, m.Filling = "", ""
-		m.Hidden = 0
+		m.NodeText, m.NodeLost, m.Filling, m.Filled = "", false, "", nil
+		m.Hidden, m.Span, m.NotSaved = 0, 0, ""
 	}
 	if m.Node >= frame.Nodes {
 		m.Node = -1

@@ -97,3 +97,17 @@ func TestTypingGoesOn(t *testing.T) {
 		t.Errorf("opened %s, expected the lab that was clicked after the last key", b.last().Run.Link())
 	}
 }
+
+func TestAnotherLabBeginsAfresh(t *testing.T) {
+	b := newBrowser(t)
+	b.send(ShowPanel{Inspect}, TypeNode{"nobody"}, PickText{}, Fill{"queue", "mine"}, Zoom{-9}, Saved{"svg", false}, AddressChanged{"gossip/spread"})
+	b.lacks(`aria-invalid="true"`)
+	if got := b.m.filled(api.Field{Name: "queue", Example: "orders"}); got != "orders" {
+		t.Errorf("a button's field has %q, expected this lab's example", got)
+	}
+	if got := b.m.span(); got != 10_000_000 {
+		t.Errorf("the sequence view has %s, expected what suits the speed", formatSpan(got))
+	}
+	b.send(ShowPanel{Sharing})
+	b.lacks(wNotSaved.En)
+}
