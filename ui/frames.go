@@ -123,12 +123,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 		m.NodeText, m.NodeLost, m.Filling, m.Filled = "", false, "", nil
 		m.Hidden, m.Span, m.NotSaved = 0, 0, ""
 	}
-	if m.Node >= frame.Nodes {
-		m.Node = -1
-	}
-	if m.Second >= frame.Nodes {
-		m.Second = -1
-	}
+	node, second := m.nodeName(m.Node), m.nodeName(m.Second) // their numbers change with the size of each role
 	m.Packet, m.Story, m.Odds, m.Hunt = 0, nil, nil, api.Hunt{}
 	m.forgetWhy()
 	m.NodeView, m.PacketView, m.Mark, m.Pairing = nil, nil, span{}, false
@@ -138,6 +133,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 	m.Moments = nil
 	m.describe(frame.About)
 	m.Opened = frame
+	m.Node, m.Second = m.nodeByName(node), m.nodeByName(second)
 	m.Opening = false
 	if m.Panel == Code && !m.hasCode() {
 		m.Panel = Folded

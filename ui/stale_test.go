@@ -111,3 +111,17 @@ func TestAnotherLabBeginsAfresh(t *testing.T) {
 	b.send(ShowPanel{Sharing})
 	b.lacks(wNotSaved.En)
 }
+
+func TestThePickedNodeKeepsItsName(t *testing.T) {
+	withBrokers := func(n int) api.Opened {
+		o := fakeOpened(api.Run{Lab: "gossip/rumor", Seed: 1})
+		o.Nodes, o.Roles = n+2, []api.Role{{Name: "broker", Count: n}, {Name: "consumer", First: n, Count: 2}}
+		return o
+	}
+	b := newBrowser(t)
+	b.send(withBrokers(3), Picked{"node", 3}, PairUp{}, Picked{"node", 2}, withBrokers(5))
+	b.shows(b.m.say(wLinkBetween, "consumer/0", "broker/2"))
+	if b.send(withBrokers(2)); b.m.Node != 2 || b.m.Second != -1 {
+		t.Errorf("nodes %d and %d are picked, expected consumer/0 alone", b.m.Node, b.m.Second)
+	}
+}
