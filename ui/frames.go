@@ -103,7 +103,8 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Answer == nil {
 			m.forgetWhy()
 		}
-		m.Notices = append(slices.Clip(m.Notices), frame.Text)
+		others := slices.DeleteFunc(slices.Clone(m.Notices), func(t api.Text) bool { return t == frame.Text })
+		m.Notices = append(others[max(len(others)+1-maxNotices, 0):], frame.Text)
 		m.Opening, m.GoesOn = false, false
 	}
 	return m, nil

@@ -125,3 +125,13 @@ func TestThePickedNodeKeepsItsName(t *testing.T) {
 		t.Errorf("nodes %d and %d are picked, expected consumer/0 alone", b.m.Node, b.m.Second)
 	}
 }
+
+func TestTheLatestProblemIsShownOnce(t *testing.T) {
+	b := newBrowser(t)
+	for _, text := range []string{"One.", "Two.", "Three.", "Four.", "Five.", "Five."} {
+		b.send(api.Problem{Text: api.Text{En: text}})
+	}
+	if got := strings.Count(b.html(), "Five."); got != 1 {
+		t.Errorf("the latest problem is shown %d times", got)
+	}
+}

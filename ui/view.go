@@ -99,12 +99,14 @@ func viewTheme(m *Model) *Node {
 	return choose
 }
 
+// maxNotices is how many are shown at once.
+const maxNotices = 4
+
 // viewNotices shows what the engine understood differently, until dismissed.
 func viewNotices(m *Model) []*Node {
 	if len(m.Notices) == 0 {
 		return nil
 	}
-	const maxNotices = 4
 	texts := el("div.texts")
 	for _, t := range m.Notices[:min(len(m.Notices), maxNotices)] {
 		texts.add(el("p", m.say(t)))
