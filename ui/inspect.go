@@ -84,6 +84,7 @@ func updateInspect(m Model, msg Msg) (Model, []Effect) {
 		}
 		return toggleBoth(m)
 	case Visit:
+		m.GoesOn = false
 		m.Status.Playing, m.Status.Finished, m.Status.Now = false, false, msg.At
 		return m, []Effect{command(api.Command{Verb: api.Pause}), command(api.Command{Verb: api.Seek, At: msg.At})}
 	case MarkSpan:

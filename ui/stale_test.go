@@ -135,3 +135,14 @@ func TestTheLatestProblemIsShownOnce(t *testing.T) {
 		t.Errorf("the latest problem is shown %d times", got)
 	}
 }
+
+func TestAnInstantIsStayedAt(t *testing.T) {
+	b := newBrowser(t)
+	b.status(api.Status{Now: 9_000_000, Finished: true})
+	b.send(Act{"heal"})
+	b.status(api.Status{Now: 9_000_000, Finished: true}) // there was no more of it
+	b.send(Visit{2_000_000})
+	if b.status(api.Status{Now: 2_000_000}); b.m.Status.Playing {
+		t.Error("the run plays on from the instant that was asked for")
+	}
+}
