@@ -146,3 +146,13 @@ func TestAnInstantIsStayedAt(t *testing.T) {
 		t.Error("the run plays on from the instant that was asked for")
 	}
 }
+
+// Who changes the language to and fro has the same text fetched twice.
+func TestAnswersOutlastTheSameLesson(t *testing.T) {
+	b := newBrowser(t)
+	b.m.Answers = "2"
+	came := LessonCame{"zh/gossip-rumor", "Text.", true}
+	if b.send(ShowPanel{Lesson}, SetLang{Chinese}, SetLang{English}, SetLang{Chinese}, came, came); b.m.Answers != "2" {
+		t.Errorf("the answers are %q", b.m.Answers)
+	}
+}

@@ -148,7 +148,7 @@ func update(m Model, msg Msg) (Model, []Effect) {
 
 	case LessonCame:
 		if msg.For == m.LessonFor {
-			if m.Lesson != "" {
+			if m.Lesson != "" && msg.OK && msg.Text != m.Lesson {
 				m.Answers = "" // to what stood there before
 			}
 			m.Lesson, m.LessonBad = msg.Text, !msg.OK
