@@ -44,7 +44,8 @@ func updateTransport(m Model, msg Msg) (Model, []Effect) {
 		}
 		return seek(m)
 	case ScrubBy:
-		return updateTransport(m, ScrubTo{m.now() + msg.Percent*m.end()/100})
+		t := m.track()
+		return updateTransport(m, ScrubTo{t.instant(t.place(m.now()) + msg.Percent*t.end/100)})
 	case ScrubTick:
 		m.Waiting = false
 		if m.Scrubbing && m.Scrub != m.Sought {

@@ -27,19 +27,20 @@ func viewTransport(m *Model) []*Node {
 }
 
 func viewTimeline(m *Model) *Node {
-	end := m.end()
+	t := m.track()
+	end := t.end
 	step := max(end/1000, 1)
 	line := el("div.timeline",
 		el("input", Attr{"id", "timeline"}, Attr{"type", "range"}, Attr{"min", "0"}, attr("max", strconv.FormatInt(end, 10)),
-			attr("step", strconv.FormatInt(step, 10)), attr("value", strconv.FormatInt(m.now(), 10)),
+			attr("step", strconv.FormatInt(step, 10)), attr("value", strconv.FormatInt(t.place(m.now()), 10)),
 			attr("aria-label", m.say(wTimeline)), attr("aria-valuetext", m.say(wTimeOf, formatMicros(m.now()), formatMicros(end))),
 			when(m.Opened.Lab == "", Attr{"disabled", ""}),
 			onValue("input", func(e Event) Msg {
-				at := micros(e.Value)
-				if at > end-step {
-					at = end // the browser's last step may lie just before it, where no check is decided yet
+				place := micros(e.Value)
+				if place > end-step {
+					place = end // the browser's last step may lie just before it, where no check is decided yet
 				}
-				return ScrubTo{at}
+				return ScrubTo{t.instant(place)}
 			}),
 			// The browser's own step is a dragging hand's, too fine for a key.
 			onValue("keydown", func(e Event) Msg {
@@ -64,7 +65,10 @@ func viewTimeline(m *Model) *Node {
 		}
 		marks++
 		line.add(el("i.mark."+class, attr("key", key),
-			attr("style", "left:"+fixed(100*float64(at)/float64(end), 2)+"%"), attr("title", title)))
+			attr("style", "left:"+fixed(100*float64(t.place(at))/float64(end), 2)+"%"), attr("title", title)))
+	}
+	if t.fold > 0 {
+		mark("fold", "fold", t.fold, m.say(wFolded, formatMicros(t.fold)))
 	}
 	for i, a := range m.Moments {
 		mark("moment", "m"+strconv.Itoa(i), a.At, formatMicros(a.At)+" "+m.say(a.Text))
