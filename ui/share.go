@@ -137,6 +137,9 @@ var saves = []struct {
 
 // saveAs has a file made of the run.
 func saveAs(m Model, what string) (Model, []Effect) {
+	if what == m.Saving {
+		return m, nil
+	}
 	m.NotSaved = ""
 	picture := []Effect{SavePicture{what, strings.ReplaceAll(m.Opened.Lab, "/", "-")}}
 	if what == saveSequence {
@@ -144,7 +147,9 @@ func saveAs(m Model, what string) (Model, []Effect) {
 	}
 	for _, s := range saves {
 		if s.what == what && s.picture {
-			m.Saving = what
+			if m.Saving != "webm" { // which takes longest
+				m.Saving = what
+			}
 			if what == "webm" && !m.Status.Playing {
 				m, play := updateTransport(m, TogglePlay{}) // nothing would move in it
 				return m, append(play, picture...)

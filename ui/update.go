@@ -139,7 +139,9 @@ func update(m Model, msg Msg) (Model, []Effect) {
 	case SaveAs:
 		return saveAs(m, msg.What)
 	case Saved:
-		m.Saving = ""
+		if m.Saving == msg.What {
+			m.Saving = ""
+		}
 		if !msg.OK {
 			m.NotSaved = msg.What
 		}
