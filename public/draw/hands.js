@@ -60,7 +60,7 @@ export function listen(canvas, stage) {
     if (e.ctrlKey || e.metaKey || e.altKey) return;
     if (arrow) stage.moveFocus(arrow[0], arrow[1]);
     else if (e.key === "Enter") stage.pickFocus();
-    else if (e.key === "Escape") stage.clear();
+    else if (e.key === "Escape" && stage.holds()) stage.clear(); // else the key is the page's
     else return;
     e.preventDefault();
     e.stopPropagation();
