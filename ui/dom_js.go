@@ -97,9 +97,19 @@ func readEvent(event string, target, e js.Value) Event {
 		out.Value = target.Get("value").String()
 		out.Checked = target.Get("checked").Truthy()
 	case "keydown":
-		out.Key = e.Get("key").String()
+		out.Key = keyOf(e)
 	}
 	return out
+}
+
+// keyOf is the key that was pressed, "" if it is an input method's: there Enter takes
+// the letters as typed, and Escape drops them.
+func keyOf(e js.Value) string {
+	const composed = 229 // Safari has ended the composition by then, and tells it so
+	if e.Get("isComposing").Truthy() || e.Get("keyCode").Equal(js.ValueOf(composed)) {
+		return ""
+	}
+	return e.Get("key").String()
 }
 
 // patchAll makes the children of parent equal to nodes. Old places are used

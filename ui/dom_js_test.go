@@ -149,6 +149,19 @@ func TestTypingKeepsTheField(t *testing.T) {
 	}
 }
 
+func TestAnInputMethodKeepsItsEnter(t *testing.T) {
+	s := newScreen(t)
+	s.send(ShowPanel{Inspect})
+	s.show()
+	field := s.typeInto("#pick-node", "gossiper/3")
+	for _, composing := range []bool{true, false} {
+		field.Call("dispatchEvent", js.Global().Get("KeyboardEvent").New("keydown", map[string]any{"key": "Enter", "isComposing": composing, "bubbles": true}))
+		if picked := s.m.Node == 3; picked == composing {
+			t.Errorf("Enter while composing is %v, and the node is picked: %v", composing, picked)
+		}
+	}
+}
+
 func TestControlsFollowTheRun(t *testing.T) {
 	s := newScreen(t)
 	s.send(AddressChanged{"gossip/rumor?n=70&mode=pull&churn=true&seed=9"})

@@ -158,7 +158,7 @@ func (p *page) key(e js.Value) {
 	if e.Get("ctrlKey").Bool() || e.Get("altKey").Bool() || e.Get("metaKey").Bool() || e.Get("defaultPrevented").Bool() {
 		return
 	}
-	key, target := e.Get("key").String(), e.Get("target")
+	key, target := keyOf(e), e.Get("target")
 	m, known := shortcuts[key]
 	if !known {
 		return
