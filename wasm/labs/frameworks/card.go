@@ -52,7 +52,7 @@ func (w *world) clientRows(c *clientNode) []lab.Row {
 			why.Cells = []lab.Cell{{Text: text, Color: lab.Pink}}
 		}
 	}
-	bytes := lab.Row{Label: lab.Text{En: "bytes an order", Zh: "每单字节"}, Form: lab.Gauge}
+	bytes := lab.Row{Label: lab.Text{En: "bytes each", Zh: "每单字节"}, Form: lab.Gauge}
 	if n := l.each(); n > 0 {
 		most := 0
 		for i := range w.lanes {

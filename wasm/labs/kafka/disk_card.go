@@ -174,7 +174,7 @@ func (w *cluster) logZone(b *brokerNode, file string, offset int64) int {
 	return int(part*zones/parts + offset/zoneBytes%room)
 }
 
-var segmentsLabel = lab.Text{En: "segments, from offset", Zh: "日志段的起点"}
+var segmentsLabel = lab.Text{En: "segments from", Zh: "日志段的起点"}
 
 // segmentRow shows a log's files: how full each is, and the one that grows; and
 // whether there were others before them.

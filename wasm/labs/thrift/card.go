@@ -58,7 +58,7 @@ func (w *world) clientRows(c *clientNode) []lab.Row {
 		answers.More = max(answers.More-1, 0)
 	}
 	size := w.tally.sizes[p.protocol(server)]
-	return []lab.Row{w.spoken(server, transportNames[p.transport]), call, answers, w.sizeRow(lab.Text{En: "a call", Zh: "请求"}, size.call), w.sizeRow(lab.Text{En: "its answer", Zh: "应答"}, size.answer)}
+	return []lab.Row{w.spoken(server, transportNames[p.transport]), call, answers, w.sizeRow(lab.Text{En: "request", Zh: "请求"}, size.call), w.sizeRow(lab.Text{En: "answer", Zh: "应答"}, size.answer)}
 }
 
 // function is what a call says: "place #3".
@@ -91,7 +91,7 @@ func (w *world) sizeRow(label lab.Text, bytes int) lab.Row {
 		longest = max(longest, s.call, s.answer)
 	}
 	if bytes > 0 {
-		row.Cells = []lab.Cell{{Text: lab.Say("%d bytes", "%d 字节", bytes), Color: lab.Yellow, Value: int64(bytes), Max: int64(longest)}}
+		row.Cells = []lab.Cell{{Text: lab.Say("%d B", "%d 字节", bytes), Color: lab.Yellow, Value: int64(bytes), Max: int64(longest)}}
 	}
 	return row
 }
