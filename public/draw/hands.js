@@ -60,7 +60,7 @@ export function listen(canvas, stage) {
     if (e.ctrlKey || e.metaKey || e.altKey) return;
     if (arrow) stage.moveFocus(arrow[0], arrow[1]);
     else if (e.key === "Enter") stage.pickFocus();
-    else if (e.key === "Escape" && stage.holds()) stage.clear(); // else the key is the page's
+    else if (e.key === "Escape" && holds(stage)) stage.clear(); // else the key is the page's
     else return;
     e.preventDefault();
     e.stopPropagation();
@@ -69,6 +69,11 @@ export function listen(canvas, stage) {
     hand.focus = -1;
     stage.invalidate();
   });
+}
+
+/** Whether anything on a stage is picked, or has the keyboard's focus. @param {Stage} stage */
+function holds({ selection: { node, packet, message }, hand }) {
+  return node >= 0 || packet !== 0 || message >= 0 || hand.focus >= 0;
 }
 
 /**

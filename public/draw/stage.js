@@ -255,12 +255,6 @@ export class Stage {
     if (this.hand.focus >= 0) this.#pick("node", this.hand.focus);
   }
 
-  /** Whether anything is picked, or has the keyboard's focus. */
-  holds() {
-    const { node, packet, message } = this.selection;
-    return node >= 0 || packet !== 0 || message >= 0 || this.hand.focus >= 0;
-  }
-
   clear() {
     this.hand.focus = -1;
     this.#pick("none", 0);
