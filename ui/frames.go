@@ -94,13 +94,17 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Odds != nil && len(m.Odds.Chances) == 0 {
 			m.Odds = nil
 		}
+		if m.Hunt.Tried == 0 {
+			m.Hunt = api.Hunt{}
+		}
 		if m.Compared != nil && !m.Compared.Over {
 			m.Compared = nil
 		}
 		if m.Answer == nil {
 			m.forgetWhy()
 		}
-		m.Notices = append(slices.Clip(m.Notices), frame.Text)
+		others := slices.DeleteFunc(slices.Clone(m.Notices), func(t api.Text) bool { return t == frame.Text })
+		m.Notices = append(others[max(len(others)+1-maxNotices, 0):], frame.Text)
 		m.Opening, m.GoesOn = false, false
 	}
 	return m, nil
@@ -109,23 +113,18 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 // opened takes in a new run: what belonged to the old one goes.
 func opened(m Model, frame api.Opened) (Model, []Effect) {
 	var effects []Effect
+	m.Welcome = m.Welcome && m.Opened.Lab == ""
 	if frame.Lab != m.Opened.Lab {
-		m.Welcome = m.Welcome && m.Opened.Lab == ""
 		if m.Opened.Lab != "" && !m.Given {
 			m.Answers = ""
 		}
 		m.SpeedChosen = false
 		m.Status.Link, m.Before, m.Latest, m.Compared, m.Both = "", "", "", nil, false
 		m.Node, m.Second, m.Message = -1, -1, -1
-		m.NodeText, m.Filling = "", ""
-		m.Hidden = 0
+		m.NodeText, m.NodeLost, m.Filling, m.Filled = "", false, "", nil
+		m.Hidden, m.Span, m.NotSaved = 0, 0, ""
 	}
-	if m.Node >= frame.Nodes {
-		m.Node = -1
-	}
-	if m.Second >= frame.Nodes {
-		m.Second = -1
-	}
+	node, second := m.nodeName(m.Node), m.nodeName(m.Second) // their numbers change with the size of each role
 	m.Packet, m.Story, m.Odds, m.Hunt = 0, nil, nil, api.Hunt{}
 	m.forgetWhy()
 	m.NodeView, m.PacketView, m.Mark, m.Pairing = nil, nil, span{}, false
@@ -135,13 +134,14 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 	m.Moments = nil
 	m.describe(frame.About)
 	m.Opened = frame
+	m.Node, m.Second = m.nodeByName(node), m.nodeByName(second)
 	m.Opening = false
 	if m.Panel == Code && !m.hasCode() {
 		m.Panel = Folded
 	}
 	m.Watched, m.Until = window{}, 0 // the engine begins anew
 	m.Notices = append(slices.Clip(m.Notices), frame.Notices...)
-	m.Drafts = stillWrong(m)
+	m.Drafts = stillTyped(m)
 	if frame.Link != plainLink(m.Address) {
 		m.Address = frame.Link
 		if m.Push {

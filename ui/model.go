@@ -18,7 +18,7 @@ type Model struct {
 	Present bool   // presentation mode: the stage and the transport bar, large
 	Legend  bool   // the legend is unfolded
 	Help    bool   // the list of shortcuts is open
-	Welcome bool   // somebody is here for the first time, and has not chosen a lab yet
+	Welcome bool   // somebody is here for the first time, and has not chosen or changed a run yet
 
 	LeftFolded bool  // on a desktop: labs and parameters are folded away
 	Panel      Panel // what the right side, or the sheet on a phone, shows
@@ -39,10 +39,11 @@ type Model struct {
 	Opening bool
 	Push    bool
 
-	// Drafts are fields as typed, while they differ from the run's values.
+	// Drafts are fields as typed, which stand in the place of the run's values.
 	// Edits counts changes, so that only the last one of a burst opens a run.
-	Drafts map[string]string
-	Edits  int
+	// Taken is their count when the fields last opened one.
+	Drafts       map[string]string
+	Edits, Taken int
 	// Changed are the parameters set by hand since the address brought a run:
 	// their fields stay where they are, also at the default value.
 	Changed map[string]string

@@ -139,7 +139,9 @@ func update(m Model, msg Msg) (Model, []Effect) {
 	case SaveAs:
 		return saveAs(m, msg.What)
 	case Saved:
-		m.Saving = ""
+		if m.Saving == msg.What {
+			m.Saving = ""
+		}
 		if !msg.OK {
 			m.NotSaved = msg.What
 		}
@@ -148,7 +150,7 @@ func update(m Model, msg Msg) (Model, []Effect) {
 
 	case LessonCame:
 		if msg.For == m.LessonFor {
-			if m.Lesson != "" {
+			if m.Lesson != "" && msg.OK && msg.Text != m.Lesson {
 				m.Answers = "" // to what stood there before
 			}
 			m.Lesson, m.LessonBad = msg.Text, !msg.OK
