@@ -12,12 +12,13 @@ import (
 type door struct {
 	addr     string
 	listener net.Listener // nil: shut
+	release  func()       // gives up the port of a shut one; nil: it holds none
 }
 
 // openDoors takes in the connections to each listener.
 func (l *live) openDoors(listeners []net.Listener) {
 	for member, listener := range listeners {
-		l.doors = append(l.doors, door{listener.Addr().String(), listener})
+		l.doors = append(l.doors, door{addr: listener.Addr().String(), listener: listener})
 		go l.accept(member, listener)
 	}
 	l.tendDoors()
@@ -26,10 +27,11 @@ func (l *live) openDoors(listeners []net.Listener) {
 // tendDoors listens for the nodes that can be reached, and for no others.
 func (l *live) tendDoors() {
 	for member := range l.doors {
-		switch d, open := &l.doors[member], !l.over && l.reaches(member); {
+		d, open := &l.doors[member], !l.over && l.reaches(member)
+		switch {
 		case !open && d.listener != nil:
 			d.listener.Close()
-			d.listener = nil
+			d.listener, d.release = nil, reserve(d.addr)
 		case open && d.listener == nil:
 			listener, err := net.Listen("tcp", d.addr)
 			if err != nil {
@@ -40,11 +42,14 @@ func (l *live) tendDoors() {
 			d.listener = listener
 			go l.accept(member, listener)
 		}
+		if d.release != nil && (open || l.over) {
+			d.release()
+			d.release = nil
+		}
 	}
 }
 
-// retryDoors tends them again in a while. The port of a shut door is anybody's: the system
-// may have given it to another program's connection.
+// retryDoors tends them again in a while. Another program may have taken the port of a shut door.
 func (l *live) retryDoors() {
 	if l.retries {
 		return
