@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"grapevine/protocols/activemq/activemqtest"
+	"grapevine/tests/interop/ports"
 )
 
 // jars are those that Debian's ActiveMQ needs for STOMP and a store, as patterns
@@ -54,19 +55,10 @@ func needReal(t testing.TB) {
 func startReal(t testing.TB, options activemqtest.Options) *real {
 	t.Helper()
 	needReal(t)
-	r := &real{t: t, home: t.TempDir(), port: freePort(t), options: options}
+	r := &real{t: t, home: t.TempDir(), port: ports.Free(t, 1)[0], options: options}
 	t.Cleanup(r.stop)
 	r.start()
 	return r
-}
-
-func freePort(t testing.TB) int {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().(*net.TCPAddr).Port
 }
 
 func (r *real) addr() string { return fmt.Sprintf("127.0.0.1:%d", r.port) }

@@ -10,6 +10,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"grapevine/tests/interop/ports"
 )
 
 // programs is where Debian's package has the server and its tools. Those in the path
@@ -37,8 +39,8 @@ func needReal(t testing.TB) {
 func startReal(t testing.TB, hosts ...string) *real {
 	t.Helper()
 	needReal(t)
-	ports := freePorts(t, 4)
-	r := &real{t: t, home: t.TempDir(), port: ports[0], dist: ports[1], epmd: ports[2], ctl: ports[3]}
+	free := ports.Free(t, 4)
+	r := &real{t: t, home: t.TempDir(), port: free[0], dist: free[1], epmd: free[2], ctl: free[3]}
 	type object map[string]any
 	users := []object{{"name": "guest", "password": "guest", "tags": "administrator"}}
 	var vhosts, permissions []object
@@ -68,19 +70,6 @@ func (r *real) write(name, text string) {
 	if err := os.WriteFile(filepath.Join(r.home, name), []byte(text), 0o644); err != nil {
 		r.t.Fatal(err)
 	}
-}
-
-// freePorts finds ports that nobody listens on.
-func freePorts(t testing.TB, n int) (ports []int) {
-	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer l.Close()
-		ports = append(ports, l.Addr().(*net.TCPAddr).Port)
-	}
-	return ports
 }
 
 func (r *real) addr() string { return fmt.Sprintf("127.0.0.1:%d", r.port) }
