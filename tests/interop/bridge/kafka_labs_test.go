@@ -71,8 +71,9 @@ func tryCrash(t *testing.T, lab string, brokers int) {
 		}
 		return c
 	}
-	writer := open(kgo.TransactionalID("writer"), kgo.DefaultProduceTopic(topic))
-	defer writer.Close()
+	writer := &transactor{open: func() *kgo.Client { return open(kgo.TransactionalID("writer"), kgo.DefaultProduceTopic(topic)) }}
+	writer.client = writer.open()
+	defer func() { writer.client.Close() }()
 	reader := open(kgo.ConsumerGroup("readers"), kgo.ConsumeTopics(topic), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()),
 		kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.DisableAutoCommit())
 	defer reader.Close()
@@ -87,7 +88,7 @@ func tryCrash(t *testing.T, lab string, brokers int) {
 		}
 	}
 	for _, value := range []string{"before", "after"} {
-		write(ctx, t, writer, value)
+		writer.write(ctx, t, value)
 		read(ctx, t, reader, value)
 		members, err := kadm.NewClient(reader).DescribeGroups(ctx, "readers")
 		if err != nil || len(members["readers"].Members) != 1 || members["readers"].Members[0].ClientHost != "/127.0.0.1" {
@@ -102,11 +103,19 @@ func tryCrash(t *testing.T, lab string, brokers int) {
 	}
 }
 
-// write commits a transaction with one record. A crash may take one back; then
-// it is tried again.
-func write(ctx context.Context, t *testing.T, c *kgo.Client, value string) {
+// transactor is a program that writes in transactions.
+type transactor struct {
+	open   func() *kgo.Client
+	client *kgo.Client
+}
+
+// write commits a transaction with one record. A crash may take one back; then it is tried
+// again, by a new client: franz-go 1.22 may stay with a coordinator that refuses connections
+// until that is no broker any more, and takes this for fatal.
+func (w *transactor) write(ctx context.Context, t *testing.T, value string) {
 	t.Helper()
 	for {
+		c := w.client
 		err := c.BeginTransaction()
 		if err == nil {
 			err = c.ProduceSync(ctx, kgo.StringRecord(value)).FirstErr()
@@ -118,6 +127,8 @@ func write(ctx context.Context, t *testing.T, c *kgo.Client, value string) {
 		if ctx.Err() != nil {
 			t.Fatalf("no transaction with %q is ever committed: %v, %v", value, err, end)
 		}
+		c.Close()
+		w.client = w.open()
 	}
 }
 
