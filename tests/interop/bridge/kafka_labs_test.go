@@ -135,11 +135,13 @@ func (w *transactor) write(ctx context.Context, t *testing.T, value string) {
 // read reads until a value comes, and commits that.
 func read(ctx context.Context, t *testing.T, c *kgo.Client, value string) {
 	t.Helper()
-	for {
-		found := false
-		c.PollFetches(ctx).EachRecord(func(r *kgo.Record) { found = found || string(r.Value) == value })
-		if found && c.CommitUncommittedOffsets(ctx) == nil {
+	for found := false; ; {
+		if !found {
+			c.PollFetches(ctx).EachRecord(func(r *kgo.Record) { found = found || string(r.Value) == value })
+		} else if c.CommitUncommittedOffsets(ctx) == nil {
 			return
+		} else {
+			time.Sleep(100 * time.Millisecond) // its coordinator has crashed
 		}
 		if ctx.Err() != nil {
 			t.Fatalf("the group does not read %q and commit it: %v", value, ctx.Err())
