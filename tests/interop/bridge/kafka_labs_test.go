@@ -74,7 +74,8 @@ func tryCrash(t *testing.T, lab string, brokers int) {
 	writer := &transactor{open: func() *kgo.Client { return open(kgo.TransactionalID("writer"), kgo.DefaultProduceTopic(topic)) }}
 	writer.client = writer.open()
 	defer func() { writer.client.Close() }()
-	reader := open(kgo.ConsumerGroup("readers"), kgo.ConsumeTopics(topic), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()),
+	// Not the lab's own group, "readers": its members have another assignor, and whoever joins second is refused.
+	reader := open(kgo.ConsumerGroup("guests"), kgo.ConsumeTopics(topic), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()),
 		kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.DisableAutoCommit())
 	defer reader.Close()
 
@@ -90,8 +91,8 @@ func tryCrash(t *testing.T, lab string, brokers int) {
 	for _, value := range []string{"before", "after"} {
 		writer.write(ctx, t, value)
 		read(ctx, t, reader, value)
-		members, err := kadm.NewClient(reader).DescribeGroups(ctx, "readers")
-		if err != nil || len(members["readers"].Members) != 1 || members["readers"].Members[0].ClientHost != "/127.0.0.1" {
+		members, err := kadm.NewClient(reader).DescribeGroups(ctx, "guests")
+		if err != nil || len(members["guests"].Members) != 1 || members["guests"].Members[0].ClientHost != "/127.0.0.1" {
 			t.Errorf("%s the crash, the group is described as %+v, %v", value, members, err)
 		}
 		if value == "before" { // until the crash, which ends the connection
