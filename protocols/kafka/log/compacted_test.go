@@ -77,7 +77,7 @@ func TestCompactedToTheSameSize(t *testing.T) {
 		}
 		return
 	}
-	t.Skip("no batch keeps its size with this gzip")
+	t.Fatal("no batch keeps its size with this gzip: try more of them, or nothing is tested")
 }
 
 // A batch that compaction has emptied still bears its timestamp, which no record has.

@@ -71,7 +71,7 @@ func TestPortTakenMeanwhile(t *testing.T) {
 	addr := b.Nodes()[0].Addr
 	other, err := net.Listen("tcp", addr)
 	if err != nil {
-		t.Skip(err)
+		t.Fatal(err)
 	}
 	mustDo(t, b, "restart server/0")
 	other.Close()
