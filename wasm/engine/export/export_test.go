@@ -45,7 +45,7 @@ func uploaded(t *testing.T, file []byte) [][]string {
 // A node's own part of its clock counts its events, and what it receives has happened
 // after what was sent.
 func TestShiViz(t *testing.T) {
-	events := uploaded(t, export.ShiViz(played(t, "queue/ptp")))
+	events := uploaded(t, export.ShiViz(played(t, "queue/ptp"), math.MaxInt))
 	if len(events) < 100 || events[0][2] == "journal" {
 		t.Fatalf("%d events of a whole run, beginning with %q", len(events), events[0][0])
 	}
@@ -84,10 +84,28 @@ func TestShiVizSaysWhatIsLeftOut(t *testing.T) {
 		if level != sim.All {
 			want = "in a network this large the journal keeps only the events of a node that is picked"
 		}
-		first := uploaded(t, export.ShiViz(&lab.Play{World: &lab.World{Net: net}}))[0]
+		first := uploaded(t, export.ShiViz(&lab.Play{World: &lab.World{Net: net}}, math.MaxInt))[0]
 		if !strings.HasSuffix(first[1], want) || first[2] != "journal" {
 			t.Errorf("level %d: the first event is %q, expected %q", level, first[0], want)
 		}
+	}
+}
+
+// A file that would be too large is the beginning of the whole one, and says where it ends.
+func TestShiVizKeepsToItsSize(t *testing.T) {
+	const most = 10_000
+	p := played(t, "gossip/rumor")
+	whole, events := uploaded(t, export.ShiViz(p, math.MaxInt)), uploaded(t, export.ShiViz(p, most))
+	last, size := len(events)-1, 2
+	for i, e := range events[:last] {
+		if size >= most || e[0] != whole[i][0] {
+			t.Fatalf("event %d, at byte %d, is %q; expected %q before byte %d", i, size, e[0], whole[i][0], most)
+		}
+		size += len(e[0]) + 1
+	}
+	at, _, _ := strings.Cut(whole[last][1], " ")
+	if want := at + " the file is full: the events from here on are left out\njournal {\"journal\": 1}"; size < most || events[last][0] != want {
+		t.Errorf("after %d bytes it ends with %q, expected %q", size, events[last][0], want)
 	}
 }
 

@@ -1,7 +1,6 @@
 package export
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -10,17 +9,29 @@ import (
 )
 
 // ShiViz returns the journal as ShiViz reads it by default: for each event a line of
-// words, then the node and its vector clock. Timers and disks are left out. If the journal
-// lacks a part of the run, a first event says so, of a node that is called "journal".
-func ShiViz(p *lab.Play) []byte {
+// words, then the node and its vector clock. Timers and disks are left out.
+//
+// Among a thousand nodes one clock takes 20 KB, so the file ends with the event that brings
+// it to mostBytes. What it lacks of the run, at either end, a node called "journal" says.
+func ShiViz(p *lab.Play, mostBytes int) []byte {
 	net := p.World.Net
 	out := []byte("\n\n") // ShiViz takes a file's first two lines for its settings: empty ones are the defaults
-	if lacks := leftOut(&net.Journal); lacks != "" {
-		out = append(out, lacks+"\njournal {\"journal\": 1}\n"...)
+	said := 0
+	say := func(words string) {
+		said++
+		out = append(out, words+"\njournal {\"journal\": "+strconv.Itoa(said)+"}\n"...)
 	}
-	clocks := make([][]uint32, net.Nodes())
-	sent := map[sim.EventID][]uint32{} // the senders' clocks, of packets under way
+	if lacks := leftOut(&net.Journal); lacks != "" {
+		say(lacks)
+	}
+	names := map[sim.NodeID]string{} // in quotes
+	clocks := map[sim.NodeID]clock{}
+	sent := map[sim.EventID]clock{} // the senders' clocks, of packets under way
+	full := false
 	net.Journal.WalkOn(0, func(e *sim.Event) {
+		if full {
+			return
+		}
 		switch e.Kind {
 		case sim.KindCopy:
 			sent[e.ID] = sent[e.Cause]
@@ -31,22 +42,25 @@ func ShiViz(p *lab.Play) []byte {
 		if words == "" {
 			return
 		}
-		if clocks[e.Node] == nil {
-			clocks[e.Node] = make([]uint32, len(clocks))
+		if full = len(out) >= mostBytes; full {
+			say(e.At.String() + " the file is full: the events from here on are left out")
+			return
 		}
-		clock := clocks[e.Node]
-		if e.Kind == sim.KindDeliver {
-			for i, n := range sent[e.Cause] {
-				clock[i] = max(clock[i], n)
-			}
+		now := clocks[e.Node]
+		if now == nil {
+			names[e.Node] = strconv.Quote(net.Name(e.Node))
+		}
+		now = now.after(e.Node)
+		switch e.Kind {
+		case sim.KindDeliver:
+			now = now.with(sent[e.Cause])
 			delete(sent, e.Cause)
+		case sim.KindSend:
+			sent[e.ID] = now
 		}
-		clock[e.Node]++
-		if e.Kind == sim.KindSend {
-			sent[e.ID] = slices.Clone(clock)
-		}
+		clocks[e.Node] = now
 		out = append(out, e.At.String()+" "+words+"\n"+net.Name(e.Node)+" "...)
-		out = appendClock(out, net, clock)
+		out = now.appendTo(out, names)
 	})
 	return out
 }
@@ -77,17 +91,4 @@ func inWords(p *lab.Play, e *sim.Event) string {
 		return e.Kind.String()
 	}
 	return ""
-}
-
-// appendClock appends a vector clock as a line of JSON, without the nodes that stand at 0.
-func appendClock(out []byte, net *sim.Network, clock []uint32) []byte {
-	before := "{"
-	for node, n := range clock {
-		if n > 0 {
-			out = strconv.AppendQuote(append(out, before...), net.Name(sim.NodeID(node)))
-			out = strconv.AppendUint(append(out, ": "...), uint64(n), 10)
-			before = ", "
-		}
-	}
-	return append(out, "}\n"...)
 }

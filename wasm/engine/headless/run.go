@@ -112,11 +112,14 @@ func play(l *lab.Lab, r *request) (*lab.Play, error) {
 	return p, r.saveJournal(p)
 }
 
+// maxShiVizBytes leaves room for the whole journal of some dozen nodes.
+const maxShiVizBytes = 200e6
+
 func (r *request) saveJournal(p *lab.Play) error {
 	if r.shiviz == "" {
 		return nil
 	}
-	if err := os.WriteFile(r.shiviz, export.ShiViz(p), 0o644); err != nil {
+	if err := os.WriteFile(r.shiviz, export.ShiViz(p, maxShiVizBytes), 0o644); err != nil {
 		return fmt.Errorf("-shiviz: %w", err)
 	}
 	return nil

@@ -202,12 +202,15 @@ func (s *Session) doExport(api.Command) error {
 	return err
 }
 
+// maxShiVizBytes is what a tab has room for: the file is copied several times on its way out.
+const maxShiVizBytes = 20e6
+
 // saves are the files for other programs, by what is asked for.
 var saves = map[string]struct {
 	name  string
 	write func(*lab.Play) []byte
 }{
-	"journal":  {"journal.shiviz.txt", export.ShiViz},
+	"journal":  {"journal.shiviz.txt", func(p *lab.Play) []byte { return export.ShiViz(p, maxShiVizBytes) }},
 	"measures": {"measures.csv", export.Measures},
 	"curves":   {"curves.csv", export.Curves},
 }
