@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"grapevine/protocols/swim"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -126,9 +127,6 @@ func (g *group) opinion(h *sim.Host, e *swim.Event, own bool) {
 	g.count(node, e.Is, +1) // first: it may be suspected still, only otherwise
 	g.count(node, e.Was, -1)
 	g.change()
-	if g.net.Paused(node) {
-		g.member(node).illAt = h.Now()
-	}
 	crashed := node == t.fell && t.fellAt > 0 && !g.net.Up(node)
 	switch {
 	case e.Is == swim.Suspect && own:
@@ -177,7 +175,14 @@ func (g *group) well(node sim.NodeID) bool {
 		return false
 	}
 	m, least := g.member(node), g.net.Now()-illPeriods*sim.Time(g.config.PeriodMicros)
-	return !g.net.Paused(node) && !m.busy && (m.illAt == 0 || m.illAt < least) && (g.cutAt == 0 || g.cutAt < least)
+	stopped := len(g.net.FaultsOf(node, least, g.net.Now())) > 0
+	return !stopped && !m.busy && (m.illAt == 0 || m.illAt < least) && (g.cutAt == 0 || g.cutAt < least)
+}
+
+// comesBack reports whether a script lets a member that was stopped go on. Version 2 could
+// take that one for well at once.
+func comesBack(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions("restart")(v, script) || lab.Mentions("resume")(v, script)
 }
 
 // lookAtNetwork notes when it was last cut.

@@ -36,7 +36,7 @@ type member struct {
 	group *group
 	swim  *swim.Member // nil: outside
 	busy  bool
-	illAt sim.Time // when it was last overloaded or held still
+	illAt sim.Time // when it was last overloaded
 	inbox []letter
 }
 

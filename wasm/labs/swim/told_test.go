@@ -49,3 +49,30 @@ func TestNotesSayNoMoreThanIsSo(t *testing.T) {
 		t.Errorf("of the notes %v only %v came", expected, seen)
 	}
 }
+
+// Who is declared faulty just after it has come back was not healthy: it has been silent.
+func TestComingBackTooLateIsNoFalseAlarm(t *testing.T) {
+	for _, c := range []struct {
+		stop, goOn string
+		back       sim.Time
+		suspicion  string
+	}{
+		{"crash", "restart", 8 * sim.Second, "4"},
+		{"pause", "resume", 26 * sim.Second, "16"},
+	} {
+		script := []lab.Action{{At: sim.Second, Do: c.stop + " member/3"}, {At: c.back, Do: c.goOn + " member/3"}}
+		p := play(t, 1, script, func(p *lab.Play) { p.World.Net.Journal.Keep(sim.All) }, "suspicion", c.suspicion)
+		declared := sim.Time(0)
+		p.World.Net.Journal.WalkOn(0, func(e *sim.Event) {
+			if about(sim.Nobody, 3, noteDeclares)(e) {
+				declared = e.At
+			}
+		})
+		if declared <= c.back {
+			t.Errorf("%s: declared faulty at %v, expected that after %v", c.stop, declared, c.back)
+		}
+		if s := p.Checks()[0]; s.State != lab.Held {
+			t.Errorf("%s: %s", c.stop, s.Detail.En)
+		}
+	}
+}
