@@ -20,10 +20,7 @@ var Faults = lab.Lab{
 		Zh: "节点崩溃重启后什么都不记得，数据包会丢，网络会一分为二；没有任何修复动作，消息照样在 O(log N) 轮内传遍所有节点。"},
 	Params: append([]lab.Param{
 		nodesParam(60, 1_000_000),
-		{Name: "mode", Kind: lab.Choice, Choices: []lab.Option{pushOption, pushPullOption, pullOption},
-			Label: lab.Text{En: "Mode", Zh: "方式"},
-			Help: lab.Text{En: "Those who know tell, those who do not ask, or both.",
-				Zh: "知道的人去说（推），不知道的人去问（拉），或者两者结合。"}},
+		modeParam(pushOption, pushPullOption, pullOption),
 		fanoutParam(1, 3),
 		{Name: "crash", Kind: lab.Ratio, Default: 150_000, Max: 900_000,
 			Label: lab.Text{En: "Crashes", Zh: "崩溃比例"},

@@ -34,6 +34,14 @@ func linkParams(delay, jitter sim.Time, loss sim.PPM) []lab.Param {
 	return all
 }
 
+// modeParam is who sends to whom in a population.
+func modeParam(choices ...lab.Option) lab.Param {
+	return lab.Param{Name: "mode", Kind: lab.Choice, Choices: choices,
+		Label: lab.Text{En: "Mode", Zh: "方式"},
+		Help: lab.Text{En: "Push: those who know tell others. Pull: everybody asks. Push-pull: those who spread it tell, and the others ask.",
+			Zh: "推：知道的人去说；拉：人人去问；推拉：正在传播的去说，其余的去问。"}}
+}
+
 func clockParam() lab.Param {
 	return lab.Param{Name: "clock", Kind: lab.Choice,
 		Label: lab.Text{En: "Clock", Zh: "时钟"},

@@ -21,10 +21,7 @@ var Rumor = lab.Lab{
 		lab.IntParam("k", 2, 1, 20, lab.Text{En: "k", Zh: "k"},
 			lab.Text{En: "How much a node bears before it loses interest: the counter's end, or 1/k the coin's chance.",
 				Zh: "节点对传播失去兴趣之前能忍受多少次：计数器的上限，或者抛硬币失去兴趣的概率为 1/k。"}),
-		{Name: "mode", Kind: lab.Choice, Choices: []lab.Option{pushOption, pullOption, pushPullOption},
-			Label: lab.Text{En: "Mode", Zh: "方式"},
-			Help: lab.Text{En: "Those who know tell, those who do not ask, or both.",
-				Zh: "知道的人去说（推），人人去问（拉），或者两者结合。"}},
+		modeParam(pushOption, pullOption, pushPullOption),
 		{Name: "memory", Kind: lab.Choice, Default: 1,
 			Choices: []lab.Option{
 				{Value: "blind", Label: lab.Text{En: "blind", Zh: "盲目"}},
