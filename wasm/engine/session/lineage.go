@@ -68,16 +68,3 @@ func (l *lineage) bounds(j *sim.Journal, nodes []sim.NodeID) (past, future api.F
 	}
 	return past, future
 }
-
-// way are the events of the followed message's story, and the packets that they are about
-// or whose arrival brought them about.
-func (s *Session) way(story *api.MessageReport) map[sim.EventID]bool {
-	way := map[sim.EventID]bool{}
-	for _, e := range story.Events {
-		way[sim.EventID(e.ID)], way[sim.EventID(e.Packet)] = true, true
-		if cause, ok := s.play.World.Net.Journal.Find(sim.EventID(e.Cause)); ok && cause.Kind == sim.KindDeliver && e.Kind != sim.KindWake.String() {
-			way[cause.Cause] = true
-		}
-	}
-	return way
-}

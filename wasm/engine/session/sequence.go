@@ -74,7 +74,7 @@ func (q *sequence) light() {
 	q.out.Picked = float64(s.packet)
 	if s.story != nil {
 		q.told = s.story.report(s)
-		q.story, q.out.Lit = s.way(q.told), api.LitStory
+		q.story, q.out.Lit = s.eventsOf(q.told), api.LitStory
 		return
 	}
 	if s.packet == 0 {

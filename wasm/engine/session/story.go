@@ -100,3 +100,16 @@ func (t *story) about(w *lab.World, e *sim.Event) bool {
 	}
 	return has
 }
+
+// eventsOf are those of a message's story, and the packets that they are about or whose
+// arrival brought them about.
+func (s *Session) eventsOf(story *api.MessageReport) map[sim.EventID]bool {
+	events := map[sim.EventID]bool{}
+	for _, e := range story.Events {
+		events[sim.EventID(e.ID)], events[sim.EventID(e.Packet)] = true, true
+		if cause, ok := s.play.World.Net.Journal.Find(sim.EventID(e.Cause)); ok && cause.Kind == sim.KindDeliver && e.Kind != sim.KindWake.String() {
+			events[cause.Cause] = true
+		}
+	}
+	return events
+}

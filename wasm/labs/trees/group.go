@@ -196,10 +196,10 @@ func (g *group) reachable(a, b sim.NodeID) bool {
 	return true
 }
 
-// missed are the messages, as bits, that a node should have got and has not: those
-// of its life, but for the latest, and those sent while the network was cut.
-func (g *group) missed(n *node, last plumtree.Number) (bits uint64) {
-	for number := max(n.from, 1); number <= last; number++ {
+// missed are the messages, as bits, that a node should have got and has not. Those of
+// before its life do not count, nor do those sent while the network was cut.
+func (g *group) missed(n *node) (bits uint64) {
+	for number := max(n.from, 1); number <= g.newest(); number++ {
 		if !g.messages[number].cut && !n.has(number) {
 			bits |= 1 << number
 		}

@@ -100,7 +100,7 @@ func (g *group) checkAllHear() lab.Check {
 	deaf := func(visit func(id sim.NodeID, missed uint64)) (count int) {
 		for i := range g.nodes {
 			id := sim.NodeID(i)
-			if missed := g.missed(&g.nodes[i], g.newest()); missed != 0 && g.net.Up(id) && !g.net.Paused(id) {
+			if missed := g.missed(&g.nodes[i]); missed != 0 && g.net.Up(id) && !g.net.Paused(id) {
 				visit(id, missed)
 				count++
 			}
