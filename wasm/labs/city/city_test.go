@@ -86,3 +86,11 @@ func TestNoCallIsNoRepeat(t *testing.T) {
 		}
 	}
 }
+
+// An order that is asked for while a customer is busy comes after all that were planned.
+func TestRunWaitsForOneMoreOrder(t *testing.T) {
+	p := play(t, lab.Run{Seed: 1, Script: []lab.Action{{At: 2 * sim.Second, Do: "send customer/1 order"}}})
+	if m := p.World.Metrics()[0]; m.Name != "receipts" || m.Value != 2*8+1 || failed(p) != "" {
+		t.Errorf("%v %s, and %q failed; expected 17 receipts", m.Value, m.Name, failed(p))
+	}
+}

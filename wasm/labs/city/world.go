@@ -164,7 +164,7 @@ func (w *world) over() bool {
 		return false
 	}
 	for i, made := range w.made {
-		if w.net.Up(sim.NodeID(i)) && made < w.plan.orders {
+		if c, _ := w.trade(sim.NodeID(i)).(*customer); w.net.Up(sim.NodeID(i)) && (made < w.plan.orders || c.extra > 0) {
 			return false
 		}
 	}
