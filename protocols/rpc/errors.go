@@ -56,8 +56,8 @@ func (c Code) String() string {
 	return "code " + strconv.Itoa(int(c))
 }
 
-// NotExecuted says whether a call that fails with this code was certainly not
-// executed.
+// NotExecuted says whether the request that got this code was certainly not
+// executed. An earlier attempt of the same call may have been.
 func (c Code) NotExecuted() bool { return int(c) < len(codes) && codes[c].definite }
 
 // Text says in a sentence what the code means.

@@ -28,7 +28,7 @@ const (
 	Returned                 // * client: the call is over: Body holds the result, or Err
 
 	// What happens when something went wrong.
-	Resent       // * client: a frame of Bytes went out again; Attempt says for the how-manieth time
+	Resent       // * client: a frame of Bytes went out again; Attempt says how often it was sent before
 	Late         // * client: a reply to a call that is over was thrown away
 	Repeated     // * server: a duplicate, answered from the duplicate table; nothing was executed
 	StillRunning // * server: a duplicate of a call that is being executed; it will be answered once
