@@ -24,7 +24,8 @@ var overflows = map[string]overflow{"drop-head": dropHead, "reject-publish": rej
 type locator uint8
 
 const (
-	clientLocal locator = iota // where its client is
+	byPolicy    locator = iota // the queue has not said
+	clientLocal                // where its client is
 	fewest                     // where the fewest are
 	anywhere
 )

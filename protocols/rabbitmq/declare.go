@@ -330,10 +330,10 @@ func notOfReplicated(m *amqp.QueueDeclare) string {
 
 // place chooses the node of a new queue's master.
 func (b *Broker) place(by locator, exclusive bool) int {
-	if b.config.Policy.MinMasters && by == clientLocal {
+	if b.config.Policy.MinMasters && by == byPolicy {
 		by = fewest
 	}
-	if by == clientLocal || exclusive {
+	if by == byPolicy || by == clientLocal || exclusive {
 		return b.self
 	}
 	count := make([]int, len(b.nodes))

@@ -12,7 +12,8 @@ import (
 // Policy says what queues have besides what they were declared with.
 type Policy struct {
 	// MinMasters has a new queue's master at the node that has the fewest
-	// (queue_master_locator: min-masters), and not at the client's node.
+	// (queue_master_locator: min-masters), and not at the client's node, unless the
+	// queue's arguments ask for that.
 	MinMasters bool
 	// Mirrors is how many copies a queue has besides its master; -1: one at each node.
 	Mirrors int

@@ -12,9 +12,13 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 5, SameSince: 4, Older: neverRecovered,
-	Corrections: []lab.Correction{{Version: 5, Touches: importsCorrected}},
-	Title:       lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
+	ID: "queue/rabbitmq-mirrors", Version: 6, SameSince: 4, Older: neverRecovered,
+	Corrections: []lab.Correction{
+		{Version: 5, Touches: importsCorrected},
+		// An imported queue that asked for its client's node was put where the fewest were.
+		{Version: 6, Touches: lab.Mentions("client-local")},
+	},
+	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
 		En: "Each queue has its master at one node and mirrors at others, which carry no load. When the master's node dies, a mirror is promoted: and what it lacks is lost.",
 		Zh: "每个队列有一个主队列，其他节点上是镜像队列；镜像不承担负载。主队列所在节点崩溃时，一个镜像被提升为主队列，它缺的消息就丢了。"},
