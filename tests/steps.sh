@@ -53,16 +53,14 @@ run_tests() {
   # Go compiles all packages once more for each profile that it meets, and for each folder that they lie in.
   GOFLAGS="$(go env GOFLAGS) -pgo=off -trimpath"
   export GOFLAGS
-  start_linters
   # Payloads are overwritten once they are delivered: a node that keeps one is found out.
-  local how=(-tags simdebug -timeout=30m)
+  local how=(-tags simdebug -timeout=1h)
   [[ ${1:-} != quick ]] || how=(-short)
+  start_background "${how[@]}"
   check "JavaScript tests" js_tests
   check "engine" build_engine
   check "engine for Node" build_engine_wasm
-  # Vet is among the linters, as for all tests below. The longest package comes first, so that
-  # the others run beside it.
-  check "Go tests" go test -vet=off "${how[@]}" ./wasm/labs ./...
+  check "Go tests" other_go_tests "${how[@]}"
   check "generated messages" generated_tests
   if [[ ${1:-} != quick ]]; then
     interop_tests
@@ -70,25 +68,39 @@ run_tests() {
     check "installed outside the checkout" node --test tests/package/install.mjs
     browser_tests
   fi
-  end_linters
+  end_background
   sum_up
 }
 
-# start_linters has them take what the tests leave of the processors: many tests wait more than they compute.
-start_linters() {
-  step "linters, in the background"
+# The packages whose tests compute and never wait, so that they pass however slowly they run.
+# The longest comes first, and the others run beside it.
+readonly in_virtual_time=(./wasm/labs/... ./wasm/engine/session ./tests/released ./wasm/sim ./protocols/...)
+
+# Vet is among the linters, for all tests.
+go_test() { go test -vet=off "$@"; }
+
+other_go_tests() { go_test "$@" $(go list ./... | grep -vxFf <(go list "${in_virtual_time[@]}")); }
+
+# start_background FLAG...: what only computes takes what the other tests leave of the processors,
+# for many of those wait for a socket or a browser. The flags are go test's.
+start_background() {
+  step "linters and tests in virtual time, in the background"
   set -m # a group of processes, to be ended together
-  (lint) </dev/null >"$out/test/linters.txt" 2>&1 &
-  linters=$!
+  (
+    lint
+    check "Go tests in virtual time" go_test "$@" "${in_virtual_time[@]}"
+  ) </dev/null >"$out/test/background.txt" 2>&1 &
+  background=$!
   set +m
-  trap 'kill -- -$linters' EXIT
-  renice -n 19 -g $linters >/dev/null || true # without it the tests are only slower
+  trap 'kill -- -$background' EXIT
+  renice -n 19 -g $background >/dev/null || true # without it the tests are only slower
 }
 
-end_linters() {
-  wait $linters
+end_background() {
+  step "waiting for the background"
+  wait $background
   trap - EXIT
-  cat "$out/test/linters.txt"
+  cat "$out/test/background.txt"
 }
 
 lint() {
@@ -135,7 +147,7 @@ interop_tests() {
   need_npm tests/interop/bridge/testdata/dubbo "a client of Dubbo" --ignore-scripts
   check "vet of the interop tests" in_interop go vet ./...
   # They wait more than they compute; those that wait longest come first.
-  check "interop" in_interop go test -vet=off -count=1 -p=3 -parallel=8 -timeout=30m ./rabbitmq ./bridge ./...
+  check "interop" in_interop go_test -count=1 -p=3 -parallel=8 -timeout=30m ./rabbitmq ./bridge ./...
   if dubbo_is_refused; then
     echo "skipped interop with dubbo-go: SKIPPED, for the module proxy refuses dubbo-go" >>"$results"
   else
@@ -148,7 +160,7 @@ in_interop() { (cd tests/interop && "$@"); }
 dubbo_tests() {
   local staticcheck
   staticcheck=$(staticcheck_program)
-  (cd tests/interop/dubbo && go vet ./... && "$staticcheck" ./... && go test -vet=off -count=1 ./...)
+  (cd tests/interop/dubbo && go vet ./... && "$staticcheck" ./... && go_test -count=1 ./...)
 }
 
 # A proxy may serve only modules from a list. Any other trouble with the download fails the step.
@@ -159,14 +171,14 @@ browser_tests() {
   need_marks
   check "site" build_for_browsers
   check "vet of the browser tests" in_e2e go vet ./...
-  check "end to end" in_e2e go test -vet=off -count=1 -timeout=30m ./...
+  check "end to end" in_e2e go_test -count=1 -timeout=30m ./...
 }
 
 in_e2e() { (cd tests/e2e && "$@"); }
 
 # generated_tests makes the Protocol Buffers messages anew, and holds them to
 # the stock runtime; the generator has a module of its own.
-generated_tests() { (cd tools/gen-protobuf && go vet ./... && go test -vet=off ./...); }
+generated_tests() { (cd tools/gen-protobuf && go vet ./... && go_test ./...); }
 
 js_tests() {
   local files

@@ -42,7 +42,8 @@ test("nodes stand on the stage and apart from each other, at every size", () => 
         const places = new Set();
         for (let i = 0; i < n; i++) {
           const r = layout === "ring" && w > 40 && !plan.grid ? plan.r : 0; // all of it
-          assert.ok(plan.x[i] >= r && plan.x[i] <= w - r && plan.y[i] >= r && plan.y[i] <= h - r, `${layout} ${n} ${w}x${h}: node ${i}`);
+          const inside = plan.x[i] >= r && plan.x[i] <= w - r && plan.y[i] >= r && plan.y[i] <= h - r;
+          if (!inside) assert.fail(`${layout} ${n} ${w}x${h}: node ${i}`);
           if (w >= 390 && n <= 10_000) places.add(`${plan.x[i].toFixed(1)},${plan.y[i].toFixed(1)}`);
         }
         if (w >= 390 && n <= 10_000) assert.equal(places.size, n, `${layout} ${n} ${w}x${h}`);

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { brotliCompressSync } from "node:zlib";
+import { brotliCompressSync, constants } from "node:zlib";
 import { slim } from "./slim.mjs";
 
 const folder = mkdtempSync(path.join(tmpdir(), "slim-"));
@@ -13,6 +13,8 @@ after(() => rmSync(folder, { recursive: true }));
 const go = (/** @type {string[]} */ ...args) =>
   String(execFileSync("go", args, { cwd: fileURLToPath(new URL("testdata/trace", import.meta.url)), env: { ...process.env, GOOS: "js", GOARCH: "wasm" } }));
 const node = path.join(go("env", "GOROOT").trim(), "lib/wasm/wasm_exec_node.js");
+/** At the quality of ./build.sh serve; the highest takes many seconds. @param {Buffer} bytes */
+const compressedSize = (bytes) => brotliCompressSync(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: 6 } }).length;
 
 test("a program is smaller, and does the same but for the lines in its traces", () => {
   const whole = path.join(folder, "whole.wasm");
@@ -24,7 +26,7 @@ test("a program is smaller, and does the same but for the lines in its traces", 
   const run = (/** @type {string} */ file) => String(execFileSync(process.execPath, [node, file], { env: { PATH: process.env.PATH } }));
   assert.match(run(whole), /^10000\n-1\nrecovered: as planned\nmain\.main\.func1 .*main\.go \d+\n$/);
   assert.equal(run(slimmed), "10000\n-1\nrecovered: as planned\nmain.main.func1 ? 0\n");
-  const smaller = brotliCompressSync(readFileSync(slimmed)).length / brotliCompressSync(bytes).length;
+  const smaller = compressedSize(readFileSync(slimmed)) / compressedSize(bytes);
   assert.ok(smaller < 0.9, `${smaller} of its size`);
   assert.deepEqual(slim(readFileSync(slimmed)), readFileSync(slimmed), "what is slim stays as it is");
 });

@@ -101,6 +101,10 @@ func TestRunsEndByThemselves(t *testing.T) {
 
 // Every byte that is sent has a name, and any bytes can be dissected.
 func TestEveryByteIsNamed(t *testing.T) {
+	every := 1 // after how many bytes a packet is cut
+	if testing.Short() {
+		every = 13
+	}
 	eachLab(t, func(t *testing.T, l *lab.Lab) {
 		p, _, err := lab.Open(lab.Run{Lab: l, Seed: 1})
 		if err != nil {
@@ -124,7 +128,7 @@ func TestEveryByteIsNamed(t *testing.T) {
 				if p.World.Talk != nil && root.Children == nil {
 					t.Fatalf("the %s has no parts: % x", root.Name, b)
 				}
-				for cut := range b {
+				for cut := 0; cut < len(b); cut += every {
 					if gap := field.Gaps(p.World.DissectPacket(sent, f.Kind, b[:cut]), cut); gap != "" {
 						t.Fatalf("cut short: %s: % x", gap, b[:cut])
 					}

@@ -23,7 +23,12 @@ func TestMain(m *testing.M) {
 }
 
 // mostNodes is the largest run that these tests play out.
-const mostNodes = 20_000
+func mostNodes() int {
+	if testing.Short() {
+		return 2000
+	}
+	return 20_000
+}
 
 // eachLab tests all labs, as many at a time as there are processors.
 func eachLab(t *testing.T, test func(t *testing.T, l *lab.Lab)) {
@@ -55,7 +60,7 @@ func open(t *testing.T, run lab.Run) *lab.Play {
 func play(t *testing.T, run lab.Run) *lab.Play {
 	t.Helper()
 	p := open(t, run)
-	if p.World.Net.Nodes() <= mostNodes {
+	if p.World.Net.Nodes() <= mostNodes() {
 		for p.Advance(sim.Forever, 1<<20) != sim.Finished {
 		}
 	}

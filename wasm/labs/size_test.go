@@ -26,6 +26,9 @@ func sized(l *lab.Lab, times int64) lab.Run {
 
 // TestTenTimes: no lab does more, with ten times as many of all, than that explains.
 func TestTenTimes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds")
+	}
 	for _, l := range All {
 		p, _, err := lab.Open(sized(l, 10))
 		if err != nil {

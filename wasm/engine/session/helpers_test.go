@@ -61,6 +61,9 @@ func TestAnswersDoNotDependOnHelpers(t *testing.T) {
 		{lossy, api.Command{Verb: api.AskOdds, Play: true}, "odds"},
 		{"queue/ptp?records=8", api.Command{Verb: api.AskHunt, Do: "once"}, "hunt"},
 	} {
+		if testing.Short() && ask.link == lossy {
+			continue // it takes seconds
+		}
 		var alone any
 		for _, helpers := range []int{0, 1, 4} {
 			now, c, latest := int64(0), &crew{members: map[int]*session.Session{}}, map[string]any{}

@@ -277,17 +277,23 @@ func TestFirstTries(t *testing.T) {
 		{"does not expect a key that is not there", "on('send', async (body) => {\n const log = (await rpc('lin-kv', { type: 'read', key: body.key })).value;\n return { type: 'send_ok', offset: log.length };\n}); on('poll', () => ({ type: 'poll_ok', msgs: {} }))",
 			logLab, "served", "no send was: #1 was told error, code 20"},
 	} {
-		p := play(t, lab.Run{Lab: &c.lab.Lab, Seed: 1, Script: []lab.Action{{Do: "send n program " + pack(c.code)}}})
-		found := false
-		for _, s := range p.Checks() {
-			if s.Check.Name == c.fails && s.State == lab.Failed {
-				found = strings.Contains(s.Detail.En, c.detail)
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			if testing.Short() && (c.name == "sends without end" || c.name == "sets ever more timers") {
+				t.Skip("it takes seconds to reach the limit")
 			}
-		}
-		if !found {
-			names, details := failed(p)
-			t.Errorf("who %s breaks %s: %q\nexpected %s: %s", c.name, names, details, c.fails, c.detail)
-		}
+			p := play(t, lab.Run{Lab: &c.lab.Lab, Seed: 1, Script: []lab.Action{{Do: "send n program " + pack(c.code)}}})
+			found := false
+			for _, s := range p.Checks() {
+				if s.Check.Name == c.fails && s.State == lab.Failed {
+					found = strings.Contains(s.Detail.En, c.detail)
+				}
+			}
+			if !found {
+				names, details := failed(p)
+				t.Errorf("it breaks %s: %q\nexpected %s: %s", names, details, c.fails, c.detail)
+			}
+		})
 	}
 }
 
