@@ -5,7 +5,18 @@
 /** @typedef {import("./statements.js").Answer} Answer */
 
 const patienceMillis = 3000;
-const gatewayErrors = [502, 503, 504];
+const noReply = -1;
+const redirect = 0; // a browser withholds its status
+/** What comes where the server is out of reach, or has logged the learner out. */
+const badSigns = [noReply, redirect, 401, 403, 502, 503, 504];
+
+/** The status with which the server of this page answers just now. */
+async function askServer() {
+  // At the page's own address, a request that hangs would hold up the next visit.
+  // Without keepalive, to leave the page would look like a failure.
+  const response = await fetch(`?probe=${Date.now()}`, { method: "HEAD", cache: "no-store", redirect: "manual", keepalive: true }).catch(() => null);
+  return response?.status ?? noReply;
+}
 
 /**
  * The object, once it is there: some platforms make theirs while the lesson loads already.
@@ -97,6 +108,9 @@ export async function findPlatform(version) {
   // Many platforms send in the background, and say "true" to a commit that cannot arrive. One that
   // has opened the lesson without a network, as apps for phones do, needs none.
   const needsNetwork = globalThis.navigator?.onLine;
+  // Some servers turn down every such request. This one has just sent the page, so what it says now is no bad sign.
+  let /** @type {number | undefined} */ usual;
+  if (needsNetwork) askServer().then((status) => (usual ??= status));
   let over = false; // the session: what comes later is for the next one
   /** Lists an answer, for the reports that teachers read. @param {Answer} answer */
   function list({ question, text, number, right }) {
@@ -122,18 +136,18 @@ export async function findPlatform(version) {
     },
     /**
      * Asks the server of this page whether a commit can have arrived: a browser takes itself for
-     * online in a Wi-Fi that leads nowhere, too. A slow server is given up, and may then still answer.
+     * online in a Wi-Fi that leads nowhere, too, and a platform's page may not notice a logout.
+     * A slow server is given up, and may then still answer.
      * @param {(reached: boolean) => void} hear
      */
     async probe(hear) {
       const tell = (/** @type {boolean} */ reached) => over || hear(reached);
       if (!needsNetwork) return;
       const slow = setTimeout(tell, patienceMillis, false);
-      // At the page's own address, a request that hangs would hold up the next visit.
-      // Without keepalive, to leave the page would look like a failure.
-      const response = await fetch(`?probe=${Date.now()}`, { method: "HEAD", cache: "no-store", redirect: "manual", keepalive: true }).catch(() => null);
+      const status = await askServer();
       clearTimeout(slow);
-      tell(response !== null && !gatewayErrors.includes(response.status));
+      if (!badSigns.includes(status)) usual = status;
+      tell(status === usual);
     },
     /** @param {string} saved */
     close(saved) {

@@ -70,11 +70,15 @@ async function visitAt(server) {
 /** The answers with which the next visit begins. */
 const kept = async () => (await visitAt(never)).attempt.standing.answers;
 
-test("answers are kept while the platform's server cannot be reached", async () => {
-  for (const failure of [() => Promise.reject(new TypeError("no route")), async () => ({ status: 502 })]) {
+/** No reply, a gateway's, a redirect to the login, and two refusals. */
+const failures = [() => Promise.reject(new TypeError("no route")), ...[502, 0, 401, 403].map((status) => async () => ({ status }))];
+
+test("answers are kept while the platform's server cannot be reached, or has logged the learner out", async () => {
+  for (const failure of failures) {
     course();
-    let server = failure;
+    let /** @type {() => Promise<unknown>} */ server = async () => ({ status: 200 });
     const { attempt, reports } = await visitAt(() => server());
+    server = failure;
     await answer(attempt, 1, 2);
     await answer(attempt, 2, 1);
     assert.deepEqual(reports, [true, false, false, false]);
@@ -83,6 +87,21 @@ test("answers are kept while the platform's server cannot be reached", async () 
     assert.equal(localStorage.getItem(attempt.storedAs), "21");
     await handingIn;
     assert.deepEqual([reports.at(-1), await kept()], [true, ""]);
+  }
+});
+
+test("a server that has turned the question down from the start is no cause for alarm, until it has once answered it", async () => {
+  for (const failure of failures) {
+    course();
+    let /** @type {() => Promise<unknown>} */ server = failure;
+    const { attempt, reports } = await visitAt(() => server());
+    await answer(attempt, 1, 2);
+    assert.deepEqual([reports, localStorage.getItem(attempt.storedAs) ?? ""], [[true, true], ""]);
+    server = async () => ({ status: 200 });
+    await answer(attempt, 2, 1);
+    server = failure;
+    await answer(attempt, 2, 2);
+    assert.equal(reports.at(-1), false);
   }
 });
 
