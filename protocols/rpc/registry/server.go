@@ -23,6 +23,10 @@ type ServerConfig struct {
 	Epoch uint64
 	// LeaseMicros is the longest lease that is granted; default 30 s.
 	LeaseMicros int64
+	// WatchMicros is the longest that a watch lasts without a renewal; default
+	// LeaseMicros. Clients are not told: one that renews less often than this hears
+	// of no change between the watch's end and its renewal.
+	WatchMicros int64
 	// YoungMicros is how long after its start the registry says that it may not
 	// know everybody yet; 0 for never. One lease is enough.
 	YoungMicros int64
@@ -48,6 +52,7 @@ func (c *ServerConfig) fill() {
 		c.LeaseMicros = 30_000_000
 	}
 	c.LeaseMicros = min(c.LeaseMicros, MaxLeaseMicros)
+	c.WatchMicros = cmp.Or(c.WatchMicros, c.LeaseMicros)
 	c.MaxListBytes = min(c.MaxListBytes, MaxMessageBytes)
 	c.MaxInstances = min(c.MaxInstances, maxListed)
 }
@@ -329,7 +334,7 @@ func (s *Server) forgetEmpty() bool {
 
 // watch begins or prolongs a watch.
 func (s *Server) watch(now int64, from Peer, name string, lease int64) bool {
-	until := now + min(lease, s.config.LeaseMicros)
+	until := now + min(lease, s.config.WatchMicros)
 	i := slices.IndexFunc(s.watches, func(w watch) bool { return w.peer == from && w.service == name })
 	if i >= 0 {
 		s.watches[i].until = until

@@ -16,7 +16,11 @@ type registryNode struct {
 }
 
 func (k *registryNode) Start(h *sim.Host) {
-	k.machine = registry.NewServer(int64(h.Now()), registry.ServerConfig{Epoch: uint64(h.Ctx().Epoch()) + 1, LeaseMicros: int64(lease)})
+	k.machine = registry.NewServer(int64(h.Now()), registry.ServerConfig{
+		Epoch:       uint64(h.Ctx().Epoch()) + 1,
+		LeaseMicros: int64(lease),
+		WatchMicros: registry.MaxLeaseMicros, // as long as a consumer asks for
+	})
 }
 
 func (k *registryNode) Datagram(h *sim.Host, from sim.NodeID, fromPort, _ uint16, payload []byte) {

@@ -14,7 +14,7 @@ import (
 // call from outside, unless said otherwise.
 const (
 	noteOrders    uint16 = iota // a consumer's program places an order
-	noteElsewhere               // packNote: the provider that is asked now, and for the how-manieth time
+	noteElsewhere               // packNote: the provider that is asked now, and the attempt, from 0
 	noteRefused                 // likewise, after a refusal
 	noteStray                   // packNote: the provider, which has left
 	noteReceipt
@@ -81,7 +81,7 @@ func (w *world) world() *lab.World {
 		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Say: w.say, Trace: w.trace, Metrics: w.metrics, Checks: w.checks(),
 		Curves: []lab.Curve{
 			{ID: "orders", Label: lab.Text{En: "orders", Zh: "订单"}, Color: lab.Grey, Measure: func() int64 { return int64(len(w.book.All)) }},
-			{ID: "placed", Label: lab.Text{En: "with a receipt", Zh: "拿到回执的"}, Color: lab.Blue, Measure: func() int64 { return int64(w.book.Fates[1]) }},
+			{ID: "placed", Label: lab.Text{En: "with a receipt", Zh: "拿到回执的"}, Color: lab.Blue, Measure: func() int64 { return int64(w.book.Fates[orders.Placed] - w.tally.ignored) }},
 			{ID: "executed", Label: lab.Text{En: "executions by providers", Zh: "服务提供者执行的次数"}, Color: lab.Orange, Measure: func() int64 { return int64(w.book.Executed) }},
 		},
 		CurveMax: int64(w.plan.calls*w.plan.consumers) * 3 / 2,

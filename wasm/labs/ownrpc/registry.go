@@ -15,7 +15,12 @@ const (
 // Registry is the lab rpc/registry: servers that register, clients that look
 // them up, and what goes wrong when somebody in between is not there.
 var Registry = lab.Lab{
-	ID: "rpc/registry", Version: 1,
+	ID: "rpc/registry", Version: 2, SameSince: 1,
+	// A watch ended after a server's lease, even if that was before its renewal.
+	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool {
+		p := registryPlan{link: lab.Physics(v)}
+		return v.Choice("follow") == "watch" && v.Time("refresh")+p.retry() > v.Time("lease")
+	}}},
 	Title: lab.Text{En: "A service registry", Zh: "服务注册中心"},
 	Claim: lab.Text{
 		En: "Servers register, clients look up who is there: a crashed server stays listed until its lease ends, and calls go on when the registry itself is down.",

@@ -23,7 +23,8 @@ func (k *registryNode) Start(h *sim.Host) {
 	k.machine = registry.NewServer(int64(h.Now()), registry.ServerConfig{
 		Epoch:       uint64(h.Ctx().Epoch()) + 1,
 		LeaseMicros: int64(p.lease),
-		YoungMicros: int64(p.lease), // within a lease every server that runs has been heard
+		WatchMicros: int64(max(p.lease, p.refresh+p.retry())), // until its renewal can have come
+		YoungMicros: int64(p.lease),                           // within a lease every server that runs has been heard
 	})
 }
 

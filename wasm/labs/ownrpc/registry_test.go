@@ -53,3 +53,18 @@ func TestRegistryNamesClients(t *testing.T) {
 		t.Errorf("saw %d requests and %d replies", seen[kindRequest], seen[kindReply])
 	}
 }
+
+// A lease that is shorter than the time between two renewals of a watch does not end the watch.
+func TestRegistryTellsWatchersOfAShortLease(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Registry, Seed: 1, Settings: lab.Settings("lease", "2s", "heartbeat", "600ms", "refresh", "10s")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(12*sim.Second, 1<<20) == sim.Budget {
+	}
+	for _, m := range p.World.Metrics() {
+		if m.Name == "t_dead" && m.Value > float64(2500*sim.Millisecond) {
+			t.Errorf("server/1 is called %v after its crash, expected a lease and the way of two messages at most", sim.Time(m.Value))
+		}
+	}
+}

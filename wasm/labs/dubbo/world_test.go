@@ -1,0 +1,39 @@
+package dubbo
+
+import (
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// played is the world at the end of a run.
+func played(t *testing.T, script []lab.Action, settings ...string) *lab.World {
+	t.Helper()
+	p, _, err := lab.Open(lab.Run{Lab: &Dubbo, Seed: 1, Scripted: true, Script: script, Settings: lab.Settings(settings...)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+	}
+	return p.World
+}
+
+// A subscription lasts until it is renewed, however short the providers' leases are.
+func TestSubscribersAreToldBetweenRenewals(t *testing.T) {
+	w := played(t, []lab.Action{{At: 4 * sim.Second, Do: "send provider/1 leave"}}, "refresh", "10s", "calls", "20")
+	for _, c := range w.Checks {
+		if !c.Holds() {
+			t.Errorf("%s fails: %s", c.Name, c.Detail().En)
+		}
+	}
+}
+
+// A failure that is passed over brings no receipt.
+func TestFailsafeHasNoReceipts(t *testing.T) {
+	for _, c := range played(t, nil, "cluster", "failsafe", "slow", "3", "calls", "2").Curves {
+		if c.ID == "placed" && c.Measure() != 0 {
+			t.Errorf("orders with a receipt: %d, expected none: all have timed out", c.Measure())
+		}
+	}
+}
