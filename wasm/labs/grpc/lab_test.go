@@ -88,3 +88,17 @@ func TestACrashedCallerDoesNotWait(t *testing.T) {
 		t.Error(all)
 	}
 }
+
+// A call that has no connection has not begun: the verdict must not pass over it.
+func TestTheVerdictTellsOfCallsWithoutAConnection(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1, Script: []lab.Action{{At: 400 * sim.Millisecond, Do: "crash server/0"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(20*sim.Second, 1<<20) == sim.Budget {
+	}
+	const want = "calls that have ended: 4; not counted, as they wait for a connection and have not begun: 2"
+	if got := p.World.Checks[0].Detail().En; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+}

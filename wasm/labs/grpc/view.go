@@ -8,7 +8,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// The notes of rpc/grpc; the value is packNote's unless said otherwise.
+// The notes of rpc/grpc; the value is orders.Note's unless said otherwise.
 const (
 	noteConnected uint16 = iota // to the server of that number
 	noteClosed                  // likewise
