@@ -2,6 +2,7 @@ package thrift
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"grapevine/protocols/field"
@@ -54,7 +55,7 @@ var states = orders.States(lab.Text{En: "works on a call", Zh: "正在处理调�
 func (w *world) world() *lab.World {
 	world := &lab.World{
 		Net: w.net, End: w.length(), Why: w.reasons(),
-		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Doing: doing, Say: w.say, Trace: w.book.Trace, Metrics: w.metrics,
+		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Doing: doing, Say: w.say, Trace: w.trace, Metrics: w.metrics,
 		Checks: w.checks(),
 	}
 	colors := map[wire.Protocol]string{wire.Binary: lab.Orange, wire.Compact: lab.Blue, wire.JSON: lab.Green}
@@ -74,6 +75,29 @@ func (w *world) world() *lab.World {
 	}
 	w.tell, world.Outside = world, orders.Widens(&w.servers.Limits)
 	return world
+}
+
+// trace corrects the book, which takes a program's word for it that an order has a receipt
+// or was refused: a oneway call has no answer, and an answer may be another call's.
+func (w *world) trace(number int) lab.Trace {
+	n := w.book.Find(int64(number))
+	if n < 0 {
+		return lab.Trace{}
+	}
+	o := &w.book.All[n]
+	oneway := w.plan.rate && o.Fate == orders.Placed
+	misled := o.Fate != orders.Failed && slices.Contains(w.tally.wrong, number)
+	switch {
+	case oneway && o.Executed > 0:
+		return lab.Trace{Fate: lab.Text{En: "executed once, without a receipt", Zh: "执行了一次，但没有回执"}}
+	case oneway:
+		return lab.Trace{Fate: lab.Text{En: "not executed, and its program takes it for done", Zh: "没有执行，客户端却当它办成了"}}
+	case misled && o.Executed > 0:
+		return lab.Trace{Fate: lab.Text{En: "executed once, and its program has the answer to another call", Zh: "执行了一次，客户端拿到的却是别的调用的应答"}}
+	case misled:
+		return lab.Trace{Fate: lab.Text{En: "not executed, and its program has the answer to another call", Zh: "没有执行，客户端拿到的是别的调用的应答"}}
+	}
+	return w.book.Trace(number)
 }
 
 func (w *world) state(node sim.NodeID) uint8 {

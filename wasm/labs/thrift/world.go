@@ -20,7 +20,7 @@ type plan struct {
 	clients, servers, calls    int
 	think, work, slow, timeout sim.Time
 	reuse, ignore, rate, newer bool
-	soldOut, bugs              int // every so-manyth; 0: none
+	soldOut, bugs              int // one in so many; 0: none
 	hangUp                     bool
 	link                       sim.Link
 }

@@ -22,3 +22,30 @@ func TestTheOthersWorkOn(t *testing.T) {
 		}
 	}
 }
+
+// A program may take a call for done that was not, or have the answer to another.
+func TestFatesWithoutAReceipt(t *testing.T) {
+	oneway := []string{"function", "rate", "bugs", "3"}
+	late := []string{"slow", "1s", "timeout", "600ms", "after", "reuse", "match", "ignored"}
+	for _, c := range []struct {
+		settings []string
+		number   int
+		want     string
+	}{
+		{oneway, 2, "executed once, without a receipt"},
+		{oneway, 3, "not executed, and its program takes it for done"},
+		{late, 2, "executed once, and its program has the receipt"},
+		{late, 4, "not executed, and its program has the answer to another call"},
+		{late, 5, "executed once, and its program has the answer to another call"},
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Settings: lab.Settings(append(c.settings, "clients", "1")...)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+		}
+		if got := p.World.Trace(c.number).Fate.En; got != c.want {
+			t.Errorf("%v: #%d is %q, expected %q", c.settings, c.number, got, c.want)
+		}
+	}
+}
