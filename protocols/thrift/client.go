@@ -62,7 +62,7 @@ func (c *Client) Call(now int64, method string, arguments Struct, o Options) (se
 // Poll returns the next event, until there is none. Answers are read when a call
 // waits for one; before that they stay where they are, as in a socket's buffer.
 func (c *Client) Poll() (Event, bool) {
-	for len(c.events) == 0 && len(c.calls) > 0 {
+	for len(c.events) == 0 && (len(c.calls) > 0 || c.holdsRequest()) {
 		f, m, ok := c.next()
 		if !ok {
 			c.lose()
@@ -85,6 +85,13 @@ func (c *Client) Poll() (Event, bool) {
 		return e, true
 	}
 	return c.over()
+}
+
+// holdsRequest says that a call over HTTP goes out only when a response has been read.
+// That is so even if nobody waits for its answer: it is oneway, or was given up.
+func (c *Client) holdsRequest() bool {
+	h, ok := c.carrier.(*httpClient)
+	return ok && len(h.requests) > 1
 }
 
 // lose ends all calls of a connection that has ended.

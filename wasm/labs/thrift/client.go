@@ -62,8 +62,12 @@ func (c *clientNode) dial(h *sim.Host) {
 	c.open = false
 }
 
-// mark says what the program sends now: it sends one thing at a time.
-func (c *clientNode) mark(b []byte) (uint8, int) { return c.kind, len(b) }
+// mark counts what the program sends now, and says what it is: it sends one thing at a time.
+func (c *clientNode) mark(b []byte) (uint8, int) {
+	p := &c.w.plan
+	c.w.tally.sizes[p.protocol(p.serverOf(c.member))].said(len(b))
+	return c.kind, len(b)
+}
 
 func (c *clientNode) Opened(h *sim.Host, _ *sim.Stream) {
 	c.open = true
@@ -153,7 +157,6 @@ func (c *clientNode) call(h *sim.Host) {
 		_, err = services.OrdersClient{Client: c.machine}.Place(int64(now), o, order)
 	}
 	h.Note(noteCalls, int64(n))
-	w.tally.sizes[w.plan.protocol(w.plan.serverOf(c.member))].said(len(c.machine.Output()))
 	if w.plan.timeout == 0 {
 		h.After(orders.MaxWait+sim.Second, timerWatch)
 	}

@@ -9,10 +9,16 @@ import (
 
 // Thrift is the lab rpc/thrift.
 var Thrift = lab.Lab{
-	ID: "rpc/thrift", Version: 2, SameSince: 1,
-	// A run ended while a server worked, if another one was down.
-	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return v.Int("servers") > 1 && len(script) > 0 }}},
-	Title:       lab.Text{En: "Thrift: one interface, several protocols", Zh: "Thrift：一个接口，多种协议"},
+	ID: "rpc/thrift", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		// A run ended while a server worked, if another one was down.
+		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return v.Int("servers") > 1 && len(script) > 0 }},
+		// Over HTTP, a call behind another was not sent if it was oneway, or given up meanwhile.
+		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Choice("transport") == "http" && (v.Choice("function") == "rate" || v.Choice("after") == "reuse")
+		}},
+	},
+	Title: lab.Text{En: "Thrift: one interface, several protocols", Zh: "Thrift：一个接口，多种协议"},
 	Claim: lab.Text{
 		En: "The same call, written in binary, compact or JSON, over one transport or another. Nothing on the wire says which, so both ends have to agree; and what a client is told depends on more than the interface.",
 		Zh: "同一个调用，可以用二进制、紧凑或 JSON 协议来写，也可以换传输层。数据里并不说明用的是哪一种，双方必须事先约定；客户端得到什么结果，也不只取决于接口。"},

@@ -129,6 +129,9 @@ func (k *serverNode) serve(h *sim.Host, t *thread) {
 func (k *serverNode) called(h *sim.Host, t *thread, e thrift.Event) {
 	w := k.w
 	k.calls++
+	if e.Oneway && w.plan.heard == thrift.HTTP {
+		t.kind = kindReply // it has its empty response at once
+	}
 	if int(t.Stream.Peer()) >= w.plan.clients { // somebody from outside
 		t.result, t.err = k.all.Process(&e)
 	} else {

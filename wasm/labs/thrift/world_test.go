@@ -49,3 +49,20 @@ func TestFatesWithoutAReceipt(t *testing.T) {
 		}
 	}
 }
+
+// Over HTTP a oneway call waits for the response to the one before, which no call asks for.
+func TestOnewayCallsOverHTTP(t *testing.T) {
+	for _, think := range []string{"0s", "300ms"} {
+		p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Settings: lab.Settings("function", "rate", "transport", "http", "think", think)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+		}
+		for _, m := range p.World.Metrics() {
+			if m.Name == "done" && m.Value != 24 || m.Name == "binary_call" && m.Value < 100 {
+				t.Errorf("think=%s: %s is %v, expected all 24 calls done, each with a head of over 100 bytes", think, m.Name, m.Value)
+			}
+		}
+	}
+}
