@@ -44,6 +44,10 @@ func (w *cluster) copies() int {
 	return max(1, min(int(w.plan.settings.ReplicationFactor), w.plan.brokers))
 }
 
+// minInsync is how many of them have to be in sync. As Kafka does, brokers ask for no more
+// than there are.
+func (w *cluster) minInsync() int { return min(int(w.plan.settings.MinInsync), w.copies()) }
+
 // shownParts are the partitions that a broker's card has room for: all of them
 // if they are few, else the first of those that it has. -1 keeps the place of
 // one that is still to come.
@@ -76,9 +80,9 @@ func (w *cluster) partRow(b *brokerNode, p *broker.PartitionState) lab.Row {
 		cell = lab.Cell{Text: lab.Say("%d lost from memory", "内存里丢了 %d 条", lost), Color: lab.Pink, Look: lab.Lit}
 	case w.down(b):
 		cell.Text = lab.Text{En: "on its disk", Zh: "磁盘上的"}
-	case p.Leads && len(p.InSync) < int(w.plan.settings.MinInsync) && w.plan.produce.Acks == client.AcksAll:
+	case p.Leads && len(p.InSync) < w.minInsync() && w.plan.produce.Acks == client.AcksAll:
 		// It refuses records until more are.
-		cell = lab.Cell{Text: lab.Say("refuses: ISR %d of %d", "拒收：同步 %d / 要求 %d", len(p.InSync), w.plan.settings.MinInsync), Color: lab.Pink, Look: lab.Lit}
+		cell = lab.Cell{Text: lab.Say("refuses: ISR %d of %d", "拒收：同步 %d / 要求 %d", len(p.InSync), w.minInsync()), Color: lab.Pink, Look: lab.Lit}
 	}
 	row.Cells = []lab.Cell{cell}
 	return row

@@ -33,8 +33,7 @@ type cluster struct {
 	tables     *sim.Hosts[*tableNode] // the very first node, if there is one
 	tableDisks *sim.Disks
 	inTxn      []txnRecords // of the producers
-
-	heardOf []int32 // who each broker believes to be the active controller; -1: nobody
+	unplanned  []int        // records that each of them has made beyond the plan
 
 	unfenced []bool  // brokers that may lead, or might at some time
 	surveyed *survey // the last one
@@ -55,9 +54,11 @@ func join(net *sim.Network, p plan) *cluster {
 		p.disk = sim.HardDisk()
 	}
 	if !p.table { // the race has timeouts of its own
+		p.awaitMembers()
 		p.bePatient()
 	}
-	w := &cluster{plan: p, net: net, first: sim.NodeID(net.Nodes()), history: newHistory(p.producers), heardOf: make([]int32, p.brokers), unfenced: make([]bool, p.brokers), inTxn: make([]txnRecords, p.producers)}
+	w := &cluster{plan: p, net: net, first: sim.NodeID(net.Nodes()), history: newHistory(p.producers), unfenced: make([]bool, p.brokers),
+		inTxn: make([]txnRecords, p.producers), unplanned: make([]int, p.producers)}
 	w.producers = sim.NewHosts(p.producers, func(i int) *producerNode { return &producerNode{w: w, member: i} })
 	w.brokers = sim.NewHosts(p.brokers, func(i int) *brokerNode { return &brokerNode{w: w, member: i} })
 	w.consumers = sim.NewHosts(p.consumers, func(i int) *consumerNode {
@@ -210,20 +211,21 @@ const openPause = 50 * sim.Millisecond
 // is short if all has been read as well.
 func (w *cluster) over() bool {
 	p, l := &w.plan, &w.history
-	last := l.Changed
+	disturbed := sim.Time(0)
 	if script := w.net.Script(); len(script) > 0 {
-		last = max(last, script[len(script)-1].At)
+		disturbed = script[len(script)-1].At
 	}
 	for i := range p.consumers {
 		if p.joins != nil {
-			last = max(last, p.joins(i))
+			disturbed = max(disturbed, p.joins(i))
 		}
 	}
 	idle := p.idle
-	if l.Unread == 0 {
+	// Without commits, a rebalance that is still to come has the group read all again.
+	if l.Unread == 0 && (p.commit != commitNever || disturbed+p.idle <= w.net.Now()) {
 		idle = min(idle, quickEnd+4*beyond(p.link, nearClients))
 	}
-	if p.idle == 0 || last+idle > w.net.Now() {
+	if p.idle == 0 || max(l.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() {
 		return false
 	}
 	for i := range p.producers {
@@ -232,6 +234,18 @@ func (w *cluster) over() bool {
 		}
 	}
 	return w.allLed()
+}
+
+// atLongWork says whether a consumer is in the midst of work that may outlast the silence
+// which ends a run. One that is paused is waited for no longer than its work would take.
+func (w *cluster) atLongWork() bool {
+	for i := range w.plan.consumers {
+		work, ok := w.worksOn(i)
+		if ok && work.Until-work.Since > quickWork && w.net.Now() <= work.Until && w.net.Up(w.consumerID(i)) {
+			return true
+		}
+	}
+	return false
 }
 
 // allLed says whether every partition has a leader.

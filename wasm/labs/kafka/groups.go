@@ -9,11 +9,15 @@ import (
 
 // Groups is the lab queue/kafka-groups.
 var Groups = lab.Lab{
-	ID: "queue/kafka-groups", Version: 3, SameSince: 1,
+	ID: "queue/kafka-groups", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: Corrected},
 		// A run ended before a long session did.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return idleOfGroup(v) > quickIdle }},
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			// Up to this session, heartbeats come soon enough for any work that is not long.
+			return v.Time("session") > 7500*sim.Millisecond || longOrUncommitted(v, script)
+		}},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{
@@ -65,11 +69,15 @@ func idleOfGroup(v lab.Values) sim.Time {
 	return max(quickIdle, session+session/3+2*sim.Second)
 }
 
+// maxHeartbeat is Kafka's default. Members hear of a rebalance by their heartbeats, so these
+// do not grow with a long session.
+const maxHeartbeat = 3 * sim.Second
+
 func buildGroups(v lab.Values, seed uint64) (*lab.World, error) {
 	consume := quickConsumer(v)
 	consume.Assignors = []client.Assignor{client.Assignor(v.Choice("assignor"))}
 	consume.SessionMicros = int64(max(v.Time("session"), sim.Second))
-	consume.HeartbeatMicros = consume.SessionMicros / 3
+	consume.HeartbeatMicros = min(consume.SessionMicros/3, int64(maxHeartbeat))
 	w := newCluster(seed, plan{
 		brokers: 1, producers: v.Int("producers"), consumers: v.Int("consumers"),
 		topics: []string{"orders"}, records: v.Int("records"), every: v.Time("every"), size: v.Int("size"), keys: v.Int("keys"),

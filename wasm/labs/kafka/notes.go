@@ -55,7 +55,6 @@ func (w *cluster) told(h *sim.Host, member int, e *broker.Event) {
 	say := func(code uint16, offset int64) { h.Note(code, note(topic, e.Part, offset)) }
 	switch e.Kind {
 	case broker.Controller:
-		w.heardOf[member] = e.Node
 		if !alone {
 			h.Note(noteController, int64(e.Node))
 		}
@@ -185,7 +184,7 @@ func (w *cluster) say(e *sim.Event) lab.Text {
 	case noteStarted:
 		return lab.Say("begins its log of partition %s at %d now", "分区 %s 的日志现在从 %d 开始", where(), offset)
 	case noteRefused:
-		return lab.Say("refuses records for partition %s: %d in sync, %d required", "拒收分区 %s 的记录：同步副本只有 %d 个，要求 %d 个", where(), offset, w.plan.settings.MinInsync)
+		return lab.Say("refuses records for partition %s: %d in sync, %d required", "拒收分区 %s 的记录：同步副本只有 %d 个，要求 %d 个", where(), offset, w.minInsync())
 	case noteRepeated:
 		return lab.Say("has this in partition %s already, up to offset %d: writes nothing, and acknowledges again", "分区 %s 里已经有了（到偏移量 %d）：不再写，只重新确认", where(), offset)
 	case noteCommits:

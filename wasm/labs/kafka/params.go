@@ -8,7 +8,7 @@ import (
 
 // The orders that several labs have.
 var (
-	orderOneMore  = lab.Button{Role: "producer", Form: "send {a} " + orderRecord, Label: lab.Text{En: "Send one more record", Zh: "再发一条记录"}}
+	orderOneMore  = lab.Button{Role: "producer", Form: "send {a} " + orderMore, Label: lab.Text{En: "Send one more record", Zh: "再发一条记录"}}
 	orderToLeave  = lab.Button{Role: "consumer", Form: "send {a} " + orderClose, Label: lab.Text{En: "Leave", Zh: "离开"}}
 	orderSlowDisk = lab.Button{Role: "broker", Form: "slow disk {a} 50x", Label: lab.Text{En: "Slow its disk down, 50 times", Zh: "磁盘速度降到 1/50"}}
 	orderFastDisk = lab.Button{Role: "broker", Form: "slow disk {a} 1x", Label: lab.Text{En: "Its disk as before", Zh: "磁盘恢复正常"}}

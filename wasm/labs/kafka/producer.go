@@ -22,6 +22,7 @@ type producerNode struct {
 	value    []byte // of the record that is being made
 	due      bool   // a record is
 	extra    int    // records that the visitor asked for
+	more     int    // those of them that come on top of the plan
 	txn      transaction
 	why      error // why the producer is of no more use
 }
@@ -56,7 +57,7 @@ func (s *producerNode) Start(h *sim.Host) {
 
 // work makes the records that are due.
 func (s *producerNode) work(h *sim.Host) {
-	p, l := &s.w.plan, &s.w.history
+	p := &s.w.plan
 	if !s.w.open() {
 		if s.due {
 			s.due = false
@@ -71,7 +72,7 @@ func (s *producerNode) work(h *sim.Host) {
 			}
 			s.endTransaction(h)
 		}
-		planned := l.Made[s.member] < p.records && s.due
+		planned := !s.madeAll() && s.due
 		if !planned && s.extra == 0 || !s.inTransaction(h) {
 			return
 		}
@@ -79,6 +80,10 @@ func (s *producerNode) work(h *sim.Host) {
 		switch {
 		case !planned:
 			s.extra--
+			if s.more > 0 {
+				s.more--
+				s.w.unplanned[s.member]++
+			}
 		case p.every > 0:
 			s.due = false
 			h.After(p.every, timerMake)
@@ -86,10 +91,14 @@ func (s *producerNode) work(h *sim.Host) {
 	}
 }
 
+// madeAll says whether the producer has made the records of the plan.
+func (s *producerNode) madeAll() bool {
+	return s.w.history.Made[s.member]-s.w.unplanned[s.member] >= s.w.plan.records
+}
+
 // done says whether nothing more is to be expected of the producer.
 func (s *producerNode) done() bool {
-	l := &s.w.history
-	return s.why != nil || l.Made[s.member] >= s.w.plan.records && l.Waiting[s.member] == 0 && s.extra == 0 && !s.txn.open
+	return s.why != nil || s.madeAll() && s.w.history.Waiting[s.member] == 0 && s.extra == 0 && !s.txn.open
 }
 
 // maxPending is how many records a producer may have under way, and
@@ -164,22 +173,26 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 
 // What a visitor may order.
 const (
-	orderRecord = "record" // send one more
-	orderAbort  = "abort"  // take back the open transaction
+	orderMore   = "message" // send one more than planned
+	orderRecord = "record"  // send one now, which counts as a planned one while any are left
+	orderAbort  = "abort"   // take back the open transaction
 )
 
 // maxExtra is how many records may be ordered and not be sent yet.
 const maxExtra = 100
 
 func (*producerNode) Accepts(args []string) error {
-	if len(args) == 1 && (args[0] == orderRecord || args[0] == orderAbort) {
+	if len(args) == 1 && (args[0] == orderMore || args[0] == orderRecord || args[0] == orderAbort) {
 		return nil
 	}
-	return lab.Say("producers take the orders %q and %q", "生产者只接受命令“%s”和“%s”", orderRecord, orderAbort)
+	return lab.Say("producers take the orders %q, %q and %q", "生产者只接受命令“%s”、“%s”和“%s”", orderMore, orderRecord, orderAbort)
 }
 
 func (s *producerNode) Order(h *sim.Host, args []string) {
 	switch args[0] {
+	case orderMore:
+		s.more = min(s.more+1, maxExtra)
+		fallthrough
 	case orderRecord:
 		s.extra = min(s.extra+1, maxExtra)
 		s.work(h)

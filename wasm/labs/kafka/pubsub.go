@@ -11,7 +11,11 @@ import (
 
 // PubSub is the lab queue/pubsub.
 var PubSub = lab.Lab{
-	ID: "queue/pubsub", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: Corrected}},
+	ID: "queue/pubsub", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		{Version: 2, Touches: Corrected},
+		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return LongWork(max(v.Time("work"), v.Time("slow"))) }},
+	},
 	Title: lab.Text{En: "Publish and subscribe: a copy for everyone", Zh: "发布/订阅（Pub-Sub）：人手一份"},
 	Claim: lab.Text{
 		En: "A publisher writes to a topic, and every subscriber gets its own copy, at its own pace; a durable one also gets what came while it was away.",

@@ -14,10 +14,12 @@ import (
 
 // quickIdle is how long nothing may happen before a story is over: more than it
 // takes a group to find out that a member is dead, and to share anew. quickEnd
-// is enough if nothing is left to be read: for the last commits.
+// is enough if nothing is left to be read: for the last commits. Work of up to
+// quickWork on a record ends within either.
 const (
 	quickIdle = 7 * sim.Second
 	quickEnd  = 1500 * sim.Millisecond
+	quickWork = sim.Second
 )
 
 // quickPatience is a client's request timeout: how long it takes to give up a
@@ -55,6 +57,17 @@ func quickConsumer(v lab.Values) client.ConsumerConfig {
 		}
 	}
 	return c
+}
+
+// awaitMembers has a rebalance wait for the slowest member: that hears of it with its next
+// heartbeat, finishes its record, and needs a few packets to commit it and to join again.
+func (p *plan) awaitMembers() {
+	const packets = 6 * nearClients
+	if c := &p.consume; c.RebalanceMicros > 0 {
+		for i := range p.consumers {
+			c.RebalanceMicros = max(c.RebalanceMicros, c.HeartbeatMicros+int64(p.work(i)+packets))
+		}
+	}
 }
 
 // length bounds how long a run goes on: some time beyond all that its

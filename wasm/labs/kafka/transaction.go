@@ -31,7 +31,7 @@ func (s *producerNode) inTransaction(h *sim.Host) bool {
 // full says whether the open transaction has all its records.
 func (s *producerNode) full() bool {
 	n := len(s.w.inTxn[s.member].records)
-	return s.txn.open && !s.txn.ending && n > 0 && (n >= s.w.plan.txn || s.w.history.Made[s.member] >= s.w.plan.records)
+	return s.txn.open && !s.txn.ending && n > 0 && (n >= s.w.plan.txn || s.madeAll())
 }
 
 // endTransaction commits a transaction, or takes it back.

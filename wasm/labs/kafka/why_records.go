@@ -277,7 +277,7 @@ func (w *cluster) uncommitted(past *lab.Past, at write, leader *brokerNode, stat
 	case causes != nil:
 	case state.Durable <= at.offset:
 		causes = lab.At(since, "its disk has not written it yet", "它的磁盘还没写完").Because(past.SlowDisk(node, since, now))
-	case len(state.InSync) < int(w.plan.settings.MinInsync):
+	case len(state.InSync) < w.minInsync():
 		causes = lab.All(w.outOfSync(past, nil, at.where()), past.Setting("min-insync"))
 	}
 	return lab.At(since, "%s has #%d in its log, but it is not committed", "#%[2]d 已在 %[1]s 的日志里，但还没有提交", w.net.Name(node), at.number).Because(causes)
