@@ -123,13 +123,12 @@ func (r *race) checkOnDisk() lab.Check {
 // the same row has replaced is not lost.
 func (r *race) lost() (inLog, inTable int) {
 	w := r.w
-	s := &survey{}
 	for part := range w.plan.settings.Partitions {
-		w.surveyPartition(s, 0, w.plan.topics[0], part)
+		inLog += r.lostIn(part)
 	}
 	t := w.tables.Member(0)
 	if t == nil || t.table == nil {
-		return s.lost, 0
+		return inLog, 0
 	}
 	size := int64(w.plan.size)
 	latest := make([]int32, tableBytes/size) // number+1 of the record that should be in a row
@@ -154,5 +153,21 @@ func (r *race) lost() (inLog, inTable int) {
 			inTable++
 		}
 	}
-	return s.lost, inTable
+	return inLog, inTable
+}
+
+// lostIn counts the lost records of one of the log's partitions. Of a broker that is down it
+// asks the disk, as it does of the table.
+func (r *race) lostIn(part int32) int {
+	w, topic := r.w, r.w.plan.topics[0]
+	for i := range w.plan.brokers {
+		if b := w.brokers.Member(i); b != nil && b.broker != nil && w.down(b) {
+			if p, ok := b.broker.Partition(topic, part); ok {
+				return len(w.lostIn(nil, 0, part, b, &p))
+			}
+		}
+	}
+	s := &survey{}
+	w.surveyPartition(s, 0, topic, part)
+	return s.lost
 }

@@ -80,3 +80,26 @@ func TestALoneReplicaDoesNotRefuse(t *testing.T) {
 		t.Errorf("broker/0 says %q of the partition that it leads, expected \"ISR 0\"", says)
 	}
 }
+
+// A broker that stays down has lost what its disk lacks, as one that comes back: without a
+// page cache, nothing.
+func TestWhatADeadBrokersDiskHasIsNotLost(t *testing.T) {
+	onDisk := func(cache string, script ...lab.Action) lab.Standing {
+		p, _, err := lab.Open(lab.Run{Lab: &Disk, Seed: 1, Settings: lab.Settings("cache", cache, "time", "200ms"), Script: script})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for p.Advance(sim.Forever, 1<<20) != sim.Finished {
+		}
+		return p.Checks()[1]
+	}
+	at := 300 * sim.Millisecond
+	crash, quiet := lab.Action{At: at, Do: "crash broker"}, lab.Action{At: at, Do: "crash producer"}
+	if s := onDisk("0", crash, quiet); s.State != lab.Held {
+		t.Errorf("without a page cache: %s", s.Detail.En)
+	}
+	down, back := onDisk("256", crash, quiet), onDisk("256", crash, quiet, lab.Action{At: 2 * at, Do: "restart broker"})
+	if down.State != lab.Failed || down.Detail != back.Detail {
+		t.Errorf("while it is down: %s; when it is back: %s", down.Detail.En, back.Detail.En)
+	}
+}
