@@ -26,7 +26,7 @@ var Kafka = lab.Lab{
 		lab.IntParam("groups", 1, 1, 8, lab.Text{En: "Consumer groups", Zh: "消费者组数"},
 			lab.Text{En: "Into how many groups the consumers are divided. Each group gets every record, and shares them among its members.", Zh: "消费者分成几个组。每个组都得到全部记录，由组内成员分担。"}),
 		{Name: "partitioner", Kind: lab.Choice, Label: lab.Text{En: "Partitioner", Zh: "分区器（Partitioner）"},
-			Help: lab.Text{En: "How a producer chooses the partition: by the key's hash (murmur2), each in turn, or one until its batch is full.", Zh: "生产者怎样选分区：按键的哈希（murmur2）、轮询，或者认准一个，等批次装满再换。"},
+			Help: lab.Text{En: "How a producer chooses the partition: by the key's hash (murmur2), each in turn, or one until its batch is full. Sticky is for records without a key: those with one go by its hash.", Zh: "生产者怎样选分区：按键的哈希（murmur2）、轮询，或者认准一个，等批次装满再换。粘性只管没有键的记录；有键的仍按哈希。"},
 			Choices: []lab.Option{
 				{Value: "key", Label: lab.Text{En: "the key's hash", Zh: "键的哈希"}},
 				{Value: "round-robin", Label: lab.Text{En: "each in turn", Zh: "轮询"}},
