@@ -73,7 +73,7 @@ var Actions = []ActionKind{
 			}
 			return err
 		}, carryOut: liftRules},
-	{Verb: "send", Form: "send A WORDS", Does: "tells a node something that only this lab knows, such as `send producer/0 record`; [labs.md](labs.md) lists each lab's",
+	{Verb: "send", Form: "send A WORDS", Does: "tells a node something that only this lab knows, such as `send producer/0 message`; [labs.md](labs.md) lists each lab's",
 		read: readSend, carryOut: send},
 	{Verb: "set", Form: "set NAME VALUE", Does: "changes a parameter that can change while the run goes on; no lab has one today",
 		read: readSet, carryOut: set},
