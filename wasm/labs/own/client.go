@@ -35,6 +35,8 @@ const (
 	timerAsk sim.Timer = iota
 	timerLast
 	timerGivesUp
+
+	timerTopology sim.Timer = 1 << 30
 )
 
 // starts is when clients begin: the nodes have had a moment for themselves.
@@ -46,21 +48,23 @@ func (r *clients) Start(ctx *sim.Ctx) {
 		c.now.left = true
 		r.end(ctx, c, unknown)
 	}
-	if ctx.Member() == 0 && ctx.Epoch() == 0 && r.w.plan.programs == nil {
-		for node := range r.w.plan.links {
-			r.tellNeighbours(ctx, node)
+	if p := &r.w.plan; ctx.Member() == 0 && ctx.Epoch() == 0 && p.programs == nil && p.links != nil {
+		if clientDelay(p.link) > 0 {
+			r.tellNeighbours(ctx)
+		} else {
+			ctx.After(0, timerTopology) // sent now, it would arrive before the nodes' code has begun
 		}
 	}
 	ctx.After(max(starts-ctx.Now(), 0)+sim.Time(ctx.Member())*r.w.plan.every, timerAsk)
 }
 
-// tellNeighbours is Maelstrom's message topology. Nodes may do without it.
-func (r *clients) tellNeighbours(ctx *sim.Ctx, to int) {
+// tellNeighbours sends each node Maelstrom's message topology. Nodes may do without it.
+func (r *clients) tellNeighbours(ctx *sim.Ctx) {
 	c := &r.each[ctx.Member()]
-	if c.now == nil { // the number of what it waits for stays
+	for node := range r.w.plan.nodes {
 		c.msgID++
+		_ = r.w.send(ctx, kindAsk, r.w.idOf(r.w.nodeID(node)), maelstrom.With(r.neighbours(), "msg_id", c.msgID))
 	}
-	_ = r.w.send(ctx, kindAsk, r.w.idOf(r.w.nodeID(to)), maelstrom.With(r.neighbours(), "msg_id", c.msgID))
 }
 
 // neighbours is that message's body.
@@ -82,6 +86,8 @@ func (r *clients) neighbours() []byte {
 func (r *clients) Wake(ctx *sim.Ctx, t sim.Timer) {
 	c := &r.each[ctx.Member()]
 	switch {
+	case t == timerTopology:
+		r.tellNeighbours(ctx)
 	case t >= timerProbe:
 		r.w.sendProbes(ctx, t)
 	case t <= timerLast && r.w.starting() >= 0:

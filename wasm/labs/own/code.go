@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 
 	"grapevine/wasm/lab"
@@ -57,13 +58,16 @@ func unpack(text string) (*script.Code, error) {
 	return nil, lab.Text{En: "the code in the link is not whole: copy the link again, or bring the code as a file", Zh: "链接里的代码不完整：请重新复制链接，或者用文件导入代码"}
 }
 
+// lineEnd is what JavaScript counts its lines by.
+var lineEnd = regexp.MustCompile(`\r\n|[\n\r\x{2028}\x{2029}]`)
+
 // compile reads code as people save it, and says in both languages what is wrong.
 func compile(source []byte) (*script.Code, error) {
 	source = bytes.ReplaceAll(bytes.TrimPrefix(source, []byte("\xef\xbb\xbf")), []byte("\r\n"), []byte("\n"))
 	if len(source) > maxCodeBytes {
 		return nil, errLong
 	}
-	lines := strings.Split(string(source), "\n")
+	lines := lineEnd.Split(string(source), -1)
 	code, err := script.Compile(string(source))
 	if err == nil && strings.HasPrefix(lines[0], fence) { // it can be read as a text, and does nothing
 		err = &script.Mistake{Line: 1, Text: noCode}

@@ -33,7 +33,7 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 	if every == 0 {
 		every = 100 * sim.Millisecond
 	}
-	l.Version = 1
+	l.Version = max(l.Version, 1)
 	l.Params = []lab.Param{
 		{Name: "program", Kind: lab.Choice, Label: lab.Text{En: "Code", Zh: "代码"},
 			Help: lab.Text{En: "What the nodes run as long as you have not given them code of your own.", Zh: "在你写入自己的代码之前，节点运行的是哪一份。"},

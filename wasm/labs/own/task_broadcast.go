@@ -96,7 +96,10 @@ func (t *broadcast) checks() []lab.Check {
 
 var broadcastLab = newLab(lab.Lab{
 	ID: "own/broadcast", Title: lab.Text{En: "Your own: broadcast", Zh: "自己写：广播"},
-	Claim: lab.Text{En: "Clients tell single nodes, and all nodes have to know in the end, also when the network was cut for a while.", Zh: "客户端只告诉一个节点，最后所有节点都要知道，哪怕网络中断过一阵。"},
+	Version: 2, SameSince: 1,
+	// Without a delay the nodes never heard who their neighbours are.
+	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return lab.Physics(v).Delay == 0 }}},
+	Claim:       lab.Text{En: "Clients tell single nodes, and all nodes have to know in the end, also when the network was cut for a while.", Zh: "客户端只告诉一个节点，最后所有节点都要知道，哪怕网络中断过一阵。"},
 	Presets: []lab.Preset{
 		{ID: "cut", Label: lab.Text{En: "The network is cut for two seconds", Zh: "网络中断两秒"}, Fails: "all", Remedy: "program=answer",
 			Script: cutForAWhile},

@@ -128,10 +128,13 @@ func (t *logs) last(_ int, before *op) any {
 	}
 	more := false
 	got, _ := polled(before)
+	asked := before.asked.(polling).Offsets
 	for i := range logKeys {
 		key := logKey(i)
 		if list := got[key]; len(list) > 0 {
-			next.Offsets[key], more = list[len(list)-1][0]+1, true
+			next.Offsets[key] = list[len(list)-1][0] + 1
+			// Polls that get no further go on until the run's time is up: never, if they take none.
+			more = more || next.Offsets[key] > asked[key] || before.ended > before.began
 		}
 	}
 	if !more {

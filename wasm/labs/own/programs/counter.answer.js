@@ -6,26 +6,29 @@
 
 state.own = 0;
 const known = {};
+const write = (key, value) => rpc("seq-kv", { type: "write", key, value });
 
 on("add", async (body) => {
   state.own += body.delta;
-  await rpc("seq-kv", { type: "write", key: me, value: state.own });
+  await write(me, state.own);
   return { type: "add_ok" };
 });
 
-// A write of its own moves a reader of seq-kv to the present.
-//| 自己写一次，之后从 seq-kv 读到的就是最新的。
+const learn = async (n) => {
+  const { value } = await rpc("seq-kv", { type: "read", key: n });
+  known[n] = Math.max(known[n] ?? 0, value);
+};
+
+// What fails here is tried again next time.
+//| 这里失败了也不要紧，下次再试。
 every(300, async () => {
-  try {
-    await rpc("seq-kv", { type: "write", key: `${me} was here`, value: now() });
-    for (const n of nodes) {
-      if (n !== me) known[n] = (await rpc("seq-kv", { type: "read", key: n })).value;
-    }
-  } catch {
-    // Some have added nothing yet, or the service does not
-    // answer.
-    //| 有的节点还没加过，或者服务没有应答。
-  }
+  // An older write may have arrived last.
+  //| 较早的写入可能最后才到。
+  write(me, state.own);
+  // A new value moves a reader of seq-kv to the present.
+  //| 写一个新值，之后从 seq-kv 读到的就是最新的。
+  await write(`${me} was here`, now());
+  for (const n of nodes) if (n !== me) learn(n);
 });
 
 on("read", () => {

@@ -1,0 +1,61 @@
+package own
+
+import (
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// The answers are right with other settings than the first ones, too.
+func TestAnswersElsewhere(t *testing.T) {
+	expect(t, map[string]verdict{
+		"packets take no time":     {lab: broadcastLab, settings: "delay 0s"},
+		"and the link has code":    {lab: broadcastLab, settings: "delay 0s program draft", code: program("broadcast.answer")},
+		"a node has added nothing": {lab: counterLab, settings: "nodes 6 clients 6 ops 8"},
+		"the service is far away":  {lab: counterLab, settings: "nodes 8 clients 8 ops 16 delay 300ms"},
+		"writes overtake":          {lab: counterLab, settings: "nodes 2 clients 12 every 10ms ops 12 jitter 100ms"},
+	})
+}
+
+// Links of the first version differ only where these were mended.
+func TestCorrected(t *testing.T) {
+	for _, c := range []struct {
+		lab      *taskLab
+		settings string
+		repeats  bool
+	}{
+		{broadcastLab, "program answer", true}, {broadcastLab, "delay 0s", false},
+		{counterLab, "program draft", true}, {counterLab, "program answer", false},
+	} {
+		if got := (lab.Run{Lab: &c.lab.Lab, Version: 1, Settings: lab.Settings(strings.Fields(c.settings)...)}).Repeats(); got != c.repeats {
+			t.Errorf("%s with %s: Repeats is %v", c.lab.ID, c.settings, got)
+		}
+	}
+}
+
+// A poll that does not look at its offset has no last answer. Without a delay no clock would end the run.
+func TestEndlessPoll(t *testing.T) {
+	code := strings.Replace(program("log.answer"), "const from = body.offsets[key]", "const from = 0", 1)
+	p, _, err := lab.Open(lab.Run{Lab: &logLab.Lab, Seed: 1, Settings: lab.Settings("delay", "0s", "ops", "10"), Script: []lab.Action{{Do: "send n program " + pack(code)}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if p.Advance(sim.Forever, 5000) != sim.Finished {
+		t.Fatalf("the run stands at %v, and has no end", p.Now())
+	}
+	if names, details := failed(p); names != "offsets" {
+		t.Errorf("%q has failed, expected offsets: %v", names, details)
+	}
+}
+
+// JavaScript ends a line with other signs than a new line, too. Text programs write them.
+func TestLineEnds(t *testing.T) {
+	for _, end := range []string{"\n", "\r\n", "\r", "\u2028", "\u2029"} {
+		_, err := compile([]byte("let a;" + end + "let b;" + end + "log（a);"))
+		if err == nil || !strings.HasPrefix(err.Error(), "line 3 ") || !strings.Contains(err.Error(), "full-width （") {
+			t.Errorf("%q: %v, expected the bracket in line 3", end, err)
+		}
+	}
+}
