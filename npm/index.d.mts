@@ -4,7 +4,7 @@ export type Params = Record<string, string | number | boolean>;
 export interface Options {
   /**
    * Actions, one a line or with ";" between them: "1.5s crash gossiper/3". With an empty
-   * one nothing is done, not even what the lab does by itself.
+   * one nothing is done, not even what the lab does by itself. A student's code in a link stays.
    */
   script?: string;
   /** Stops the run at this instant of virtual time: "2.5s". */

@@ -5,6 +5,9 @@ import { fileURLToPath } from "node:url";
 
 const program = fileURLToPath(new URL("cli.mjs", import.meta.url));
 
+/** The actions of a link that bring a student's code. They stay under another script, as with -script. */
+const code = /(?<=[=;])[\w.]+(\+|%20)send\1[^+;&]+?\1program\1[\w-]+/g;
+
 /** @type {typeof import("./index.d.mts").run} */
 export async function run(lab, params = {}, { seed, ...options } = {}) {
   const [only] = await play(lab, params, options, seed === undefined ? [] : ["-seed", String(seed)]);
@@ -23,7 +26,10 @@ function play(lab, params, { script, until, signal }, seeds) {
   // All that may come from elsewhere goes into a link, or behind a flag's name: it is no
   // flag itself.
   const query = Object.entries(params).map((pair) => pair.map(encodeURIComponent).join("="));
-  if (script !== undefined) query.push(`do=${script.split(/[;\n]/).map((action) => encodeURIComponent(action.trim())).join(";")}`);
+  if (script !== undefined) {
+    const actions = script.split(/[;\n]/).map((action) => encodeURIComponent(action.trim()));
+    query.push(`do=${[...(lab.match(code) ?? []), ...actions].join(";")}`);
+  }
   const link = query.length > 0 ? `${lab}${lab.includes("?") ? "&" : "?"}${query.join("&")}` : lab;
   const args = [program, "run", "-json", "-link", link, ...seeds];
   if (until !== undefined) args.push("-until", until);
