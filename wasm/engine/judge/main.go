@@ -65,7 +65,7 @@ var system = regexp.MustCompile(`^[a-z0-9]+$`)
 
 // Main carries out `judge` with these arguments and returns the exit status.
 func Main(args []string, out, problems io.Writer) int {
-	if len(args) > 0 && system.MatchString(args[0]) && !slices.Contains(args, "--") {
+	if len(args) > 0 && system.MatchString(args[0]) && args[0] != "help" && args[0] != "list" && !slices.Contains(args, "--") {
 		address := append(args[1:len(args):len(args)], "")[0]
 		return servers.Main(args[0], address, args[min(2, len(args)):], out, problems)
 	}

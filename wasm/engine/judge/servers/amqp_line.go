@@ -69,7 +69,7 @@ func (l *amqpLine) hear(channel uint16, want amqp.Method) (amqp.Method, *amqp.Me
 			l.whole(end)
 			return nil, nil, l.fault("a frame came on channel %d, which nobody opened; expected %s", f.Channel, name)
 		}
-		if l.fed-l.begin > 0 && len(f.Payload) > l.frameMax-8 && channel == ownChannel {
+		if len(f.Payload) > l.frameMax-8 && channel == ownChannel {
 			l.whole(end)
 			return nil, nil, l.fault("a frame has %d bytes, expected at most %d, as connection.tune-ok said", len(f.Payload)+8, l.frameMax)
 		}

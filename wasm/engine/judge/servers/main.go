@@ -68,6 +68,9 @@ func (s *system) main(address string, args []string, out, errs io.Writer) int {
 		fmt.Fprintf(errs, "%s judge %s ADDRESS tests a %s server that you have written, stage by stage.\nADDRESS is where it listens on this machine: 127.0.0.1:9092. Flags:\n", cmdline.Program, s.name, s.title)
 		flags.PrintDefaults()
 	}
+	if address == "help" || address == "list" { // as with run, they need no dash
+		address = "-" + address
+	}
 	if strings.HasPrefix(address, "-") { // the flags came first
 		at.address, args = "", append([]string{address}, args...)
 	}
