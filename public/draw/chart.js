@@ -267,5 +267,5 @@ export function niceStep(x) {
 function tick(x) {
   if (x >= 1e6) return `${+(x / 1e6).toPrecision(3)}M`;
   if (x >= 1e4) return `${+(x / 1e3).toPrecision(3)}k`;
-  return `${+x.toPrecision(3)}`;
+  return `${+x.toPrecision(4)}`;
 }

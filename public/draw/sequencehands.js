@@ -33,6 +33,7 @@ export function handle(canvas, does) {
     if (down.size === 2) apart = spread();
   });
   canvas.addEventListener("pointermove", (e) => {
+    if (e.buttons === 0 && e.pointerType !== "touch") down.delete(e.pointerId); // it came up elsewhere, as under a menu
     if (!down.has(e.pointerId)) return;
     down.set(e.pointerId, { x: e.offsetX, y: e.offsetY });
     if (down.size === 2) {
