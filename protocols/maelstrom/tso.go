@@ -12,7 +12,7 @@ type TSO struct{ next int }
 
 // Answer is the body of the answer to a message.
 func (t *TSO) Answer(_ string, body []byte, _ func(n int) int) []byte {
-	var h Head
+	var h struct{ Type string } // no Head: msg_id may be anything
 	if err := json.Unmarshal(body, &h); err != nil || h.Type != "ts" {
 		return Fail(NotSupported, fmt.Sprintf("this service knows ts, not %q", h.Type))
 	}
