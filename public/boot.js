@@ -10,7 +10,9 @@ import { encodeCommand } from "./draw/commands.js";
 import { decodeBulk, frameName } from "./draw/frames.js";
 import { Stage } from "./draw/stage.js";
 import { language } from "./draw/theme.js";
+import { keepEarlyClick } from "./early.js";
 import { catalogue, compiled, StartError } from "./engine.js";
+import { noteFlying } from "./flying.js";
 import "./gestures.js";
 import { Guest } from "./guest.js";
 import { tellHost } from "./host.js";
@@ -219,6 +221,7 @@ function route(bytes) {
       chart?.setNow(picture.now);
       sequence?.setNow(picture.now);
       both.follow(picture.now);
+      noteFlying(picture.kind);
       break;
     }
     case "series":
@@ -277,20 +280,11 @@ async function boot() {
   await runPage();
 }
 
-/** A tab, or Present, that was clicked before the page could hear it; "": none. */
-let early = "";
-const remember = (/** @type {Event} */ { target }) => {
-  early = (target instanceof Element && target.closest(".tab, #present")?.id) || early;
-};
-addEventListener("click", remember);
+const repeatClick = keepEarlyClick();
 running.then(() => {
-  removeEventListener("click", remember);
   // Packages for learning platforms have no other lessons.
   if (!document.documentElement.dataset.marks) import(new URL("steps.js", import.meta.url).href).catch(() => {});
-  // A course page that shows everything shows the lesson, where there is room beside the picture.
-  const lesson = document.querySelector('#tab-lesson[aria-expanded="false"]');
-  if (!early && lesson && /[?&]show=all(&|$)/.test(location.search) && matchMedia("(min-width: 66rem)").matches) early = lesson.id;
-  document.getElementById(early)?.click();
+  repeatClick();
 });
 
 boot().catch(fail);

@@ -30,12 +30,13 @@ func viewLegend(m *Model) []*Node {
 		cells.add(el("li", attr("key", strconv.Itoa(i)),
 			el("i.cell."+word(s.Look)+".c-"+word(s.Color), Attr{"aria-hidden", "true"}, s.Mark), el("span", m.say(s.Label))))
 	}
-	for _, k := range m.Opened.Kinds {
+	for i, k := range m.Opened.Kinds {
 		if k.Unused {
 			continue
 		}
+		// By its number public/flying.js finds the kind.
 		packets.add(el("li", attr("key", "k"+k.ID),
-			el("i.packet.c-"+word(k.Color), Attr{"aria-hidden", "true"}, k.Mark), el("span", m.say(k.Label))))
+			el("i.packet.c-"+word(k.Color), Attr{"aria-hidden", "true"}, attr("data-kind", strconv.Itoa(i)), k.Mark), el("span", m.say(k.Label))))
 	}
 	const maxUnfolded, maxPackets = 6, 3 // entries that a phone has room for; a packet's takes a whole line
 	if len(nodes.Children)+len(cells.Children)+len(packets.Children) <= maxUnfolded && len(packets.Children) <= maxPackets {

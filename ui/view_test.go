@@ -206,8 +206,11 @@ func TestLegendFolds(t *testing.T) {
 	}
 	b.m.Opened.Kinds = slices.Repeat(one, 6)
 	signs := `<span class="word all">Legend</span><span class="word rest">Packets</span>` +
-		`<span class="states" aria-hidden="true"><span class="none"><i class="node ring c-grey" aria-hidden="true"></i><span>has not heard</span><b>0</b></span></span><span class="kinds" aria-hidden="true">` +
-		strings.Repeat(`<span><i class="packet c-push" aria-hidden="true">P</i><span>push</span></span>`, 6) + `</span></button>`
+		`<span class="states" aria-hidden="true"><span class="none"><i class="node ring c-grey" aria-hidden="true"></i><span>has not heard</span><b>0</b></span></span><span class="kinds" aria-hidden="true">`
+	for i := range 6 {
+		signs += fmt.Sprintf(`<span><i class="packet c-push" aria-hidden="true" data-kind="%d">P</i><span>push</span></span>`, i)
+	}
+	signs += `</span></button>`
 	for _, open := range []string{"false", "true", "false"} {
 		if html := b.html(); !strings.Contains(html, `aria-expanded="`+open+`" aria-controls="signs">`+signs) {
 			t.Errorf("the legend's row of signs is not there, or its aria-expanded is not %s", open)

@@ -91,3 +91,15 @@ func TestFoldedLegendNamesTrouble(t *testing.T) {
 		t.Error("the pink nodes' entry is cut off")
 	}
 }
+
+// TestFoldedLegendNamesWhatFlies: a presentation's one line of packets has those that are on the stage.
+func TestFoldedLegendNamesWhatFlies(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#queue/kafka-replicas?t=7.6s", browser.View{Width: 1024, Height: 768})
+	opened(tab, "queue/kafka-replicas")
+	tab.Click("#present")
+	tab.Wait(`(() => {
+		const flying = [...grapevine.stage.picture.kind];
+		const bottom = (selector) => document.querySelector("#legend .kinds" + selector)?.getBoundingClientRect().bottom;
+		return "present" in document.documentElement.dataset && flying.length > 0 && flying.every((kind) => bottom(" [data-kind='" + kind + "']") <= bottom(""));
+	})()`)
+}
