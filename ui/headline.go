@@ -66,7 +66,7 @@ func (m *Model) verdict() (found string, broken *api.Text) {
 				if metric.Unit == "" {
 					metric.Value = math.Round(10*metric.Value) / 10 // the panel has the further digits
 				}
-				figures = append(figures, m.say(metric.Label)+m.say(wColon)+formatMetric(metric, m.Lang))
+				figures = append(figures, m.say(metric.Label)+m.say(wColon)+m.figure(metric))
 			}
 		}
 	}

@@ -54,7 +54,7 @@ func (m *Model) outcomes(checks []api.Check, metrics []api.Metric) (all []outcom
 		if metric.Of != nil {
 			label = m.say(*metric.Of) + m.say(wColon) + label
 		}
-		all = append(all, outcome{"metric-" + metric.Name, label, formatMetric(metric, m.Lang)})
+		all = append(all, outcome{"metric-" + metric.Name, label, m.figure(metric)})
 	}
 	return all
 }

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"math"
 	"strconv"
 
 	"grapevine/wasm/api"
@@ -17,6 +18,16 @@ func viewMeasures(m *Model) []*Node {
 	return append(nodes, viewDigest(m))
 }
 
+// figure is a metric in words. Many labs report 0 for a time that they have not measured,
+// and programs count on that number; but only over links without delay does anything take no time.
+func (m *Model) figure(metric api.Metric) string {
+	isTime := metric.Unit == "us" || metric.Unit == "cycles"
+	if isTime && metric.Value == 0 && m.value("delay") != "0s" {
+		metric.Value = math.NaN()
+	}
+	return formatMetric(metric, m.Lang)
+}
+
 // viewMetrics has a row for each figure.
 func viewMetrics(m *Model) *Node {
 	if len(m.Status.Metrics) > 0 && m.Status.Metrics[0].Of != nil {
@@ -24,7 +35,7 @@ func viewMetrics(m *Model) *Node {
 	}
 	rows := el("tbody")
 	for _, metric := range m.Status.Metrics {
-		rows.add(el("tr", attr("key", metric.Name), el("th", Attr{"scope", "row"}, m.say(metric.Label)), el("td", formatMetric(metric, m.Lang))))
+		rows.add(el("tr", attr("key", metric.Name), el("th", Attr{"scope", "row"}, m.say(metric.Label)), el("td", m.figure(metric))))
 	}
 	return el("table.metrics", rows)
 }
@@ -46,7 +57,7 @@ func viewColumns(m *Model) *Node {
 			row = el("tr")
 			table.add(el("tbody", attr("key", metric.Name), el("tr", el("th", Attr{"scope", "rowgroup"}, attr("colspan", strconv.Itoa(columns)), m.say(metric.Label))), row))
 		}
-		row.add(el("td", formatMetric(metric, m.Lang)))
+		row.add(el("td", m.figure(metric)))
 	}
 	return table
 }

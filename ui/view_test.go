@@ -237,6 +237,18 @@ func TestLegendTrustsNoClass(t *testing.T) {
 	}
 }
 
+func TestTimeThatWasNotMeasured(t *testing.T) {
+	for _, c := range []struct{ delay, unit, want string }{
+		{"20ms", "us", "–"}, {"20ms", "cycles", "–"}, {"20ms", "bytes", "0 B"}, {"0s", "us", "0.000 s"},
+	} {
+		m := New(English, Auto)
+		m.Opened.Values = []api.Setting{{Name: "delay", Value: c.delay}}
+		if got := m.figure(api.Metric{Unit: c.unit}); got != c.want {
+			t.Errorf("with a delay of %s, 0 %s is shown as %q, expected %q", c.delay, c.unit, got, c.want)
+		}
+	}
+}
+
 func TestFormats(t *testing.T) {
 	cases := []struct{ got, want string }{
 		{formatMicros(0), "0.000 s"}, {formatMicros(300), "300 µs"}, {formatMicros(1250), "1.25 ms"},
