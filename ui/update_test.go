@@ -302,7 +302,7 @@ func TestFinishedSaysWhatToDoNext(t *testing.T) {
 		want   string
 	}{
 		{api.Status{Now: 5_000_000, End: 5_000_000, Finished: true, CutOff: true}, "Stopped at 5.000 s"},
-		{api.Status{Now: 5_000_000, End: 5_000_000, Finished: true, CutOff: true, Counts: []api.Count{{State: "crashed", Nodes: 1}}}, "waiting for a node that has crashed"},
+		{api.Status{Now: 5_000_000, End: 5_000_000, Finished: true, CutOff: true, Counts: []api.Count{{State: "crashed", Nodes: 1}}}, "has left work undone, or others wait for it"},
 		{api.Status{Now: 3, End: 3, Finished: true}, "Finished after 3 µs: with these delays"},
 	} {
 		b.status(c.status)

@@ -30,7 +30,7 @@ var (
 	wOff        = api.Text{En: "off", Zh: "关"}
 	wCutOff     = api.Text{En: "Stopped at %s: the run's time was up before all was done.", Zh: "运行在 %s 停止：时间到了，但事情还没有做完。"}
 	wCutOffNext = api.Text{En: "Click a node to see what it still waits for, look at what the checks say in Measure, or choose parameters with which it gets done sooner.", Zh: "可以点击节点看它还在等什么，到“度量”里看检验结果，或换一组能更快做完的参数。"}
-	wCutOffDown = api.Text{En: "The others may be waiting for a node that has crashed. Click one of them and ask “Why?”, or drag the timeline back and restart that node.", Zh: "其他节点可能在等崩溃的节点。点击其中一个，问“为什么？”；或者把时间轴拖回去，重启崩溃的节点。"}
+	wCutOffDown = api.Text{En: "A node that has crashed has left work undone, or others wait for it. Click a node and ask “Why?”, or drag the timeline back and restart that one.", Zh: "崩溃的节点还有事没做完，或者别的节点在等它。点击一个节点，问“为什么？”；也可以把时间轴拖回去，重启崩溃的节点。"}
 	wInstant    = api.Text{En: "Finished after %s: with these delays nothing takes time.", Zh: "运行结束，历时 %s：按现在的延迟设置，整个过程不花时间。"}
 	wInstantHow = api.Text{En: "Step goes through it event by event, and Sequence shows the order. To watch it in time, give the link or the work a delay.", Zh: "用“前进一个事件”逐步看，“时序”里能看到先后。想看过程，请给链路或处理设一点延迟。"}
 	wSeeking    = api.Text{En: "On the way to %s.", Zh: "正在前往 %s。"}
