@@ -323,3 +323,11 @@ func TestPlaces(t *testing.T) {
 		}
 	}
 }
+
+// Its caption stands while later requests are made.
+func TestFirstRequestIsCalledSo(t *testing.T) {
+	p := play(t, lab.Run{Lab: &echoLab.Lab, Seed: 1})
+	if got, want := p.Moments()[0].Text.En, "c/0 asks n/0 for #1: echo, echo Please echo 1. That was the run's first request."; got != want {
+		t.Errorf("the first moment says %q, expected %q", got, want)
+	}
+}

@@ -29,6 +29,14 @@ var moments = []lab.Moment{
 	{Note: noteProgram, Every: true, Words: lab.Text{En: "{node} begins anew, with other code.", Zh: "{node} 换上另一份代码，重新开始。"}},
 }
 
+// adds keeps the first request's caption true: it stands for seconds, while dozens more are made.
+func adds(e *sim.Event) lab.Text {
+	if e.Kind == sim.KindNote && e.Code == noteAsks {
+		return lab.Text{En: "That was the run's first request.", Zh: "这是本次运行的第一个请求。"}
+	}
+	return lab.Text{}
+}
+
 // The kinds of packets.
 const (
 	kindAsk uint8 = iota
@@ -60,7 +68,7 @@ var states = []lab.State{
 func (w *world) world() *lab.World {
 	p := &w.plan
 	world := &lab.World{
-		Net: w.net, State: w.state, Inspect: w.inspect, Card: w.card, Say: w.say, Trace: w.trace, Metrics: w.metrics,
+		Net: w.net, State: w.state, Inspect: w.inspect, Card: w.card, Say: w.say, Trace: w.trace, Metrics: w.metrics, Adds: adds,
 		Dissect: func(_ uint8, payload []byte) field.Field { return maelstrom.Dissect(payload) },
 		Why:     lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck},
 		Import:  w.importFile, Export: w.exportFile, Frail: p.frail, Spared: p.clients, Calm: p.calm / 2,
