@@ -9,12 +9,15 @@ import (
 
 // ActiveMQ is the lab queue/activemq.
 var ActiveMQ = lab.Lab{
-	ID: "queue/activemq", Version: 3, SameSince: 1,
+	ID: "queue/activemq", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A consumer got nothing of what waited behind the broker's page of 200 messages.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("producers")*v.Int("messages") > 200 }},
 		// A run ended before its readers had found the broker again.
 		{Version: 3, Touches: lab.Mentions("restart broker")},
+		{Version: 4, Touches: messages.EndedEarly},
+		// So did one whose durable subscriber has no NACK, and keeps the others waiting.
+		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("version") == "1.0" && v.Int("refuse") > 0 }},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{

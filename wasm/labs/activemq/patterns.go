@@ -9,10 +9,13 @@ import (
 
 // Patterns is the lab queue/patterns.
 var Patterns = lab.Lab{
-	ID: "queue/patterns", Version: 2, SameSince: 1,
-	// A run ended before its readers had found the broker again.
-	Corrections: []lab.Correction{{Version: 2, Touches: lab.Mentions("restart broker")}},
-	Title:       lab.Text{En: "Queue and topic: one taker, or a copy for each", Zh: "队列与主题：一人处理，还是人手一份"},
+	ID: "queue/patterns", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		// A run ended before its readers had found the broker again.
+		{Version: 2, Touches: lab.Mentions("restart broker")},
+		{Version: 3, Touches: messages.EndedEarly},
+	},
+	Title: lab.Text{En: "Queue and topic: one taker, or a copy for each", Zh: "队列与主题：一人处理，还是人手一份"},
 	Claim: lab.Text{
 		En: "The same messages go into a queue and into a topic. From the queue each is taken by one consumer, first in, first out; of the topic every subscriber gets a copy.",
 		Zh: "同样的消息，既进队列又进主题。队列里的每条只由一个消费者取走，先进先出；主题则给每个订阅者各发一份。"},

@@ -2,6 +2,7 @@ package activemq
 
 import (
 	"fmt"
+	"slices"
 
 	"grapevine/protocols/stomp"
 	"grapevine/wasm/lab"
@@ -185,7 +186,31 @@ func (w *world) over() bool {
 	}
 	busy := false
 	w.readers(func(node sim.NodeID, c *consumer) { busy = busy || w.net.Up(node) && len(c.jobs)+len(c.inbox) > 0 })
-	return !busy && !w.awaitsReader()
+	return !busy && !w.awaitsReader() && !w.underWay()
+}
+
+// underWay says whether messages are left and can still move: the broker has some for a reader
+// that it reaches, or a stream has something to deliver.
+func (w *world) underWay() (some bool) {
+	s := w.servers.Member(0)
+	if s == nil || s.broker == nil || w.Unread == 0 {
+		return false
+	}
+	w.readers(func(node sim.NodeID, c *consumer) {
+		if some || !messages.Reaches(w.net, node, w.broker()) {
+			return
+		}
+		hosts, held := w.consumers, s.broker.Queue(queueName)
+		if c.topic {
+			hosts, held = w.subscribers, s.broker.Subscriber(subscriberName(c.member), durableName)
+		}
+		undone := func(number int) bool { return w.All[number].ReadBy[c.group()] == 0 }
+		some = slices.ContainsFunc(w.numbers(held), undone) || messages.UnderWay(w.net, node, hosts.Host(c.member))
+	})
+	for i := range w.plan.producers {
+		some = some || messages.UnderWay(w.net, w.first+sim.NodeID(i), w.producers.Host(i))
+	}
+	return some || messages.UnderWay(w.net, w.broker(), w.servers.Host(0))
 }
 
 // awaitsReader says that messages are left, and that a reader has yet to find its way to

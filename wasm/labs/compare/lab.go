@@ -11,11 +11,12 @@ import (
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 3, SameSince: 1,
+	ID: "queue/compare", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: kafka.Corrected},
 		// A run ended before the others had found a node that was back.
 		{Version: 3, Touches: lab.Mentions("restart activemq-broker")}, {Version: 3, Touches: lab.Mentions("restart zeromq")},
+		{Version: 4, Touches: messages.EndedEarly},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

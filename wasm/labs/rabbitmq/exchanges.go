@@ -10,13 +10,14 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 3, SameSince: 1, Older: neverRecovered,
+	ID: "queue/rabbitmq", Version: 4, SameSince: 1, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Int("length") > 0 && v.Choice("type") == "classic" && v.Choice("overflow") == "drop-head"
 		}},
 		{Version: 3, Touches: importsCorrected},
+		{Version: 4, Touches: messages.EndedEarly},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

@@ -214,7 +214,23 @@ func (w *world) over() bool {
 		})
 	})
 	w.eachConsumer(func(_ int, c *consumer) { done = done && len(c.jobs)+len(c.inbox) == 0 && !w.returns(c) })
-	return done
+	return done && !w.underWay()
+}
+
+// underWay says whether a broker alone has messages for a consumer that it reaches, or a stream
+// has some of which nobody keeps a copy.
+func (w *world) underWay() (some bool) {
+	p := &w.plan
+	if s := w.servers.Member(0); p.brokers == 1 && s != nil && s.broker != nil && s.broker.Serves() {
+		w.eachConsumer(func(member int, c *consumer) {
+			waits := func(q rabbitmq.QueueState) bool { return q.Name == c.queue() && q.Ready > 0 }
+			some = some || !c.resigned() && slices.ContainsFunc(s.broker.Queues(c.vhost), waits) && messages.Reaches(w.net, w.consumerID(member), w.broker(0))
+		})
+	}
+	for i := range p.producers {
+		some = some || !p.confirms && messages.UnderWay(w.net, w.first+sim.NodeID(i), w.producers.Host(i))
+	}
+	return some || p.noAck && messages.UnderWay(w.net, w.broker(0), w.servers.Host(0))
 }
 
 // returns says whether a consumer is on its way back to a broker that it can reach.

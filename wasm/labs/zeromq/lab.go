@@ -11,10 +11,13 @@ import (
 
 // ZeroMQ is the lab queue/zeromq.
 var ZeroMQ = lab.Lab{
-	ID: "queue/zeromq", Version: 2, SameSince: 1,
-	// A run ended before a sender had found its receiver again.
-	Corrections: []lab.Correction{{Version: 2, Touches: lab.Mentions("restart")}},
-	Title:       lab.Text{En: "ZeroMQ: queues without a broker", Zh: "ZeroMQ：没有代理的消息队列"},
+	ID: "queue/zeromq", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		// A run ended before a sender had found its receiver again.
+		{Version: 2, Touches: lab.Mentions("restart")},
+		{Version: 3, Touches: messages.EndedEarly},
+	},
+	Title: lab.Text{En: "ZeroMQ: queues without a broker", Zh: "ZeroMQ：没有代理的消息队列"},
 	Claim: lab.Text{
 		En: "There is no server in the middle: each socket has a queue for every peer. The type of the socket decides who gets a message, and what happens when a queue is full or nobody is there.",
 		Zh: "中间没有服务器：每个套接字为每个对端各留一个队列。消息给谁、队列满了或者没有人时怎么办，由套接字的类型决定。"},

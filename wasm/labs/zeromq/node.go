@@ -20,6 +20,7 @@ const (
 type node struct {
 	sim.Idle
 	w      *world
+	host   *sim.Host
 	place  place
 	member int
 	ends   []*end // one; a proxy has two

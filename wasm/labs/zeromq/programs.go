@@ -15,7 +15,7 @@ import (
 
 func (n *node) Start(h *sim.Host) {
 	w := n.w
-	w.started = h.Now()
+	w.started, n.host = h.Now(), h
 	p := &w.plan
 	o := p.options
 	switch n.place {

@@ -175,7 +175,28 @@ func (w *world) over() bool {
 			return false
 		}
 	}
-	return true
+	return w.Unread == 0 || !w.underWay()
+}
+
+// underWay says whether a sender or the proxy has something left for a program that it reaches.
+func (w *world) underWay() bool {
+	for id := w.first; id < w.receiverID(0); id++ {
+		n := w.node(id)
+		if n == nil || !w.net.Up(id) {
+			continue
+		}
+		if messages.UnderWay(w.net, id, n.host) {
+			return true
+		}
+		for _, e := range n.ends {
+			for _, p := range e.socket.Look() {
+				if peer, known := w.peerOf(e, p); known && len(p.Out) > 0 && messages.Reaches(w.net, id, peer) {
+					return true
+				}
+			}
+		}
+	}
+	return false
 }
 
 // length bounds how long a run goes on.
