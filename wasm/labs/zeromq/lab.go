@@ -16,6 +16,8 @@ var ZeroMQ = lab.Lab{
 		// A run ended before a sender had found its receiver again.
 		{Version: 2, Touches: lab.Mentions("restart")},
 		{Version: 3, Touches: messages.EndedEarly},
+		// A strict REQ's late answer counted as a wrong one, and a REQ that had to wait never asked.
+		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("pattern") == patternNames[reqRep] }},
 	},
 	Title: lab.Text{En: "ZeroMQ: queues without a broker", Zh: "ZeroMQ：没有代理的消息队列"},
 	Claim: lab.Text{

@@ -29,6 +29,7 @@ type node struct {
 	number  int    // the message at hand
 	blocked bool   // it waits for room in the socket
 	asked   bool   // a REQ's: it waits for the answer
+	last    int    // the latest question that its socket has let out
 	turn    int    // of the questions
 	closed  bool   // it has nothing more to send
 	answers [2]int // the latest question that was answered, and the one whose answer that was; -1: none

@@ -113,7 +113,7 @@ func (n *node) send(h *sim.Host) {
 		w.Settle(h.Now(), n.number, messages.Acked, 0, -1)
 		h.Note(noteSends, int64(n.number))
 		if w.plan.pattern == reqRep {
-			n.asked = true
+			n.asked, n.last = true, n.number
 			n.turn++
 			h.After(w.plan.patience, timerPatience+sim.Timer(n.turn))
 			return
@@ -137,14 +137,12 @@ func (n *node) act(h *sim.Host) bool {
 	switch {
 	case n.place == proxy:
 		return n.relay(now)
-	case n.place == sender && n.w.plan.pattern == reqRep:
-		return n.answered(h)
 	case n.place == sender:
 		if n.number < len(n.w.All) && !n.blocked && !n.closed && n.w.All[n.number].Fate == messages.Waiting && int(n.w.All[n.number].Producer) == n.member {
 			n.send(h)
 			return !n.blocked
 		}
-		return n.w.plan.pattern == routerDealer && n.echo(now)
+		return n.w.plan.pattern == reqRep && n.answered(h) || n.w.plan.pattern == routerDealer && n.echo(now)
 	case n.works:
 		return false
 	}
@@ -175,17 +173,19 @@ func (n *node) answered(h *sim.Host) bool {
 	}
 	to, ok := n.w.Number(parts[len(parts)-1])
 	if ok {
-		n.answers = [2]int{n.number, to}
+		n.answers = [2]int{n.last, to}
 	}
-	if ok && to != n.number {
-		n.w.tally.wrong = append(n.w.tally.wrong, n.number)
-		h.Note(noteWrong, int64(n.number)<<32|int64(to))
+	if ok && to != n.last {
+		n.w.tally.wrong = append(n.w.tally.wrong, n.last)
+		h.Note(noteWrong, int64(n.last)<<32|int64(to))
 	} else {
-		h.Note(noteAnswered, int64(n.number))
+		h.Note(noteAnswered, int64(n.last))
+	}
+	if n.asked { // else it has given up, and its next question is due already
+		h.After(n.w.plan.every, timerSend)
 	}
 	n.asked = false
 	n.w.Changed = h.Now()
-	h.After(n.w.plan.every, timerSend)
 	return true
 }
 

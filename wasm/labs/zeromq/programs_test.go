@@ -1,0 +1,38 @@
+package zeromq
+
+import (
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// measured plays req-rep with more settings, and returns one figure.
+func measured(t *testing.T, name string, settings ...string) float64 {
+	t.Helper()
+	p, faults, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings(append(settings, "pattern", "req-rep")...)})
+	if err != nil || len(faults) > 0 {
+		t.Fatal(err, faults)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	for _, m := range p.World.Metrics() {
+		if m.Name == name {
+			return m.Value
+		}
+	}
+	t.Fatalf("%s is not measured", name)
+	return 0
+}
+
+// A strict REQ lets no question out before it has the answer, so however late that is, it is the right one.
+func TestAStrictREQGetsItsOwnAnswers(t *testing.T) {
+	if wrong := measured(t, "wrong", "work", "1s"); wrong != 0 {
+		t.Errorf("%v answers count as those to another question", wrong)
+	}
+}
+
+func TestAREQAsksWhenItHasAPeer(t *testing.T) {
+	if read := measured(t, "read", "immediate", "true", "wait", "0s"); read != 12 {
+		t.Errorf("%v of 12 questions were read", read)
+	}
+}
