@@ -91,7 +91,7 @@ func (w *world) sentTo(p *producer, destination string, topic bool) lab.Row {
 		switch {
 		case !missed:
 			cell.Color = signDone.Cell.Color
-		case w.over():
+		case w.over() && !slices.Contains(w.keptAt(topic), number):
 			cell.Color, cell.Look = signLost.Cell.Color, signLost.Cell.Look
 		default:
 			cell.Color = signWaits.Cell.Color

@@ -26,16 +26,25 @@ func (w *world) lost() (numbers []int) {
 	return numbers
 }
 
-// checkLost is a check that no message is lost.
-func (w *world) checkLost(name string, claim lab.Text) lab.Check {
+// uncopied are those of them that a subscriber has missed.
+func (w *world) uncopied() []int {
+	return slices.DeleteFunc(w.lost(), func(number int) bool {
+		return !slices.Contains(w.All[number].ReadBy[len(w.Groups)-w.plan.subscribers:len(w.Groups)], 0)
+	})
+}
+
+// checkLost is a check that there are no such messages.
+func (w *world) checkLost(name string, claim lab.Text, find func() []int) lab.Check {
 	return lab.Check{Name: name, Kind: lab.Finally, Claim: claim,
-		Holds: func() bool { return len(w.lost()) == 0 },
+		Holds: func() bool { return len(find()) == 0 },
 		Detail: func() lab.Text {
-			lost := w.lost()
-			if len(lost) == 0 {
-				return w.ended()
+			switch lost := find(); {
+			case len(lost) > 0:
+				return and(w.whoMissed(lost), w.unheard(), "; %d more got no receipt", "；另有 %d 条没有收到回执")
+			case len(w.lost()) > 0: // only the queue's consumers lack some
+				return lab.Text{En: "no subscriber missed a message", Zh: "没有订阅者漏掉消息"}
 			}
-			return and(w.whoMissed(lost), w.unheard(), "; %d more got no receipt", "；另有 %d 条没有收到回执")
+			return w.ended()
 		}}
 }
 
@@ -46,7 +55,7 @@ func (w *world) whoMissed(lost []int) lab.Text {
 		g := w.Group(group)
 		return slices.ContainsFunc(lost, func(number int) bool { return w.All[number].ReadBy[g] == 0 })
 	}
-	if w.plan.consumers > 0 && missedBy(sharers) {
+	if w.plan.subscribers == 0 {
 		switch {
 		case !slices.ContainsFunc(lost, func(number int) bool { return !w.became[number].discarded }):
 			return lab.Say("the broker threw away %d of %d messages, which a consumer had refused: %s", "%[2]d 条消息有 %[1]d 条被消费者拒绝，代理就把它们丢掉了：%[3]s", n, sent, numbers)
@@ -123,7 +132,7 @@ func and(text lab.Text, n int, en, zh string) lab.Text {
 
 // checkWorked: nothing gets lost on its way.
 func (w *world) checkWorked() lab.Check {
-	return w.checkLost("worked-on", lab.Text{En: "Every message that was sent is worked on, or lies in the dead letter queue.", Zh: "发出的每条消息，要么被处理了，要么在死信队列里。"})
+	return w.checkLost("worked-on", lab.Text{En: "Every message that was sent is worked on, or lies in the dead letter queue.", Zh: "发出的每条消息，要么被处理了，要么在死信队列里。"}, w.lost)
 }
 
 // checkOnce: competing consumers share the messages out among them.
@@ -136,7 +145,7 @@ func (w *world) checkOnce() lab.Check {
 			case w.twice >= 0:
 				return lab.Say("the queue's consumers worked on #%d twice", "队列里的 #%d 被处理了两次", w.twice)
 			case len(w.lost()) > 0:
-				return lab.Text{En: "no message of the queue was worked on twice", Zh: "队列里没有消息被处理两次"}
+				return and(lab.Text{En: "no message of the queue was worked on twice", Zh: "队列里没有消息被处理两次"}, len(w.keptAt(false)), "; %d still wait for a consumer", "；还有 %d 条在等消费者")
 			}
 			return lab.Say("the queue gave each of its %d messages to one consumer, the topic gave every subscriber a copy", "%d 条消息，队列把每条只交给一个消费者，主题给每个订阅者都发了一份", w.done())
 		}}
@@ -144,7 +153,7 @@ func (w *world) checkOnce() lab.Check {
 
 // checkCopies: every subscriber gets everything.
 func (w *world) checkCopies() lab.Check {
-	return w.checkLost("a-copy-each", lab.Text{En: "Every subscriber of the topic gets every message.", Zh: "主题的每个订阅者都收到每条消息。"})
+	return w.checkLost("a-copy-each", lab.Text{En: "Every subscriber of the topic gets every message.", Zh: "主题的每个订阅者都收到每条消息。"}, w.uncopied)
 }
 
 // checkKnown: who sends hears what became of it.

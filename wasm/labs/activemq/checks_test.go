@@ -1,6 +1,7 @@
 package activemq
 
 import (
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -71,5 +72,19 @@ func TestCopiesAreNotTheQueues(t *testing.T) {
 		if s.State != lab.Held {
 			t.Errorf("%s: %s", s.Check.Name, s.Detail.En)
 		}
+	}
+}
+
+// What waits in the queue for consumers that are away is not lost, and no fault of the topic's.
+func TestTheQueueWaitsForItsConsumers(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Patterns, Seed: 1, Script: []lab.Action{{At: 2 * sim.Second, Do: "crash consumer"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := verdict(p).En, "no message of the queue was worked on twice; 8 still wait for a consumer"; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+	if got := cells(card(p, "producer/0").Rows[0], true); strings.Contains(got, "crossed") {
+		t.Errorf("the producer's card shows messages as lost: %s", got)
 	}
 }

@@ -14,6 +14,8 @@ var Patterns = lab.Lab{
 		// A run ended before its readers had found the broker again.
 		{Version: 2, Touches: lab.Mentions("restart broker")},
 		{Version: 3, Touches: messages.EndedEarly},
+		// What waited for the queue's consumers counted against the topic.
+		{Version: 3, Touches: lab.Mentions("consumer")},
 	},
 	Title: lab.Text{En: "Queue and topic: one taker, or a copy for each", Zh: "队列与主题：一人处理，还是人手一份"},
 	Claim: lab.Text{

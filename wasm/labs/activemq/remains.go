@@ -37,6 +37,23 @@ func (w *world) holder() *activemq.Broker {
 	}
 }
 
+// keptAt are the numbers of the messages that are still there in the queue, or else for the
+// topic's durable subscribers, in order.
+func (w *world) keptAt(topic bool) []int {
+	b := w.holder()
+	switch {
+	case b == nil:
+		return nil
+	case !topic:
+		return w.numbers(b.Queue(queueName))
+	}
+	var all []activemq.Held
+	for i := range w.plan.subscribers {
+		all = append(all, b.Subscriber(subscriberName(i), durableName)...)
+	}
+	return w.numbers(all)
+}
+
 // holds are the numbers of the messages that a broker has for anybody, in order.
 func (w *world) holds(b *activemq.Broker) (numbers []int) {
 	if b == nil {
