@@ -37,7 +37,13 @@ func answersParam() lab.Param {
 
 // owes says whether a consumer has a message to answer: the queue's do.
 func (c *consumer) owes(d *delivery) bool {
-	return c.w.plan.answers != never && !c.topic && d.number >= 0 && !d.answered
+	return c.w.plan.answers != never && !c.topic && d.number >= 0 && !d.answered && !c.isVoid(d)
+}
+
+// isVoid says that a message's transaction cannot be committed, as the connection by which it
+// came has ended: on another the broker would take the answer, and refuse the ACK.
+func (c *consumer) isVoid(d *delivery) bool {
+	return c.w.plan.answers == inTransaction && !c.topic && d.by != c.Machine
 }
 
 // reply answers a message.
@@ -62,6 +68,9 @@ func (d *delivery) transaction() string { return "t" + strconv.Itoa(d.number) }
 // acknowledge says that a message is done.
 func (c *consumer) acknowledge(h *sim.Host, d *delivery) {
 	now, acks := int64(h.Now()), c.w.plan.ack != stomp.AckAuto
+	if c.isVoid(d) {
+		return
+	}
 	if !d.answered || c.w.plan.answers != inTransaction {
 		if acks {
 			c.Machine.Ack(now, &d.frame)
@@ -77,7 +86,7 @@ func (c *consumer) acknowledge(h *sim.Host, d *delivery) {
 
 // takeBack undoes the answer to a message that cannot be worked on after all.
 func (c *consumer) takeBack(h *sim.Host, d *delivery) {
-	if d.answered && c.w.plan.answers == inTransaction {
+	if d.answered && c.w.plan.answers == inTransaction && !c.isVoid(d) {
 		h.Note(noteAborts, int64(d.number))
 		_ = c.Machine.Abort(int64(h.Now()), d.transaction())
 	}

@@ -29,6 +29,7 @@ type consumer struct {
 
 // delivery is a message that has come, the turn-th; number -1: from outside.
 type delivery struct {
+	by     *stomp.Client // the connection
 	frame  stomp.Frame
 	number int
 	turn   int
@@ -80,7 +81,7 @@ func (c *consumer) heard(h *sim.Host, e *stomp.Event) {
 		}
 		c.w.push.Add(messages.Gets, h.Self(), c.w.broker(), number, c.queue())
 		c.turns++
-		c.inbox = append(c.inbox, delivery{frame: e.Frame, number: number, turn: c.turns})
+		c.inbox = append(c.inbox, delivery{by: c.Machine, frame: e.Frame, number: number, turn: c.turns})
 		c.begin(h)
 	case stomp.Over:
 		c.inbox, c.ready = nil, false // the broker gives them to others

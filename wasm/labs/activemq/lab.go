@@ -16,7 +16,11 @@ var ActiveMQ = lab.Lab{
 		// A run ended before its readers had found the broker again.
 		{Version: 3, Touches: lab.Mentions("restart broker")},
 		{Version: 4, Touches: messages.EndedEarly},
-		// So did one whose durable subscriber has no NACK, and keeps the others waiting.
+		// An answer was committed on a new connection, without its ACK.
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("answers") == "transaction" && lab.Mentions("leave")(v, script)
+		}},
+		// A run ended while messages waited behind one that a durable subscriber had no NACK for.
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("version") == "1.0" && v.Int("refuse") > 0 }},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},

@@ -21,3 +21,15 @@ func TestTransactionsOutlastARestart(t *testing.T) {
 		}
 	}
 }
+
+// A consumer does not commit an answer on a new connection: its ACK counts no more there.
+func TestAnAnswerEndsWithItsConnection(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &ActiveMQ, Seed: 1, Settings: lab.Settings("messages", "4", "work", "3s", "answers", "transaction"),
+		Script: []lab.Action{{At: 500 * sim.Millisecond, Do: "send consumer/0 leave"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := verdict(p).En, "4 messages were answered, each once"; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+}
