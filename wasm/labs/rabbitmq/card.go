@@ -56,7 +56,7 @@ func (w *world) producerRow(p *producer) lab.Row {
 			paint(signDead)
 		case returned, refused, rolledBack:
 			paint(signBack)
-		case unroutable, dropped, lost:
+		case unroutable, dropped, lost, vanished:
 			paint(signLost)
 		}
 	}

@@ -12,7 +12,7 @@ func (w *world) checkKept() lab.Check {
 	gone := func() (numbers []int, by fate) {
 		for number := range w.All {
 			f := w.fate(number)
-			if w.All[number].Fate == messages.Acked && (f == lost || f == dropped && !w.isPutAside(number)) {
+			if w.All[number].Fate == messages.Acked && (f == lost || f == vanished || f == dropped && !w.isPutAside(number)) {
 				numbers, by = append(numbers, number), f
 			}
 		}
@@ -32,6 +32,8 @@ func (w *world) checkKept() lab.Check {
 			case by == dropped:
 				return lab.Say("the broker had confirmed %s and then threw them away: %d of %d messages (#%d: %s)", "代理确认了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
 					list, n, len(w.All), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
+			case !w.plan.confirms && w.plan.transacting == 0:
+				return lab.Say("%d of %d messages were published without a confirm and are gone: %s", "%[2]d 条消息有 %[1]d 条没等确认就发布，结果丢了：%[3]s", n, len(w.All), list)
 			}
 			return lab.Say("%d of %d messages were confirmed and are gone: %s", "%[2]d 条消息有 %[1]d 条确认过却丢了：%[3]s", n, len(w.All), list)
 		}}
@@ -122,7 +124,7 @@ func (w *world) checkEnds() lab.Check {
 			switch {
 			case rounds > maxRounds:
 				return lab.Say("#%d was delivered over %d times, and still goes round", "#%d 已经投递了 %d 次以上，还在打转", number, maxRounds)
-			case rounds > 0 && w.fate(number) == inQueue && !w.plan.noAck: // without acks it left its queue when it was delivered
+			case rounds > 0 && w.fate(number) == inQueue:
 				return lab.Say("#%d was delivered %d times, and has not been put aside", "#%d 投递了 %d 次，还没有被放到一边", number, rounds)
 			case rounds > 0:
 				return lab.Say("#%d was delivered %d times, and then put aside", "#%d 投递了 %d 次，然后被放到一边", number, rounds)

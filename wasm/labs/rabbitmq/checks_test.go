@@ -51,3 +51,45 @@ func TestPutAsideOnlyWhenItIs(t *testing.T) {
 		}
 	}
 }
+
+// TestVerdictsBesideThePresets: settings that no preset combines are judged rightly too.
+func TestVerdictsBesideThePresets(t *testing.T) {
+	crash := Exchanges.Script(Exchanges.Defaults(), 1)
+	for _, c := range []struct {
+		check    string
+		script   []lab.Action
+		settings string
+		want     string
+	}{
+		{"kept", crash, "ack false", "5 of 12 messages were confirmed and are gone"},
+		{"kept", restarts, "confirms false", "4 of 12 messages were published without a confirm and are gone"},
+		{"kept", nil, "ack false bad 4", "9 of 12 messages were worked on, 3 were thrown away"},
+		{"kept", nil, "ack false", "12 of 12 messages were worked on"},
+		{"routed", nil, "strays 4 mandatory true transactions all", "3 messages fitted no binding, and came back"},
+		{"urgent", nil, "exchange default urgent 3 ttl 300ms consumers 1", "each urgent message overtook"},
+		{"urgent", nil, "exchange default urgent 6 length 3 consumers 1 every 150ms", "each urgent message overtook"},
+		{"urgent", []lab.Action{{At: 1200 * sim.Millisecond, Do: "crash consumer/0"}}, "exchange default urgent 3 work 300ms", "each urgent message overtook"},
+	} {
+		if got := checked(t, c.check, sim.Forever, c.script, strings.Fields(c.settings)...).Detail.En; !strings.HasPrefix(got, c.want) {
+			t.Errorf("%s: %q, expected %q", c.settings, got, c.want)
+		}
+	}
+}
+
+// TestTagsEndWithTheirConnection: work that outlasts a connection is not acknowledged on the
+// next, where its tag is another message's.
+func TestTagsEndWithTheirConnection(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Exchanges, Seed: 1, Settings: lab.Settings("work", "3s", "messages", "4"), Scripted: true,
+		Script: []lab.Action{{At: 2 * sim.Second, Do: "crash broker/0"}, {At: 2100 * sim.Millisecond, Do: "restart broker/0"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	playTo(p, sim.Forever)
+	for node := range p.World.Net.Nodes() {
+		for _, f := range p.World.Inspect(sim.NodeID(node)) {
+			if strings.Contains(f.Value.En, "unknown delivery tag") {
+				t.Errorf("%s: %s: %s", p.World.Net.Name(sim.NodeID(node)), f.Label.En, f.Value.En)
+			}
+		}
+	}
+}

@@ -22,6 +22,7 @@ type consumer struct {
 
 // delivery is a message that has come; number -1: from outside.
 type delivery struct {
+	by     *amqp.Client // the connection, on which alone its tag means it
 	tag    uint64
 	queue  string
 	number int
@@ -76,7 +77,7 @@ func (c *consumer) heard(h *sim.Host, e *amqp.Event) {
 		c.w.served[c.member] = true
 		c.step(h, messages.Gets, number, e.Consumer)
 		c.queues(h, number)
-		c.inbox = append(c.inbox, delivery{e.Tag, e.Consumer, number, e.Again})
+		c.inbox = append(c.inbox, delivery{c.amqp, e.Tag, e.Consumer, number, e.Again})
 		c.begin(h)
 	case amqp.Closed, amqp.Over:
 		c.inbox, c.ready = nil, false // the broker gives them to others
@@ -126,7 +127,7 @@ func (c *consumer) finish(h *sim.Host) {
 // answer acknowledges a message, or says that it cannot be worked on.
 func (c *consumer) answer(h *sim.Host, j *delivery) {
 	w, now := c.w, int64(h.Now())
-	answers := !w.plan.noAck && c.isOpen()
+	answers := !w.plan.noAck && c.isOpen() && j.by == c.amqp
 	if bad := w.plan.bad; bad > 0 && j.number >= 0 && j.number%bad == bad-1 {
 		w.cannot(j.number)
 		h.Note(noteCannot, int64(j.number))

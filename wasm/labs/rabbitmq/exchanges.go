@@ -18,6 +18,12 @@ var Exchanges = lab.Lab{
 		}},
 		{Version: 3, Touches: importsCorrected},
 		{Version: 4, Touches: messages.EndedEarly},
+		// The checks missed what was lost without acks or confirms, and what came back to a
+		// transaction; they took an urgent message that was gone for one that waited.
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			gone := v.Time("ttl") > 0 || v.Int("length") > 0 || len(script) > 0
+			return !v.Bool("ack") || !v.Bool("confirms") || v.Bool("mandatory") && v.Choice("transactions") != "none" || v.Int("urgent") > 0 && gone
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

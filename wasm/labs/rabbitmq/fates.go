@@ -24,15 +24,18 @@ const (
 	unroutable      // no queue got it, and nobody knows
 	dropped         // by a limit of its queue, or a consumer that refused it
 	lost            // with a broker, or with a mirror that lacked it
+	vanished        // on a way for which nobody kept a copy: without acknowledgements, or without confirms
 	refused         // no broker has taken it, and its producer waits for that no more
 	rolledBack      // with its transaction
 )
 
 // became is what a lab's nodes did to a message, beside what the History says.
 type became struct {
-	queues     uint64 // those that got it, by their numbers
-	read       uint64 // those of whose consumers one has worked on it
-	stray      bool   // its routing key is one that no binding is meant for
+	queues     uint64   // those that got it, by their numbers
+	read       uint64   // those of whose consumers one has worked on it
+	left       uint64   // those that have forgotten it as they delivered it
+	given      sim.Time // when it was last delivered; 0: never
+	stray      bool     // its routing key is one that no binding is meant for
 	returned   bool
 	unroutable bool
 	dead       bool
@@ -57,12 +60,14 @@ func (w *world) fate(number int) fate {
 		return lost
 	case b.dead:
 		return dead
-	case b.dropped:
+	case b.dropped, w.plan.noAck && b.rounds > 0:
 		return dropped
 	case b.returned:
 		return returned
 	case b.queues != 0 && b.read&b.queues == b.queues:
 		return workedOn
+	case b.left&^b.read != 0 && w.over():
+		return vanished
 	case b.queues != 0:
 		return inQueue
 	case b.unroutable:
@@ -71,6 +76,8 @@ func (w *world) fate(number int) fate {
 		return refused
 	case m.Fate == messages.Aborted:
 		return rolledBack
+	case m.Fate == messages.Acked && !w.plan.confirms && w.over():
+		return vanished
 	}
 	return onItsWay
 }
@@ -142,6 +149,7 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 	case rabbitmq.Delivered:
 		w.Changed = h.Now()
 		s.step(h, messages.Gives, e)
+		w.delivered(h.Now(), e)
 	case rabbitmq.Acknowledged:
 		w.Changed = h.Now()
 		s.step(h, messages.Frees, e)
@@ -149,6 +157,16 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 		if number, ok := w.Number(e.Body); ok {
 			w.Changed = h.Now()
 			s.passed(h, e, number)
+		}
+	}
+}
+
+// delivered writes down that a queue has given a message to a consumer.
+func (w *world) delivered(now sim.Time, e *rabbitmq.Event) {
+	if number, ok := w.Number(e.Body); ok {
+		b := &w.became[number]
+		if b.given = now; w.plan.noAck {
+			b.left |= 1 << w.queue(e.Queue)
 		}
 	}
 }
@@ -248,6 +266,7 @@ var fateNames = [...]lab.Text{
 	unroutable: {En: "gone: no queue wanted it, and nobody was told", Zh: "没了：没有队列要它，也没人知道"},
 	dropped:    {En: "thrown away by its queue", Zh: "被队列丢掉"},
 	lost:       {En: "lost with a broker", Zh: "随代理一起丢失"},
+	vanished:   {En: "lost on its way: nobody kept a copy", Zh: "在途中丢失：没有谁留着副本"},
 	refused:    {En: "given up by its producer: no broker has taken it", Zh: "生产者已放弃：没有代理收下它"},
 	rolledBack: {En: "rolled back with its transaction", Zh: "随事务回滚了"},
 }

@@ -7,13 +7,17 @@ import (
 )
 
 func (w *world) metrics() []lab.Metric {
-	number := func(name, en, zh string, is fate) lab.Metric {
-		return lab.Metric{Name: name, Label: lab.Text{En: en, Zh: zh}, Value: float64(w.count(is))}
+	number := func(name, en, zh string, fates ...fate) lab.Metric {
+		n := 0
+		for _, is := range fates {
+			n += w.count(is)
+		}
+		return lab.Metric{Name: name, Label: lab.Text{En: en, Zh: zh}, Value: float64(n)}
 	}
 	all := slices.Concat(w.Sending(), w.Reading(), []lab.Metric{
 		number("dead", "among the dead letters", "死信队列里的消息", dead),
 		number("dropped", "thrown away by the broker", "被代理丢掉的消息", dropped),
-		number("lost", "lost", "丢失的消息", lost),
+		number("lost", "lost", "丢失的消息", lost, vanished),
 	})
 	if w.plan.brokers == 1 {
 		all = append(all, number("returned", "sent back to their producer", "被退回的消息", returned), number("unroutable", "gone, as no queue got them", "没有进任何队列而消失的消息", unroutable))

@@ -19,6 +19,8 @@ var Mirrors = lab.Lab{
 		{Version: 6, Touches: lab.Mentions("client-local")},
 		// A run ended while messages were under way of which nobody had a copy.
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return !v.Bool("confirms") }},
+		// Work that outlasted a connection was acknowledged on the next.
+		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Time("work") > redialAfter }},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

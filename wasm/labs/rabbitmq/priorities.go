@@ -81,12 +81,19 @@ func (w *world) hastens(d *delivery) {
 		case u.number == d.number:
 			w.hurries = slices.Delete(w.hurries, i, i+1)
 			return
-		case !w.isUrgent(d.number):
+		case !w.isUrgent(d.number) && w.isAhead(d.number, u.number):
 			if u.others++; u.others > w.plan.consumers && w.hurried < 0 {
 				w.hurried = u.number
 			}
 		}
 	}
+}
+
+// isAhead says whether a message was delivered before an urgent one that is still to be worked
+// on. One that was dropped waits for nothing, and one that a dead consumer has is in no line.
+func (w *world) isAhead(number, urgent int) bool {
+	given := w.became[urgent].given
+	return number >= 0 && w.fate(urgent) == inQueue && (given == 0 || w.became[number].given <= given)
 }
 
 // checkUrgent: the most urgent one is next. Each consumer may have been sent another one

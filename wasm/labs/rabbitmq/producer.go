@@ -40,17 +40,18 @@ func (p *producer) Start(h *sim.Host) {
 
 func (p *producer) heard(h *sim.Host, e *amqp.Event) {
 	now := int64(h.Now())
-	if p.transacts() {
-		p.transact(h, e)
-	} else if p.w.plan.confirms {
+	switch {
+	case p.w.plan.confirms && !p.transacts():
 		p.post.Hear(now, p.amqp, e)
 		for e, ok := p.post.Poll(); ok; e, ok = p.post.Poll() {
 			p.settled(h, e)
 		}
-	} else if e.Kind == amqp.Returned {
+	case e.Kind == amqp.Returned:
 		if number, ok := p.w.Number(e.Message.Body); ok {
 			p.returned(h, number)
 		}
+	case p.transacts():
+		p.transact(h, e)
 	}
 	if e.Kind == amqp.Opened || p.w.plan.every == 0 {
 		p.next(h)

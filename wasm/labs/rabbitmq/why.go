@@ -104,7 +104,14 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	case dead:
 		return last(noteBuried)
 	case dropped:
+		if !w.became[number].dropped {
+			return w.whyRounds(past, number)
+		}
 		return last(noteDropped)
+	case vanished:
+		if w.became[number].queues != 0 {
+			return w.whyUnworked(past, number)
+		}
 	case lost:
 		return lab.Or(last(noteLostDown, noteLostMirror, noteSurrendered), w.whyLost(past, w.became[number].loss, number))
 	case returned:
@@ -137,6 +144,9 @@ func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 	}
 	if refusal := w.about(past, nil, number, noteRefused); refusal != nil {
 		return lab.At(0, "its producer has to publish #%d again", "生产者得重新发布 #%d", number).Because(past.Event(refusal))
+	}
+	if w.fate(number) == vanished && w.argument("x-overflow") == "reject-publish" && !messages.Severed(w.net, producer, master, m.Sent, now) {
+		return lab.All(full(past, m.Sent), unconfirmed(past, m.Sent))
 	}
 	causes := w.push.Unreached(past, number, producer, master, m.Sent, now)
 	return lab.All(causes, lab.If(m.Fate == messages.Acked && !w.plan.confirms && messages.Severed(w.net, producer, master, m.Sent, now), unconfirmed(past, m.Sent)))
