@@ -17,6 +17,9 @@ var Compare = lab.Lab{
 		// A run ended before the others had found a node that was back.
 		{Version: 3, Touches: lab.Mentions("restart activemq-broker")}, {Version: 3, Touches: lab.Mentions("restart zeromq")},
 		{Version: 4, Touches: messages.EndedEarly},
+		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return kafka.LongWork(v.Time("work") * sim.Time(v.Int("slow")))
+		}},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

@@ -12,11 +12,11 @@ import (
 
 // Kafka is the lab queue/kafka.
 var Kafka = lab.Lab{
-	ID: "queue/kafka", Version: 3, SameSince: 1, Older: oneOwnReplica,
+	ID: "queue/kafka", Version: 4, SameSince: 1, Older: oneOwnReplica,
 	Corrections: []lab.Correction{{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
 		// Compaction took a segment that it had compressed anew to the same size for unchanged.
 		return correctedCluster(v, script) || v.Choice("cleanup") == "compact" && v.Choice("codec") != "none"
-	}}},
+	}}, {Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return LongWork(v.Time("work")) }}},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{
 		En: "A topic is split into partitions, each an ordered log on a broker's disk; producers append to them, and consumers pull at their own pace.",
@@ -26,7 +26,7 @@ var Kafka = lab.Lab{
 		lab.IntParam("groups", 1, 1, 8, lab.Text{En: "Consumer groups", Zh: "消费者组数"},
 			lab.Text{En: "Into how many groups the consumers are divided. Each group gets every record, and shares them among its members.", Zh: "消费者分成几个组。每个组都得到全部记录，由组内成员分担。"}),
 		{Name: "partitioner", Kind: lab.Choice, Label: lab.Text{En: "Partitioner", Zh: "分区器（Partitioner）"},
-			Help: lab.Text{En: "How a producer chooses the partition: by the key's hash (murmur2), each in turn, or one until its batch is full.", Zh: "生产者怎样选分区：按键的哈希（murmur2）、轮询，或者认准一个，等批次装满再换。"},
+			Help: lab.Text{En: "How a producer chooses the partition: by the key's hash (murmur2), each in turn, or one until its batch is full. Sticky is for records without a key: those with one go by its hash.", Zh: "生产者怎样选分区：按键的哈希（murmur2）、轮询，或者认准一个，等批次装满再换。粘性只管没有键的记录；有键的仍按哈希。"},
 			Choices: []lab.Option{
 				{Value: "key", Label: lab.Text{En: "the key's hash", Zh: "键的哈希"}},
 				{Value: "round-robin", Label: lab.Text{En: "each in turn", Zh: "轮询"}},

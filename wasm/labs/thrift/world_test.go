@@ -22,3 +22,47 @@ func TestTheOthersWorkOn(t *testing.T) {
 		}
 	}
 }
+
+// A program may take a call for done that was not, or have the answer to another.
+func TestFatesWithoutAReceipt(t *testing.T) {
+	oneway := []string{"function", "rate", "bugs", "3"}
+	late := []string{"slow", "1s", "timeout", "600ms", "after", "reuse", "match", "ignored"}
+	for _, c := range []struct {
+		settings []string
+		number   int
+		want     string
+	}{
+		{oneway, 2, "executed once, without a receipt"},
+		{oneway, 3, "not executed, and its program takes it for done"},
+		{late, 2, "executed once, and its program has the receipt"},
+		{late, 4, "not executed, and its program has the answer to another call"},
+		{late, 5, "executed once, and its program has the answer to another call"},
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Settings: lab.Settings(append(c.settings, "clients", "1")...)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+		}
+		if got := p.World.Trace(c.number).Fate.En; got != c.want {
+			t.Errorf("%v: #%d is %q, expected %q", c.settings, c.number, got, c.want)
+		}
+	}
+}
+
+// Over HTTP a oneway call waits for the response to the one before, which no call asks for.
+func TestOnewayCallsOverHTTP(t *testing.T) {
+	for _, think := range []string{"0s", "300ms"} {
+		p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Settings: lab.Settings("function", "rate", "transport", "http", "think", think)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+		}
+		for _, m := range p.World.Metrics() {
+			if m.Name == "done" && m.Value != 24 || m.Name == "binary_call" && m.Value < 100 {
+				t.Errorf("think=%s: %s is %v, expected all 24 calls done, each with a head of over 100 bytes", think, m.Name, m.Value)
+			}
+		}
+	}
+}
