@@ -19,8 +19,10 @@ const (
 // Multicast is the lab gossip/multicast: one source, many members, four ways
 // to carry a message to all of them.
 var Multicast = lab.Lab{
-	ID: "gossip/multicast", Version: 1,
-	Title: lab.Text{En: "One to many", Zh: "应用层多播：一对多"},
+	ID: "gossip/multicast", Version: 2, SameSince: 1,
+	// A message that a visitor ordered took the place of the source's last one.
+	Corrections: []lab.Correction{{Version: 2, Touches: lab.Mentions(" message")}},
+	Title:       lab.Text{En: "One to many", Zh: "应用层多播：一对多"},
 	Claim: lab.Text{
 		En: "One to one, one to all, one to some: a structure among the nodes themselves carries each message, and decides who bears the load and what a crash does.",
 		Zh: "点对点、多播、广播：消息靠节点之间搭起的结构来传送，结构决定谁来分担，也决定一个节点崩溃会怎样。"},

@@ -39,6 +39,7 @@ type multicastState struct {
 	sentAt []sim.Time      // by message
 
 	messages  int // sent by the source so far
+	planned   int // those of them that nobody ordered
 	latest    int // members of the group that have the latest of them
 	total     uint64
 	firsts    uint64 // copies that were the first to reach a member
@@ -81,7 +82,7 @@ type memberRole struct{ *multicast }
 // Start begins the source's row of messages; after a restart it goes on with
 // the next.
 func (r sourceRole) Start(ctx *sim.Ctx) {
-	if r.messages < r.config.count {
+	if r.planned < r.config.count {
 		ctx.After(0, timerNext)
 	}
 }
@@ -93,7 +94,7 @@ func (r sourceRole) Wake(ctx *sim.Ctx, t sim.Timer) {
 		return
 	}
 	r.next(ctx)
-	if r.messages < r.config.count {
+	if r.planned++; r.planned < r.config.count {
 		ctx.After(r.config.interval, timerNext)
 	}
 }

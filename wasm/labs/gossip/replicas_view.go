@@ -81,7 +81,7 @@ func (r *replicas) inspect(member int) []lab.Fact {
 	s := &r.members[member].Store
 	facts := []lab.Fact{
 		{Label: lab.Text{En: "keys", Zh: "键的个数"}, Value: lab.Plain(strconv.Itoa(s.Len()))},
-		{Label: lab.Text{En: "newer elsewhere", Zh: "别处更新的键"}, Value: lab.Plain(strconv.Itoa(int(r.behind[member])))},
+		{Label: lab.Text{En: "not up to date", Zh: "不是最新的键"}, Value: lab.Plain(strconv.Itoa(int(r.behind[member])))},
 		{Label: lab.Text{En: "checksum", Zh: "校验和"}, Value: lab.Plain(fmt.Sprintf("%016x", s.Sum()))},
 	}
 	list := lab.Fact{Label: lab.Text{En: "store", Zh: "数据"}}
@@ -97,8 +97,12 @@ func (r *replicas) inspect(member int) []lab.Fact {
 			value = sayVersion("%q version %v", "%q，版本 %v", strings.TrimRight(e.Value, filler), e.Version)
 		}
 		if e.Version != newest {
-			value.En += "; elsewhere there is version " + newest.String()
-			value.Zh += "；别处已有版本 " + inChinese(newest)
+			en, zh := "; no running node has version ", "；运行中的节点都没有版本 "
+			if r.held(key, newest) {
+				en, zh = "; elsewhere there is version ", "；别处已有版本 "
+			}
+			value.En += en + newest.String()
+			value.Zh += zh + inChinese(newest)
 		}
 		list.Parts = append(list.Parts, lab.Fact{Label: lab.Plain(keyName(key)), Value: value})
 	}
@@ -106,6 +110,16 @@ func (r *replicas) inspect(member int) []lab.Fact {
 		list.Parts = append(list.Parts, lab.Fact{Label: lab.Text{En: "others", Zh: "其余"}, Value: lab.Plain(strconv.Itoa(hidden))})
 	}
 	return append(facts, list)
+}
+
+// held reports whether some store has a version: it may have gone with its writer's.
+func (r *replicas) held(key int, v gossip.Version) bool {
+	for member := range r.members {
+		if r.version(member, key) == v {
+			return true
+		}
+	}
+	return false
 }
 
 func (r *replicas) say(e *sim.Event) lab.Text {

@@ -65,3 +65,34 @@ func TestWhyTellsThatTheTimeIsUp(t *testing.T) {
 		t.Errorf("%+v", clauses)
 	}
 }
+
+// A visitor's message comes on top of the source's six, whenever it is ordered.
+func TestOneMoreMessageIsOneMore(t *testing.T) {
+	p := playOut(t, &Multicast, 1, []lab.Action{{At: 3 * sim.Second, Do: "send source/0 message"}})
+	if got := figure(t, p, "messages"); got != 7*30 {
+		t.Errorf("%v copies, expected those of 7 messages", got)
+	}
+}
+
+// The bound is rounded up: by the formula, 64 nodes would have 30 rounds.
+func TestClaimNamesItsBound(t *testing.T) {
+	p, at := ended(t, lab.Run{Lab: &Spread, Seed: 1, Settings: lab.Settings("n", "64")}, "log")
+	if s := p.Checks()[at]; !strings.Contains(s.Check.Claim.En, "within 33 rounds") || !strings.Contains(s.Detail.En, "at most 33") {
+		t.Errorf("%s %s", s.Check.Claim.En, s.Detail.En)
+	}
+}
+
+func TestVersionThatWentWithItsWriter(t *testing.T) {
+	write, crash := lab.Action{At: 8 * sim.Second, Do: "send gossiper/7 write"}, lab.Action{At: 8*sim.Second + 1, Do: "crash gossiper/7"}
+	p := open(t, lab.Run{Lab: &Exchange, Seed: 1, Script: []lab.Action{write, crash}})
+	for _, c := range []struct {
+		at   sim.Time
+		says string
+	}{{write.At, "elsewhere there is version 2 by 7"}, {crash.At, "no running node has version 2 by 7"}} {
+		p.Advance(c.at, 1<<20)
+		facts := p.World.Inspect(2)
+		if k1 := facts[len(facts)-1].Parts[0].Value.En; !strings.Contains(k1, c.says) {
+			t.Errorf("at %v: %s", c.at, k1)
+		}
+	}
+}
