@@ -94,3 +94,18 @@ func TestRunWaitsForOneMoreOrder(t *testing.T) {
 		t.Errorf("%v %s, and %q failed; expected 17 receipts", m.Value, m.Name, failed(p))
 	}
 }
+
+// What a queue that is down has on its disk is not lost.
+func TestOrdersWaitInAQueueThatIsDown(t *testing.T) {
+	p := play(t, lab.Run{Seed: 1, Settings: lab.Settings("pack", "2s"), Script: []lab.Action{{At: 14 * sim.Second, Do: "crash queue/0"}}})
+	if fate := p.World.Trace(15).Fate.En; !strings.Contains(fate, "waits to be packed") {
+		t.Errorf("#15: %s", fate)
+	}
+}
+
+// The story's crash is of a shop that a city with one does not have.
+func TestOneShop(t *testing.T) {
+	if got := failed(play(t, lab.Run{Seed: 1, Settings: lab.Settings("shops", "1")})); got != "" {
+		t.Errorf("%q failed", got)
+	}
+}

@@ -70,7 +70,12 @@ var Shop = lab.Lab{
 		{Role: "shop", Form: "send {a} " + orderLeave, Label: lab.Text{En: "Close in order", Zh: "正常停业"}},
 		{Role: "shop", Form: "send {a} " + orderJoin, Label: lab.Text{En: "Open again", Zh: "重新开业"}},
 	},
-	Script: func(lab.Values, uint64) []lab.Action { return shopDies },
+	Script: func(v lab.Values, _ uint64) []lab.Action {
+		if v.Int("shops") == 1 {
+			return nil // there is no shop/1
+		}
+		return shopDies
+	},
 	Build: func(v lab.Values, seed uint64) (*lab.World, error) {
 		return newWorld(plan{
 			customers: v.Int("customers"), shops: v.Int("shops"), orders: v.Int("orders"), retries: v.Int("retries"),

@@ -76,7 +76,7 @@ func (w *world) trace(number int) lab.Trace {
 
 func (w *world) became(n int) lab.Text {
 	broker, ok := w.trade(w.queue()).(*queue)
-	queued := ok && w.net.Up(w.queue()) && slices.Contains(broker.holds(), n)
+	queued := ok && slices.Contains(broker.holds(), n) // a queue that is down has it on its disk
 	switch o := &w.book.All[n]; {
 	case o.Executed > 1:
 		return lab.Say("packed %d times", "打包了 %d 次", o.Executed)
