@@ -22,7 +22,17 @@ func (g *group) over() bool {
 	if g.suspects() > 0 {
 		return now >= last+max(patience(&g.config, g.n, g.lag), longestSuspicion(&g.config, g.n))
 	}
-	return now >= last+patience(&g.config, g.n, g.lag) || g.agreed()
+	return now >= last+patience(&g.config, g.n, g.lag) || g.agreed() && !g.anyPaused()
+}
+
+// anyPaused says whether a member holds still. While the lists agree, nobody has noticed that yet.
+func (g *group) anyPaused() bool {
+	for i, joined := range g.joined {
+		if joined && g.net.Paused(sim.NodeID(i)) {
+			return true
+		}
+	}
+	return false
 }
 
 // suspects counts the members that somebody suspects.

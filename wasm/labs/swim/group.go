@@ -2,6 +2,8 @@ package swim
 
 import (
 	"encoding/binary"
+	"slices"
+	"strings"
 
 	"grapevine/protocols/swim"
 	"grapevine/wasm/lab"
@@ -37,12 +39,12 @@ type seen struct{ suspect, faulty int }
 // memberTally is what the metrics are made of.
 type memberTally struct {
 	suspicions, refuted, refused int
-	wrong                        int      // declared faulty, and well
-	wrongOne                     int      // the number of the suspicion that led to the latest of these
-	wrongAt                      sim.Time // the first of these
-	fellAt                       sim.Time // the latest crash of a member
-	fell                         sim.NodeID
-	suspected, declared, known   sim.Time // how long after it
+	wrong                        int        // declared faulty, and well
+	wrongOne                     int        // the number of the suspicion that led to the latest of these
+	wrongAt                      sim.Time   // the first of these
+	fellAt                       sim.Time   // the latest crash of a member
+	fell                         sim.NodeID // sim.Nobody: none has
+	suspected, declared, known   sim.Time   // how long after it
 }
 
 // memberHosts tells the group of crashes.
@@ -127,7 +129,7 @@ func (g *group) opinion(h *sim.Host, e *swim.Event, own bool) {
 	g.count(node, e.Is, +1) // first: it may be suspected still, only otherwise
 	g.count(node, e.Was, -1)
 	g.change()
-	crashed := node == t.fell && t.fellAt > 0 && !g.net.Up(node)
+	crashed := node == t.fell && !g.net.Up(node)
 	switch {
 	case e.Is == swim.Suspect && own:
 		t.suspicions++
@@ -179,10 +181,12 @@ func (g *group) well(node sim.NodeID) bool {
 	return !stopped && !m.busy && (m.illAt == 0 || m.illAt < least) && (g.cutAt == 0 || g.cutAt < least)
 }
 
-// comesBack reports whether a script lets a member that was stopped go on. Version 2 could
-// take that one for well at once.
-func comesBack(v lab.Values, script []lab.Action) bool {
-	return lab.Mentions("restart")(v, script) || lab.Mentions("resume")(v, script)
+// misjudged reports whether a script stops a member in a way that version 2 got wrong: it took one
+// that came back for well at once, could end before a pause was noticed, and overlooked a crash at 0.
+func misjudged(_ lab.Values, script []lab.Action) bool {
+	return slices.ContainsFunc(script, func(a lab.Action) bool {
+		return strings.Contains(a.Do, "restart") || strings.Contains(a.Do, "pause") || a.At == 0 && strings.Contains(a.Do, "crash")
+	})
 }
 
 // lookAtNetwork notes when it was last cut.

@@ -15,7 +15,7 @@ var Labs = []*lab.Lab{&Membership}
 // Membership is the lab gossip/membership: members that find out who is alive.
 var Membership = lab.Lab{
 	ID: "gossip/membership", Version: 3, SameSince: 1,
-	Corrections: []lab.Correction{{Version: 2, Touches: outlasts}, {Version: 3, Touches: comesBack}},
+	Corrections: []lab.Correction{{Version: 2, Touches: outlasts}, {Version: 3, Touches: misjudged}},
 	Title:       lab.Text{En: "Who is alive?", Zh: "成员管理：谁还在？"},
 	Claim: lab.Text{
 		En: "Each member probes one other a period and passes on what it hears: together they soon know who has crashed, at a cost that does not grow with the group.",
@@ -148,7 +148,7 @@ func newGroup(v lab.Values, seed uint64, guest sim.Role) *group {
 	}
 	g := &group{net: sim.New(seed), n: n, lag: v.Time("lag"), names: names, addrs: addrs, seen: make([]seen, n+1), latest: make([]int, n+1), joined: make([]bool, n+1)}
 	g.trip = 2 * (lab.Physics(v).Delay + lab.Physics(v).Jitter)
-	g.config = configOf(v)
+	g.config, g.tally.fell = configOf(v), sim.Nobody
 	g.config.Roster = swim.NewRoster(names[:n:n], addrs[:n])
 	g.names = append([]string(nil), names...) // the roster keeps its own
 	var roles [2]sim.RoleID

@@ -76,3 +76,20 @@ func TestComingBackTooLateIsNoFalseAlarm(t *testing.T) {
 		}
 	}
 }
+
+// With this luck nobody probes the member in the first three periods.
+func TestRunWaitsUntilAPauseIsNoticed(t *testing.T) {
+	p := play(t, 10, []lab.Action{{At: 2 * sim.Second, Do: "pause member/3"}}, nil)
+	if fate := p.World.Trace(1).Fate.En; !strings.Contains(fate, "declared faulty") {
+		t.Errorf("the run ends at %v, and of the first suspicion it says %q", p.Now(), fate)
+	}
+}
+
+func TestCrashAtTheBeginningIsMeasured(t *testing.T) {
+	p := play(t, 1, []lab.Action{{Do: "crash member/3"}}, nil)
+	for _, m := range p.World.Metrics()[:3] {
+		if !(m.Value > 0) {
+			t.Errorf("%s is %v", m.Name, m.Value)
+		}
+	}
+}
