@@ -2,6 +2,7 @@ package trees
 
 import (
 	"fmt"
+	"slices"
 
 	"grapevine/protocols/hyparview"
 	"grapevine/protocols/plumtree"
@@ -46,9 +47,10 @@ type state struct {
 // broadcast is what became of a message.
 type broadcast struct {
 	at      sim.Time
-	living  int // others, when it was sent
-	payload int // GOSSIP
-	control int // IHAVE, GRAFT, PRUNE
+	spoken  sim.Time // when a packet about it was last sent
+	living  int      // others, when it was sent
+	payload int      // GOSSIP
+	control int      // IHAVE, GRAFT, PRUNE
 	reached int
 	hops    int
 	pruned  bool // somebody has got it twice
@@ -207,14 +209,29 @@ func (g *group) missed(n *node) (bits uint64) {
 	return bits
 }
 
-// over ends a run some time after its last message, or the script's last action.
+// over ends a run some time after its last message, or the script's last action, once
+// no message is still making its way.
 func (g *group) over() bool {
 	last := g.config.first + sim.Time(g.config.count-1)*g.config.interval
 	last = max(last, g.messages[len(g.messages)-1].at)
 	if script := g.net.Script(); len(script) > 0 {
 		last = max(last, script[len(script)-1].At)
 	}
-	return g.net.Now() >= last+g.config.rest()
+	return g.net.Now() >= last+g.config.rest() && !slices.ContainsFunc(g.messages, g.underWay)
+}
+
+// underWay says whether a message that some lack may get further: who is told of it waits, and then asks.
+func (g *group) underWay(b broadcast) bool {
+	c := &g.config
+	return b.reached < b.living && g.net.Now() <= b.spoken+c.trip+sim.Time(max(c.tree.WaitMicros, c.tree.AgainMicros))
+}
+
+// endedEarly reports whether a message may have to pass several gaps or very many nodes when the
+// run's rest is over. Version 1 did not wait for it.
+func endedEarly(v lab.Values, script []lab.Action) bool {
+	link, c := lab.Physics(v), configOf(v)
+	return len(script) > 0 || link.Loss > 0 || link.Duplicate > 0 || c.views.Active < 5 || c.count < 5 ||
+		c.interval < max(8*c.trip, 3*v.Time("graft"))
 }
 
 // rest is how long a message can take.

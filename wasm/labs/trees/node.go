@@ -194,6 +194,7 @@ func (g *group) sendTree(ctx *sim.Ctx, to plumtree.ID, b []byte) {
 	if m, err := plumtree.Read(b); err == nil && m.Number > 0 {
 		number = m.Number
 	}
+	g.messages[number].spoken = ctx.Now()
 	if kind == kindMessage {
 		g.messages[number].payload++
 	} else {

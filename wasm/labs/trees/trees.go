@@ -14,7 +14,7 @@ var Labs = []*lab.Lab{&Trees}
 
 // Trees is the lab gossip/trees: broadcasts along a tree that mends itself.
 var Trees = lab.Lab{
-	ID: "gossip/trees", Version: 1,
+	ID: "gossip/trees", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: endedEarly}},
 	Title: lab.Text{En: "A tree that mends itself", Zh: "广播树：会自己修复的树"},
 	Claim: lab.Text{
 		En: "The first message floods, and what is superfluous is pruned: the next ones take the tree that is left, and a word from beside it mends a broken branch.",

@@ -275,3 +275,12 @@ func TestAllHearSaysWhatItLeavesOut(t *testing.T) {
 		}
 	}
 }
+
+// Behind one gap there may be another, and at each a node waits before it grafts.
+func TestRunWaitsForGrafts(t *testing.T) {
+	g := open(t, 2, nil, "loss", "10%", "graft", "4s")
+	g.run(200 * sim.Second)
+	if check := g.checkAllHear(); !check.Holds() || !g.over() {
+		t.Errorf("at %v: %s", g.net.Now(), check.Detail().En)
+	}
+}
