@@ -67,6 +67,7 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 		}
 		if d.grid {
 			p.links, p.budget, p.bounds = grid(p.nodes), v.Int("budget"), boundsOf(v)
+			p.calm = max(p.calm, crossing(v))
 		}
 		if d.service == seqKV {
 			p.overwrites = &overwrites{keys: map[string]*versions{}}
@@ -85,12 +86,24 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 	return &taskLab{l, build}
 }
 
-// grid joins each node to those beside, above and below it, as Maelstrom does.
-func grid(nodes int) [][]int {
+// crossing is how long it may take from one corner of the grid to the other, and back.
+func crossing(v lab.Values) sim.Time {
+	link, hops := lab.Physics(v), 2*(sideOf(v.Int("nodes"))-1)
+	return 2 * sim.Time(hops) * (link.Delay + link.Jitter)
+}
+
+// sideOf is how many nodes a row of the grid has.
+func sideOf(nodes int) int {
 	side := 1
 	for side*side < nodes {
 		side++
 	}
+	return side
+}
+
+// grid joins each node to those beside, above and below it, as Maelstrom does.
+func grid(nodes int) [][]int {
+	side := sideOf(nodes)
 	links := make([][]int, nodes)
 	join := func(a, b int) { links[a], links[b] = append(links[a], b), append(links[b], a) }
 	for i := range nodes {

@@ -13,6 +13,7 @@ func TestAnswersElsewhere(t *testing.T) {
 	expect(t, map[string]verdict{
 		"packets take no time":     {lab: broadcastLab, settings: "delay 0s"},
 		"and the link has code":    {lab: broadcastLab, settings: "delay 0s program draft", code: program("broadcast.answer")},
+		"the way is long":          {lab: broadcastLab, settings: "nodes 9 ops 3 delay 2s"},
 		"a node has added nothing": {lab: counterLab, settings: "nodes 6 clients 6 ops 8"},
 		"the service is far away":  {lab: counterLab, settings: "nodes 8 clients 8 ops 16 delay 300ms"},
 		"writes overtake":          {lab: counterLab, settings: "nodes 2 clients 12 every 10ms ops 12 jitter 100ms"},
@@ -27,6 +28,7 @@ func TestCorrected(t *testing.T) {
 		repeats  bool
 	}{
 		{broadcastLab, "program answer", true}, {broadcastLab, "delay 0s", false},
+		{broadcastLab, "nodes 25 delay 100ms", true}, {broadcastLab, "delay 2s", false},
 		{counterLab, "program draft", true}, {counterLab, "program answer", false},
 	} {
 		if got := (lab.Run{Lab: &c.lab.Lab, Version: 1, Settings: lab.Settings(strings.Fields(c.settings)...)}).Repeats(); got != c.repeats {
@@ -57,5 +59,17 @@ func TestLineEnds(t *testing.T) {
 		if err == nil || !strings.HasPrefix(err.Error(), "line 3 ") || !strings.Contains(err.Error(), "full-width （") {
 			t.Errorf("%q: %v, expected the bracket in line 3", end, err)
 		}
+	}
+}
+
+// Right code is not to blame for a cut that outlasts the clients' patience.
+func TestWhyTellsThatNodesWereAskedBeforeTheHealing(t *testing.T) {
+	script := []lab.Action{{At: 2 * sim.Second, Do: "cut n/0-1 n/2-4"}, {At: 8 * sim.Second, Do: "heal"}}
+	p := play(t, lab.Run{Lab: &broadcastLab.Lab, Seed: 1, Settings: lab.Settings("program", "answer"), Script: script})
+	past := p.Recall(p.Now())
+	for !past.Advance(1 << 20) {
+	}
+	if causes := past.WhyCheck(0); !strings.Contains(causes[len(causes)-1].Text.En, "does not wait") {
+		t.Errorf("%+v", causes)
 	}
 }

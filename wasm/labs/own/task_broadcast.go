@@ -97,9 +97,13 @@ func (t *broadcast) checks() []lab.Check {
 var broadcastLab = newLab(lab.Lab{
 	ID: "own/broadcast", Title: lab.Text{En: "Your own: broadcast", Zh: "自己写：广播"},
 	Version: 2, SameSince: 1,
-	// Without a delay the nodes never heard who their neighbours are.
-	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return lab.Physics(v).Delay == 0 }}},
-	Claim:       lab.Text{En: "Clients tell single nodes, and all nodes have to know in the end, also when the network was cut for a while.", Zh: "客户端只告诉一个节点，最后所有节点都要知道，哪怕网络中断过一阵。"},
+	Corrections: []lab.Correction{
+		// Without a delay the nodes never heard who their neighbours are.
+		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return lab.Physics(v).Delay == 0 }},
+		// With a long one they were asked before a message could have come.
+		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return crossing(v) > broadcastCalm }},
+	},
+	Claim: lab.Text{En: "Clients tell single nodes, and all nodes have to know in the end, also when the network was cut for a while.", Zh: "客户端只告诉一个节点，最后所有节点都要知道，哪怕网络中断过一阵。"},
 	Presets: []lab.Preset{
 		{ID: "cut", Label: lab.Text{En: "The network is cut for two seconds", Zh: "网络中断两秒"}, Fails: "all", Remedy: "program=answer",
 			Script: cutForAWhile},
@@ -110,6 +114,9 @@ var broadcastLab = newLab(lab.Lab{
 		{ID: "soon", Label: lab.Text{En: "25 nodes, and everywhere within 600 ms", Zh: "25 个节点，600 毫秒内传遍"}, Fails: maxLatency, Remedy: "program=tree",
 			Settings: lab.Settings("nodes", "25", maxLatency, "600ms", "delay", "100ms")},
 	},
-}, defaults{nodes: 5, clients: 3, ops: 20, every: 150 * sim.Millisecond, calm: 3 * sim.Second, grid: true, frail: true}, "broadcast", func(plan) task { return &broadcast{} })
+}, defaults{nodes: 5, clients: 3, ops: 20, every: 150 * sim.Millisecond, calm: broadcastCalm, grid: true, frail: true}, "broadcast", func(plan) task { return &broadcast{} })
+
+// broadcastCalm is how long the nodes have for the last message, if the links are quick.
+const broadcastCalm = 3 * sim.Second
 
 var cutForAWhile = []lab.Action{{At: sim.Second, Do: "cut n/0-1 n/2-4"}, {At: 3 * sim.Second, Do: "heal"}}

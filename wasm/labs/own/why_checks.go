@@ -52,9 +52,17 @@ func (t *broadcast) why(w *world, past *lab.Past, check string) lab.Causes {
 		return w.whyTwice(past, w.nodeID(c.shownBy.node), c.messages[0])
 	}
 	if c := t.lost.clue; t.lost.count > 0 {
-		return w.whyLacks(past, w.nodeID(c.shownBy.node), c.messages[0])
+		return lab.All(w.whyLacks(past, w.nodeID(c.shownBy.node), c.messages[0]), w.askedEarly(c.shownBy))
 	}
 	return w.follow(past, t.mute.clue)
+}
+
+// askedEarly says that a node was asked at the end before, or just after, the script's last action.
+func (w *world) askedEarly(o *op) lab.Causes {
+	script := w.net.Script()
+	return lab.If(len(script) > 0 && script[len(script)-1].At > o.began-w.plan.calm/2,
+		lab.At(o.began, "c/0 asks n/%d what it has, and does not wait for the script: what comes later does not count",
+			"c/0 去问 n/%d 有哪些消息，并不等脚本做完：之后才到的不算", o.node))
 }
 
 func (t *counter) why(w *world, past *lab.Past, _ string) lab.Causes {
