@@ -221,8 +221,8 @@ func (w *cluster) over() bool {
 		}
 	}
 	idle := p.idle
-	// Without commits, a rebalance that is still to come has the group read all again.
-	if l.Unread == 0 && (p.commit != commitNever || disturbed+p.idle <= w.net.Now()) {
+	// A rebalance that is still to come has a group read again what it has not committed.
+	if l.Unread == 0 && (disturbed+p.idle <= w.net.Now() || !p.repeats || !w.owesCommits()) {
 		idle = min(idle, quickEnd+4*beyond(p.link, nearClients))
 	}
 	if p.idle == 0 || max(l.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() {
@@ -234,6 +234,24 @@ func (w *cluster) over() bool {
 		}
 	}
 	return w.allLed()
+}
+
+// owesCommits says whether a group has worked on records that it has not committed.
+func (w *cluster) owesCommits() bool {
+	for i := range w.plan.consumers {
+		r := w.consumers.Member(i)
+		if r == nil || w.plan.group(i) == "" {
+			continue
+		}
+		for topic := range w.plan.topics {
+			for part := range w.plan.settings.Partitions {
+				if p := w.history.partitions[partitionID{uint8(topic), part}]; p != nil && int64(len(p.found[r.group])) > p.committed[r.group] {
+					return true
+				}
+			}
+		}
+	}
+	return false
 }
 
 // atLongWork says whether a consumer is in the midst of work that may outlast the silence

@@ -128,6 +128,7 @@ func (r *consumerNode) heard(h *sim.Host, e client.ConsumerEvent) {
 	case client.Committed:
 		r.commits--
 		for _, o := range e.Offsets {
+			r.w.history.partition(r.w.topic(o.Topic), o.Partition).committed[r.group] = o.Offset
 			h.Note(noteCommitted, note(r.w.topic(o.Topic), o.Partition, o.Offset))
 		}
 	case client.ConsumerFatal:

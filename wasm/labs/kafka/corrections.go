@@ -31,3 +31,29 @@ func LongWork(each sim.Time) bool { return each > quickWork }
 func longOrUncommitted(v lab.Values, _ []lab.Action) bool {
 	return LongWork(v.Time("work")) || commitOf(v) == commitNever
 }
+
+// LateCommits reports whether a run may have ended while a group owed commits, and so before it
+// read those records again. Not so if the network is good, and no more happens than that consumers
+// restart, or crash while every partition still has work to come: before busy.
+func LateCommits(v lab.Values, script []lab.Action, busy sim.Time) bool {
+	link := lab.Physics(v)
+	return link.Loss > 0 || link.Delay+link.Jitter > 100*sim.Millisecond || slices.ContainsFunc(script, func(a lab.Action) bool {
+		verb, who, _ := strings.Cut(a.Do, " ")
+		reads := strings.Contains(who, "consumer") || strings.Contains(who, "pull")
+		return !reads || verb != "restart" && (verb != "crash" || a.At >= busy)
+	})
+}
+
+// busyUntil is such a time for labs whose records go to the partitions in turn, unless they have keys.
+func busyUntil(v lab.Values, work sim.Time) sim.Time {
+	if v.Int("keys") > 0 {
+		return 0
+	}
+	records, partitions := v.Int("records"), v.Int("partitions")
+	return max(sim.Time(records-partitions)*v.Time("every"), quickFirstJoin+sim.Time(records/partitions)*work)
+}
+
+// lateCommits is LateCommits where all consumers work equally long.
+func lateCommits(v lab.Values, script []lab.Action) bool {
+	return LateCommits(v, script, busyUntil(v, v.Time("work")))
+}

@@ -18,6 +18,7 @@ var Groups = lab.Lab{
 			// Up to this session, heartbeats come soon enough for any work that is not long.
 			return v.Time("session") > 7500*sim.Millisecond || longOrUncommitted(v, script)
 		}},
+		{Version: 4, Touches: lateCommits},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{
@@ -86,7 +87,7 @@ func buildGroups(v lab.Values, seed uint64) (*lab.World, error) {
 		joins:   func(i int) sim.Time { return sim.Time(i) * v.Time("join") },
 		static:  v.Bool("static"),
 		consume: consume, patience: quickPatience,
-		work: func(int) sim.Time { return v.Time("work") }, commit: commitOf(v),
+		work: func(int) sim.Time { return v.Time("work") }, commit: commitOf(v), repeats: true,
 		idle: idleOfGroup(v), end: length(v) + sim.Time(v.Int("consumers"))*v.Time("join"),
 		settings:   quickBroker(broker.Settings{Partitions: int32(v.Int("partitions"))}),
 		link:       lab.Physics(v),

@@ -40,11 +40,12 @@ type partitionID struct {
 type partitionPast struct {
 	watermark int64 // the highest that any leader said
 	found     [messages.MaxGroups][]int32
-	epoch     int32 // the highest leader epoch
-	leader    int   // in that epoch
-	terms     int   // how often somebody became its leader
-	searched  int   // of them, the last one whose log was looked through for lost records
-	lost      []int // that were found missing then
+	committed [messages.MaxGroups]int64 // as the groups' members were last told
+	epoch     int32                     // the highest leader epoch
+	leader    int                       // in that epoch
+	terms     int                       // how often somebody became its leader
+	searched  int                       // of them, the last one whose log was looked through for lost records
+	lost      []int                     // that were found missing then
 	inSync    []inSync
 }
 

@@ -14,7 +14,7 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 	settings.GroupInitialDelayMicros = int64(100 * sim.Millisecond)
 	p := plan{
 		brokers: 1, producers: 1, consumers: l.Consumers, topics: []string{"orders"}, records: l.Messages, size: l.Size, keys: l.Keys, inTurn: true,
-		starts: l.From, every: l.Every, work: l.WorkOf, group: func(int) string { return "workers" }, patience: 2 * sim.Second, idle: quickIdle,
+		starts: l.From, every: l.Every, work: l.WorkOf, group: func(int) string { return "workers" }, patience: 2 * sim.Second, idle: quickIdle, repeats: true,
 		consume: client.ConsumerConfig{Reset: client.ResetEarliest, SessionMicros: quickSession(l.Link), HeartbeatMicros: int64(700 * sim.Millisecond), RebalanceMicros: int64(5 * sim.Second)},
 		end:     120*sim.Second + sim.Time(l.Messages)*(l.Every+l.WorkOf(0)),
 		link:    l.Link, lane: "kafka-", kinds: laneKinds[:],

@@ -10,7 +10,7 @@ import (
 // PTP is the lab queue/ptp.
 var PTP = lab.Lab{
 	ID: "queue/ptp", Version: 3, SameSince: 1,
-	Corrections: []lab.Correction{{Version: 2, Touches: Corrected}, {Version: 3, Touches: longOrUncommitted}},
+	Corrections: []lab.Correction{{Version: 2, Touches: Corrected}, {Version: 3, Touches: longOrUncommitted}, {Version: 3, Touches: lateCommits}},
 	Title:       lab.Text{En: "Point to point: one taker for each message", Zh: "点对点（PTP）：每条消息只由一个消费者处理"},
 	Claim: lab.Text{
 		En: "A producer puts messages into a queue, and of the consumers that compete for them one takes each: within a partition, first in, first out.",
@@ -51,7 +51,7 @@ func buildPTP(v lab.Values, seed uint64) (*lab.World, error) {
 		produce: client.ProducerConfig{Acks: client.AcksAll, Idempotent: true, Partitioner: client.RoundRobin},
 		group:   func(int) string { return "workers" },
 		consume: quickConsumer(v), patience: quickPatience,
-		work: func(int) sim.Time { return v.Time("work") }, commit: commitOf(v),
+		work: func(int) sim.Time { return v.Time("work") }, commit: commitOf(v), repeats: true,
 		idle: quickIdle, end: length(v),
 		settings:   quickBroker(broker.Settings{Partitions: int32(v.Int("partitions"))}),
 		link:       lab.Physics(v),

@@ -15,6 +15,9 @@ var PubSub = lab.Lab{
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: Corrected},
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return LongWork(max(v.Time("work"), v.Time("slow"))) }},
+		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
+			return LateCommits(v, script, busyUntil(v, min(v.Time("work"), v.Time("slow"))))
+		}},
 	},
 	Title: lab.Text{En: "Publish and subscribe: a copy for everyone", Zh: "发布/订阅（Pub-Sub）：人手一份"},
 	Claim: lab.Text{
@@ -71,8 +74,8 @@ func buildPubSub(v lab.Values, seed uint64) (*lab.World, error) {
 			}
 			return v.Time("work")
 		},
-		static: true,
-		idle:   quickIdle, end: length(v),
+		static: true, repeats: true,
+		idle: quickIdle, end: length(v),
 		settings: quickBroker(broker.Settings{Partitions: int32(v.Int("partitions"))}),
 		link:     lab.Physics(v),
 		copies:   copiesByNumber, brokerRows: topicRows,

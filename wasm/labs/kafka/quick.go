@@ -26,13 +26,16 @@ const (
 // broker that says nothing, not even that it is gone.
 const quickPatience = 3 * sim.Second
 
+// quickFirstJoin is how long a new group waits for further members.
+const quickFirstJoin = 500 * sim.Millisecond
+
 func quickBroker(s broker.Settings) broker.Settings {
 	s.ElectionMicros = int64(300 * sim.Millisecond)
 	s.QuorumFetchMicros = int64(sim.Second)
 	s.SessionMicros = int64(2 * sim.Second)
 	s.HeartbeatMicros = int64(500 * sim.Millisecond)
 	s.ReplicaLagMicros = int64(3 * sim.Second)
-	s.GroupInitialDelayMicros = int64(500 * sim.Millisecond)
+	s.GroupInitialDelayMicros = int64(quickFirstJoin)
 	s.GroupMinSessionMicros = int64(sim.Second)
 	s.FlushEach = true
 	return s
