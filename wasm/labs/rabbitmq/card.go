@@ -41,11 +41,12 @@ func (w *world) card(node sim.NodeID) lab.Card {
 func (w *world) producerRow(p *producer) lab.Row {
 	row := w.SentRow(p.member)
 	row.Label, row.Sample = w.in(p.vhost, row.Label), w.sample()
+	fateOf := w.fates()
 	for i, number := range w.LastOf(p.member) {
 		cell := &row.Cells[i]
 		cell.Text = w.name(number)
 		paint := func(s lab.Sign) { cell.Color, cell.Look = s.Cell.Color, s.Cell.Look }
-		switch w.fate(number) {
+		switch fateOf(number) {
 		case workedOn:
 			paint(signDone)
 		case inQueue, onItsWay:

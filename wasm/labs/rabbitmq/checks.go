@@ -10,8 +10,9 @@ import (
 // checkKept: what was confirmed is not lost.
 func (w *world) checkKept() lab.Check {
 	gone := func() (numbers []int, by fate) {
+		fateOf := w.fates()
 		for number := range w.All {
-			f := w.fate(number)
+			f := fateOf(number)
 			if w.All[number].Fate == messages.Acked && (f == lost || f == vanished || f == dropped && !w.isPutAside(number)) {
 				numbers, by = append(numbers, number), f
 			}

@@ -24,6 +24,7 @@ var Exchanges = lab.Lab{
 			gone := v.Time("ttl") > 0 || v.Int("length") > 0 || len(script) > 0
 			return !v.Bool("ack") || !v.Bool("confirms") || v.Bool("mandatory") && v.Choice("transactions") != "none" || v.Int("urgent") > 0 && gone
 		}},
+		{Version: 4, Touches: forgottenUnseen},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{
@@ -161,6 +162,12 @@ var Exchanges = lab.Lab{
 		}
 		return w.world(append(checks, w.checkKept(), w.checkRouted(), w.checkEnds(), w.checkShared())...), nil
 	},
+}
+
+// forgottenUnseen says whether a broker may have stayed down with messages that were in its memory
+// alone: they counted as lying in a queue.
+func forgottenUnseen(v lab.Values, script []lab.Action) bool {
+	return !v.Bool("persistent") && lab.Mentions("broker")(v, script)
 }
 
 // planOf reads the parameters that both labs have.

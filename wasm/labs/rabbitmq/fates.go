@@ -53,7 +53,68 @@ func (w *world) begin(now sim.Time, producer int) int {
 	return w.Begin(now, producer, -1, 0)
 }
 
-func (w *world) fate(number int) fate {
+func (w *world) fate(number int) fate { return w.fates()(number) }
+
+// fates says the fate of any message, now. What is gone without a step that says so is found
+// when the run has ended, by looking who still has it: once, for all of them.
+func (w *world) fates() func(number int) fate {
+	if p := &w.plan; !p.noAck && p.confirms && p.persistent || !w.hasEnded() {
+		return w.fateSoFar
+	}
+	inHands, inQueues := w.whereabouts()
+	return func(number int) fate {
+		f, b, acked := w.fateSoFar(number), &w.became[number], w.All[number].Fate == messages.Acked
+		switch {
+		case inHands[number]:
+		case f == inQueue && b.left&^b.read != 0, f == onItsWay && acked && !w.plan.confirms:
+			return vanished
+		case f == inQueue && acked && !w.plan.persistent && !inQueues[number]:
+			return lost
+		}
+		return f
+	}
+}
+
+// whereabouts says of each message whether a consumer has it, and whether a broker does or,
+// if that is down, its disk.
+func (w *world) whereabouts() (inHands, inQueues []bool) {
+	inHands, inQueues = make([]bool, len(w.All)), make([]bool, len(w.All))
+	hand := func(d delivery) {
+		if d.number >= 0 {
+			inHands[d.number] = true
+		}
+	}
+	w.eachConsumer(func(_ int, c *consumer) {
+		for _, d := range c.inbox {
+			hand(d)
+		}
+		for _, j := range c.jobs {
+			hand(j.Delivery)
+		}
+	})
+	for i := range w.plan.brokers {
+		b := w.holder(i)
+		if b == nil {
+			continue
+		}
+		w.eachQueue(b, func(vhost string, q *rabbitmq.QueueState) {
+			for _, m := range b.Queue(vhost, q.Name) {
+				if number, ok := w.Number(m.Body); ok {
+					inQueues[number] = true
+				}
+			}
+			if id := slices.Index(w.queues, q.Name); id >= 0 && q.Kind != "classic" { // its log has all, and is read only when it serves
+				for number := range w.became {
+					inQueues[number] = inQueues[number] || w.became[number].queues>>id&1 != 0
+				}
+			}
+		})
+	}
+	return inHands, inQueues
+}
+
+// fateSoFar is what the steps say that a message has taken.
+func (w *world) fateSoFar(number int) fate {
 	m, b := &w.All[number], &w.became[number]
 	switch {
 	case b.loss != nil:
@@ -66,8 +127,6 @@ func (w *world) fate(number int) fate {
 		return returned
 	case b.queues != 0 && b.read&b.queues == b.queues:
 		return workedOn
-	case b.left&^b.read != 0 && w.over():
-		return vanished
 	case b.queues != 0:
 		return inQueue
 	case b.unroutable:
@@ -76,16 +135,15 @@ func (w *world) fate(number int) fate {
 		return refused
 	case m.Fate == messages.Aborted:
 		return rolledBack
-	case m.Fate == messages.Acked && !w.plan.confirms && w.over():
-		return vanished
 	}
 	return onItsWay
 }
 
 // count is how many messages have a fate.
 func (w *world) count(is fate) (n int) {
+	fateOf := w.fates()
 	for number := range w.All {
-		if w.fate(number) == is {
+		if fateOf(number) == is {
 			n++
 		}
 	}
@@ -94,8 +152,9 @@ func (w *world) count(is fate) (n int) {
 
 // of are the messages with a fate.
 func (w *world) of(is fate) (numbers []int) {
+	fateOf := w.fates()
 	for number := range w.All {
-		if w.fate(number) == is {
+		if fateOf(number) == is {
 			numbers = append(numbers, number)
 		}
 	}
@@ -222,7 +281,7 @@ func (w *world) lose(h *sim.Host, member int, by uint16) {
 	loss := &sim.Event{ID: sim.EventID(w.net.Journal.Total()) + 1, At: h.Now(), Kind: sim.KindNote, Node: h.Self(), Code: by}
 	for number := range w.All {
 		b := &w.became[number]
-		if w.fate(number) != inQueue || w.All[number].Fate != messages.Acked || b.rounds > 0 {
+		if w.fateSoFar(number) != inQueue || w.All[number].Fate != messages.Acked || b.rounds > 0 {
 			continue
 		}
 		if _, is := slices.BinarySearch(kept, number); is {

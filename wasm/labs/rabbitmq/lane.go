@@ -38,10 +38,7 @@ func (w *world) waitAt(node sim.NodeID) (numbers []int) {
 	_, s, c := w.split(node)
 	switch {
 	case s != nil:
-		b := s.broker
-		if !w.net.Up(node) {
-			b = s.heir()
-		}
+		b := w.holder(s.member)
 		if b == nil {
 			return nil
 		}

@@ -2,6 +2,8 @@ package rabbitmq
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"grapevine/protocols/amqp"
 	"grapevine/protocols/rabbitmq"
@@ -21,6 +23,9 @@ var Mirrors = lab.Lab{
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return !v.Bool("confirms") }},
 		// Work that outlasted a connection was acknowledged on the next.
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Time("work") > redialAfter }},
+		{Version: 7, Touches: forgottenUnseen},
+		// A run ended before the others had missed a broker that was away.
+		{Version: 7, Touches: staysAway},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
@@ -110,6 +115,19 @@ var Mirrors = lab.Lab{
 		w := build(seed, p)
 		return w.world(w.checkKept(), w.checkOnce(), w.checkServes()), nil
 	},
+}
+
+// staysAway says whether a script may leave a broker crashed, paused or cut off.
+func staysAway(_ lab.Values, script []lab.Action) bool {
+	for i, a := range script {
+		verb, who, _ := strings.Cut(a.Do, " ")
+		undo := map[string]string{"crash": "restart", "pause": "resume", "cut": "heal"}[verb]
+		back := func(b lab.Action) bool { return b.Do == undo || b.Do == undo+" "+who }
+		if undo != "" && !strings.HasPrefix(who, "producer") && !strings.HasPrefix(who, "consumer") && !slices.ContainsFunc(script[i:], back) {
+			return true
+		}
+	}
+	return false
 }
 
 // lateMirror has the mirror miss the first messages, and ends the master.

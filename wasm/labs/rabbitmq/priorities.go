@@ -93,7 +93,7 @@ func (w *world) hastens(d *delivery) {
 // on. One that was dropped waits for nothing, and one that a dead consumer has is in no line.
 func (w *world) isAhead(number, urgent int) bool {
 	given := w.became[urgent].given
-	return number >= 0 && w.fate(urgent) == inQueue && (given == 0 || w.became[number].given <= given)
+	return number >= 0 && w.fateSoFar(urgent) == inQueue && (given == 0 || w.became[number].given <= given)
 }
 
 // checkUrgent: the most urgent one is next. Each consumer may have been sent another one

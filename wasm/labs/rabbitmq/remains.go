@@ -15,6 +15,18 @@ func (s *server) heir() *rabbitmq.Broker {
 	return s.next
 }
 
+// holder is the broker whose messages are still there: the one that is up, or its heir.
+func (w *world) holder(member int) *rabbitmq.Broker {
+	switch s := w.servers.Member(member); {
+	case s == nil:
+		return nil
+	case w.net.Up(w.broker(member)):
+		return s.broker
+	default:
+		return s.heir()
+	}
+}
+
 // remains is the card of a node that is down.
 func (w *world) remains(node sim.NodeID) lab.Card {
 	if _, s, _ := w.split(node); s != nil && s.heir() != nil {

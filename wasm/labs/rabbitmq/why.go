@@ -113,6 +113,9 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 			return w.whyUnworked(past, number)
 		}
 	case lost:
+		if w.became[number].loss == nil { // its broker has not come back to miss it
+			return lab.Or(w.whyForgotten(past, number, past.Now()), w.whyUnworked(past, number))
+		}
 		return lab.Or(last(noteLostDown, noteLostMirror, noteSurrendered), w.whyLost(past, w.became[number].loss, number))
 	case returned:
 		return last(noteReturned)

@@ -214,19 +214,42 @@ func (w *world) over() bool {
 		})
 	})
 	w.eachConsumer(func(_ int, c *consumer) { done = done && len(c.jobs)+len(c.inbox) == 0 && !w.returns(c) })
-	return done && !w.underWay()
+	return done && !w.awaitsPromotion() && !w.awaitsConsumer() && !w.underWay()
 }
 
-// underWay says whether a broker alone has messages for a consumer that it reaches, or a stream
-// has some of which nobody keeps a copy.
-func (w *world) underWay() (some bool) {
-	p := &w.plan
-	if s := w.servers.Member(0); p.brokers == 1 && s != nil && s.broker != nil && s.broker.Serves() {
+// hasEnded says that the story is told, or that its time is up. Programs outside set no time.
+func (w *world) hasEnded() bool {
+	return w.over() || w.outside == nil && w.net.Now() >= w.length() && !w.underWay()
+}
+
+// awaitsPromotion says whether two brokers were parted so lately that they have yet to miss one
+// another, to promote a mirror, and to hear from its consumers again.
+func (w *world) awaitsPromotion() bool {
+	before := max(0, w.net.Now()-sim.Time(w.plan.cluster.TickMicros)-quiet)
+	for i := range w.plan.brokers {
+		for j := range i {
+			if a, b := w.broker(i), w.broker(j); !messages.Reaches(w.net, a, b) && !messages.Severed(w.net, a, b, before, before) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// awaitsConsumer says whether a broker alone has messages for a consumer that it reaches.
+func (w *world) awaitsConsumer() (some bool) {
+	if s := w.servers.Member(0); w.plan.brokers == 1 && s != nil && s.broker != nil && s.broker.Serves() {
 		w.eachConsumer(func(member int, c *consumer) {
 			waits := func(q rabbitmq.QueueState) bool { return q.Name == c.queue() && q.Ready > 0 }
 			some = some || !c.resigned() && slices.ContainsFunc(s.broker.Queues(c.vhost), waits) && messages.Reaches(w.net, w.consumerID(member), w.broker(0))
 		})
 	}
+	return some
+}
+
+// underWay says whether a stream has messages of which nobody keeps a copy.
+func (w *world) underWay() (some bool) {
+	p := &w.plan
 	for i := range p.producers {
 		some = some || !p.confirms && messages.UnderWay(w.net, w.first+sim.NodeID(i), w.producers.Host(i))
 	}
