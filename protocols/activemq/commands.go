@@ -84,7 +84,7 @@ func (c *conn) receipt(now, done int64, f *stomp.Frame) {
 // refuse answers a frame by an ERROR. Without a receipt the client cannot tell
 // which of its frames it speaks of.
 func (b *Broker) refuse(now int64, c *conn, f *stomp.Frame, err error) {
-	b.tell(Event{Kind: Refused, Conn: c.id, Err: err})
+	b.tell(Event{Kind: Refused, Conn: c.id, Body: f.Body, Err: err})
 	if err != errAbrupt {
 		answer := stomp.Frame{Command: "ERROR", Headers: []stomp.Header{{Name: "message", Value: err.Error()}, {Name: "content-type", Value: "text/plain"}}}
 		if id, ok := f.Look("receipt"); ok {

@@ -21,7 +21,7 @@ const (
 	Discarded    // likewise, but it was not persistent, or came from there: it is no more
 	Waits        // Conn's SEND to Destination waits for memory; nobody tells the client
 	GoesOn       // it was taken now
-	Refused      // Conn was answered by an ERROR: Err
+	Refused      // Conn was answered by an ERROR: Err; Body is that of its frame
 	Failed       // the disk did not take what was to be kept: Err
 	Unheeded     // Conn has asked by a header for what is not done, and is not told so: Err
 )

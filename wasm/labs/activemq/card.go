@@ -79,6 +79,11 @@ func (w *world) producerRows(p *producer) []lab.Row {
 func (w *world) sentTo(p *producer, destination string, topic bool) lab.Row {
 	row := w.SentRow(p.member)
 	row.Label = lab.Plain(destination)
+	over := w.over()
+	var kept []int
+	if over {
+		kept = w.keptAt(topic)
+	}
 	for i, number := range w.LastOf(p.member) {
 		m, cell := &w.All[number], &row.Cells[i]
 		if m.Fate != messages.Acked {
@@ -88,10 +93,10 @@ func (w *world) sentTo(p *producer, destination string, topic bool) lab.Row {
 		for g, name := range w.Groups {
 			missed = missed || (name != sharers) == topic && m.ReadBy[g] == 0
 		}
-		switch {
+		switch _, waits := slices.BinarySearch(kept, number); {
 		case !missed:
 			cell.Color = signDone.Cell.Color
-		case w.over() && !slices.Contains(w.keptAt(topic), number):
+		case over && !waits:
 			cell.Color, cell.Look = signLost.Cell.Color, signLost.Cell.Look
 		default:
 			cell.Color = signWaits.Cell.Color

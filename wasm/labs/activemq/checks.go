@@ -96,7 +96,7 @@ func (w *world) ended() lab.Text {
 		text = lab.Say("every subscriber got all %d messages", "每个订阅者都收到全部 %d 条消息", done)
 	}
 	text = and(text, w.count(func(b *became) bool { return b.buried }), ", %d went to the dead letter queue", "，%d 条进了死信队列")
-	text = and(text, w.count(func(b *became) bool { return b.mistake }), ", %d were refused", "，%d 条被拒绝")
+	text = and(text, w.count(func(b *became) bool { return b.refused }), ", %d were refused", "，%d 条被拒绝")
 	return and(text, w.unheard(), ", %d got no receipt", "，%d 条没有收到回执")
 }
 
@@ -114,7 +114,7 @@ func (w *world) done() (n int) {
 // producer knows.
 func (w *world) unheard() (n int) {
 	for i := range w.All {
-		if m := &w.All[i]; m.Fate != messages.Acked && !w.became[i].mistake && w.Missing(m) > 0 {
+		if m := &w.All[i]; m.Fate != messages.Acked && !w.became[i].refused && w.Missing(m) > 0 {
 			n++
 		}
 	}
@@ -132,7 +132,11 @@ func and(text lab.Text, n int, en, zh string) lab.Text {
 
 // checkWorked: nothing gets lost on its way.
 func (w *world) checkWorked() lab.Check {
-	return w.checkLost("worked-on", lab.Text{En: "Every message that was sent is worked on, or lies in the dead letter queue.", Zh: "发出的每条消息，要么被处理了，要么在死信队列里。"}, w.lost)
+	claim := lab.Text{En: "Every message that was sent is worked on, or lies in the dead letter queue.", Zh: "发出的每条消息，要么被处理了，要么在死信队列里。"}
+	if w.plan.receipts {
+		claim = lab.Text{En: "Every message that got a receipt is worked on, or lies in the dead letter queue.", Zh: "收到回执的每条消息，要么被处理了，要么在死信队列里。"}
+	}
+	return w.checkLost("worked-on", claim, w.lost)
 }
 
 // checkOnce: competing consumers share the messages out among them.
@@ -160,7 +164,7 @@ func (w *world) checkCopies() lab.Check {
 func (w *world) checkKnown() lab.Check {
 	unknown := func() (numbers []int) {
 		for i := range w.became {
-			if b := &w.became[i]; b.mistake && !b.blamed {
+			if b := &w.became[i]; b.refused && !b.blamed {
 				numbers = append(numbers, i)
 			}
 		}
@@ -173,7 +177,7 @@ func (w *world) checkKnown() lab.Check {
 			if numbers := unknown(); len(numbers) > 0 {
 				return lab.Say("the broker refused %d of %d messages, and their producer cannot tell which: %s", "%[2]d 条消息有 %[1]d 条被代理拒绝，生产者却不知道是哪几条：%[3]s", len(numbers), len(w.All), lab.Numbers(numbers))
 			}
-			if n := w.count(func(b *became) bool { return b.mistake }); n > 0 {
+			if n := w.count(func(b *became) bool { return b.refused }); n > 0 {
 				return lab.Say("the broker refused %d of %d messages, and their producer knows which", "%[2]d 条消息有 %[1]d 条被代理拒绝，生产者知道是哪几条", n, len(w.All))
 			}
 			return lab.Text{En: "the broker refused no message", Zh: "代理没有拒绝任何消息"}

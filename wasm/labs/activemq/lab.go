@@ -22,6 +22,10 @@ var ActiveMQ = lab.Lab{
 		}},
 		// A run ended while messages waited behind one that a durable subscriber had no NACK for.
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("version") == "1.0" && v.Int("refuse") > 0 }},
+		// A mistaken message that was lost on its way counted as refused.
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Int("mistakes") > 0 && (lab.Mentions("producer")(v, script) || lab.Mentions("broker")(v, script))
+		}},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{

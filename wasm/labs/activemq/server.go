@@ -111,6 +111,12 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 	if !ok {
 		number = -1
 	}
+	if e.Kind == activemq.Refused {
+		if ok && s.w.became[number].mistake {
+			s.w.became[number].refused = true
+		}
+		return
+	}
 	if s.begun && s.w.push.On() {
 		s.step(h, e, number)
 	}

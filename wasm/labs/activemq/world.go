@@ -2,7 +2,6 @@ package activemq
 
 import (
 	"fmt"
-	"slices"
 
 	"grapevine/protocols/stomp"
 	"grapevine/wasm/lab"
@@ -61,6 +60,7 @@ type world struct {
 // became is what only ActiveMQ does to messages.
 type became struct {
 	mistake   bool // it names no destination
+	refused   bool // so the broker has found, as it has come there
 	blamed    bool // its producer knows that it was refused
 	buried    bool // it is in the dead letter queue
 	discarded bool // the broker has thrown it away
@@ -189,11 +189,11 @@ func (w *world) over() bool {
 	return !busy && !w.awaitsReader() && !w.underWay()
 }
 
-// underWay says whether messages are left and can still move: the broker has some for a reader
-// that it reaches, or a stream has something to deliver.
+// underWay says whether messages can still move: the broker has some for a reader that it
+// reaches, be it to deliver them again, or some are unread and a stream has something to deliver.
 func (w *world) underWay() (some bool) {
 	s := w.servers.Member(0)
-	if s == nil || s.broker == nil || w.Unread == 0 {
+	if s == nil || s.broker == nil {
 		return false
 	}
 	w.readers(func(node sim.NodeID, c *consumer) {
@@ -204,9 +204,11 @@ func (w *world) underWay() (some bool) {
 		if c.topic {
 			hosts, held = w.subscribers, s.broker.Subscriber(subscriberName(c.member), durableName)
 		}
-		undone := func(number int) bool { return w.All[number].ReadBy[c.group()] == 0 }
-		some = slices.ContainsFunc(w.numbers(held), undone) || messages.UnderWay(w.net, node, hosts.Host(c.member))
+		some = len(held) > 0 || w.Unread > 0 && messages.UnderWay(w.net, node, hosts.Host(c.member))
 	})
+	if some || w.Unread == 0 {
+		return some
+	}
 	for i := range w.plan.producers {
 		some = some || messages.UnderWay(w.net, w.first+sim.NodeID(i), w.producers.Host(i))
 	}
