@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"slices"
 	"strings"
 
 	"grapevine/wasm/lab"
@@ -19,6 +20,13 @@ var Compare = lab.Lab{
 		{Version: 4, Touches: messages.EndedEarly},
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return kafka.LongWork(v.Time("work") * sim.Time(v.Int("slow")))
+		}},
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			return kafka.LateCommits(v, script, begins+sim.Time(v.Int("messages")-v.Int("keys"))*v.Time("every"))
+		}},
+		// What a broker kept while no consumer was left counted as lost.
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			return slices.ContainsFunc(script, func(a lab.Action) bool { return v.Int("consumers") == 1 || !strings.HasSuffix(a.Do, "/0") })
 		}},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},

@@ -38,6 +38,16 @@ func which(is func(*messages.Message) bool) func(*messages.Lane) []int {
 // left are those that were sent and not worked on.
 var left = which(func(m *messages.Message) bool { return m.Done == 0 })
 
+// lost are those of them that no broker keeps for a consumer to come.
+func (w *world) lost(l *messages.Lane) []int {
+	if len(l.Roles) == 2 { // it has none
+		return left(l)
+	}
+	_, broker := w.net.Role(l.Roles[1])
+	kept := slices.Sorted(slices.Values(l.Holds(broker.First)))
+	return slices.DeleteFunc(left(l), func(number int) bool { _, is := slices.BinarySearch(kept, number); return is })
+}
+
 // overtaken are the messages that were worked on after a later one with their key.
 func overtaken(l *messages.Lane, keys int) (numbers []int) {
 	soonest := make([]sim.Time, keys) // of the later ones
@@ -104,7 +114,7 @@ func (w *world) metrics() (all []lab.Metric) {
 	add("t_half", "half of these within", "其中半数在多久内", "us", share(50))
 	add("t_most", "nine in ten of these within", "其中九成在多久内", "us", share(90))
 	add("t_worst", "the slowest of these", "其中最慢的", "us", share(100))
-	add("left", "not worked on; at the end: lost", "没有处理；结束时仍没有，就是丢失", "", count(func(l *messages.Lane) int { return len(left(l)) }))
+	add("left", "not worked on: waiting, or lost", "没有处理：还在等，或已丢失", "", count(func(l *messages.Lane) int { return len(left(l)) }))
 	add("again", "worked on again", "重复处理", "", count(func(l *messages.Lane) int { return l.Again + l.Copies }))
 	add("overtaken", "out of order within their key", "同一个键内乱序的", "", count(func(l *messages.Lane) int { return len(overtaken(l, w.load.Keys)) }))
 	add("packets", "packets a message", "每条消息的数据包", "", each(func(packets, _ int) int { return packets }))
@@ -132,8 +142,16 @@ func (w *world) checks() []lab.Check {
 				return lab.Text{En: found.En + ": " + strings.Join(en, ", "), Zh: found.Zh + "：" + strings.Join(zh, "，")}
 			}}
 	}
+	kept := check("kept", lab.Text{En: "No system loses a message.", Zh: "每个系统都不丢消息。"}, lab.Text{En: "messages lost", Zh: "丢失的消息"}, lab.Text{En: "all that was sent was worked on", Zh: "发送的消息全部处理了"}, w.lost)
+	found := kept.Detail
+	kept.Detail = func() lab.Text {
+		if kept.Holds() && slices.ContainsFunc(w.lanes[:], func(l *messages.Lane) bool { return left(l) != nil }) {
+			return lab.Text{En: "none is lost: what was not worked on still waits at its broker", Zh: "没有消息丢失：没有处理的还在代理那里等着"}
+		}
+		return found()
+	}
 	return []lab.Check{
-		check("kept", lab.Text{En: "No system loses a message.", Zh: "每个系统都不丢消息。"}, lab.Text{En: "messages lost", Zh: "丢失的消息"}, lab.Text{En: "all that was sent was worked on", Zh: "发送的消息全部处理了"}, left),
+		kept,
 		check("once", lab.Text{En: "No message is worked on twice.", Zh: "每条消息只处理一次。"}, lab.Text{En: "messages worked on again", Zh: "重复处理的消息"}, lab.Text{En: "nothing was worked on again", Zh: "没有重复处理"}, which(again)),
 		check("key-order", lab.Text{En: "Messages with the same key are worked on in the order in which they were sent.", Zh: "同一个键的消息，按发送的顺序处理。"}, lab.Text{En: "messages out of order within their key", Zh: "同一个键内乱序的消息"}, lab.Text{En: "each key is in order", Zh: "每个键内的顺序都对"}, func(l *messages.Lane) []int { return overtaken(l, w.load.Keys) }),
 	}

@@ -88,8 +88,8 @@ func (w *world) whyIn(past *lab.Past, system, number int) lab.Causes {
 // whyCheck explains the first message of each system that a check objects to.
 func (w *world) whyCheck(past *lab.Past, name string) (causes lab.Causes) {
 	for i, l := range w.lanes {
-		switch lost, twice, late := left(l), which(again)(l), overtaken(l, w.load.Keys); {
-		case name == "kept" && lost != nil:
+		switch lost, twice, late := w.lost(l), which(again)(l), overtaken(l, w.load.Keys); {
+		case name == "kept" && len(lost) > 0:
 			causes = lab.All(causes, w.whyIn(past, i, lost[0]))
 		case name == "once" && twice != nil:
 			causes = lab.All(causes, w.whyIn(past, i, twice[0]))
