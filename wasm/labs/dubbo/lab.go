@@ -3,6 +3,7 @@ package dubbo
 import (
 	"grapevine/protocols/dubbo/cluster"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -15,9 +16,13 @@ const (
 // Dubbo is the lab rpc/dubbo.
 var Dubbo = lab.Lab{
 	ID: "rpc/dubbo", Version: 2, SameSince: 1,
-	// A subscription ended after a provider's lease, before it was renewed.
-	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("follow") == "watch" }}},
-	Title:       lab.Text{En: "Dubbo: what happens when a provider fails", Zh: "Dubbo：服务提供者失败时会怎样"},
+	Corrections: []lab.Correction{
+		// A subscription ended after a provider's lease, before it was renewed.
+		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("follow") == "watch" }},
+		// A run ended before calls arrived that their consumers had given up.
+		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return orders.EndedEarly(v, script, v.Time("timeout")) }},
+	},
+	Title: lab.Text{En: "Dubbo: what happens when a provider fails", Zh: "Dubbo：服务提供者失败时会怎样"},
 	Claim: lab.Text{
 		En: "Consumers find providers by a registry, choose one for each call, and by default ask another when that one is silent. That saves calls from crashes, and has slow orders executed three times.",
 		Zh: "服务消费者通过注册中心找到服务提供者，每次调用选一个；它没有应答时，默认换一个再试。这样崩溃不影响调用，可是慢的订单会被执行三次。"},

@@ -107,6 +107,7 @@ type tally struct {
 func newWorld(p plan, seed uint64) *world {
 	w := &world{plan: p, net: sim.New(seed), book: orders.NewBook(p.consumers * p.calls), made: make([]int, p.consumers), extra: make([]int, p.consumers),
 		lives: make([]int, p.providers), left: slices.Repeat([]sim.Time{-1}, p.providers)}
+	w.book.Down = func(consumer int) bool { return !w.net.Up(sim.NodeID(consumer)) }
 	w.consumers = sim.NewHosts(p.consumers, func(member int) *consumer { return &consumer{w: w, member: member} })
 	w.registry = sim.NewHosts(1, func(int) *registryNode { return &registryNode{w: w} })
 	w.providers = sim.NewHosts(p.providers, func(member int) *provider { return &provider{w: w, member: member} })
@@ -155,7 +156,7 @@ func (w *world) member(name string) int {
 	return member
 }
 
-// over says that all orders are placed and ended, and nobody works on one.
+// over says that all orders are placed and ended, and no call is worked on or still to come.
 func (w *world) over() bool {
 	for i := range w.plan.consumers {
 		if w.net.Up(sim.NodeID(i)) && w.made[i] < w.plan.calls+w.extra[i] {
@@ -175,7 +176,7 @@ func (w *world) over() bool {
 			return false
 		}
 	}
-	return true
+	return !orders.Coming(w.net, w.consumers, w.providers, kindRequest)
 }
 
 // length bounds how long a run goes on.

@@ -2,12 +2,17 @@ package frameworks
 
 import (
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
 // Frameworks is the lab rpc/frameworks.
 var Frameworks = lab.Lab{
-	ID: "rpc/frameworks", Version: 1,
+	ID: "rpc/frameworks", Version: 2, SameSince: 1,
+	Corrections: []lab.Correction{
+		// A run ended before calls arrived that their clients had given up.
+		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return orders.EndedEarly(v, script, v.Time("timeout")) }},
+	},
 	Title: lab.Text{En: "gRPC, Thrift, Dubbo: one call, three ways", Zh: "gRPC、Thrift、Dubbo：同一个调用，三种做法"},
 	Claim: lab.Text{
 		En: "The same order, placed by three frameworks at servers that are equally slow and crash at the same instant: how many bytes it takes, what the client is told, and how often the order is executed.",

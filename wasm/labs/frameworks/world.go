@@ -73,7 +73,7 @@ func (w *world) split(node sim.NodeID) (*clientNode, *serverNode) {
 	return nil, nil
 }
 
-// over says that all orders are placed, and nobody works any more.
+// over says that all orders are placed, and no call is worked on or still to come.
 func (w *world) over() bool {
 	for i := range w.lanes {
 		l := &w.lanes[i]
@@ -84,7 +84,7 @@ func (w *world) over() bool {
 			return false
 		}
 	}
-	return true
+	return !orders.Coming(w.net, w.clients, w.servers, kindCall)
 }
 
 // length bounds how long a run goes on.

@@ -18,6 +18,7 @@ type clientNode struct {
 	member  int
 	conn    *conn   // for new calls; nil while there is none
 	ready   bool    // the server's settings have come
+	started bool    // the program begins when it is connected for the first time
 	conns   []*conn // all of them, also those that end
 	tasks   []*task
 	next    int // the server to dial next
@@ -150,7 +151,7 @@ func (c *clientNode) event(h *sim.Host, p *conn, e grpc.Event) {
 	switch e.Kind {
 	case grpc.Ready:
 		if p == c.conn {
-			c.ready = true
+			c.ready, c.started = true, true
 			c.begin(h)
 		}
 	case grpc.GoingAway:
@@ -212,7 +213,7 @@ func (c *clientNode) Order(h *sim.Host, args []string) {
 		c.tasks = append(c.tasks, &task{number: i, extra: true})
 	}
 	t := c.tasks[i]
-	*t = task{number: i, extra: true, step: taskWaiting, kind: kindNamed(args[0])}
+	*t = task{number: i, extra: true, step: taskWaiting, place: -1, kind: kindNamed(args[0])}
 	if args[0] == "mistake" {
 		t.kind, t.wrong = unary, mistake(1+h.Ctx().Intn(int(mistakes)-1))
 	}

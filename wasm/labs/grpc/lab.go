@@ -1,15 +1,19 @@
 package grpc
 
 import (
+	"slices"
+	"strings"
+
 	"grapevine/protocols/grpc"
 	"grapevine/protocols/http2"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
 // GRPC is the lab rpc/grpc: the four kinds of call, and what ends them.
 var GRPC = lab.Lab{
-	ID: "rpc/grpc", Version: 3, SameSince: 1,
+	ID: "rpc/grpc", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Over 1,000 frames of cancelled calls ended a connection.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("calls")*v.Int("messages") > 200 }},
@@ -17,6 +21,10 @@ var GRPC = lab.Lab{
 		{Version: 3, Touches: endsWhileReading},
 		// A node did not do what was due while it was paused.
 		{Version: 3, Touches: lab.Mentions("resume")},
+		// A call's deadline did not run while it waited for a connection.
+		{Version: 4, Touches: losesConnections},
+		// A run ended before a server was done with calls that their clients had given up.
+		{Version: 4, Touches: outlastsClients},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{
@@ -51,7 +59,7 @@ var GRPC = lab.Lab{
 		lab.SpanParam("think", 100*sim.Millisecond, 60*sim.Second, lab.Text{En: "Pause", Zh: "间隔"},
 			lab.Text{En: "How long a program waits from one call to the next.", Zh: "程序一次调用返回后隔多久再调用。"}),
 		lab.SpanParam("deadline", 2*sim.Second, 600*sim.Second, lab.Text{En: "Deadline", Zh: "截止时间"},
-			lab.Text{En: "How long a call may take; the server is told. 0: for ever.", Zh: "一次调用最多可以用多久，服务器也会知道。0 表示不限。"}),
+			lab.Text{En: "How long a call may take, also if it has to wait for a connection; the server is told. 0: for ever.", Zh: "一次调用最多可以用多久，等连接的时间也算在内；服务器也会知道。0 表示不限。"}),
 		lab.IntParam("window", usualWindow, 16, 1<<20, lab.Text{En: "Window", Zh: "窗口"},
 			lab.Text{En: "How many bytes a receiver lets the other end send on a stream before they are read.", Zh: "在读走之前，接收方允许对方在一个流上发送多少字节。"}),
 		lab.SpanParam("keepalive", sim.Second, 600*sim.Second, lab.Text{En: "Keepalive", Zh: "保活"},
@@ -87,6 +95,21 @@ func endsWhileReading(v lab.Values, script []lab.Action) bool {
 	return reading > 0 && (abrupt || troubled && v.Time("keepalive") > 0 && reading > v.Time("keepalive"))
 }
 
+// losesConnections reports whether a client may have to connect again.
+func losesConnections(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	slow := v.Time("keepalive") > 0 && v.Time("keepalive") <= 4*(link.Delay+link.Jitter)
+	return slow || link.Loss > 0 || v.Time("pings") > 0 ||
+		slices.ContainsFunc(script, func(a lab.Action) bool { return !strings.HasPrefix(a.Do, "send client") })
+}
+
+// outlastsClients reports whether the last call may still be under way when its client is done:
+// the program ends a pause after it, and at once after one that a visitor has ordered.
+func outlastsClients(v lab.Values, script []lab.Action) bool {
+	return orders.EndedEarly(v, script, max(v.Time("think"), 1)) ||
+		slices.ContainsFunc(script, func(a lab.Action) bool { return !strings.HasSuffix(a.Do, "cancel") })
+}
+
 var presets = []lab.Preset{
 	{ID: "many", Label: lab.Text{En: "Ten clients, three servers", Zh: "十个客户端，三台服务器"},
 		Settings: lab.Settings("clients", "10", "servers", "3", "calls", "20")},
@@ -120,7 +143,7 @@ var presets = []lab.Preset{
 }
 
 // cutBetweenCalls: the server has answered one call and has not heard of the next.
-var cutBetweenCalls = []lab.Action{{At: 430 * sim.Millisecond, Do: "cut client server"}, {At: 14 * sim.Second, Do: "heal"}}
+var cutBetweenCalls = []lab.Action{{At: 430 * sim.Millisecond, Do: "cut client server"}, {At: 11 * sim.Second, Do: "heal"}}
 
 // usualWindow is HTTP/2's own. Programs outside get a wider one, unless another is set.
 const usualWindow = 65_535

@@ -43,9 +43,9 @@ func names(f field.Field, into map[string]bool) {
 }
 
 // troubles are the checks that fail in a run with this script, and how many calls ran out of time.
-func troubles(t *testing.T, script ...lab.Action) (all []string) {
+func troubles(t *testing.T, settings []lab.Setting, script ...lab.Action) (all []string) {
 	t.Helper()
-	p, faults, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1, Script: script})
+	p, faults, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1, Settings: settings, Script: script})
 	if err != nil || len(faults) > 0 {
 		t.Fatal(err, faults)
 	}
@@ -64,9 +64,10 @@ func troubles(t *testing.T, script ...lab.Action) (all []string) {
 	return all
 }
 
+// With a second server: new calls would not outwait the only one's absence.
 func TestShutdownLosesNoAnswer(t *testing.T) {
 	for at := 110 * sim.Millisecond; at < sim.Second; at += 40 * sim.Millisecond {
-		if all := troubles(t, lab.Action{At: at, Do: "send server/0 shutdown"}); all != nil {
+		if all := troubles(t, lab.Settings("servers", "2"), lab.Action{At: at, Do: "send server/0 shutdown"}); all != nil {
 			t.Errorf("after a shutdown at %v: %v", at, all)
 		}
 	}
@@ -76,7 +77,7 @@ func TestShutdownLosesNoAnswer(t *testing.T) {
 func TestAPauseLosesNothing(t *testing.T) {
 	for _, node := range []string{"client/0", "server/0"} {
 		for at := 110 * sim.Millisecond; at < sim.Second; at += 70 * sim.Millisecond {
-			if all := troubles(t, lab.Action{At: at, Do: "pause " + node}, lab.Action{At: at + 200*sim.Millisecond, Do: "resume " + node}); all != nil {
+			if all := troubles(t, nil, lab.Action{At: at, Do: "pause " + node}, lab.Action{At: at + 200*sim.Millisecond, Do: "resume " + node}); all != nil {
 				t.Errorf("after a pause of %s at %v: %v", node, at, all)
 			}
 		}
@@ -84,21 +85,7 @@ func TestAPauseLosesNothing(t *testing.T) {
 }
 
 func TestACrashedCallerDoesNotWait(t *testing.T) {
-	if all := troubles(t, lab.Action{At: 90 * sim.Millisecond, Do: "crash client/0"}); all != nil {
+	if all := troubles(t, nil, lab.Action{At: 90 * sim.Millisecond, Do: "crash client/0"}); all != nil {
 		t.Error(all)
-	}
-}
-
-// A call that has no connection has not begun: the verdict must not pass over it.
-func TestTheVerdictTellsOfCallsWithoutAConnection(t *testing.T) {
-	p, _, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1, Script: []lab.Action{{At: 400 * sim.Millisecond, Do: "crash server/0"}}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for p.Advance(20*sim.Second, 1<<20) == sim.Budget {
-	}
-	const want = "calls that have ended: 4; not counted, as they wait for a connection and have not begun: 2"
-	if got := p.World.Checks[0].Detail().En; got != want {
-		t.Errorf("%q, expected %q", got, want)
 	}
 }

@@ -54,9 +54,9 @@ func (w *world) checks() []lab.Check {
 				if number := w.hangs(); number > 0 {
 					return lab.Say("#%d kept its caller waiting for more than ten seconds", "#%d 让调用者等了十秒以上", number)
 				}
-				if n := w.unconnected(); n > 0 {
-					return lab.Say("calls that have ended: %d; not counted, as they wait for a connection and have not begun: %d",
-						"%d 个调用已经结束；另有 %d 个在等连接，尚未发起，不计在内", t.ended, n)
+				if n := w.unstarted(); n > 0 {
+					return lab.Say("calls that have ended: %d; programs that have not begun, for want of a first connection: %d",
+						"%d 个调用已经结束；另有 %d 个程序一直没连上，还没有开始调用", t.ended, n)
 				}
 				if failed := t.ended - t.codes[grpc.OK]; failed > 0 {
 					return lab.Say("calls that have ended: %d, and %d of them not with OK", "%d 个调用已经结束，其中 %d 个的状态不是 OK", t.ended, failed)
@@ -81,17 +81,11 @@ func (w *world) checks() []lab.Check {
 	}
 }
 
-// unconnected is how many calls wait for a connection. Their deadlines do not run yet.
-func (w *world) unconnected() (n int) {
+// unstarted is how many programs wait for their first connection.
+func (w *world) unstarted() (n int) {
 	for i := range w.plan.clients {
-		c := w.clients.Member(i)
-		if c == nil || c.ready || !w.net.Up(sim.NodeID(i)) {
-			continue
-		}
-		for _, t := range c.tasks {
-			if t.step == taskWaiting {
-				n++
-			}
+		if c := w.clients.Member(i); c != nil && !c.started && w.net.Up(sim.NodeID(i)) {
+			n++
 		}
 	}
 	return n

@@ -31,6 +31,8 @@ func (c *callRecord) became() lab.Text {
 	switch {
 	case c.gone:
 		return lab.Text{En: "its client has crashed", Zh: "客户端崩溃了"}
+	case !c.over && c.stream == 0:
+		return lab.Text{En: "waits for a connection", Zh: "在等连接"}
 	case !c.over && !c.seen:
 		return lab.Text{En: "on its way", Zh: "还在途中"}
 	case !c.over:
@@ -39,6 +41,8 @@ func (c *callRecord) became() lab.Text {
 		return lab.Text{En: "went well", Zh: "成功"}
 	case c.ruled && c.ruling == grpc.OK:
 		return lab.Say("failed for its client with %s, though the server had done it", "服务器做完了，客户端却得到 %s", c.code)
+	case c.stream == 0:
+		return lab.Say("failed with %s while it waited for a connection", "等连接时以 %s 失败", c.code)
 	case !c.seen:
 		return lab.Say("failed with %s, and no server has heard of it", "以 %s 失败，服务器从没收到", c.code)
 	}

@@ -20,7 +20,7 @@ type task struct {
 	wrong  mistake
 	call   *grpc.Call
 	conn   *conn
-	place  int
+	place  int                  // in the history; -1 while its call is not there yet
 	due    [taskTimers]sim.Time // never for those that are not set
 
 	sent, received int
@@ -33,7 +33,7 @@ type taskStep uint8
 
 const (
 	taskResting taskStep = iota // between two calls
-	taskWaiting                 // it wants to call, and there is no room
+	taskWaiting                 // it wants to call, and has no connection with room
 	taskCalling
 	taskDone // it has made all its calls
 )
@@ -42,7 +42,7 @@ const (
 type taskTimer = sim.Timer
 
 const (
-	nextCall taskTimer = iota
+	nextCall taskTimer = iota // or the deadline of a call that is not sent yet
 	nextMessage
 	hasRead
 	taskTimers // how many there are
@@ -64,6 +64,8 @@ func (c *clientNode) advance(h *sim.Host, t *task, what taskTimer) {
 	switch {
 	case what == nextCall && t.step == taskResting:
 		c.choose(h, t)
+	case what == nextCall && t.step == taskWaiting:
+		c.ended(h, t, grpc.Status{Code: grpc.DeadlineExceeded})
 	case t.step != taskCalling:
 	case what == nextMessage:
 		c.send(h, t)
@@ -85,7 +87,7 @@ func (c *clientNode) choose(h *sim.Host, t *task) {
 		return
 	}
 	c.w.begun[c.member]++
-	t.kind, t.wrong = p.kind, noMistake
+	t.kind, t.wrong, t.place = p.kind, noMistake, -1
 	if p.mix {
 		t.kind = callKind((c.member + n) % int(kindsOfCall))
 	}
@@ -98,9 +100,31 @@ func (c *clientNode) choose(h *sim.Host, t *task) {
 // methods are those of the kinds of call.
 var methods = [...]string{unary: pb.ShopPrice, serverStream: pb.ShopBrowse, clientStream: pb.ShopBuy, bothStream: pb.ShopHaggle}
 
-// call begins a task's call, or lets it wait for a connection.
+// call begins a task's call. While it waits for a connection its deadline runs, as that of
+// a call with gRPC's "wait for ready" does.
 func (c *clientNode) call(h *sim.Host, t *task) {
 	t.step = taskWaiting
+	if !c.started {
+		return
+	}
+	if t.place >= 0 {
+		c.open(h, t)
+		return
+	}
+	t.place = c.w.begin(h.Now(), callRecord{client: c.member, kind: t.kind, mistake: t.wrong})
+	if c.open(h, t); t.step == taskWaiting && c.w.plan.deadline > 0 {
+		c.set(h, t, nextCall, c.w.plan.deadline)
+	}
+}
+
+// open sends a call that waits, if there is a connection, with the time that it has left.
+func (c *clientNode) open(h *sim.Host, t *task) {
+	left := c.w.plan.deadline
+	if left > 0 {
+		if left -= h.Now() - c.w.history[t.place].begun; left <= 0 {
+			return // its timer is due
+		}
+	}
 	if c.conn == nil || !c.ready {
 		return
 	}
@@ -108,14 +132,14 @@ func (c *clientNode) call(h *sim.Host, t *task) {
 	if t.wrong == noSuchMethod {
 		method = unknownMethod
 	}
-	call, err := c.conn.grpc.Call(int64(h.Now()), method, grpc.Options{Metadata: c.metadata(h), TimeoutMicros: int64(c.w.plan.deadline)})
+	call, err := c.conn.grpc.Call(int64(h.Now()), method, grpc.Options{Metadata: c.metadata(h), TimeoutMicros: int64(left)})
 	if err != nil {
 		return // no room: it is tried again when a call ends, or with the next connection
 	}
 	t.step, t.call, t.conn = taskCalling, call, c.conn
 	t.sent, t.received, t.stalled, t.due = 0, 0, false, [...]sim.Time{never, never, never}
 	call.User = t
-	t.place = c.w.begin(h.Now(), t.conn.calls, callRecord{client: c.member, kind: t.kind, mistake: t.wrong, stream: call.Stream(), server: t.conn.calls.server})
+	c.w.send(h.Now(), t.place, t.conn.calls, call.Stream())
 	h.Note(noteCalls, c.note(t))
 	c.first(h, t)
 	t.conn.Flush(h)

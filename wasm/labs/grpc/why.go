@@ -16,7 +16,7 @@ func (w *world) reasons() lab.Reasons {
 func (w *world) call(past *lab.Past, place int, until sim.Time) *orders.Call {
 	r := &w.history[place]
 	c := &orders.Call{Way: orders.Way{Past: past, Link: w.plan.link}, Order: place, Client: sim.NodeID(r.client), Server: w.server(r.server),
-		Sent: r.begun, Until: until, Work: past.Setting("work")}
+		Sent: r.sent, Until: until, Work: past.Setting("work")}
 	c.Began, c.Done = c.First(orders.About(c.Server, place, noteStarts)), c.First(orders.About(c.Server, place, noteServed, noteStops))
 	if w.plan.read > 0 {
 		c.Unread = w.reads(past, c.Client, place)
@@ -37,6 +37,16 @@ func (w *world) call(past *lab.Past, place int, until sim.Time) *orders.Call {
 	}
 	c.Work = lab.All(past.Between(c.Client, c.Server, c.Began.At, end), past.Event(c.First(orders.About(sim.Nobody, place, noteStalls))), c.Work)
 	return c
+}
+
+// unsent is why a call has had to wait for a connection; nil if it has not.
+func (w *world) unsent(past *lab.Past, place int) lab.Causes {
+	r := &w.history[place]
+	if r.stream != 0 && r.sent == r.begun {
+		return nil
+	}
+	end := past.Last(nil, lab.During(0, r.begun, lab.Noted(sim.NodeID(r.client), noteClosed, noteLeft)))
+	return lab.At(r.begun, "%s waits for a connection", "%s 在等连接", orders.Name(place)).Because(past.Event(end))
 }
 
 func (w *world) reads(past *lab.Past, client sim.NodeID, place int) lab.Causes {
@@ -79,7 +89,7 @@ func (w *world) whyNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
 		if grpc.Code(e.Value>>48) == grpc.DeadlineExceeded {
 			return lab.At(e.At, "the deadline has passed, which came with the call", "随调用一起传来的截止时间已过").Because(past.Setting("deadline"))
 		}
-		return past.Between(sim.NodeID(r.client), e.Node, r.begun, e.At)
+		return past.Between(sim.NodeID(r.client), e.Node, r.sent, e.At)
 	}
 	return nil
 }
@@ -88,7 +98,10 @@ func (w *world) whyNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
 func (w *world) whyEnds(past *lab.Past, e *sim.Event, place int) lab.Causes {
 	switch r := &w.history[place]; r.code {
 	case grpc.DeadlineExceeded:
-		return w.call(past, place, e.At).TimedOut("deadline")
+		if r.stream == 0 {
+			return lab.All(w.unsent(past, place), past.Setting("deadline"))
+		}
+		return lab.All(w.unsent(past, place), w.call(past, place, e.At).TimedOut("deadline"))
 	case grpc.Canceled:
 		return past.Event(past.Last(e, orders.About(e.Node, place, noteCancels)))
 	case grpc.Unavailable:
@@ -134,6 +147,8 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	}
 	r, ended := &w.history[number-1], past.Last(nil, orders.About(sim.Nobody, number-1, noteEnds))
 	switch c := w.call(past, number-1, past.Now()); {
+	case ended == nil && r.stream == 0:
+		return w.unsent(past, number-1)
 	case ended == nil:
 		return c.Unanswered()
 	case r.ruled && r.ruling == grpc.OK && r.code != grpc.OK:
@@ -216,12 +231,16 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	switch {
 	case name == "nobody-hangs" && w.hangs() > 0:
 		place := w.hangs() - 1
-		c := w.call(past, place, w.history[place].begun+maxWait)
-		waits := past.Setting("deadline")
-		if past.Silence(c.Client, c.Server, c.Until) != nil {
-			waits = lab.All(waits, past.Setting("keepalive"))
+		r := &w.history[place]
+		c := w.call(past, place, r.begun+maxWait)
+		causes, waits := w.unsent(past, place), past.Setting("deadline")
+		if r.stream != 0 && r.sent <= c.Until {
+			causes = lab.All(causes, c.Overdue())
+			if past.Silence(c.Client, c.Server, c.Until) != nil {
+				waits = lab.All(waits, past.Setting("keepalive"))
+			}
 		}
-		return lab.All(c.Overdue(), lab.At(0, "nothing makes its client give up within ten seconds", "没有哪种机制让客户端在十秒之内放弃").Because(waits))
+		return lab.All(causes, lab.At(0, "nothing makes its client give up within ten seconds", "没有哪种机制让客户端在十秒之内放弃").Because(waits))
 	case name == "not-flooded" && w.tally.unreadAt > 0:
 		return lab.All(lab.At(0, "the messages of #%d come faster than they are read", "#%d 的消息来得比读得快", w.tally.unreadAt).Because(w.pace(past, w.tally.unreadAt-1)),
 			lab.At(0, "the window lets their sender be so far ahead", "窗口允许发送方领先这么多").Because(past.Setting("window")))

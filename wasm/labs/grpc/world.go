@@ -8,6 +8,7 @@ import (
 	"grapevine/protocols/grpc/protobuf"
 	"grapevine/protocols/grpc/services"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -97,9 +98,9 @@ type callRecord struct {
 	client      int
 	kind        callKind
 	mistake     mistake
-	stream      uint32
-	server      int
-	begun       sim.Time
+	stream      uint32   // 0 until it is sent
+	server      int      // if it is sent
+	begun, sent sim.Time // in between it waits for a connection
 	ended       sim.Time // at the client
 	over, gone  bool     // gone: its client crashed
 	code        grpc.Code
@@ -163,8 +164,27 @@ func (w *world) build(seed uint64) *lab.World {
 	server := w.net.AddRole("server", p.servers, w.servers)
 	w.net.Connect(client, server, p.link)
 	w.net.Connect(server, client, p.link)
-	w.net.Finished = func() bool { return w.busy == 0 }
+	w.net.Finished = w.over
 	return w.world()
+}
+
+// over says that all calls are made and ended, and that no server can come to end one with OK.
+func (w *world) over() bool {
+	if w.busy > 0 {
+		return false
+	}
+	awaited := []uint8{kindHeaders, kindMessage}
+	for i := range w.plan.servers {
+		k := w.servers.Member(i)
+		if k == nil || !orders.Runs(w.net, w.server(i)) || len(k.byCall) == 0 {
+			continue
+		}
+		if slices.ContainsFunc(k.jobs, func(j job) bool { return j.working }) {
+			return false
+		}
+		awaited = []uint8{kindHeaders, kindMessage, kindControl} // a window may open
+	}
+	return !orders.Coming(w.net, w.clients, w.servers, awaited...)
 }
 
 // runs changes how many tasks of a client are running.
@@ -197,16 +217,21 @@ func (t *connCalls) place(stream uint32) int {
 }
 
 // begin writes a call into the history.
-func (w *world) begin(now sim.Time, t *connCalls, c callRecord) int {
+func (w *world) begin(now sim.Time, c callRecord) int {
 	c.begun, c.number = now, len(w.history)+1
 	w.history = append(w.history, c)
-	place := len(w.history) - 1
+	w.tally.calls[c.kind]++
+	return len(w.history) - 1
+}
+
+// send writes down on which connection and stream a call goes out.
+func (w *world) send(now sim.Time, place int, t *connCalls, stream uint32) {
+	c := &w.history[place]
+	c.sent, c.server, c.stream = now, t.server, stream
 	for len(t.places) < int(c.stream/2) {
 		t.places = append(t.places, -1) // a stream whose call could not begin
 	}
 	t.places = append(t.places, int32(place))
-	w.tally.calls[c.kind]++
-	return place
 }
 
 // end writes down how a call ended at its client.
@@ -225,10 +250,16 @@ func (w *world) end(now sim.Time, place int, code grpc.Code) {
 		w.late = c.number
 	}
 	w.compare(c)
-	// What a server has taken on, and then not ended, is lost.
-	if code == grpc.Unavailable && c.seen && !c.ruled {
+	// What a server has taken on, and then not ended, is lost. Of a crash the client may
+	// learn nothing before its deadline.
+	if c.seen && !c.ruled && (code == grpc.Unavailable || w.crashed(c)) {
 		t.lost = append(t.lost, c.number)
 	}
+}
+
+// crashed says whether a call's server has been down since it was sent.
+func (w *world) crashed(c *callRecord) bool {
+	return slices.ContainsFunc(w.net.FaultsOf(w.server(c.server), c.sent, w.net.Now()), func(f sim.Action) bool { return f.Verb() == "crash" })
 }
 
 // rule writes down how a call ended at its server.

@@ -226,7 +226,7 @@ func (o *outcome) became() lab.Text {
 	case o.executed > 1:
 		return lab.Say("executed %d times", "执行了 %d 次", o.executed)
 	case !o.over && o.executed == 0:
-		return lab.Text{En: "on its way", Zh: "还在途中"}
+		return lab.Text{En: "not executed so far, and its caller waits", Zh: "还没有执行，调用者在等"}
 	case !o.over:
 		return lab.Text{En: "executed, and its caller does not know yet", Zh: "已执行，调用者还不知道"}
 	case o.err == nil:

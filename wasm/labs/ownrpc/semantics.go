@@ -1,18 +1,20 @@
 package ownrpc
 
 import (
+	"slices"
 	"strconv"
 
 	"grapevine/protocols/rpc"
 	"grapevine/protocols/rpc/services"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
 // Semantics is the lab rpc/semantics: how often a call is executed when
 // messages get lost and servers die.
 var Semantics = lab.Lab{
-	ID: "rpc/semantics", Version: 2, SameSince: 1, Corrections: []lab.Correction{callsOutliveCallers},
+	ID: "rpc/semantics", Version: 3, SameSince: 1, Corrections: []lab.Correction{callsOutliveCallers, {Version: 3, Touches: requestsOutlast}},
 	Title: lab.Text{En: "How often is it executed?", Zh: "到底执行了几次？"},
 	Claim: lab.Text{
 		En: "When no reply comes, the caller cannot know whether its call was executed. Asking again executes it at least once; exactly once takes a table of duplicates at the server.",
@@ -106,7 +108,27 @@ func buildSemantics(v lab.Values, seed uint64) (*lab.World, error) {
 	round := 2*(p.link.Delay+p.link.Jitter) + 4*p.stub + p.execute + p.think + attempts*v.Time("timeout")
 	world := w.build(seed, sim.Time(p.each)*round+10*sim.Second)
 	world.Checks = []lab.Check{w.checkOnce(), w.checkReturns()}
+	w.net.Finished = func() bool { return w.over() && !w.executes() }
 	return world, nil
+}
+
+// executes reports whether a request may still be executed, though nobody waits for it.
+func (w *calls) executes() bool {
+	if c := w.callees.Member(0); c != nil && orders.Runs(w.net, w.server(0)) &&
+		slices.ContainsFunc(c.running, func(r running) bool { return r.step == unpacking || r.step == executing }) {
+		return true
+	}
+	return orders.Coming(w.net, w.callers, w.callees, kindRequest, kindAgain)
+}
+
+// requestsOutlast reports whether version 2 may have ended before that: where a client asks
+// again or gives up before a reply can be there, or a request is held up or doubled.
+func requestsOutlast(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	round := 2*(link.Delay+link.Jitter) + 2*v.Time("stub") + v.Time("execute")
+	return v.Time("timeout")*9/10 <= round || link.Duplicate > 0 || link.Reorder > 0 ||
+		lab.Mentions("resume")(v, script) || lab.Mentions("slow")(v, script) ||
+		transportOf(v) != rpc.OverDatagram && orders.EndedEarly(v, script, v.Time("timeout"))
 }
 
 // counter is the server: it counts on its disk, so to say, for a crash would

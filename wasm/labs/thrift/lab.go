@@ -4,6 +4,7 @@ import (
 	"grapevine/protocols/thrift"
 	"grapevine/protocols/thrift/wire"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -16,6 +17,10 @@ var Thrift = lab.Lab{
 		// Over HTTP, a call behind another was not sent if it was oneway, or given up meanwhile.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Choice("transport") == "http" && (v.Choice("function") == "rate" || v.Choice("after") == "reuse")
+		}},
+		// A run ended before calls arrived that their clients had given up.
+		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("function") == "place" && orders.EndedEarly(v, script, v.Time("timeout"))
 		}},
 	},
 	Title: lab.Text{En: "Thrift: one interface, several protocols", Zh: "Thrift：一个接口，多种协议"},

@@ -87,7 +87,7 @@ func newWorld(p plan, seed uint64) *world {
 	return w
 }
 
-// over says that all calls are made and ended, and no server works any more.
+// over says that all calls are made and ended, and none is worked on or still to come.
 func (w *world) over() bool {
 	if w.book.Ended < len(w.book.All) {
 		return false
@@ -113,7 +113,10 @@ func (w *world) over() bool {
 			}
 		}
 	}
-	return !w.plan.rate || handled >= asked // oneway calls may still be on their way
+	if w.plan.rate {
+		return handled >= asked // oneway calls may still be on their way
+	}
+	return !orders.Coming(w.net, w.clients, w.servers, kindCall)
 }
 
 func (w *world) server(member int) sim.NodeID { return sim.NodeID(w.plan.clients + member) }

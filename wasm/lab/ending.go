@@ -1,0 +1,43 @@
+package lab
+
+import (
+	"slices"
+
+	"grapevine/wasm/sim"
+)
+
+// When a run may end. TCP doubles its pauses, so after a cut or a few lost packets it may be
+// silent for long, with messages still to deliver.
+
+// Severed says whether a crash, a pause or a cut has parted two nodes at any instant from one until
+// another: what is merely lost or slow, their stream gets through.
+func Severed(net *sim.Network, a, b sim.NodeID, from, until sim.Time) bool {
+	faults := slices.Concat(net.FaultsOf(a, from, until), net.FaultsOf(b, from, until), net.FaultsBetween(a, b, from, until), net.FaultsBetween(b, a, from, until))
+	return slices.ContainsFunc(faults, func(f sim.Action) bool { return f.Verb() == "crash" || f.Verb() == "pause" || f.Verb() == "cut" })
+}
+
+// Reaches says whether none parts them now.
+func Reaches(net *sim.Network, a, b sim.NodeID) bool {
+	return !Severed(net, a, b, net.Now(), net.Now())
+}
+
+// UnderWay says whether a node has a stream to a peer that it reaches, and on which it has
+// something to deliver, as has tells. h is nil before the node has begun.
+func UnderWay(net *sim.Network, node sim.NodeID, h *sim.Host, has func(*sim.Stream) bool) (some bool) {
+	if h == nil || !net.Up(node) {
+		return false
+	}
+	h.Streams(func(s *sim.Stream) bool {
+		some = has(s) && Reaches(net, node, s.Peer())
+		return !some
+	})
+	return some
+}
+
+// EndedEarly is the Touches of the versions since which runs wait for that: those with a bad
+// or slow network, or in which a node comes back.
+func EndedEarly(v Values, script []Action) bool {
+	link := Physics(v)
+	return link.Loss > 0 || link.Delay+link.Jitter > 100*sim.Millisecond || slices.ContainsFunc([]string{"heal", "resume", "restart", "slow", "lose"},
+		func(verb string) bool { return Mentions(verb)(v, script) })
+}

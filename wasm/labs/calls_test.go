@@ -1,0 +1,64 @@
+package labs
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"grapevine/wasm/sim"
+)
+
+// wantTold plays each run to its end, and looks for a sentence among its verdicts, its
+// measures, and the fates of its first calls.
+func wantTold(t *testing.T, cases [][2]string) {
+	t.Helper()
+	for _, c := range cases {
+		p := openText(t, c[0], c[0])
+		for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+		}
+		var told []string
+		for _, s := range p.Checks() {
+			told = append(told, fmt.Sprintf("%s %v: %s", s.Check.Name, s.State, s.Detail.En))
+		}
+		for _, m := range p.World.Metrics() {
+			told = append(told, fmt.Sprint(m.Name, "=", m.Value))
+		}
+		for number := 1; number <= 5; number++ {
+			told = append(told, fmt.Sprintf("#%d %s", number, p.World.Trace(number).Fate.En))
+		}
+		if !slices.Contains(told, c[1]) {
+			t.Errorf("%q: expected %q, and there is only %q", c[0], c[1], told)
+		}
+	}
+}
+
+// A call that its client has given up still arrives, and counts.
+func TestCallsThatAreUnderWayArrive(t *testing.T) {
+	wantTold(t, [][2]string{
+		{"rpc/dubbo gray=true\n1.91s cut consumer/0\n8.91s heal", "once failed: #5 was executed 3 times; orders executed more than once: 8"},
+		{"rpc/dubbo gray=true\n1.91s pause provider/0\n8.91s resume provider/0", "once failed: #5 was executed 3 times; orders executed more than once: 7"},
+		{"rpc/dubbo timeout=10ms calls=1 consumers=1 providers=1", "executed=3"},
+		{"rpc/frameworks calls=3\n2s cut client/2\n9s heal", "dubbo_executed=5"},
+		{"rpc/thrift calls=1 clients=1 timeout=10ms", "done=1"},
+		{"rpc/semantics semantics=maybe execute=300ms loss=0%", "counter=24"},
+		{"rpc/grpc kind=unary calls=4 deadline=70ms\n140ms pause server/0\n1.14s resume server/0", "both-agree failed: calls that they see differently: 2 (#1 #2)"},
+	})
+}
+
+func TestGRPCWithoutItsServer(t *testing.T) {
+	const crash = "\n400ms crash server/0"
+	wantTold(t, [][2]string{
+		{"rpc/grpc" + crash, "deadline=6"},
+		{"rpc/grpc" + crash, "#5 failed with DEADLINE_EXCEEDED while it waited for a connection"},
+		{"rpc/grpc" + crash, "none-lost failed: calls lost with their connection: 2 (#3 #4)"},
+		{"rpc/grpc deadline=0s" + crash, "nobody-hangs failed: #5 kept its caller waiting for more than ten seconds"},
+		{"rpc/grpc\n1ms crash server/0", "nobody-hangs held: calls that have ended: 0; programs that have not begun, for want of a first connection: 1"},
+	})
+}
+
+func TestACrashedClientWaitsForNoReceipt(t *testing.T) {
+	wantTold(t, [][2]string{
+		{"rpc/thrift\n300ms crash client/0", "#1 its program has crashed"},
+		{"rpc/dubbo calls=1\n700ms crash consumer/0", "#1 its program has crashed"},
+	})
+}
