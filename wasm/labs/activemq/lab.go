@@ -15,7 +15,7 @@ var ActiveMQ = lab.Lab{
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("producers")*v.Int("messages") > 200 }},
 		// A run ended before its readers had found the broker again.
 		{Version: 3, Touches: lab.Mentions("restart broker")},
-		{Version: 4, Touches: messages.EndedEarly},
+		{Version: 4, Touches: lab.EndedEarly},
 		// An answer was committed on a new connection, without its ACK.
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("answers") == "transaction" && lab.Mentions("leave")(v, script)

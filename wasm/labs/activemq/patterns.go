@@ -13,7 +13,7 @@ var Patterns = lab.Lab{
 	Corrections: []lab.Correction{
 		// A run ended before its readers had found the broker again.
 		{Version: 2, Touches: lab.Mentions("restart broker")},
-		{Version: 3, Touches: messages.EndedEarly},
+		{Version: 3, Touches: lab.EndedEarly},
 		// What waited for the queue's consumers counted against the topic.
 		{Version: 3, Touches: lab.Mentions("consumer")},
 	},

@@ -176,7 +176,7 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 		if waits := past.Last(nil, lab.Noted(w.broker(), noteWaits)); w.stuck > 0 && !causes.Explained() {
 			return lab.At(0, "the broker takes nothing more for now", "代理暂时不再接收消息").Because(past.Event(waits))
 		}
-		return lab.All(causes, lab.If(!w.plan.receipts && messages.Severed(w.net, producer, w.broker(), m.Sent, now),
+		return lab.All(causes, lab.If(!w.plan.receipts && lab.Severed(w.net, producer, w.broker(), m.Sent, now),
 			lab.At(m.Sent, "its producer waits for no receipt, and sends nothing again", "生产者不等回执，也就不会重发").Because(messages.Setting(past, "receipts"))))
 	}
 	if queue > 0 && w.push.Step(messages.Keeps, number, queue, now) == nil {

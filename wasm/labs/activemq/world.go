@@ -197,7 +197,7 @@ func (w *world) underWay() (some bool) {
 		return false
 	}
 	w.readers(func(node sim.NodeID, c *consumer) {
-		if some || !messages.Reaches(w.net, node, w.broker()) {
+		if some || !lab.Reaches(w.net, node, w.broker()) {
 			return
 		}
 		hosts, held := w.consumers, s.broker.Queue(queueName)

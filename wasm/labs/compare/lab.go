@@ -17,7 +17,7 @@ var Compare = lab.Lab{
 		{Version: 2, Touches: kafka.Corrected},
 		// A run ended before the others had found a node that was back.
 		{Version: 3, Touches: lab.Mentions("restart activemq-broker")}, {Version: 3, Touches: lab.Mentions("restart zeromq")},
-		{Version: 4, Touches: messages.EndedEarly},
+		{Version: 4, Touches: lab.EndedEarly},
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return kafka.LongWork(v.Time("work") * sim.Time(v.Int("slow")))
 		}},

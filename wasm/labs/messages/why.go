@@ -35,13 +35,6 @@ func Crash(past *lab.Past, node sim.NodeID, from, until sim.Time) *sim.Event {
 	return past.First(nil, lab.During(from, until, lab.OfKind(node, sim.KindCrash)))
 }
 
-// Severed says whether a crash, a pause or a cut has parted two nodes at any instant from one until
-// another: what is merely lost or slow, their stream gets through.
-func Severed(net *sim.Network, a, b sim.NodeID, from, until sim.Time) bool {
-	faults := slices.Concat(net.FaultsOf(a, from, until), net.FaultsOf(b, from, until), net.FaultsBetween(a, b, from, until), net.FaultsBetween(b, a, from, until))
-	return slices.ContainsFunc(faults, func(f sim.Action) bool { return f.Verb() == "crash" || f.Verb() == "pause" || f.Verb() == "cut" })
-}
-
 // Started is when a node last started, until an instant.
 func Started(past *lab.Past, node sim.NodeID, at sim.Time) sim.Time {
 	if e := past.Last(nil, lab.During(0, at, lab.OfKind(node, sim.KindStart))); e != nil {

@@ -172,7 +172,7 @@ func (p *Push) Unworked(past *lab.Past, number int, q Queue) lab.Causes {
 		return lab.All(undone, past.StoppedNow(q.Broker))
 	case q.Held && p.Heartbeat == 0:
 		return lab.All(undone, lab.At(0, "%s waits for the acknowledgement: without heartbeats it misses nobody", "%s 一直在等确认：没有心跳，它发现不了对方已经不在", broker).Because(past.Setting("heartbeat")))
-	case q.Held && !slices.ContainsFunc(q.Consumers, func(node sim.NodeID) bool { return Severed(p.Net, node, q.Broker, give.At, now) }):
+	case q.Held && !slices.ContainsFunc(q.Consumers, func(node sim.NodeID) bool { return lab.Severed(p.Net, node, q.Broker, give.At, now) }):
 		return undone
 	case q.Held:
 		return lab.All(undone, lab.At(0, "%s takes #%d back only when it has missed that consumer's heartbeats for a while", "%s 要有一阵收不到那个消费者的心跳，才会收回 #%d", broker, number).Because(past.Setting("heartbeat")))

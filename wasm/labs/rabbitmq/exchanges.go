@@ -17,7 +17,7 @@ var Exchanges = lab.Lab{
 			return v.Int("length") > 0 && v.Choice("type") == "classic" && v.Choice("overflow") == "drop-head"
 		}},
 		{Version: 3, Touches: importsCorrected},
-		{Version: 4, Touches: messages.EndedEarly},
+		{Version: 4, Touches: lab.EndedEarly},
 		// The checks missed what was lost without acks or confirms, and what came back to a
 		// transaction; they took an urgent message that was gone for one that waited.
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {

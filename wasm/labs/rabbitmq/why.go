@@ -148,11 +148,11 @@ func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 	if refusal := w.about(past, nil, number, noteRefused); refusal != nil {
 		return lab.At(0, "its producer has to publish #%d again", "生产者得重新发布 #%d", number).Because(past.Event(refusal))
 	}
-	if w.fate(number) == vanished && w.argument("x-overflow") == "reject-publish" && !messages.Severed(w.net, producer, master, m.Sent, now) {
+	if w.fate(number) == vanished && w.argument("x-overflow") == "reject-publish" && !lab.Severed(w.net, producer, master, m.Sent, now) {
 		return lab.All(full(past, m.Sent), unconfirmed(past, m.Sent))
 	}
 	causes := w.push.Unreached(past, number, producer, master, m.Sent, now)
-	return lab.All(causes, lab.If(m.Fate == messages.Acked && !w.plan.confirms && messages.Severed(w.net, producer, master, m.Sent, now), unconfirmed(past, m.Sent)))
+	return lab.All(causes, lab.If(m.Fate == messages.Acked && !w.plan.confirms && lab.Severed(w.net, producer, master, m.Sent, now), unconfirmed(past, m.Sent)))
 }
 
 // unconfirmed is why a producer does not make up for a message that was lost.

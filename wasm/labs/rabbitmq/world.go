@@ -228,7 +228,7 @@ func (w *world) awaitsPromotion() bool {
 	before := max(0, w.net.Now()-sim.Time(w.plan.cluster.TickMicros)-quiet)
 	for i := range w.plan.brokers {
 		for j := range i {
-			if a, b := w.broker(i), w.broker(j); !messages.Reaches(w.net, a, b) && !messages.Severed(w.net, a, b, before, before) {
+			if a, b := w.broker(i), w.broker(j); !lab.Reaches(w.net, a, b) && !lab.Severed(w.net, a, b, before, before) {
 				return true
 			}
 		}
@@ -241,7 +241,7 @@ func (w *world) awaitsConsumer() (some bool) {
 	if s := w.servers.Member(0); w.plan.brokers == 1 && s != nil && s.broker != nil && s.broker.Serves() {
 		w.eachConsumer(func(member int, c *consumer) {
 			waits := func(q rabbitmq.QueueState) bool { return q.Name == c.queue() && q.Ready > 0 }
-			some = some || !c.resigned() && slices.ContainsFunc(s.broker.Queues(c.vhost), waits) && messages.Reaches(w.net, w.consumerID(member), w.broker(0))
+			some = some || !c.resigned() && slices.ContainsFunc(s.broker.Queues(c.vhost), waits) && lab.Reaches(w.net, w.consumerID(member), w.broker(0))
 		})
 	}
 	return some

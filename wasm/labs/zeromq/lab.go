@@ -15,7 +15,7 @@ var ZeroMQ = lab.Lab{
 	Corrections: []lab.Correction{
 		// A run ended before a sender had found its receiver again.
 		{Version: 2, Touches: lab.Mentions("restart")},
-		{Version: 3, Touches: messages.EndedEarly},
+		{Version: 3, Touches: lab.EndedEarly},
 		// A strict REQ's late answer counted as a wrong one, and a REQ that had to wait never asked.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("pattern") == patternNames[reqRep] }},
 	},

@@ -197,7 +197,7 @@ func (w *world) whyUnarrived(past *lab.Past, sent *sim.Event, number int) lab.Ca
 	switch {
 	case causes != nil:
 		return lab.All(lab.At(sent.At, "%s sends #%d to %s, and it does not get there", "%s 把 #%d 发给 %s，却没有送到", from, number, to).Because(causes),
-			lab.If(messages.Severed(w.net, sent.Node, sent.Peer, w.plan.wait, now), alone))
+			lab.If(lab.Severed(w.net, sent.Node, sent.Peer, w.plan.wait, now), alone))
 	case came != nil && w.node(sent.Peer).place == receiver:
 		return lab.At(came.At, "the socket of %s has not read #%d from its connection yet", "%s 的套接字还没有从连接里读出 #%d", to, number).Because(w.atWork(past, sent.Peer))
 	}

@@ -190,7 +190,7 @@ func (w *world) underWay() bool {
 		}
 		for _, e := range n.ends {
 			for _, p := range e.socket.Look() {
-				if peer, known := w.peerOf(e, p); known && len(p.Out) > 0 && messages.Reaches(w.net, id, peer) {
+				if peer, known := w.peerOf(e, p); known && len(p.Out) > 0 && lab.Reaches(w.net, id, peer) {
 					return true
 				}
 			}
