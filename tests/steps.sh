@@ -79,7 +79,10 @@ readonly in_virtual_time=(./wasm/labs/... ./wasm/engine/session ./tests/released
 # Vet is among the linters, for all tests.
 go_test() { go test -vet=off "$@"; }
 
-other_go_tests() { go_test "$@" $(go list ./... | grep -vxFf <(go list "${in_virtual_time[@]}")); }
+# Tests that play thousands of short runs leave much garbage and keep little.
+unit_tests() { GOGC=400 GOMEMLIMIT=2GiB go_test "$@"; }
+
+other_go_tests() { unit_tests "$@" $(go list ./... | grep -vxFf <(go list "${in_virtual_time[@]}")); }
 
 # start_background FLAG...: what only computes takes what the other tests leave of the processors,
 # for many of those wait for a socket or a browser. The flags are go test's.
@@ -88,7 +91,7 @@ start_background() {
   set -m # a group of processes, to be ended together
   (
     lint
-    check "Go tests in virtual time" go_test "$@" "${in_virtual_time[@]}"
+    check "Go tests in virtual time" unit_tests "$@" "${in_virtual_time[@]}"
   ) </dev/null >"$out/test/background.txt" 2>&1 &
   background=$!
   set +m
@@ -105,7 +108,7 @@ end_background() {
 
 lint() {
   check "JavaScript types" node_modules/.bin/tsc --project .
-  check "JavaScript lint" node_modules/.bin/eslint --max-warnings=0 .
+  check "JavaScript lint" node_modules/.bin/eslint --max-warnings=0 --cache --cache-location "$out/test/" .
   check "vet for the browser" env GOOS=js GOARCH=wasm go vet ./...
   check "vet" go vet ./...
   check "staticcheck" staticcheck_all

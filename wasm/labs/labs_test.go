@@ -52,7 +52,7 @@ func TestClaims(t *testing.T) {
 func TestRemedies(t *testing.T) {
 	for _, l := range All {
 		for _, preset := range l.Presets {
-			if preset.Remedy == "" {
+			if preset.Remedy == "" || tooLongForShort(runOf(l, preset)) {
 				continue
 			}
 			name, value, _ := strings.Cut(preset.Remedy, "=")
@@ -101,10 +101,6 @@ func TestRunsEndByThemselves(t *testing.T) {
 
 // Every byte that is sent has a name, and any bytes can be dissected.
 func TestEveryByteIsNamed(t *testing.T) {
-	every := 1 // after how many bytes a packet is cut
-	if testing.Short() {
-		every = 13
-	}
 	eachLab(t, func(t *testing.T, l *lab.Lab) {
 		p, _, err := lab.Open(lab.Run{Lab: l, Seed: 1})
 		if err != nil {
@@ -127,6 +123,10 @@ func TestEveryByteIsNamed(t *testing.T) {
 				// Where the dissector of a stream leaves a gap, DissectPacket drops all names, and the gap with them.
 				if p.World.Talk != nil && root.Children == nil {
 					t.Fatalf("the %s has no parts: % x", root.Name, b)
+				}
+				every := 1 // after how many bytes it is cut
+				if testing.Short() {
+					every += len(b) / 8
 				}
 				for cut := 0; cut < len(b); cut += every {
 					if gap := field.Gaps(p.World.DissectPacket(sent, f.Kind, b[:cut]), cut); gap != "" {

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"sync"
 	"testing"
 
@@ -23,11 +24,11 @@ func TestMain(m *testing.M) {
 }
 
 // mostNodes is the largest run that these tests play out.
-func mostNodes() int {
-	if testing.Short() {
-		return 2000
-	}
-	return 20_000
+const mostNodes = 20_000
+
+// tooLongForShort says that -short is set, and that a run has 10,000 nodes or connections, or more.
+func tooLongForShort(run lab.Run) bool {
+	return testing.Short() && slices.ContainsFunc(run.Settings, func(s lab.Setting) bool { return s.Name == "n" && len(s.Value) >= 5 })
 }
 
 // eachLab tests all labs, as many at a time as there are processors.
@@ -60,7 +61,7 @@ func open(t *testing.T, run lab.Run) *lab.Play {
 func play(t *testing.T, run lab.Run) *lab.Play {
 	t.Helper()
 	p := open(t, run)
-	if p.World.Net.Nodes() <= mostNodes() {
+	if p.World.Net.Nodes() <= mostNodes && !tooLongForShort(run) {
 		for p.Advance(sim.Forever, 1<<20) != sim.Finished {
 		}
 	}
