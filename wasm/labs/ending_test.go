@@ -30,6 +30,8 @@ func TestQueuesWaitForWhatIsUnderWay(t *testing.T) {
 		{"queue/activemq to=topic durable=false heartbeat=0s\n2s cut broker subscriber/0\n9s heal", "worked-on", "every subscriber got all 14 messages"},
 		{"queue/patterns\n2s cut broker consumer\n12s heal", "a-copy-each", "every subscriber got all 10 messages"},
 		{"queue/rabbitmq ack=false heartbeat=0s\n2s cut broker consumer\n9s heal", "kept", "12 of 12 messages were worked on"},
+		{"queue/ptp\n1.63s crash broker/0\n3.6s restart broker/0", "once", "all 14 records were worked on, and none twice"},
+		{"queue/pubsub every=0s\n1.23s crash broker/0\n1.5s restart broker/0", "all-read", "subscribers: 3; each has worked on all 16 records"},
 		{"queue/zeromq\n1s cut push pull\n5s heal", "read", "all 12 messages were read"},
 		{"queue/zeromq delay=1s", "read", "all 12 messages were read"},
 		{"queue/zeromq loss=20% seed=9", "read", "all 12 messages were read"},

@@ -225,7 +225,7 @@ func (w *cluster) over() bool {
 	if l.Unread == 0 && (disturbed+p.idle <= w.net.Now() || !p.repeats || !w.owesCommits()) {
 		idle = min(idle, quickEnd+4*beyond(p.link, nearClients))
 	}
-	if p.idle == 0 || max(l.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() {
+	if p.idle == 0 || max(l.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() || w.awaitsJoin() {
 		return false
 	}
 	for i := range p.producers {
@@ -234,6 +234,21 @@ func (w *cluster) over() bool {
 		}
 	}
 	return w.allLed()
+}
+
+// awaitsJoin says whether records are left for a consumer that is joining its group, at a broker
+// that it reaches. A JoinGroup that a crash has swallowed is given up later than a silence ends a run.
+func (w *cluster) awaitsJoin() bool {
+	if !w.plan.repeats || w.history.Unread == 0 {
+		return false
+	}
+	for i := range w.plan.consumers {
+		if r := w.consumers.Member(i); r != nil && r.consumer != nil && r.why == nil &&
+			slices.Contains([]string{"joining", "assigning", "syncing"}, r.consumer.Membership()) && lab.Reaches(w.net, w.consumerID(i), w.brokerID(0)) {
+			return true
+		}
+	}
+	return false
 }
 
 // owesCommits says whether a group has worked on records that it has not committed.

@@ -35,7 +35,7 @@ type plan struct {
 	consume    client.ConsumerConfig              // but for Group and Topics
 	work       func(consumer int) (each sim.Time) // how long it works on a record
 	commit     commitRule
-	repeats    bool // the lab judges what is worked on again, so a run waits for that
+	repeats    bool // the lab judges what groups work on, and how often, so a run waits for that
 	numbers    bool // cards show the producers' numbers
 	losses     bool // cards show what was acknowledged and is lost
 	copies     copiesRule
