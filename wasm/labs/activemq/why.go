@@ -347,6 +347,11 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		return past.Event(past.First(nil, lab.Noted(w.broker(), noteWaits)))
 	case "answered":
 		return w.whyAnswered(past)
+	case "a-copy-each": // whatever has become of the message in the queue
+		if missed := w.uncopied(); len(missed) > 0 {
+			first := len(w.Groups) - w.plan.subscribers
+			return w.whyUnworked(past, missed[0], 1+slices.Index(w.All[missed[0]].ReadBy[first:len(w.Groups)], 0))
+		}
 	}
 	return nil
 }

@@ -79,22 +79,34 @@ func (w *cluster) whyRebalanced(past *lab.Past, e *sim.Event, group int) (causes
 	return causes
 }
 
+// readBefore is when the group of a note's consumer has last worked on its record; nil if never.
+func (w *cluster) readBefore(past *lab.Past, e *sim.Event) *sim.Event {
+	read := w.noted(sim.Nobody, noteRead)
+	return past.Last(e, func(b *sim.Event) bool {
+		return read(b) && b.Value == e.Value && w.groupOf(b.Node) == w.groupOf(e.Node)
+	})
+}
+
 // whyAgain is why a consumer takes a record that its group has worked on before; nil if it has not.
 func (w *cluster) whyAgain(past *lab.Past, e *sim.Event) lab.Causes {
 	if e == nil {
 		return nil
 	}
 	number, _, _ := unpack(e.Value)
-	read := w.ofRecord(number, noteRead)
-	first := past.Last(e, func(b *sim.Event) bool {
-		return read(b) && b.Value == e.Value && w.groupOf(b.Node) == w.groupOf(e.Node)
-	})
+	first := w.readBefore(past, e)
 	if first == nil {
 		return nil
 	}
 	name, began := w.net.Name(first.Node), first.At
 	if taken := past.Last(first, lab.Noted(first.Node, noteTaken)); taken != nil {
 		began = taken.At // it may have lost the partition while it worked
+	}
+	// Who is done second may have begun first.
+	if taken := past.Last(e, lab.Noted(e.Node, noteTaken)); e.Code == noteRead && taken != nil && taken.Value == e.Value && taken.At < began {
+		return lab.All(
+			lab.At(taken.At, "%s takes #%d, and is not done with it before the partition goes to another", "%s 取走了 #%d，还没处理完，分区就归了别人", w.net.Name(e.Node), number).
+				Because(w.apart(past, e.Node, taken.At, began)),
+			w.resumes(past, first))
 	}
 	return lab.All(
 		lab.At(first.At, "%s has worked on #%d, but no commit of that reaches the broker", "%s 处理完了 #%d，但这个进度没有提交到代理", name, number).

@@ -40,7 +40,8 @@ func (w *cluster) whyRecord(past *lab.Past, number int) lab.Causes {
 		return lab.At(w.instant(past, at), "#%d is written a second time, at offset %d", "#%d 又写了一次，在偏移量 %d", number, at.offset).
 			Because(w.sentAgain(past, at), lab.At(0, "the broker cannot tell that it has it already", "代理看不出自己已经有它了").Because(past.Setting("idempotent"), past.Setting("acks")))
 	case m.Again:
-		return w.whyAgain(past, past.Last(nil, w.ofRecord(number, noteRead)))
+		read := w.ofRecord(number, noteRead) // the last to read it may be of another group
+		return w.whyAgain(past, past.Last(nil, func(e *sim.Event) bool { return read(e) && w.readBefore(past, e) != nil }))
 	case m.Fate == messages.Waiting && m.Done == 0:
 		return w.whyUnacked(past, at)
 	}

@@ -141,6 +141,9 @@ func (w *world) whyTwice(past *lab.Past, number int) lab.Causes {
 func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 	m, producer, now := &w.All[number], w.producerOf(number), past.Now()
 	master := w.master(0, now)
+	if w.fate(number) == vanished { // it was published once, for the master of that time
+		master = w.master(0, m.Sent)
+	}
 	if p, _, _ := w.split(producer); p.transacts() && slices.ContainsFunc(p.open.parts, func(m part) bool { return m.number == number }) {
 		return lab.At(m.Sent, "#%d belongs to a transaction that its producer has not committed yet", "#%d 所在的事务，生产者还没有提交", number).
 			Because(lab.Or(w.push.Apart(past, producer), past.Setting("together")))
