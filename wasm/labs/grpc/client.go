@@ -222,11 +222,12 @@ func (c *clientNode) Order(h *sim.Host, args []string) {
 	c.arm(h)
 }
 
-// cancel ends the oldest call.
+// cancel ends the oldest call, also one that waits for a connection.
 func (c *clientNode) cancel(h *sim.Host) {
 	var oldest *task
 	for _, t := range c.tasks {
-		if t.step == taskCalling && (oldest == nil || t.place < oldest.place) {
+		made := t.step == taskCalling || t.step == taskWaiting && t.place >= 0
+		if made && (oldest == nil || t.place < oldest.place) {
 			oldest = t
 		}
 	}
@@ -234,7 +235,11 @@ func (c *clientNode) cancel(h *sim.Host) {
 		return
 	}
 	h.Note(noteCancels, c.note(oldest))
-	oldest.call.Cancel()
-	oldest.conn.Flush(h)
+	if oldest.step == taskWaiting {
+		c.ended(h, oldest, grpc.Status{Code: grpc.Canceled})
+	} else {
+		oldest.call.Cancel()
+		oldest.conn.Flush(h)
+	}
 	c.arm(h)
 }

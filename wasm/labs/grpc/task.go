@@ -232,6 +232,7 @@ func (c *clientNode) received(h *sim.Host, t *task, message []byte) {
 	}
 	t.call.Hold()
 	c.set(h, t, hasRead, c.w.plan.read)
+	c.w.history[t.place].read = t.due[hasRead]
 }
 
 // react answers a message that was read: a haggler offers a tenth less than

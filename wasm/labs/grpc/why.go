@@ -18,7 +18,7 @@ func (w *world) call(past *lab.Past, place int, until sim.Time) *orders.Call {
 	c := &orders.Call{Way: orders.Way{Past: past, Link: w.plan.link}, Order: place, Client: sim.NodeID(r.client), Server: w.server(r.server),
 		Sent: r.sent, Until: until, Work: past.Setting("work")}
 	c.Began, c.Done = c.First(orders.About(c.Server, place, noteStarts)), c.First(orders.About(c.Server, place, noteServed, noteStops))
-	if w.plan.read > 0 {
+	if r.read >= until {
 		c.Unread = w.reads(past, c.Client, place)
 	}
 	if r.kind == unary || c.Began == nil {
@@ -120,7 +120,7 @@ func (w *world) whyClosed(past *lab.Past, e *sim.Event, member int) lab.Causes {
 	if step := past.Step(e); step.Kind == sim.KindWake && step.Value == int64(driver.TimerMachine) && w.plan.clientConfig.HTTP2.KeepaliveMicros > 0 {
 		causes := past.Silence(e.Node, server, e.At)
 		if causes == nil {
-			causes = lab.All(past.Between(e.Node, server, e.At-2*sim.Time(w.plan.clientConfig.HTTP2.KeepaliveMicros), e.At), past.Setting("delay"))
+			causes = lab.All(past.Between(e.Node, server, e.At-2*sim.Time(w.plan.clientConfig.HTTP2.KeepaliveMicros), e.At), orders.Way{Past: past, Link: w.plan.link}.Length())
 		}
 		return lab.At(e.At, "%s has not answered in time, not even a PING", "%s 没有及时应答，连 PING 也没有回音", w.net.Name(server)).Because(causes, past.Setting("keepalive"))
 	}
@@ -226,7 +226,7 @@ func (w *world) pace(past *lab.Past, place int) lab.Causes {
 	return past.Setting("read")
 }
 
-// whyCheck knows two checks. The others name a call, whose fate lab.Past explains.
+// whyCheck leaves a check that names a call to lab.Past, where that call's fate explains it.
 func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	switch {
 	case name == "nobody-hangs" && w.hangs() > 0:
@@ -240,7 +240,11 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 				waits = lab.All(waits, past.Setting("keepalive"))
 			}
 		}
-		return lab.All(causes, lab.At(0, "nothing makes its client give up within ten seconds", "没有哪种机制让客户端在十秒之内放弃").Because(waits))
+		return lab.All(causes, lab.At(0, "nothing makes its client give up within ten seconds", "没有哪种机制让客户端在十秒之内放弃").Because(c.Patience(waits)))
+	case name == "none-lost" && len(w.tally.lost) > 0:
+		if r := &w.history[w.tally.lost[0]-1]; r.code == grpc.Canceled {
+			return w.call(past, r.number-1, r.ended).Overdue()
+		}
 	case name == "not-flooded" && w.tally.unreadAt > 0:
 		return lab.All(lab.At(0, "the messages of #%d come faster than they are read", "#%d 的消息来得比读得快", w.tally.unreadAt).Because(w.pace(past, w.tally.unreadAt-1)),
 			lab.At(0, "the window lets their sender be so far ahead", "窗口允许发送方领先这么多").Because(past.Setting("window")))

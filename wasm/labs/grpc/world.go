@@ -101,6 +101,7 @@ type callRecord struct {
 	stream      uint32   // 0 until it is sent
 	server      int      // if it is sent
 	begun, sent sim.Time // in between it waits for a connection
+	read        sim.Time // when its client is through with the last message that it took
 	ended       sim.Time // at the client
 	over, gone  bool     // gone: its client crashed
 	code        grpc.Code

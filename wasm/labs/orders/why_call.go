@@ -87,6 +87,12 @@ func (c *Call) TimedOut(setting string) lab.Causes {
 		Because(c.Overdue(), c.Past.Setting(setting))
 }
 
+// Patience is why the client has not given up: by its settings, unless it is paused, for then
+// none of them can make it.
+func (c *Call) Patience(settings lab.Causes) lab.Causes {
+	return lab.Or(c.Past.Stopped(c.Client, c.Until, c.Until), settings)
+}
+
 // travels is why a request or an answer has not been taken yet.
 func (c *Call) travels(what lab.Text, from, to sim.NodeID, sent sim.Time, there lab.Causes) lab.Causes {
 	switch held := c.HeldUp(what, from, to, sent, c.Until); {
@@ -95,11 +101,7 @@ func (c *Call) travels(what lab.Text, from, to sim.NodeID, sent sim.Time, there 
 	case there != nil && c.Until >= sent+c.Link.Delay:
 		return there
 	case c.Until <= sent+c.longest():
-		setting := "delay"
-		if c.Link.Jitter > c.Link.Delay {
-			setting = "jitter"
-		}
-		return lab.At(sent, "%s is still on its way to %s", "%s还在去 %s 的路上", what, c.name(to)).Because(c.Past.Setting(setting))
+		return lab.At(sent, "%s is still on its way to %s", "%s还在去 %s 的路上", what, c.name(to)).Because(c.Length())
 	}
 	return lab.At(sent, "%s has not been taken by %s", "%s还没有被 %s 接收", what, c.name(to))
 }

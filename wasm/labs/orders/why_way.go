@@ -20,6 +20,14 @@ func (w Way) name(node sim.NodeID) string { return w.Past.World().Net.Name(node)
 // longest is how long a packet takes if nothing is wrong.
 func (w Way) longest() sim.Time { return w.Link.Delay + w.Link.Jitter }
 
+// Length is the setting that accounts for most of that time.
+func (w Way) Length() lab.Causes {
+	if w.Link.Jitter > w.Link.Delay {
+		return w.Past.Setting("jitter")
+	}
+	return w.Past.Setting("delay")
+}
+
 // Held is what has kept a message that was sent at one instant from being taken until
 // another. Unlike Past.Between it leaves out faults that the message has not met.
 func (w Way) Held(from, to sim.NodeID, sent, until sim.Time) (causes lab.Causes) {

@@ -114,7 +114,7 @@ func (w *ioWorld) whyStage(past *lab.Past, number, stage int, client sim.NodeID,
 		if stage == ioReturns {
 			what, sender, receiver = lab.Say("the answer to #%d", "#%d 的应答", number), server, client
 		}
-		return lab.Or(way.HeldUp(what, sender, receiver, from, until), lab.At(from, "%s is on its way for %v", "%s在路上走了 %v", what, until-from).Because(past.Setting("delay")))
+		return lab.Or(way.HeldUp(what, sender, receiver, from, until), lab.At(from, "%s is on its way for %v", "%s在路上走了 %v", what, until-from).Because(way.Length()))
 	case ioQueries:
 		return lab.At(from, "#%d waits %v for the database", "#%d 等数据库等了 %v", number, until-from).Because(causes, past.Setting("wait"))
 	}
