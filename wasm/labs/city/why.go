@@ -167,7 +167,12 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		from := max(0, e.At-sim.Time(2*w.first[roles])*w.plan.period) // each is probed in turn
 		causes := lab.Or(past.Between(e.Node, other, e.At, e.At), past.Between(e.Node, other, from, e.At))
 		for prober := sim.NodeID(0); causes == nil && w.has(prober); prober++ {
-			causes = lab.If(prober != other, past.Between(prober, other, from, e.At))
+			// One that crashes accuses nobody.
+			causes = lab.If(prober != other && past.Crashes(prober, from, e.At) == nil, past.Between(prober, other, from, e.At))
+		}
+		if link := w.plan.link; causes == nil && 2*(link.Delay+link.Jitter) > w.plan.period/2 {
+			causes = lab.At(0, "there and back can take longer than a probe waits", "一来一回的用时可能超过探测等待的时间").
+				Because(orders.Way{Past: past, Link: link}.Length(), past.Setting("period"))
 		}
 		return lab.At(e.At, "a probe of %s has gone unanswered", "对 %s 的探测没有得到应答", w.net.Name(other)).Because(causes)
 	case noteParts:

@@ -36,7 +36,7 @@ func (w *ioWorld) crowded(past *lab.Past, t *ioTally, c ioCrowd) lab.Causes {
 	p, server := w.plan, w.net.Name(w.serverID(t))
 	switch {
 	case c.queued > 0:
-		causes := lab.All(past.Setting("model"), past.Setting("pool"))
+		causes := lab.All(past.Setting("model"), past.Setting("pool"), w.unclosed(past, t, c.at))
 		if p.idle > 0 {
 			causes = lab.All(causes, past.Setting("idle"))
 		}
@@ -53,6 +53,21 @@ func (w *ioWorld) crowded(past *lab.Past, t *ioTally, c ioCrowd) lab.Causes {
 	return nil
 }
 
+// unclosed are the crashes of clients in a server's life until an instant.
+func (w *ioWorld) unclosed(past *lab.Past, t *ioTally, at sim.Time) lab.Causes {
+	var since sim.Time
+	if crash := past.LastCrash(w.serverID(t), at); len(crash) > 0 {
+		since = crash[0].At
+	}
+	var crashes lab.Causes
+	for client := range w.count {
+		if crash := past.LastCrash(sim.NodeID(client), at); len(crash) > 0 && crash[0].At > since {
+			crashes = lab.All(crashes, crash)
+		}
+	}
+	return lab.At(0, "a client that crashes closes none of its connections", "客户端崩溃时不会关闭它的连接").OnlyBecause(crashes)
+}
+
 // noRoom is why a server turns connections away.
 func (w *ioWorld) noRoom(past *lab.Past, t *ioTally) lab.Causes {
 	c := t.whenFull
@@ -60,7 +75,7 @@ func (w *ioWorld) noRoom(past *lab.Past, t *ioTally) lab.Causes {
 		return lab.At(c.at, "its queue of connections is full", "排队的连接已达上限").Because(w.crowded(past, t, ioCrowd{at: c.at, queued: 1}), past.Setting("backlog"))
 	}
 	stacks := lab.At(c.at, "each connection has a thread, and each of the %d threads a stack", "每个连接一个线程，%d 个线程各占一块栈", c.threads).Because(past.Setting("model"), past.Setting("stack"))
-	return lab.At(c.at, "its memory is used up", "它的内存用完了").Because(lab.If(t.model == ioThreads, stacks), past.Setting("memory"))
+	return lab.At(c.at, "its memory is used up", "它的内存用完了").Because(lab.If(t.model == ioThreads, stacks), w.unclosed(past, t, c.at), past.Setting("memory"))
 }
 
 // The stages of a request.
@@ -128,6 +143,9 @@ func (w *ioWorld) whyStage(past *lab.Past, number, stage int, client sim.NodeID,
 		case counts:
 			crowd.runnable = int(s.count)
 		}
+	}
+	if crowd.queued > 0 {
+		causes = lab.All(causes, lab.At(0, "its client cannot close the connections that have threads", "占着线程的那些连接，客户端关不掉").OnlyBecause(past.Rules(client, server, from, until, "cut")))
 	}
 	if causes = lab.All(causes, w.crowded(past, t, crowd)); causes == nil {
 		causes = past.Setting("cpu")
