@@ -77,3 +77,14 @@ func TestQueuesJudgeLateAndLastingFaults(t *testing.T) {
 		}
 	}
 }
+
+// Brokers with RabbitMQ's own patience of a minute have the time to miss one another.
+func TestMirrorsHaveTimeForALongPatience(t *testing.T) {
+	const run = "queue/rabbitmq-mirrors tick=60s\n2.4s crash broker/2"
+	p := openText(t, run, run)
+	for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+	}
+	if p.CutOff() {
+		t.Errorf("its time is up at %v", p.Now())
+	}
+}

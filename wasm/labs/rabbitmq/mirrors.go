@@ -26,6 +26,8 @@ var Mirrors = lab.Lab{
 		{Version: 7, Touches: forgottenUnseen},
 		// A run ended before the others had missed a broker that was away.
 		{Version: 7, Touches: staysAway},
+		// Or its time was up before that.
+		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Time("tick") > shortTick }},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -270,5 +270,8 @@ func (w *world) returns(c *consumer) bool {
 func (w *world) length() sim.Time {
 	p := &w.plan
 	each := p.every + p.work + 2*(p.link.Delay+p.link.Jitter) + 10*sim.Millisecond
-	return sim.Time(p.messages*p.producers)*each + p.arrives(p.consumers) + 30*sim.Second
+	return sim.Time(p.messages*p.producers)*each + p.arrives(p.consumers) + 20*sim.Second + max(sim.Time(p.cluster.TickMicros), shortTick)
 }
+
+// shortTick is the brokers' patience for which every run has time.
+const shortTick = 10 * sim.Second
