@@ -165,3 +165,18 @@ func TestOneFilmAtATime(t *testing.T) {
 		t.Errorf("asked for %v, expected a film and a picture", b.other)
 	}
 }
+
+// Whether a time of 0 was measured depends on the delay of its own run.
+func TestComparedZeroOfEitherRun(t *testing.T) {
+	zero, some := []api.Metric{{Name: "t", Unit: "us"}}, []api.Metric{{Name: "t", Unit: "us", Value: 300}}
+	for _, c := range []struct{ delay, before, want string }{
+		{"20ms", "rpc/thrift?delay=0s", "0.000 s"}, {"0s", "rpc/thrift", "–"},
+	} {
+		m := New(English, Auto)
+		m.Opened.Values, m.Before = []api.Setting{{Name: "delay", Value: c.delay}}, c.before
+		m.Compared = &api.Compared{Over: true, Here: &api.EventReport{At: 1}, HereMetrics: some, ThereMetrics: zero}
+		if got := viewCompared(&m).HTML(); !strings.Contains(got, "<td>300 µs</td><td>"+c.want+"</td>") {
+			t.Errorf("the 0 of %s is not shown as %q: %s", c.before, c.want, got)
+		}
+	}
+}

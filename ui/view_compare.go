@@ -36,7 +36,9 @@ func viewCompared(m *Model) *Node {
 	section.add(
 		el("p", Attr{"key", "until"}, m.say(wAlikeUntil), " ", m.instant("number", at), m.say(wFullStop)),
 		el("dl.memory", Attr{"key", "first"}, el("dt", m.say(wHere)), el("dd", m.eventText(c.Here)), el("dt", m.say(wBefore)), el("dd", m.eventText(c.There))))
-	rows := differences(m.outcomes(c.HereChecks, c.HereMetrics), m.outcomes(c.ThereChecks, c.ThereMetrics))
+	before, _ := api.ReadLink(m.Before)
+	rows := differences(m.outcomes(m.value("delay"), c.HereChecks, c.HereMetrics),
+		m.outcomes(valueIn(before.Run, api.Param{Name: "delay"}), c.ThereChecks, c.ThereMetrics))
 	section.add(el("table.metrics", Attr{"key", "table"}, el("thead", el("tr", el("th"), el("th", Attr{"scope", "col"}, m.say(wHere)), el("th", Attr{"scope", "col"}, m.say(wBefore)))), rows),
 		el("p", Attr{"key", "open"}, el("a", attr("href", "#"+m.Before), m.say(wOpenBefore))))
 	return section
@@ -45,7 +47,7 @@ func viewCompared(m *Model) *Node {
 // outcome is a check or a measure of a run, as the table shows it.
 type outcome struct{ key, label, value string }
 
-func (m *Model) outcomes(checks []api.Check, metrics []api.Metric) (all []outcome) {
+func (m *Model) outcomes(delay string, checks []api.Check, metrics []api.Metric) (all []outcome) {
 	for _, check := range checks {
 		all = append(all, outcome{"check-" + check.Name, m.say(check.Claim), checkStates[check.State].mark})
 	}
@@ -54,7 +56,7 @@ func (m *Model) outcomes(checks []api.Check, metrics []api.Metric) (all []outcom
 		if metric.Of != nil {
 			label = m.say(*metric.Of) + m.say(wColon) + label
 		}
-		all = append(all, outcome{"metric-" + metric.Name, label, m.figure(metric)})
+		all = append(all, outcome{"metric-" + metric.Name, label, m.figureAt(delay, metric)})
 	}
 	return all
 }

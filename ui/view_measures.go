@@ -18,11 +18,14 @@ func viewMeasures(m *Model) []*Node {
 	return append(nodes, viewDigest(m))
 }
 
-// figure is a metric in words. Many labs report 0 for a time that they have not measured,
+// figure is a metric of the present run in words.
+func (m *Model) figure(metric api.Metric) string { return m.figureAt(m.value("delay"), metric) }
+
+// figureAt is a metric of a run with this delay. Many labs report 0 for a time that they have not measured,
 // and programs count on that number; but only over links without delay does anything take no time.
-func (m *Model) figure(metric api.Metric) string {
+func (m *Model) figureAt(delay string, metric api.Metric) string {
 	isTime := metric.Unit == "us" || metric.Unit == "cycles"
-	if isTime && metric.Value == 0 && m.value("delay") != "0s" {
+	if isTime && metric.Value == 0 && delay != "0s" {
 		metric.Value = math.NaN()
 	}
 	return formatMetric(metric, m.Lang)
@@ -57,7 +60,8 @@ func viewColumns(m *Model) *Node {
 			row = el("tr")
 			table.add(el("tbody", attr("key", metric.Name), el("tr", el("th", Attr{"scope", "rowgroup"}, attr("colspan", strconv.Itoa(columns)), m.say(metric.Label))), row))
 		}
-		row.add(el("td", m.figure(metric)))
+		figure := m.figure(metric)
+		row.add(el("td", when(figure == "–", Attr{"class", "dash"}), figure))
 	}
 	return table
 }

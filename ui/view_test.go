@@ -6,6 +6,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"math"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -353,10 +354,10 @@ func TestComparedFigures(t *testing.T) {
 		return api.Metric{Name: name, Label: api.Text{En: label, Zh: label}, Of: &api.Text{En: whose, Zh: whose}, Value: value}
 	}
 	b.m.Panel = Measures
-	b.m.Status.Metrics = []api.Metric{of("a_calls", "calls", "A", 1), of("b_calls", "calls", "B", 2), of("a_lost", "lost", "A", 3), of("b_lost", "lost", "B", 4)}
+	b.m.Status.Metrics = []api.Metric{of("a_calls", "calls", "A", 1), of("b_calls", "calls", "B", 2), of("a_lost", "lost", "A", math.NaN()), of("b_lost", "lost", "B", 4)}
 	const want = `<thead><tr><th scope="col">A</th><th scope="col">B</th></tr></thead>` +
 		`<tbody><tr><th scope="rowgroup" colspan="2">calls</th></tr><tr><td>1</td><td>2</td></tr></tbody>` +
-		`<tbody><tr><th scope="rowgroup" colspan="2">lost</th></tr><tr><td>3</td><td>4</td></tr></tbody>`
+		`<tbody><tr><th scope="rowgroup" colspan="2">lost</th></tr><tr><td class="dash">–</td><td>4</td></tr></tbody>`
 	if html := b.html(); !strings.Contains(html, want) {
 		_, table, _ := strings.Cut(html, `class="metrics`)
 		t.Errorf("got %.400s", table)
