@@ -56,6 +56,21 @@ func TestGRPCWithoutItsServer(t *testing.T) {
 	})
 }
 
+// The story of a call is what the journal says of it, so one that was never sent needs a note.
+func TestGRPCNotesACallThatWaits(t *testing.T) {
+	const run, want = "rpc/grpc deadline=0s\n500ms crash server/0", "has no connection for Price #5, and waits"
+	p := openText(t, run, run)
+	p.World.Net.Journal.Keep(sim.All)
+	p.Advance(5*sim.Second, 1<<20)
+	found := false
+	p.World.Net.Journal.WalkOn(0, func(e *sim.Event) {
+		found = found || e.Kind == sim.KindNote && p.World.Say(e).En == want
+	})
+	if !found {
+		t.Errorf("no note says %q", want)
+	}
+}
+
 func TestACrashedClientWaitsForNoReceipt(t *testing.T) {
 	wantTold(t, [][2]string{
 		{"rpc/thrift\n300ms crash client/0", "#1 its program has crashed"},

@@ -72,6 +72,8 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteCalls:
 		kind := kindNames[c.kind]
 		return lab.Text{En: fmt.Sprintf("calls %s, %s, on stream %d", name, kind.En, c.stream), Zh: fmt.Sprintf("调用 %s，%s，走流 %d", name, kind.Zh, c.stream)}
+	case noteWaits:
+		return lab.Say("has no connection for %s, and waits", "%s 没有连接可用，只好等着", name)
 	case noteEnds:
 		return lab.Say("gets %[3]s for %[1]s after %[2]v", "收到 %s 的结果，用时 %v：%s", name, c.ended-c.begun, c.code)
 	case noteCancels:

@@ -112,6 +112,9 @@ func (c *clientNode) call(h *sim.Host, t *task) {
 		return
 	}
 	t.place = c.w.begin(h.Now(), callRecord{client: c.member, kind: t.kind, mistake: t.wrong})
+	if c.conn == nil || !c.ready {
+		h.Note(noteWaits, c.note(t))
+	}
 	if c.open(h, t); t.step == taskWaiting && c.w.plan.deadline > 0 {
 		c.set(h, t, nextCall, c.w.plan.deadline)
 	}

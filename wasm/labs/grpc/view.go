@@ -23,6 +23,7 @@ const (
 	noteStops  // server, likewise
 	noteShuts  // server: how many calls are under way
 	noteOpens  // server, no value
+	noteWaits  // for a connection
 )
 
 // The states of nodes.
@@ -140,6 +141,8 @@ func (w *world) talk(t lab.Talk) lab.Dissect {
 func doing(e *sim.Event) lab.Doing {
 	underWay := e.Value >> 32 & 0xffff
 	switch e.Code {
+	case noteWaits:
+		return lab.Waiting
 	case noteCalls, noteEnds, noteCancels:
 		if underWay > 0 {
 			return lab.Waiting

@@ -59,6 +59,8 @@ func (w *world) whyNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	switch e.Code {
 	case noteCalls:
 		return orders.Next(past, e)
+	case noteWaits:
+		return w.unsent(past, n)
 	case noteEnds:
 		return w.whyEnds(past, e, n)
 	case noteClosed:

@@ -33,6 +33,8 @@ func (w *world) checkKept() lab.Check {
 			case by == dropped:
 				return lab.Say("the broker had confirmed %s and then threw them away: %d of %d messages (#%d: %s)", "代理确认了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
 					list, n, len(w.All), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
+			case !w.plan.confirms && w.became[numbers[n-1]].left != 0:
+				return lab.Say("%d of %d messages were delivered without an acknowledgement and are gone: %s", "%[2]d 条消息有 %[1]d 条不等消费者确认就投递，结果丢了：%[3]s", n, len(w.All), list)
 			case !w.plan.confirms && w.plan.transacting == 0:
 				return lab.Say("%d of %d messages were published without a confirm and are gone: %s", "%[2]d 条消息有 %[1]d 条没等确认就发布，结果丢了：%[3]s", n, len(w.All), list)
 			}
