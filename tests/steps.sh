@@ -54,7 +54,7 @@ run_tests() {
   GOFLAGS="$(go env GOFLAGS) -pgo=off -trimpath"
   export GOFLAGS
   # Payloads are overwritten once they are delivered: a node that keeps one is found out.
-  local how=(-tags simdebug -timeout=1h)
+  local how=(-tags simdebug -timeout=30m)
   [[ ${1:-} != quick ]] || how=(-short)
   start_background "${how[@]}"
   check "JavaScript tests" js_tests
@@ -91,7 +91,8 @@ start_background() {
   set -m # a group of processes, to be ended together
   (
     lint
-    check "Go tests in virtual time" unit_tests "$@" "${in_virtual_time[@]}"
+    # They may last as long as all the others together, whose turn comes first.
+    check "Go tests in virtual time" unit_tests "$@" -timeout=1h "${in_virtual_time[@]}"
   ) </dev/null >"$out/test/background.txt" 2>&1 &
   background=$!
   set +m
