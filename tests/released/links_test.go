@@ -10,9 +10,8 @@ import (
 
 	"grapevine/wasm/api"
 	"grapevine/wasm/engine/headless"
-	"grapevine/wasm/lab"
+	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/labs"
-	"grapevine/wasm/sim"
 )
 
 var large = regexp.MustCompile(`\bn=\d{5}`)
@@ -55,14 +54,7 @@ func replay(t *testing.T, link, want string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	run := lab.Run{Lab: labs.Find(l.Run.Lab), Version: l.Run.Version}
-	for _, s := range l.Run.Params {
-		run.Settings = append(run.Settings, lab.Setting(s))
-	}
-	for _, a := range l.Run.Script {
-		run.Script = append(run.Script, lab.Action{At: sim.Time(a.At), Do: a.Do})
-	}
-	if run.Repeats() {
+	if runs.Of(labs.Find(l.Run.Lab), l.Run).Repeats() {
 		t.Errorf("the digest is %s, and was %s when %s was released: keep the run, or correct it and raise the lab's version", got, want, link)
 	}
 }

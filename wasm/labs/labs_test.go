@@ -135,7 +135,7 @@ func TestEveryByteIsNamed(t *testing.T) {
 				}
 				return p.Now() < 4*sim.Second
 			})
-			if p.Now() > 6*sim.Second {
+			if p.Now() > 6*sim.Second || testing.Short() && len(named) > 200 {
 				break
 			}
 		}

@@ -9,6 +9,7 @@ import (
 
 	"grapevine/tests/digests"
 	"grapevine/wasm/api"
+	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/engine/session"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs"
@@ -30,7 +31,7 @@ func main() {
 			}
 		}
 	}
-	for _, run := range runs() {
+	for _, run := range toKeep() {
 		run.Once = true
 		p, faults, err := lab.Open(run)
 		if err == nil && len(faults) > 0 {
@@ -47,7 +48,7 @@ func main() {
 	}
 }
 
-func runs() (all []lab.Run) {
+func toKeep() (all []lab.Run) {
 	for _, l := range labs.All {
 		for _, p := range append([]lab.Preset{{}}, l.Presets...) {
 			all = append(all, lab.Run{Lab: l, Settings: p.Settings, Seed: max(p.Seed, 1), Script: p.Script, Scripted: p.Script != nil})
@@ -56,14 +57,7 @@ func runs() (all []lab.Run) {
 	for _, text := range digests.Faults {
 		link, err := api.ParseLink(text)
 		check(err)
-		run := lab.Run{Lab: labs.Find(link.Run.Lab), Version: link.Run.Version, Seed: link.Run.Seed, Scripted: link.Run.Scripted}
-		for _, s := range link.Run.Params {
-			run.Settings = append(run.Settings, lab.Setting(s))
-		}
-		for _, a := range link.Run.Script {
-			run.Script = append(run.Script, lab.Action{At: sim.Time(a.At), Do: a.Do})
-		}
-		all = append(all, run)
+		all = append(all, runs.Of(labs.Find(link.Run.Lab), link.Run))
 	}
 	return all
 }

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"grapevine/wasm/api"
+	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -228,13 +229,10 @@ func (r *Request) setLink(s string) error {
 
 // runOf is the run of a lab that the line asks for.
 func (r *Request) runOf(which *lab.Lab) lab.Run {
-	run := lab.Run{Lab: which, Version: r.Run.Version, Seed: r.Run.Seed, Scripted: r.Run.Scripted, Once: true}
-	for _, s := range append(r.Run.Params[:len(r.Run.Params):len(r.Run.Params)], r.Settings...) {
-		run.Settings = append(run.Settings, lab.Setting(s))
-	}
-	for _, a := range r.Run.Script {
-		run.Script = append(run.Script, lab.Action{At: sim.Time(a.At), Do: a.Do})
-	}
+	asked := r.Run
+	asked.Params = slices.Concat(asked.Params, r.Settings)
+	run := runs.Of(which, asked)
+	run.Once = true
 	return run
 }
 

@@ -3,6 +3,7 @@ package session
 import (
 	"testing"
 
+	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs"
 )
@@ -12,7 +13,7 @@ import (
 func TestPresetsAreKnownAgain(t *testing.T) {
 	for _, l := range labs.All {
 		for _, preset := range describe(l).Presets {
-			play, faults, err := lab.Open(runOf(l, preset.Run))
+			play, faults, err := lab.Open(runs.Of(l, preset.Run))
 			if err != nil || len(faults) > 0 {
 				t.Errorf("%s, preset %s: %v, %v", l.ID, preset.ID, err, faults)
 				continue

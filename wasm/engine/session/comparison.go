@@ -2,6 +2,7 @@ package session
 
 import (
 	"grapevine/wasm/api"
+	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -31,7 +32,7 @@ func (s *Session) doCompare(c api.Command) error {
 	if s.play.World.Net.Nodes() > maxScoutNodes {
 		return tooLarge
 	}
-	run := runOf(s.play.Lab, *c.Run)
+	run := runs.Of(s.play.Lab, *c.Run)
 	run.Once = true
 	there, _, err := lab.Open(run)
 	if err != nil {
@@ -40,7 +41,7 @@ func (s *Session) doCompare(c api.Command) error {
 	if there.World.Net.Nodes() > maxScoutNodes {
 		return tooLarge
 	}
-	s.comparison = &comparison{here: newTeller(openAgain(runOf(s.play.Lab, Run(s.play)))), there: newTeller(there)}
+	s.comparison = &comparison{here: newTeller(openAgain(runs.Of(s.play.Lab, Run(s.play)))), there: newTeller(there)}
 	return nil
 }
 

@@ -6,6 +6,7 @@ import (
 	"runtime/debug"
 
 	"grapevine/wasm/api"
+	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/sim"
 )
 
@@ -83,7 +84,7 @@ func (s *Session) doTry(c api.Command) error {
 	}
 	debug.SetGCPercent(trialGCPercent)
 	l, _ := labOf(*c.Run, s.config.Labs)
-	s.errands = append(s.errands, errand{trial{run: runOf(l, *c.Run), check: c.Trial.Check, from: sim.Time(c.Trial.From), luck: c.Trial.Luck}, *c.Trial})
+	s.errands = append(s.errands, errand{trial{run: runs.Of(l, *c.Run), check: c.Trial.Check, from: sim.Time(c.Trial.From), luck: c.Trial.Luck}, *c.Trial})
 	return nil
 }
 

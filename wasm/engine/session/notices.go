@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"grapevine/wasm/api"
+	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -108,7 +109,7 @@ func labOf(r api.Run, labs []*lab.Lab) (*lab.Lab, []api.Text) {
 }
 
 func olderVersion(l *lab.Lab, r api.Run) []api.Text {
-	if runOf(l, r).Repeats() {
+	if runs.Of(l, r).Repeats() {
 		return nil
 	}
 	return []api.Text{{

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"grapevine/wasm/api"
+	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -44,7 +45,7 @@ func (s *Session) openRun(r api.Run, at int64, play bool, notices []api.Text) er
 	if l.ID != r.Lab {
 		r = api.Run{Seed: r.Seed} // its parameters were meant for another lab
 	}
-	p, faults, err := lab.Open(runOf(l, r))
+	p, faults, err := lab.Open(runs.Of(l, r))
 	if err != nil && s.play == nil {
 		// There is nothing else to show yet: the lab as it is by itself.
 		notices = append(notices, unbuildable(err))

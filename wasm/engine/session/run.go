@@ -3,7 +3,6 @@ package session
 import (
 	"grapevine/wasm/api"
 	"grapevine/wasm/lab"
-	"grapevine/wasm/sim"
 )
 
 // A run has one form in messages and links, and another for who plays it.
@@ -24,19 +23,7 @@ func actions(in []lab.Action) []api.Action {
 	return out
 }
 
-// runOf translates a run for package lab.
-func runOf(l *lab.Lab, r api.Run) lab.Run {
-	out := lab.Run{Lab: l, Version: r.Version, Seed: r.Seed, Scripted: r.Scripted}
-	for _, s := range r.Params {
-		out.Settings = append(out.Settings, lab.Setting(s))
-	}
-	for _, a := range r.Script {
-		out.Script = append(out.Script, lab.Action{At: sim.Time(a.At), Do: a.Do})
-	}
-	return out
-}
-
-// apiRun translates it back.
+// apiRun is the reverse of runs.Of.
 func apiRun(r lab.Run) api.Run {
 	return api.Run{Lab: r.Lab.ID, Version: r.Lab.Version, Params: settings(r.Settings), Seed: r.Seed, Scripted: r.Scripted, Script: actions(r.Script)}
 }

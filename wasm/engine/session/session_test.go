@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"grapevine/wasm/api"
+	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -166,7 +167,7 @@ func TestDigestIsTheLinks(t *testing.T) {
 	if err != nil || len(st.Script) != 2 || st.Script[0].Do != "slow node/4 5ms" || st.Script[1].Do != "crash node/3" { // an action in the past changes nothing else
 		t.Fatalf("%s: %v, script %v", st.Link, err, st.Script)
 	}
-	straight, faults, err := lab.Open(runOf(&ring, link.Run))
+	straight, faults, err := lab.Open(runs.Of(&ring, link.Run))
 	if err != nil || len(faults) > 0 {
 		t.Fatal(err, faults)
 	}

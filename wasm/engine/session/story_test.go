@@ -189,6 +189,9 @@ func TestStoryOfABroadcastAtANode(t *testing.T) {
 func TestOdds(t *testing.T) {
 	for link, decided := range map[string]int64{lossy: 6_000_000, "gossip/rumor?k=1&memory=blind&stop=coin": 0,
 		"gossip/membership?do=2s+send+member/4+overload;20s+send+member/4+relieve": 2_000_000} { // an order, and no fault
+		if testing.Short() && decided > 0 {
+			continue // these take seconds
+		}
 		s, latest := visit(t, link)
 		s.Command(api.Command{Verb: api.AskOdds, Play: true})
 		rest(s)

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"grapevine/wasm/api"
+	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/labs"
 )
 
@@ -20,7 +21,7 @@ func BenchmarkTrial(b *testing.B) {
 func benchmarkTrial(b *testing.B, of api.Run) {
 	s := New(Config{Labs: labs.All, Send: func([]byte) {}, Clock: func() int64 { return 0 }})
 	s.Command(api.Command{Verb: api.Open, Run: &of})
-	run := runOf(s.play.Lab, Run(s.play))
+	run := runs.Of(s.play.Lab, Run(s.play))
 	b.ResetTimer()
 	steps := uint64(0)
 	for i := range b.N {
