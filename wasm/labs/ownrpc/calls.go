@@ -174,10 +174,11 @@ func (w *calls) end(now sim.Time, place int, done outcomeOf) {
 	}
 }
 
-// replied writes down that a server handed a call's reply to the transport.
+// replied writes down that a server handed a call's reply to the transport. A stream delivers
+// in order, so there the client gets the first reply, however many follow.
 func (w *calls) replied(now sim.Time, key rpc.CallKey) int64 {
 	place := w.place(key)
-	if place >= 0 {
+	if place >= 0 && (w.history[place].replied == 0 || w.plan.transport == rpc.OverDatagram) {
 		w.history[place].replied = now
 	}
 	return place

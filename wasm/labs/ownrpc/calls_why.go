@@ -28,9 +28,11 @@ func (w *calls) attempt(past *lab.Past, place int, before *sim.Event, until sim.
 		c.Done = c.First(func(e *sim.Event) bool { return e.ID >= c.Began.ID && answers(e) })
 	}
 	came, closed := c.Sent+p.link.Delay+p.link.Jitter, past.Last(before, lab.Noted(c.Client, noteClosed))
-	switch ahead := w.behind(past, place, c.Sent); {
+	switch ahead, forgotten := w.behind(past, place, c.Sent), w.forgotten(past, c, closed); {
 	case closed != nil && closed.At <= until && closed.At+redialAfter > c.Sent:
 		c.Queued = past.Event(closed)
+	case forgotten != nil && (ahead != nil || c.Sent > o.begun+p.stub):
+		c.Queued = forgotten
 	case ahead != nil:
 		c.Queued = lab.All(ahead, past.Between(c.Client, c.Server, c.Sent, until))
 	case until > came && until <= came+p.stub:
@@ -70,6 +72,19 @@ func (w *calls) behind(past *lab.Past, place int, at sim.Time) lab.Causes {
 	}
 	return lab.All(lab.At(at, "calls are ahead of %s on the connection: %d", "同一条连接上，%s 前面还有 %d 个调用", orders.Name(place), ahead), slow,
 		lab.At(0, "HTTP/1.1 sends the next request only when the last has its reply", "HTTP/1.1 要等上一个请求有了应答，才发下一个").Because(past.Setting("transport")))
+}
+
+// forgotten is why HTTP/1.1 sends nothing on a connection that its server has lost in a crash,
+// if a reply is still due there; nil if there was no crash since the client's last one ended.
+func (w *calls) forgotten(past *lab.Past, c *orders.Call, closed *sim.Event) lab.Causes {
+	crash := past.LastCrash(c.Server, c.Sent)
+	if w.plan.transport != rpc.OverHTTP1 || crash == nil || crash[0].At < w.history[0].begun ||
+		closed != nil && closed.At >= crash[0].At || past.Crashes(c.Client, crash[0].At, c.Sent) != nil {
+		return nil
+	}
+	return lab.All(lab.At(0, "the reply to an earlier request will never come", "之前一个请求的应答永远不会来了").Because(crash),
+		lab.At(0, "HTTP/1.1 sends nothing until then, so its client does not learn that the connection is gone",
+			"HTTP/1.1 在等到它之前什么也不发，客户端也就无从得知连接已经断了").Because(past.Setting("transport")))
 }
 
 func (w *calls) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
@@ -272,6 +287,13 @@ func (w *calls) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 	return orders.Rests(past, w.progress[client.member].calls == w.plan.each*w.plan.tasks)
 }
 
+// redialled is why a request waits that is handed over at the instant at which its client
+// dials anew; nil at other instants.
+func redialled(past *lab.Past, client sim.NodeID, at sim.Time) lab.Causes {
+	closed := past.Last(nil, lab.During(at-redialAfter, at-redialAfter, lab.Noted(client, noteClosed)))
+	return lab.At(at, "it waits for the handshake of a new connection", "它在等新连接握手完成").OnlyBecause(past.Event(closed))
+}
+
 // whyCheck knows two checks. The others name a call, whose fate lab.Past explains.
 func (w *calls) whyCheck(past *lab.Past, name string) lab.Causes {
 	switch name {
@@ -296,7 +318,7 @@ func (w *calls) whyCheck(past *lab.Past, name string) lab.Causes {
 			causes = lab.All(causes, lab.At(0, "a stream delivers in order: all that follows a lost packet waits until that is sent again", "流必须按顺序交付：丢了一个包，后面的都要等它重传").Because(past.Setting("transport")))
 		}
 		if !t.heldReply {
-			causes = lab.All(causes, w.behind(past, c.Order, t.heldSince))
+			causes = lab.All(causes, w.behind(past, c.Order, t.heldSince), redialled(past, c.Client, t.heldSince))
 		}
 		if causes == nil && w.plan.link.Reorder > 0 {
 			causes = past.Setting("reorder")

@@ -10,7 +10,12 @@ const maxIOConnections = 10_000
 // IO is the lab rpc/io: one kind of work, three ways to share a server's
 // threads among its connections.
 var IO = lab.Lab{
-	ID: "rpc/io", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: hasNoQueue}},
+	ID: "rpc/io", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		{Version: 2, Touches: hasNoQueue},
+		// The requests of a paused client were late only once it went on.
+		{Version: 3, Touches: lab.Mentions("pause client")},
+	},
 	Title: lab.Text{En: "Threads and event loops", Zh: "线程与事件循环"},
 	Claim: lab.Text{
 		En: "A thread that waits is in nobody's way, until there are thousands: each has a stack and must be switched to. A loop serves whoever is ready, keeps half a frame for later, and must never wait.",

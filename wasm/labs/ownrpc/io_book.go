@@ -55,7 +55,8 @@ const (
 	ioOverdue
 	ioAnswered
 	ioTurnedAway
-	ioBroken // the connection is lost
+	ioBroken  // the connection is lost
+	ioGivesUp // the client, when the run is over
 )
 
 type ioFate uint8
@@ -65,9 +66,11 @@ const (
 	ioIsHalf
 	ioIsThere
 	ioIsRead
+	ioIsReplied
 	ioIsAnswered
 	ioIsLate
 	ioIsLost
+	ioIsGivenUp
 )
 
 // ask opens a request on a connection, and returns its number.
@@ -119,6 +122,13 @@ func (b *ioBook) step(h *sim.Host, number int, s ioStep) *ioRequest {
 		r.steps = append(r.steps, s)
 	}
 	return r
+}
+
+// reaches writes down how far a request has come, unless its client is through with it.
+func (r *ioRequest) reaches(fate ioFate) {
+	if r != nil && r.ended == 0 {
+		r.fate = fate
+	}
 }
 
 // arrived tells where a request stands whose bytes have come: who has to serve it, and

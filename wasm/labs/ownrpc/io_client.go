@@ -17,6 +17,7 @@ type ioClient struct {
 	tallies []*ioTally
 	calls   []ioCaller // a connection's number here * servers + the server's
 	over    int        // callers that have stopped
+	sweeps  sim.Time   // when the next sweep is due
 }
 
 // ioCaller is one connection as its client sees it.
@@ -78,6 +79,11 @@ func (c *ioClient) Start(h *sim.Host) {
 	for i := range c.calls {
 		c.after(h, i, max(c.plan.begins(c.number(h, i))-h.Now(), 0))
 	}
+	c.sweepSoon(h)
+}
+
+func (c *ioClient) sweepSoon(h *sim.Host) {
+	c.sweeps = h.Now() + ioSweepEvery
 	h.After(ioSweepEvery, timerSweep)
 }
 
@@ -213,7 +219,7 @@ func (r ioReplies) Read(_ pipeline.Context, m pipeline.Message) {
 	} else {
 		c.close(h, a, ioStep{what: ioAnswered, took: took}, ioIsAnswered)
 	}
-	t.answer(h.Now(), took, c.plan.limit, a.late)
+	t.answer(h.Now(), took, c.plan, a.late)
 	a.state = ioThinking
 	if h.Now() >= c.plan.stop || c.plan.requests > 0 && int(a.asked) >= c.plan.requests {
 		c.leave(i)
@@ -244,8 +250,10 @@ func (c *ioClient) Closed(h *sim.Host, s *sim.Stream) {
 	}
 }
 
-// lost lets a caller whose connection is over come again later.
-func (c *ioClient) lost(h *sim.Host, i int) {
+func (c *ioClient) lost(h *sim.Host, i int) { c.ends(h, i, ioBroken, ioIsLost) }
+
+// ends lets a caller whose connection is over come again later.
+func (c *ioClient) ends(h *sim.Host, i int, last ioWhat, fate ioFate) {
 	a := &c.calls[i]
 	tally := c.tallies[a.server]
 	if a.state == ioAwaiting && !a.late {
@@ -253,7 +261,7 @@ func (c *ioClient) lost(h *sim.Host, i int) {
 		tally.overdue(h.Now(), a.request)
 	}
 	if a.request > 0 {
-		c.close(h, a, ioStep{what: ioBroken}, ioIsLost)
+		c.close(h, a, ioStep{what: last}, fate)
 	}
 	a.stream, a.pipe = nil, nil
 	a.state = ioAbsent
@@ -291,12 +299,26 @@ func (c *ioClient) sweep(h *sim.Host) {
 			c.stop(i)
 		case now >= c.plan.stop+c.plan.limit+2*ioHalfWait && a.stream != nil:
 			a.stream.Abort()
-			c.lost(h, i)
+			c.ends(h, i, ioGivesUp, ioIsGivenUp)
 		}
 	}
 	if c.over < len(c.calls) {
-		h.After(ioSweepEvery, timerSweep)
+		c.sweepSoon(h)
 	}
+}
+
+// unswept is how many answers of a server are overdue without being counted: a machine
+// that is paused does not sweep.
+func (c *ioClient) unswept(now sim.Time, server int) (n int) {
+	if now-c.sweeps <= c.plan.limit {
+		return 0
+	}
+	for i := server; i < len(c.calls); i += len(c.servers) {
+		if a := &c.calls[i]; a.state == ioAwaiting && !a.late {
+			n++
+		}
+	}
+	return n
 }
 
 // Accepts takes "burst".

@@ -26,10 +26,10 @@ func (w *ioWorld) metrics() []lab.Metric {
 			out = append(out, lab.Metric{Name: id + "_" + ioRoles[t.model], Label: lab.Text{En: name.En + ": " + en, Zh: name.Zh + "：" + zh}, Value: value, Unit: unit})
 		}
 		costs := t.costs()
-		metric("throughput", "answers a second", "每秒应答数", share(float64(t.answered), float64(min(w.net.Now(), w.plan.stop))/float64(sim.Second)), "")
+		metric("throughput", "answers a second", "每秒应答数", share(float64(t.served), float64(min(w.net.Now(), w.plan.stop))/float64(sim.Second)), "")
 		metric("p50", "half answered within", "一半的应答不超过", float64(t.all.percentile(50)), "us")
 		metric("p99", "99% answered within", "99% 的应答不超过", float64(t.all.percentile(99)), "us")
-		metric("late", "late answers", "超时的应答数", float64(t.late), "")
+		metric("late", "late answers", "超时的应答数", float64(w.late(t)), "")
 		metric("refused", "connections turned away", "拒绝的连接数", float64(t.refused), "")
 		metric("threads", "threads, at most", "线程数最多时", float64(t.threadsMax), "")
 		metric("memory", "memory, at most", "内存最多用到", float64(t.memoryMax), "bytes")
@@ -51,7 +51,7 @@ func share(a, b float64) float64 {
 func (w *ioWorld) connected(i int) int {
 	sum := 0
 	for m := range w.count {
-		c := w.clients.Member(m)
+		c := w.living(m)
 		if c == nil {
 			continue
 		}
@@ -113,7 +113,7 @@ func (w *ioWorld) recent(t *ioTally) sim.Time {
 	t.turn(w.net.Now())
 	took := t.last.percentile(99)
 	for m := range w.count {
-		c := w.clients.Member(m)
+		c := w.living(m)
 		if c == nil {
 			continue
 		}

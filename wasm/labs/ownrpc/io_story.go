@@ -14,8 +14,11 @@ func (w *ioWorld) trace(number int) lab.Trace {
 		return lab.Trace{}
 	}
 	fate := ioFates[r.fate]
-	if r.ended == 0 && hasCrashed(w.net, r.client.node, r.asked) {
+	switch {
+	case r.ended == 0 && hasCrashed(w.net, r.client.node, r.asked):
 		fate = lab.Text{En: "its client has crashed", Zh: "它的客户端崩溃了"}
+	case (r.fate == ioIsThere || r.fate == ioIsRead) && hasCrashed(w.net, sim.NodeID(w.count+r.server), r.came):
+		fate = lab.Text{En: "its server has crashed", Zh: "它的服务器崩溃了"}
 	}
 	return lab.Trace{Fate: fate, Tell: func(e *sim.Event) lab.Text { return w.tell(number, e) }}
 }
@@ -25,9 +28,11 @@ var ioFates = [...]lab.Text{
 	ioIsSent:     {En: "on its way to the server", Zh: "正在发往服务器"},
 	ioIsThere:    {En: "at the server, which has not read it yet", Zh: "已到服务器，还没有被读取"},
 	ioIsRead:     {En: "its server works on it", Zh: "服务器正在处理"},
+	ioIsReplied:  {En: "its reply is on its way to the client", Zh: "应答正在发往客户端"},
 	ioIsAnswered: {En: "answered in time", Zh: "按时得到应答"},
 	ioIsLate:     {En: "answered too late", Zh: "得到应答，但超时了"},
 	ioIsLost:     {En: "never answered: its connection was lost", Zh: "没有应答：连接断了"},
+	ioIsGivenUp:  {En: "never answered: its client gave up at the end of the run", Zh: "没有应答：运行结束时客户端不再等了"},
 }
 
 func (w *ioWorld) tell(number int, e *sim.Event) lab.Text {
@@ -110,6 +115,8 @@ func (w *ioWorld) sayStep(number int, r *ioRequest, s *ioStep) lab.Text {
 		}
 		return lab.Say("has the answer to #%d after %s: %s until it was read at the server, %s for the database", "收到 #%d 的应答，用时 %s：其中在服务器上等到读完用了 %s，查数据库用了 %s",
 			number, ioSpan(s.took), ioSpan(r.read-r.came), ioSpan(r.found-r.read))
+	case ioGivesUp:
+		return lab.Say("hangs up, as the run is over: #%d gets no answer", "运行结束，断开连接：#%d 得不到应答", number)
 	case ioTurnedAway:
 		return lab.Say("turns the connection of #%d away: there is no room", "拒绝 #%d 的连接：没有余地了", number)
 	}

@@ -15,6 +15,7 @@ type ioTally struct {
 	book   *ioBook   // of all servers
 
 	asked, answered int
+	served          int // answers while clients still ask: later ones only empty the queues
 	late            int // answers that took longer than the limit, or never came
 	lateFirst       int // the request of the first, as far as it has a number
 	refused         int // connections turned away
@@ -73,9 +74,12 @@ func (t *ioTally) watch(s *ioServer) {
 }
 
 // answer is told of an answer that took so long.
-func (t *ioTally) answer(now, took, limit sim.Time, counted bool) {
+func (t *ioTally) answer(now, took sim.Time, p *ioPlan, counted bool) {
 	t.answered++
-	if took > limit && !counted {
+	if now <= p.stop {
+		t.served++
+	}
+	if took > p.limit && !counted {
 		t.late++
 	}
 	t.slowest = max(t.slowest, took)

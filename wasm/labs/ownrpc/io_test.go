@@ -191,3 +191,16 @@ func TestIOVerdictNamesItsServer(t *testing.T) {
 		t.Errorf("%v: %q, expected %q", said.State, said.Detail.En, want)
 	}
 }
+
+// The callers of a crashed machine are neither connected, nor do they wait.
+func TestIOCurvesForgetACrashedClient(t *testing.T) {
+	p, w := openIO(t, 1, "model", "loop", "n", "1", "slow", "0%", "ramp", "0s", "wait", "1s")
+	crash, err := w.net.ParseAction(2*sim.Second, "crash client/0")
+	if err != nil || w.net.Schedule(crash) != nil {
+		t.Fatal("no crash", err)
+	}
+	p.Advance(10*sim.Second, 1<<20)
+	if connected, waited := w.connected(0), w.recent(w.tallies[0]); connected != 0 || waited != 0 {
+		t.Errorf("%d connections, and somebody has waited for %v", connected, waited)
+	}
+}

@@ -36,21 +36,42 @@ func (w *ioWorld) crowded(past *lab.Past, t *ioTally, c ioCrowd) lab.Causes {
 	p, server := w.plan, w.net.Name(w.serverID(t))
 	switch {
 	case c.queued > 0:
-		causes := lab.All(past.Setting("model"), past.Setting("pool"), w.unclosed(past, t, c.at))
+		causes := lab.All(past.Setting("model"), past.Setting("pool"), past.Setting("requests"), w.unclosed(past, t, c.at))
 		if p.idle > 0 {
 			causes = lab.All(causes, past.Setting("idle"))
 		}
 		return lab.At(c.at, "%s has no thread free: each stays with one connection until that is closed, even while nothing comes", "%s 没有空闲线程：每个线程守着一条连接直到它关闭，没有请求时也不离开", server).Because(causes)
 	case c.runnable > 0:
 		return lab.At(c.at, "threads wait for a core at %s: %d; and each switch costs time", "%s 上有 %d 个线程在等 CPU 核，每次切换还要花时间", server, c.runnable).
-			Because(past.Setting("cores"), past.Setting("cpu"), past.Setting("switch"))
+			Because(past.Setting("cores"), w.work(past), past.Setting("switch"))
 	case c.ready > 0 && p.blocking && p.wait > 0:
 		return lab.At(c.at, "the loop serves nobody else while a handler waits for the database; connections that are ready: %d", "处理函数等数据库时，事件循环顾不上别人；已就绪的连接有 %d 个", c.ready).
 			Because(past.Setting("blocking"), past.Setting("wait"))
 	case c.ready > 0:
-		return lab.At(c.at, "a loop serves one connection after the other; connections that are ready: %d", "事件循环逐个服务连接，已就绪的有 %d 个", c.ready).Because(past.Setting("cpu"), past.Setting("loops"))
+		return lab.At(c.at, "a loop serves one connection after the other; connections that are ready: %d", "事件循环逐个服务连接，已就绪的有 %d 个", c.ready).Because(w.work(past), past.Setting("loops"))
 	}
 	return nil
+}
+
+// work is the setting that accounts for most of a request's CPU time.
+func (w *ioWorld) work(past *lab.Past) lab.Causes {
+	const steps = 6 // a read, two decoders, two encoders, a write
+	if steps*w.plan.step > w.plan.cpu {
+		return past.Setting("step")
+	}
+	return past.Setting("cpu")
+}
+
+// hindered are the faults that keep clients from closing their connections between two
+// instants, but for the crashes before, which unclosed has.
+func (w *ioWorld) hindered(past *lab.Past, t *ioTally, from, until sim.Time) lab.Causes {
+	var faults lab.Causes
+	for client := range sim.NodeID(w.count) {
+		if past.Crashes(client, from, from) == nil {
+			faults = lab.All(faults, past.Stopped(client, from, until), past.Rules(client, w.serverID(t), from, until, "cut"))
+		}
+	}
+	return lab.At(0, "a client cannot close the connections that have threads", "占着线程的那些连接，客户端关不掉").OnlyBecause(faults)
 }
 
 // unclosed are the crashes of clients in a server's life until an instant.
@@ -145,10 +166,10 @@ func (w *ioWorld) whyStage(past *lab.Past, number, stage int, client sim.NodeID,
 		}
 	}
 	if crowd.queued > 0 {
-		causes = lab.All(causes, lab.At(0, "its client cannot close the connections that have threads", "占着线程的那些连接，客户端关不掉").OnlyBecause(past.Rules(client, server, from, until, "cut")))
+		causes = lab.All(causes, w.hindered(past, t, from, until))
 	}
 	if causes = lab.All(causes, w.crowded(past, t, crowd)); causes == nil {
-		causes = past.Setting("cpu")
+		causes = w.work(past)
 	}
 	if stage == ioUnread {
 		return lab.At(from, "#%[1]d waits %[3]v at %[2]s to be read", "#%d 在 %s 上等待读取，等了 %v", number, w.net.Name(server), until-from).Because(causes)
@@ -175,9 +196,12 @@ func (w *ioWorld) whyRequest(past *lab.Past, number int, longest bool) lab.Cause
 		return crashed[:1]
 	}
 	began, _ := w.stages(past, r, r.ended)
-	if r.fate == ioIsLost && len(began) <= ioUnread {
+	if (r.fate == ioIsLost || r.fate == ioIsGivenUp) && len(began) <= ioUnread {
 		if broken := orders.Broken(past, first.Node, w.serverID(t), past.Find(r.ended)); broken != nil {
 			return broken
+		}
+		if r.fate == ioIsLost && t.refused > 0 {
+			return lab.At(end, "its connection was turned away before it came", "请求还没到，它的连接就被拒绝了").Because(w.noRoom(past, t))
 		}
 	}
 	if began == nil {
@@ -259,7 +283,9 @@ func (w *ioWorld) whyCheck(past *lab.Past, name string) lab.Causes {
 			first = t
 		}
 	}
-	switch {
+	switch asleep := w.asleep(); {
+	case name == "answered" && asleep != sim.Nobody && (first == nil || first.whenLate.at > w.living(int(asleep)).sweeps+w.plan.limit):
+		return past.StoppedNow(asleep)
 	case first == nil:
 		return nil
 	case name == "accepted":
@@ -272,9 +298,9 @@ func (w *ioWorld) whyCheck(past *lab.Past, name string) lab.Causes {
 	for client := range w.count {
 		causes = lab.All(causes, past.Between(sim.NodeID(client), w.serverID(first), at-w.plan.limit, at))
 	}
-	if w.plan.wait >= w.plan.limit {
-		causes = lab.All(causes, past.Setting("wait"))
-	}
+	// What takes half of the limit by itself is a cause.
+	causes = lab.All(causes, lab.If(2*w.plan.wait >= w.plan.limit, past.Setting("wait")),
+		lab.If(4*(w.way.Delay+w.way.Jitter) >= w.plan.limit, orders.Way{Past: past, Link: w.way}.Length()))
 	if first.refused > 0 && first.whenFull.at <= at {
 		causes = lab.All(causes, w.noRoom(past, first))
 	}

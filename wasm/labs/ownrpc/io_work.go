@@ -101,6 +101,7 @@ func (s *ioServer) done(h *sim.Host, t int) {
 	case taskRender:
 		c.reply()
 		s.say(h, noteIOAnswers, c, ioStep{what: ioReplied, thread: int16(t)})
+		s.tally.book.of(c.request).reaches(ioIsReplied)
 		c.request = 0
 	case taskWrite:
 		c.write()
@@ -113,7 +114,8 @@ func (s *ioServer) done(h *sim.Host, t int) {
 // query asks the database, if the business needs it.
 func (s *ioServer) query(h *sim.Host, t int, c *ioConn) {
 	if r := s.tally.book.of(c.request); r != nil {
-		r.read, r.fate = h.Now(), ioIsRead
+		r.read = h.Now()
+		r.reaches(ioIsRead)
 	}
 	s.say(h, noteIOTakes, c, ioStep{what: ioRead, thread: int16(t)})
 	if s.plan.wait == 0 {

@@ -123,6 +123,40 @@ func (w *ioWorld) over() bool {
 	return true
 }
 
+// living is a client's machine; nil before its life has begun, and after a crash.
+func (w *ioWorld) living(member int) *ioClient {
+	if !w.net.Up(sim.NodeID(member)) {
+		return nil
+	}
+	return w.clients.Member(member)
+}
+
+// late is how many answers of a server took longer than the limit, or have not come within it.
+func (w *ioWorld) late(t *ioTally) int {
+	n := t.late
+	for m := range w.count {
+		if c := w.living(m); c != nil {
+			n += c.unswept(w.net.Now(), t.index)
+		}
+	}
+	return n
+}
+
+// asleep is a client that is paused, and has waited longer than the limit; sim.Nobody if none is.
+func (w *ioWorld) asleep() sim.NodeID {
+	for m := range w.count {
+		if !w.net.Paused(sim.NodeID(m)) {
+			continue
+		}
+		for _, t := range w.tallies {
+			if c := w.living(m); c != nil && c.unswept(w.net.Now(), t.index) > 0 {
+				return sim.NodeID(m)
+			}
+		}
+	}
+	return sim.Nobody
+}
+
 // server is the server at a node, and its tally; nil for a client's node, and
 // before its life has begun.
 func (w *ioWorld) server(node sim.NodeID) (*ioServer, *ioTally) {
@@ -211,8 +245,11 @@ func (w *ioWorld) checkAnswered() lab.Check {
 	return lab.Check{
 		Name: "answered", Kind: lab.Always,
 		Claim: lab.Say("Every request is answered within %v.", "每个请求都在 %v 内得到应答。", w.plan.limit),
-		Holds: func() bool { return late() == 0 },
+		Holds: func() bool { return late() == 0 && w.asleep() == sim.Nobody },
 		Detail: func() lab.Text {
+			if client := w.asleep(); late() == 0 && client != sim.Nobody {
+				return lab.Say("%s is paused, and has had no answer within %v", "%s 暂停了，过了 %v 还没有拿到应答", w.net.Name(client), w.plan.limit)
+			}
 			if late() == 0 {
 				slowest := w.tallies[0]
 				for _, t := range w.tallies {
