@@ -77,3 +77,34 @@ func TestACrashedClientWaitsForNoReceipt(t *testing.T) {
 		{"rpc/dubbo calls=1\n700ms crash consumer/0", "#1 its program has crashed"},
 	})
 }
+
+func TestARunWaitsForNoCrashedClient(t *testing.T) {
+	for _, run := range []string{
+		"rpc/grpc clients=3\n840ms crash client/0", "rpc/thrift\n300ms crash client/0",
+		"rpc/dubbo\n1.9s crash consumer/0", "rpc/frameworks\n300ms crash client/2",
+	} {
+		p := openText(t, run, run)
+		if p.Advance(6*sim.Second, 1<<20) != sim.Finished {
+			t.Errorf("%q goes on after 6 s", run)
+		}
+	}
+}
+
+func TestIOBesideItsPresets(t *testing.T) {
+	const one = "rpc/io model=loop n=1 slow=0% ramp=0s hold=2s "
+	wantTold(t, [][2]string{
+		// A loop that waits 100 ms for each cannot do more than ten a second.
+		{"rpc/io model=loop blocking=true wait=100ms ramp=0s", "throughput_loop=9"},
+		{one + "wait=1s\n2s pause client/0", "answered failed: client/0 is paused, and has had no answer within 5 s"},
+		{one + "wait=1s\n2s pause client/0", "#1 its reply is on its way to the client"},
+		{one + "wait=20s", "#1 never answered: its client gave up at the end of the run"},
+	})
+}
+
+func TestMeasuresOfCallsCountEachThingOnce(t *testing.T) {
+	wantTold(t, [][2]string{
+		{"rpc/transport\n500ms cut client/0\n12.5s heal", "t_held=1.26e+07"},
+		{"rpc/dubbo providers=1\n1.9s crash provider/0\n2s restart provider/0", "elsewhere=0"},
+		{"rpc/codec duplicate=100% change=sign calls=4", "wrong=2"},
+	})
+}

@@ -127,8 +127,10 @@ func (c *reader) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, p
 	reading, outcomes := p.read(c.member, schema, written, payload)
 	worst := codec.Worst(outcomes)
 	c.order, c.newer = pair.sentBy(c.packet), pair.newReader
+	again := false // the network has doubled it
 	if c.order > 0 {
 		o := &pair.orders[c.order-1]
+		again = o.read && o.result == worst
 		o.read, o.result, o.skipped = true, worst, reading.Unknown > 0
 	}
 	if !c.knows || worst != c.worst {
@@ -136,7 +138,9 @@ func (c *reader) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, p
 		h.Note(noteReads, int64(worst))
 	}
 	c.outcomes, c.unknown, c.err, c.worst, c.knows = outcomes, reading.Unknown, reading.Err, worst, true
-	c.count(pair)
+	if !again {
+		c.count(pair)
+	}
 	answer, text, kind := true, "thank you", kindReceipt
 	if reading.Err != nil {
 		answer, text, kind = false, "bad order", kindRefusal

@@ -249,8 +249,8 @@ var errNotConnected = errors.New("not connected")
 // try calls a provider.
 func (c *consumer) try(h *sim.Host, e cluster.Event) {
 	w, n, i := c.w, int(e.Call), c.w.member(e.Provider)
-	if e.Attempt > 0 && w.plan.cluster.Strategy != cluster.Forking && w.plan.cluster.Strategy != cluster.Broadcast {
-		w.tally.elsewhere++
+	retries := e.Attempt > 0 && w.plan.cluster.Strategy != cluster.Forking && w.plan.cluster.Strategy != cluster.Broadcast
+	if retries {
 		note, why := noteElsewhere, (*failure)(nil)
 		if errors.As(e.Err, &why) && why.status == dubbo.ThreadPoolExhausted {
 			note = noteRefused
@@ -278,6 +278,9 @@ func (c *consumer) try(h *sim.Host, e cluster.Event) {
 	}
 	l.calls++
 	w.book.Send(n)
+	if retries {
+		w.tally.elsewhere++
+	}
 	c.open = append(c.open, openCall{provider: i, id: id, order: n, attempt: e.Attempt, sent: h.Now()})
 	l.Flush(h)
 	l.kind = kindHeartbeat

@@ -163,7 +163,7 @@ func (w *world) over() bool {
 			return false
 		}
 	}
-	if w.book.Ended < len(w.book.All) {
+	if w.book.Awaited() {
 		return false
 	}
 	for i := range w.plan.consumers {

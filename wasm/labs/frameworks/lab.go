@@ -12,6 +12,7 @@ var Frameworks = lab.Lab{
 	Corrections: []lab.Correction{
 		// A run ended before calls arrived that their clients had given up.
 		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return orders.EndedEarly(v, script, v.Time("timeout")) }},
+		{Version: 2, Touches: orders.WaitedForCrashed},
 	},
 	Title: lab.Text{En: "gRPC, Thrift, Dubbo: one call, three ways", Zh: "gRPC、Thrift、Dubbo：同一个调用，三种做法"},
 	Claim: lab.Text{

@@ -95,10 +95,12 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		}
 		if wait, n := book.Longest(past.Now()); name == "answered" && wait > max(most, orders.MaxWait) {
 			c := w.call(past, i, n, nil, book.All[n].Begun+orders.MaxWait)
-			most, causes = wait, lab.All(c.Overdue(), past.Setting("timeout"))
-			if c.Sent > book.All[n].Begun {
-				causes = lab.All(causes, past.Setting("retries"))
+			overdue, patience := c.Overdue(), past.Setting("timeout")
+			if again := c.First(orders.About(c.Client, n, noteAgain)); again != nil { // it may have only just begun
+				overdue, patience = past.Event(again), lab.All(patience, past.Setting("retries"))
 			}
+			most, causes = wait, lab.All(overdue,
+				lab.At(0, "the client does not give up within ten seconds", "客户端等了十秒也不放弃").Because(c.Patience(patience)))
 		}
 	}
 	return causes

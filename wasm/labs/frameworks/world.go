@@ -77,7 +77,7 @@ func (w *world) split(node sim.NodeID) (*clientNode, *serverNode) {
 func (w *world) over() bool {
 	for i := range w.lanes {
 		l := &w.lanes[i]
-		if w.net.Up(sim.NodeID(i)) && len(l.book.All) < w.plan.calls+l.extra || l.book.Ended < len(l.book.All) {
+		if w.net.Up(sim.NodeID(i)) && len(l.book.All) < w.plan.calls+l.extra || l.book.Awaited() {
 			return false
 		}
 		if s := w.servers.Member(i); s != nil && w.net.Up(w.server(i)) && s.working() > 0 {

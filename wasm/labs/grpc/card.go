@@ -22,24 +22,23 @@ func (w *world) card(node sim.NodeID) lab.Card {
 // gauges are what a card's bars show: of all the calls of a node, the one in
 // most need.
 type gauges struct {
-	calls   int
-	send    int // what the peer lets it send
-	queued  int // what it would like to
-	unread  int
-	longest sim.Time // the deadline's time that is left, of the call that has least
+	calls  int
+	send   int // what the peer lets it send
+	queued int // what it would like to
+	unread int
+	left   sim.Time // the deadline's time that is left, of the call that has least
 }
 
 func (g *gauges) take(call *grpc.Call, p *conn, now sim.Time) {
 	send := max(p.grpc.HTTP().SendWindow(call.Stream()), 0)
-	left := sim.Forever
 	if call.Deadline < int64(sim.Forever) {
-		left = max(sim.Time(call.Deadline)-now, 0)
+		g.left = min(g.left, max(sim.Time(call.Deadline)-now, 0))
 	}
 	if g.calls == 0 {
-		g.send, g.longest = send, left
+		g.send = send
 	}
 	g.calls++
-	g.send, g.longest = min(g.send, send), min(g.longest, left)
+	g.send = min(g.send, send)
 	g.queued, g.unread = max(g.queued, call.Queued()), max(g.unread, call.Unread())
 }
 
@@ -76,13 +75,16 @@ func (w *world) clientRows(c *clientNode) []lab.Row {
 		}
 	}
 	calls := lab.Row{Label: lab.Text{En: "calls", Zh: "调用"}}
-	g := gauges{}
+	g := gauges{left: sim.Forever}
 	for _, t := range c.tasks {
-		switch t.step {
-		case taskCalling:
+		switch {
+		case t.step == taskCalling:
 			g.take(t.call, t.conn, now)
 			calls.Cells = append(calls.Cells, w.callCell(&w.history[t.place], t.received+t.sent, t.due[hasRead] != never, t.call))
-		case taskWaiting:
+		case t.underWay():
+			g.left = min(g.left, max(w.deadline(t.place)-now, 0))
+			calls.Cells = append(calls.Cells, lab.Cell{Text: lab.Plain(w.history[t.place].name()), Look: lab.Faded})
+		case t.step == taskWaiting: // its program has not begun
 			calls.Cells = append(calls.Cells, lab.Cell{Text: lab.Plain(methodNames[t.kind]), Look: lab.Faded})
 		}
 	}
@@ -120,8 +122,8 @@ func (w *world) callCell(c *callRecord, messages int, working bool, call *grpc.C
 // deadlineRow shows how much time the most urgent call has left.
 func (w *world) deadlineRow(g *gauges) lab.Row {
 	row := lab.Row{Label: lab.Text{En: "time left", Zh: "剩余时间"}, Form: lab.Gauge}
-	if all := w.plan.deadline; g.calls > 0 && g.longest <= all {
-		row.Cells = []lab.Cell{{Text: lab.Plain(lab.Brief(g.longest)), Color: lab.Blue, Value: int64(g.longest), Max: int64(all)}}
+	if all := w.plan.deadline; g.left <= all {
+		row.Cells = []lab.Cell{{Text: lab.Plain(lab.Brief(g.left)), Color: lab.Blue, Value: int64(g.left), Max: int64(all)}}
 	}
 	return row
 }
@@ -130,7 +132,7 @@ func (w *world) serverRows(k *serverNode) []lab.Row {
 	now := w.net.Now()
 	calls := lab.Row{Label: lab.Text{En: "calls", Zh: "调用"}}
 	streams := lab.Row{Label: lab.Text{En: "streams", Zh: "流"}, Form: lab.Table}
-	g := gauges{}
+	g := gauges{left: sim.Forever}
 	for i := range k.jobs {
 		j := &k.jobs[i]
 		if j.call == nil {

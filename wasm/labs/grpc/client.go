@@ -226,8 +226,7 @@ func (c *clientNode) Order(h *sim.Host, args []string) {
 func (c *clientNode) cancel(h *sim.Host) {
 	var oldest *task
 	for _, t := range c.tasks {
-		made := t.step == taskCalling || t.step == taskWaiting && t.place >= 0
-		if made && (oldest == nil || t.place < oldest.place) {
+		if t.underWay() && (oldest == nil || t.place < oldest.place) {
 			oldest = t
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"grapevine/protocols/grpc"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -26,8 +27,12 @@ func (w *world) inspectClient(c *clientNode) []lab.Fact {
 		facts = append(facts, connectionFact(lab.Say("connection to server/%d", "到 server/%d 的连接", p.calls.server), p))
 	}
 	for _, t := range c.tasks {
-		if t.step == taskCalling {
+		switch {
+		case t.step == taskCalling:
 			facts = append(facts, callFact(lab.Plain(w.history[t.place].name()), t.call, t.conn))
+		case t.underWay():
+			r := &w.history[t.place]
+			facts = append(facts, lab.Fact{Label: lab.Plain(r.name()), Value: r.became(), Parts: []lab.Fact{deadlineFact(w.deadline(t.place))}})
 		}
 	}
 	last := lab.Fact{Label: lab.Text{En: "last status", Zh: "最近的状态"}, Value: lab.Plain("-")}
@@ -47,7 +52,11 @@ func (w *world) inspectServer(k *serverNode) []lab.Fact {
 	}
 	for i := range k.jobs {
 		if j := &k.jobs[i]; j.call != nil {
-			fact := callFact(lab.Plain(fmt.Sprintf("%s #%d", j.call.Method, j.call.Stream())), j.call, j.conn)
+			name := j.call.Method
+			if j.place >= 0 {
+				name += " " + orders.Name(j.place)
+			}
+			fact := callFact(lab.Say("%s on stream %d", "%s，走流 %d", name, j.call.Stream()), j.call, j.conn)
 			fact.Parts = append(fact.Parts, metadataFact(lab.Text{En: "metadata", Zh: "元数据"}, j.call.Metadata))
 			facts = append(facts, fact)
 		}
@@ -66,17 +75,21 @@ func connectionFact(label lab.Text, p *conn) lab.Fact {
 
 func callFact(label lab.Text, call *grpc.Call, p *conn) lab.Fact {
 	http := p.grpc.HTTP()
-	deadline := lab.Text{En: "none", Zh: "无"}
-	if call.Deadline < int64(sim.Forever) {
-		deadline = lab.Plain(sim.Time(call.Deadline).String())
-	}
 	return lab.Fact{Label: label, Value: lab.Plain(call.State().String()), Parts: []lab.Fact{
 		{Label: lab.Text{En: "stream", Zh: "流"}, Value: lab.Plain(http.StreamState(call.Stream()).String())},
-		{Label: lab.Text{En: "deadline", Zh: "截止时间"}, Value: deadline},
+		deadlineFact(sim.Time(call.Deadline)),
 		lab.NumberFact(lab.Text{En: "may send, bytes", Zh: "还能发送（字节）"}, http.SendWindow(call.Stream())),
 		lab.NumberFact(lab.Text{En: "waits for the window, bytes", Zh: "等窗口的（字节）"}, call.Queued()),
 		lab.NumberFact(lab.Text{En: "unread, bytes", Zh: "未读（字节）"}, call.Unread()),
 	}}
+}
+
+func deadlineFact(at sim.Time) lab.Fact {
+	fact := lab.Fact{Label: lab.Text{En: "deadline", Zh: "截止时间"}, Value: lab.Text{En: "none", Zh: "无"}}
+	if at < sim.Forever {
+		fact.Value = lab.Plain(at.String())
+	}
+	return fact
 }
 
 // metadataFact lists metadata; values under keys that end in -bin as hexadecimal.

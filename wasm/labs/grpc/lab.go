@@ -25,6 +25,7 @@ var GRPC = lab.Lab{
 		{Version: 4, Touches: losesConnections},
 		// A run ended before a server was done with calls that their clients had given up.
 		{Version: 4, Touches: outlastsClients},
+		{Version: 4, Touches: orders.WaitedForCrashed},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{

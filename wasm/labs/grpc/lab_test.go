@@ -2,6 +2,8 @@ package grpc
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"testing"
 
 	"grapevine/protocols/field"
@@ -87,5 +89,41 @@ func TestAPauseLosesNothing(t *testing.T) {
 func TestACrashedCallerDoesNotWait(t *testing.T) {
 	if all := troubles(t, nil, lab.Action{At: 90 * sim.Millisecond, Do: "crash client/0"}); all != nil {
 		t.Error(all)
+	}
+}
+
+// at is the default run at an instant.
+func at(t *testing.T, until sim.Time, script ...lab.Action) *lab.World {
+	t.Helper()
+	p, _, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1, Script: script})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(until, 1<<20)
+	return p.World
+}
+
+func TestACallThatWaitsIsOnTheCard(t *testing.T) {
+	w := at(t, 4*sim.Second, lab.Action{At: 500 * sim.Millisecond, Do: "crash server/0"})
+	var got []string
+	for _, row := range w.Card(0).Rows {
+		for _, cell := range row.Cells {
+			if row.Label.En == "calls" || row.Label.En == "time left" {
+				got = append(got, cell.Text.En)
+			}
+		}
+	}
+	if want := []string{"Buy #7", "Browse #6", "460 ms"}; !slices.Equal(got, want) {
+		t.Errorf("the card has %q, expected %q", got, want)
+	}
+}
+
+// A number behind # leads to the story of that call, so it must not be a stream's.
+func TestAServerNamesCallsByTheirNumbers(t *testing.T) {
+	facts := at(t, 490*sim.Millisecond).Inspect(1)
+	for _, want := range []string{"/Buy #3 on stream 5", "/Haggle #4 on stream 7"} {
+		if !slices.ContainsFunc(facts, func(f lab.Fact) bool { return strings.HasSuffix(f.Label.En, want) }) {
+			t.Errorf("no fact ends with %q: %v", want, facts)
+		}
 	}
 }

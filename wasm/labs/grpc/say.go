@@ -24,17 +24,24 @@ func (w *world) trace(number int) lab.Trace {
 	if number < 1 || number > len(w.history) {
 		return lab.Trace{}
 	}
-	return lab.Trace{Fate: w.history[number-1].became()}
+	c := &w.history[number-1]
+	switch {
+	case c.gone || !c.over && !w.net.Up(sim.NodeID(c.client)):
+		return lab.Trace{Fate: lab.Text{En: "its client has crashed", Zh: "客户端崩溃了"}}
+	case !c.over && c.seen && !c.ruled && w.crashed(c):
+		return lab.Trace{Fate: lab.Text{En: "its server has crashed, and its client waits", Zh: "服务器崩溃了，客户端还在等"}}
+	}
+	return lab.Trace{Fate: c.became()}
 }
 
 func (c *callRecord) became() lab.Text {
 	switch {
-	case c.gone:
-		return lab.Text{En: "its client has crashed", Zh: "客户端崩溃了"}
 	case !c.over && c.stream == 0:
 		return lab.Text{En: "waits for a connection", Zh: "在等连接"}
 	case !c.over && !c.seen:
 		return lab.Text{En: "on its way", Zh: "还在途中"}
+	case !c.over && c.ruled:
+		return lab.Text{En: "the server has ended it, and its client waits", Zh: "服务器已结束它，客户端还在等"}
 	case !c.over:
 		return lab.Text{En: "the server has it, and its client waits", Zh: "服务器已收到，客户端在等"}
 	case c.code == grpc.OK:

@@ -28,6 +28,9 @@ type task struct {
 	stalled        bool // what it wants to send next has to wait
 }
 
+// underWay says that it has made a call, which is sent or waits for a connection.
+func (t *task) underWay() bool { return t.step == taskCalling || t.step == taskWaiting && t.place >= 0 }
+
 // taskStep says where a task is.
 type taskStep uint8
 
@@ -279,7 +282,7 @@ func (c *clientNode) ended(h *sim.Host, t *task, s grpc.Status) {
 func (c *clientNode) note(t *task) int64 {
 	calling := 0
 	for _, other := range c.tasks {
-		if other.step == taskCalling {
+		if other.underWay() {
 			calling++
 		}
 	}

@@ -228,7 +228,7 @@ func (w *world) pace(past *lab.Past, place int) lab.Causes {
 	return past.Setting("read")
 }
 
-// whyCheck leaves a check that names a call to lab.Past, where that call's fate explains it.
+// whyCheck leaves "both-agree" to lab.Past, where the fate of the call that it names explains it.
 func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	switch {
 	case name == "nobody-hangs" && w.hangs() > 0:
@@ -244,9 +244,11 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		}
 		return lab.All(causes, lab.At(0, "nothing makes its client give up within ten seconds", "没有哪种机制让客户端在十秒之内放弃").Because(c.Patience(waits)))
 	case name == "none-lost" && len(w.tally.lost) > 0:
-		if r := &w.history[w.tally.lost[0]-1]; r.code == grpc.Canceled {
+		r := &w.history[w.tally.lost[0]-1]
+		if r.code == grpc.Canceled {
 			return w.call(past, r.number-1, r.ended).Overdue()
 		}
+		return past.Event(past.Last(nil, orders.About(sim.Nobody, r.number-1, noteEnds)))
 	case name == "not-flooded" && w.tally.unreadAt > 0:
 		return lab.All(lab.At(0, "the messages of #%d come faster than they are read", "#%d 的消息来得比读得快", w.tally.unreadAt).Because(w.pace(past, w.tally.unreadAt-1)),
 			lab.At(0, "the window lets their sender be so far ahead", "窗口允许发送方领先这么多").Because(past.Setting("window")))

@@ -31,7 +31,6 @@ type world struct {
 	connections map[uint64]*connCalls
 	begun       []int // calls, by client, over its lives
 	running     []int // tasks that have not made all their calls, by client
-	busy        int   // the sum of running
 	hung        int   // history before this place is over
 	late        int   // the number of the first call that took longer than maxWait, 0: none
 	tally       tally
@@ -169,10 +168,16 @@ func (w *world) build(seed uint64) *lab.World {
 	return w.world()
 }
 
-// over says that all calls are made and ended, and that no server can come to end one with OK.
+// over says that the clients that live have made and ended all calls, and that no server can come
+// to end one with OK, or has a crashed client's call to stop by its deadline.
 func (w *world) over() bool {
-	if w.busy > 0 {
-		return false
+	for i, tasks := range w.running {
+		if tasks > 0 && w.net.Up(sim.NodeID(i)) {
+			return false
+		}
+	}
+	goesOn := func(j job) bool {
+		return j.working || j.call != nil && w.plan.deadline > 0 && !w.net.Up(j.conn.Stream.Peer())
 	}
 	awaited := []uint8{kindHeaders, kindMessage}
 	for i := range w.plan.servers {
@@ -180,7 +185,7 @@ func (w *world) over() bool {
 		if k == nil || !orders.Runs(w.net, w.server(i)) || len(k.byCall) == 0 {
 			continue
 		}
-		if slices.ContainsFunc(k.jobs, func(j job) bool { return j.working }) {
+		if slices.ContainsFunc(k.jobs, goesOn) {
 			return false
 		}
 		awaited = []uint8{kindHeaders, kindMessage, kindControl} // a window may open
@@ -189,10 +194,7 @@ func (w *world) over() bool {
 }
 
 // runs changes how many tasks of a client are running.
-func (w *world) runs(member, by int) {
-	w.running[member] += by
-	w.busy += by
-}
+func (w *world) runs(member, by int) { w.running[member] += by }
 
 // length bounds how long a run goes on.
 func (w *world) length() sim.Time {
@@ -223,6 +225,14 @@ func (w *world) begin(now sim.Time, c callRecord) int {
 	w.history = append(w.history, c)
 	w.tally.calls[c.kind]++
 	return len(w.history) - 1
+}
+
+// deadline is when a call's time is up; sim.Forever if never.
+func (w *world) deadline(place int) sim.Time {
+	if w.plan.deadline == 0 {
+		return sim.Forever
+	}
+	return w.history[place].begun + w.plan.deadline
 }
 
 // send writes down on which connection and stream a call goes out.

@@ -126,16 +126,21 @@ func (b *Book) first() int {
 	return b.waits
 }
 
+// Awaited says whether a program that lives waits for the end of an order.
+func (b *Book) Awaited() bool {
+	for ; b.awaited < len(b.All); b.awaited++ {
+		if o := &b.All[b.awaited]; o.Fate == Open && (b.Down == nil || !b.Down(o.Client)) {
+			return true
+		}
+	}
+	return false
+}
+
 // Longest is how long a program has waited for the end of its order, at most, and which
 // order that is.
 func (b *Book) Longest(now sim.Time) (wait sim.Time, order int) {
-	for ; b.awaited < len(b.All); b.awaited++ {
-		if o := &b.All[b.awaited]; o.Fate == Open && (b.Down == nil || !b.Down(o.Client)) {
-			break
-		}
-	}
-	if n := b.awaited; n < len(b.All) && now-b.All[n].Begun > b.longest {
-		return now - b.All[n].Begun, n
+	if b.Awaited() && now-b.All[b.awaited].Begun > b.longest {
+		return now - b.All[b.awaited].Begun, b.awaited
 	}
 	return b.longest, b.longestWho
 }

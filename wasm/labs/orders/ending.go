@@ -46,6 +46,12 @@ func knows(server *sim.Host, client sim.NodeID, port uint16) (found bool) {
 // Runs says whether a node is neither down nor paused.
 func Runs(net *sim.Network, node sim.NodeID) bool { return net.Up(node) && !net.Paused(node) }
 
+// WaitedForCrashed is the Touches of the versions since which a run ends without the calls of
+// a client that has crashed for good.
+func WaitedForCrashed(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions("crash")(v, script)
+}
+
 // EndedEarly adds to lab.EndedEarly the runs in which a client's patience, if it has an end, may
 // be over before its call is acknowledged.
 func EndedEarly(v lab.Values, script []lab.Action, patience sim.Time) bool {

@@ -22,6 +22,7 @@ var Thrift = lab.Lab{
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("function") == "place" && orders.EndedEarly(v, script, v.Time("timeout"))
 		}},
+		{Version: 3, Touches: orders.WaitedForCrashed},
 	},
 	Title: lab.Text{En: "Thrift: one interface, several protocols", Zh: "Thrift：一个接口，多种协议"},
 	Claim: lab.Text{

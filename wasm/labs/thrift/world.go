@@ -89,7 +89,7 @@ func newWorld(p plan, seed uint64) *world {
 
 // over says that all calls are made and ended, and none is worked on or still to come.
 func (w *world) over() bool {
-	if w.book.Ended < len(w.book.All) {
+	if w.book.Awaited() {
 		return false
 	}
 	for i := range w.plan.clients {
