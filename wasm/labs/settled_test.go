@@ -1,0 +1,87 @@
+package labs
+
+import (
+	"cmp"
+	"flag"
+	"slices"
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+var everyPreset = flag.Bool("presets", false, "TestVerdictsAreSettled tries every preset, and not only each lab's own run")
+
+// A run ends when its verdict is settled: if it is let go on, no check changes. Each role
+// has each fault, short and long, in the middle of the run and near its end.
+func TestVerdictsAreSettled(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds")
+	}
+	eachLab(t, func(t *testing.T, l *lab.Lab) {
+		tried := presets(l)
+		if !*everyPreset {
+			tried = tried[:1]
+		}
+		for _, preset := range tried {
+			for _, run := range withFaults(t, runOf(l, preset)) {
+				staysSettled(t, run)
+			}
+		}
+	})
+}
+
+// Runs with more nodes or steps than these would take most of the test's time.
+const settledNodes, settledSteps = 100, 10_000
+
+// withFaults is a run once for each fault that is added to its script.
+func withFaults(t *testing.T, run lab.Run) (all []lab.Run) {
+	run.Once = true
+	p := open(t, run)
+	net := p.World.Net
+	script, _ := p.Script()
+	if net.Nodes() > settledNodes || p.Advance(sim.Forever, settledSteps) != sim.Finished {
+		return nil
+	}
+	seen := map[string]bool{}
+	for node := range sim.NodeID(net.Nodes()) {
+		name := net.Name(node)
+		role, _, _ := strings.Cut(name, "/")
+		if seen[role] {
+			continue
+		}
+		seen[role] = true
+		for _, at := range []sim.Time{p.Now() / 3, p.Now() * 4 / 5} {
+			for _, verbs := range [][2]string{{"crash", "restart"}, {"pause", "resume"}, {"cut", "heal"}} {
+				for _, lasts := range []sim.Time{sim.Second, 7 * sim.Second} {
+					run.Script = append(slices.Clone(script), lab.Action{At: at, Do: verbs[0] + " " + name}, lab.Action{At: at + lasts, Do: verbs[1] + " " + name})
+					run.Scripted = true
+					slices.SortStableFunc(run.Script, func(a, b lab.Action) int { return cmp.Compare(a.At, b.At) })
+					all = append(all, run)
+				}
+			}
+		}
+	}
+	return all
+}
+
+func staysSettled(t *testing.T, run lab.Run) {
+	p := open(t, run)
+	if p.Advance(sim.Forever, settledSteps) != sim.Finished || p.CutOff() {
+		return
+	}
+	end, verdict := p.Now(), slices.Clone(p.Checks())
+	var held []bool
+	for _, c := range p.World.Checks {
+		held = append(held, c.Holds())
+	}
+	p.World.Net.Finished = nil
+	p.World.Net.Advance(end+60*sim.Second, settledSteps/4)
+	for i, c := range p.World.Checks {
+		// What has failed on the way stays failed, whatever the check says later.
+		if decides := (verdict[i].State == lab.Held) == held[i]; decides && c.Holds() != held[i] {
+			t.Errorf("%s ends at %v, where %q has %v: %s; that changes by %v", say(run), end, c.Name, verdict[i].State, verdict[i].Detail, p.Now())
+		}
+	}
+}
