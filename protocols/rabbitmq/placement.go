@@ -59,10 +59,10 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 		b.pause(now)
 		return
 	}
+	b.present &^= only(node) // first, or the end of its link would have this change ordered again, within itself
 	if l := b.nodes[node].link; l != nil && !m.Orderly && b.running.has(node) {
 		l.end(now) // others cannot reach it: then it is gone for all
 	}
-	b.present &^= only(node)
 	wasSenior := b.senior == node
 	if b.without(now, node); wasSenior && b.senior == b.self {
 		b.heirOf = node + 1

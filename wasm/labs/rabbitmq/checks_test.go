@@ -93,3 +93,30 @@ func TestTagsEndWithTheirConnection(t *testing.T) {
 		}
 	}
 }
+
+// measured is one of a run's measures at its end.
+func measured(t *testing.T, l *lab.Lab, name string, script []lab.Action, settings ...string) float64 {
+	t.Helper()
+	p, _, err := lab.Open(lab.Run{Lab: l, Seed: 1, Settings: lab.Settings(settings...), Scripted: true, Script: script})
+	if err != nil {
+		t.Fatal(err)
+	}
+	playTo(p, sim.Forever)
+	for _, m := range p.World.Metrics() {
+		if m.Name == name {
+			return m.Value
+		}
+	}
+	t.Fatalf("there is no measure %s", name)
+	return 0
+}
+
+// TestConfirmsOutliveAMirror: what has waited for a mirror is confirmed when that is missed, by
+// whichever node first.
+func TestConfirmsOutliveAMirror(t *testing.T) {
+	for _, do := range []string{"crash broker/2", "cut broker/2"} {
+		if got := measured(t, &Mirrors, "acked", []lab.Action{{At: 800 * sim.Millisecond, Do: do}}); got != 16 {
+			t.Errorf("%s: %v of 16 messages are confirmed", do, got)
+		}
+	}
+}

@@ -28,6 +28,8 @@ var Mirrors = lab.Lab{
 		{Version: 7, Touches: staysAway},
 		// Or its time was up before that.
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Time("tick") > shortTick }},
+		// What had waited for a lost mirror was never confirmed, if another node missed that before the senior one did.
+		{Version: 7, Touches: losesJunior},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
@@ -130,6 +132,21 @@ func staysAway(_ lab.Values, script []lab.Action) bool {
 		}
 	}
 	return false
+}
+
+// losesJunior says whether a run may lose a broker that is not the senior one, while two are left.
+// broker/0 is the senior until its first fault.
+func losesJunior(v lab.Values, script []lab.Action) bool {
+	senior := true
+	return v.Int("brokers") > 2 && (lab.Physics(v).Loss > 0 || slices.ContainsFunc(script, func(a lab.Action) bool {
+		verb, who, _ := strings.Cut(a.Do, " ")
+		if verb == "restart" || verb == "resume" || verb == "heal" || strings.HasPrefix(who, "producer") || strings.HasPrefix(who, "consumer") {
+			return false
+		}
+		junior := !senior || who != "broker/0" && a.Do != splits[0].Do
+		senior = false
+		return junior
+	}))
 }
 
 // lateMirror has the mirror miss the first messages, and ends the master.
