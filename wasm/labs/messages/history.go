@@ -23,6 +23,7 @@ type History struct {
 	Changed sim.Time // when the last of all this happened
 
 	Acked, Failed int
+	Assumed       int // of Acked: their producers asked for no acknowledgement
 	Withdrawn     int // were acknowledged, before their transaction was taken back
 	Aborted       int
 	Unread        int // acknowledged messages that a group has not read: each counts for each group
@@ -115,6 +116,12 @@ func (h *History) Settle(now sim.Time, number int, to Fate, partition int32, off
 	} else {
 		h.Failed++
 	}
+}
+
+// Assume settles a message whose producer asks for no acknowledgement, and takes it for written.
+func (h *History) Assume(now sim.Time, number int) {
+	h.Settle(now, number, Acked, 0, -1)
+	h.Assumed++
 }
 
 // Missing is how many groups have not read a message.

@@ -11,7 +11,7 @@ import (
 func (h *History) Sending() []lab.Metric {
 	return []lab.Metric{
 		{Name: "sent", Label: h.text("{message}s sent", "发送的{message}"), Value: float64(len(h.All))},
-		{Name: "acked", Label: lab.Text{En: "confirmed to producers", Zh: "已向生产者确认"}, Value: float64(h.Acked)},
+		{Name: "acked", Label: lab.Text{En: "confirmed to producers", Zh: "已向生产者确认"}, Value: float64(h.Acked - h.Assumed)},
 	}
 }
 
@@ -49,7 +49,7 @@ func (h *History) Waits() []lab.Metric {
 func (h *History) Curves() []lab.Curve {
 	return []lab.Curve{
 		{ID: "sent", Label: h.text("{message}s sent", "发送的{message}"), Color: lab.Grey, Measure: func() int64 { return int64(len(h.All)) }},
-		{ID: "acked", Label: lab.Text{En: "confirmed to producers", Zh: "已向生产者确认"}, Color: lab.Orange, Measure: func() int64 { return int64(h.Acked + h.Withdrawn) }},
+		{ID: "acked", Label: lab.Text{En: "confirmed to producers", Zh: "已向生产者确认"}, Color: lab.Orange, Measure: func() int64 { return int64(h.Acked - h.Assumed + h.Withdrawn) }},
 		{ID: "read", Label: lab.Text{En: "worked on", Zh: "已处理"}, Color: lab.Blue, Measure: func() int64 { return int64(h.Reads) }},
 	}
 }

@@ -266,7 +266,11 @@ func (p *Push) unacknowledged(past *lab.Past, got *Step, broker sim.NodeID, unti
 	case crash != nil:
 		return Unfinished(past, got.At, number, crash)
 	}
-	return lab.At(got.At, "%s gets #%d, and does not acknowledge it in time", "%s 收到 #%d，却没有及时确认", name, number).Because(lab.Or(causes, left(past, got.Node, got.At, until)))
+	late := lab.At(got.At, "%s gets #%d, and does not acknowledge it in time", "%s 收到 #%d，却没有及时确认", name, number)
+	if p.AutoAck {
+		late = lab.At(got.At, "%s gets #%d, and does not come to work on it", "%s 收到 #%d，却没来得及处理", name, number)
+	}
+	return late.Because(lab.Or(causes, left(past, got.Node, got.At, until)))
 }
 
 // Returned is why a broker takes a message back from one of some consumers at an instant.
