@@ -19,8 +19,12 @@ func (w *world) checkKept() lab.Check {
 		}
 		return numbers, by
 	}
-	return lab.Check{Name: "kept", Kind: lab.Finally,
-		Claim: lab.Text{En: "Every message that was confirmed is worked on, or lies in a queue.", Zh: "确认过的每条消息，要么被处理了，要么还在队列里。"},
+	claim := lab.Text{En: "Every message that was confirmed is worked on, or lies in a queue.", Zh: "确认过的每条消息，要么被处理了，要么还在队列里。"}
+	unconfirmed := !w.plan.confirms && w.plan.transacting == 0
+	if unconfirmed {
+		claim = lab.Text{En: "Every message that was published is worked on, or lies in a queue.", Zh: "发布的每条消息，要么被处理了，要么还在队列里。"}
+	}
+	return lab.Check{Name: "kept", Kind: lab.Finally, Claim: claim,
 		Holds: func() bool { numbers, _ := gone(); return len(numbers) == 0 },
 		Detail: func() lab.Text {
 			numbers, by := gone()
@@ -28,6 +32,9 @@ func (w *world) checkKept() lab.Check {
 			switch {
 			case n == 0:
 				return w.ended()
+			case by == dropped && unconfirmed:
+				return lab.Say("the broker had taken %s and then threw them away: %d of %d messages (#%d: %s)", "代理收下了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
+					list, n, len(w.All), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
 			case by == dropped && w.became[numbers[n-1]].droppedFor == reasons[rabbitmq.TooMany]:
 				return lab.Say("the broker had confirmed %s and then threw them away, as the queue was full: %d of %d messages", "代理确认了 %s，后来因为队列满了又把它们丢掉：%[3]d 条消息里有 %[2]d 条", list, n, len(w.All))
 			case by == dropped:
@@ -35,7 +42,7 @@ func (w *world) checkKept() lab.Check {
 					list, n, len(w.All), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
 			case !w.plan.confirms && w.became[numbers[n-1]].left != 0:
 				return lab.Say("%d of %d messages were delivered without an acknowledgement and are gone: %s", "%[2]d 条消息有 %[1]d 条不等消费者确认就投递，结果丢了：%[3]s", n, len(w.All), list)
-			case !w.plan.confirms && w.plan.transacting == 0:
+			case unconfirmed:
 				return lab.Say("%d of %d messages were published without a confirm and are gone: %s", "%[2]d 条消息有 %[1]d 条没等确认就发布，结果丢了：%[3]s", n, len(w.All), list)
 			}
 			return lab.Say("%d of %d messages were confirmed and are gone: %s", "%[2]d 条消息有 %[1]d 条确认过却丢了：%[3]s", n, len(w.All), list)
@@ -108,10 +115,17 @@ func (w *world) checkOnce() lab.Check {
 // maxRounds is how often a message may come back before it counts as going round.
 const maxRounds = 25
 
-// cannot counts that a message could not be worked on.
-func (w *world) cannot(number int) {
-	b := &w.became[number]
-	b.rounds++
+// copyIn is a message as one queue has it.
+type copyIn struct {
+	number int
+	queue  string
+}
+
+// cannot counts that a queue's copy of a message could not be worked on.
+func (w *world) cannot(number int, queue string) {
+	b, it := &w.became[number], copyIn{number, queue}
+	w.rounds[it]++
+	b.rounds = max(b.rounds, w.rounds[it])
 	if b.rounds > w.mostRounds || b.rounds == w.mostRounds && number < w.mostRefused {
 		w.mostRefused, w.mostRounds = number, b.rounds
 	}
@@ -129,6 +143,8 @@ func (w *world) checkEnds() lab.Check {
 				return lab.Say("#%d was delivered over %d times, and still goes round", "#%d 已经投递了 %d 次以上，还在打转", number, maxRounds)
 			case rounds > 0 && w.fate(number) == inQueue:
 				return lab.Say("#%d was delivered %d times, and has not been put aside", "#%d 投递了 %d 次，还没有被放到一边", number, rounds)
+			case rounds == 1:
+				return lab.Say("#%d was delivered once, and then put aside", "#%d 投递了一次，就被放到一边", number)
 			case rounds > 0:
 				return lab.Say("#%d was delivered %d times, and then put aside", "#%d 投递了 %d 次，然后被放到一边", number, rounds)
 			}

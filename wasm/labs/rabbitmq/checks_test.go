@@ -65,6 +65,10 @@ func TestVerdictsBesideThePresets(t *testing.T) {
 		{"kept", restarts, "confirms false", "4 of 12 messages were published without a confirm and are gone"},
 		{"kept", nil, "ack false bad 4", "9 of 12 messages were worked on, 3 were thrown away"},
 		{"kept", nil, "ack false", "12 of 12 messages were worked on"},
+		{"kept", nil, "confirms false ttl 100ms", "the broker had taken"},
+		{"kept", []lab.Action{{At: 8 * sim.Second, Do: "crash broker/0"}}, "bad 4 dead true persistent false", "3 of 12 messages were confirmed and are gone: #3 #7 #11"},
+		{"kept", []lab.Action{{At: 8 * sim.Second, Do: "crash broker/0"}}, "bad 4 dead true", "9 of 12 messages were worked on, 3 are among the dead letters"},
+		{"ends", nil, "bad 3 messages 3 work 50ms refusal requeue type quorum-4", "#2 was delivered 21 times, and then put aside"},
 		{"routed", nil, "strays 4 mandatory true transactions all", "3 messages fitted no binding, and came back"},
 		{"urgent", nil, "exchange default urgent 3 ttl 300ms consumers 1", "each urgent message overtook"},
 		{"urgent", nil, "exchange default urgent 6 length 3 consumers 1 every 150ms", "each urgent message overtook"},
@@ -118,5 +122,11 @@ func TestConfirmsOutliveAMirror(t *testing.T) {
 		if got := measured(t, &Mirrors, "acked", []lab.Action{{At: 800 * sim.Millisecond, Do: do}}); got != 16 {
 			t.Errorf("%s: %v of 16 messages are confirmed", do, got)
 		}
+	}
+}
+
+func TestNothingIsConfirmedWithoutConfirms(t *testing.T) {
+	if got := measured(t, &Exchanges, "acked", nil, "confirms", "false"); got != 0 {
+		t.Errorf("%v messages count as confirmed", got)
 	}
 }

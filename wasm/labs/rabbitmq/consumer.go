@@ -129,7 +129,7 @@ func (c *consumer) answer(h *sim.Host, j *delivery) {
 	w, now := c.w, int64(h.Now())
 	answers := !w.plan.noAck && c.isOpen() && j.by == c.amqp
 	if bad := w.plan.bad; bad > 0 && j.number >= 0 && j.number%bad == bad-1 {
-		w.cannot(j.number)
+		w.cannot(j.number, j.queue)
 		h.Note(noteCannot, int64(j.number))
 		if answers {
 			c.amqp.Nack(now, j.tag, false, w.plan.requeue)

@@ -35,15 +35,15 @@ type became struct {
 	read       uint64   // those of whose consumers one has worked on it
 	left       uint64   // those that have forgotten it as they delivered it
 	given      sim.Time // when it was last delivered; 0: never
+	dead       sim.Time // when it came among the dead letters; 0: never
 	stray      bool     // its routing key is one that no binding is meant for
 	returned   bool
 	unroutable bool
-	dead       bool
 	dropped    bool
 	loss       *sim.Event // the note that says that it is lost, or would; nil: it is not
 	buriedFor  int64      // why it is dead, as in whyDropped
 	droppedFor int64      // why it was dropped, likewise
-	rounds     int        // how often it could not be worked on
+	rounds     int        // how often it could not be worked on, from one queue
 	order      int        // which of world.orders it belongs to, from 1 on; 0: it is for itself
 }
 
@@ -119,7 +119,9 @@ func (w *world) fateSoFar(number int) fate {
 	switch {
 	case b.loss != nil:
 		return lost
-	case b.dead:
+	case b.dead > 0 && w.isForgotten(b):
+		return lost
+	case b.dead > 0:
 		return dead
 	case b.dropped, w.plan.noAck && b.rounds > 0:
 		return dropped
@@ -137,6 +139,12 @@ func (w *world) fateSoFar(number int) fate {
 		return rolledBack
 	}
 	return onItsWay
+}
+
+// isForgotten says whether a dead letter has gone with the memory of a broker that has no mirror.
+func (w *world) isForgotten(b *became) bool {
+	taken := b.dropped || b.read&^b.queues != 0 // a visitor has had the dead letters deleted, or consumed
+	return !w.plan.persistent && w.plan.brokers == 1 && !taken && messages.CrashedSince(w.net, w.broker(0), b.dead)
 }
 
 // count is how many messages have a fate.
@@ -244,7 +252,7 @@ func (s *server) passed(h *sim.Host, e *rabbitmq.Event, number int) {
 	switch e.Kind {
 	case rabbitmq.Enqueued:
 		if e.Queue == deadQueue {
-			b.dead = true
+			b.dead = h.Now()
 		} else {
 			b.queues |= 1 << s.w.queue(e.Queue)
 		}
@@ -334,8 +342,9 @@ func (w *world) trace(number int) lab.Trace {
 	if number < 0 || number >= len(w.All) {
 		return lab.Trace{}
 	}
-	if slices.Max(w.All[number].ReadBy[:]) > 1 {
+	f := w.fate(number)
+	if f == workedOn && slices.Max(w.All[number].ReadBy[:]) > 1 {
 		return lab.Trace{Fate: lab.Text{En: "worked on more than once", Zh: "被处理了不止一次"}}
 	}
-	return lab.Trace{Fate: fateNames[w.fate(number)]}
+	return lab.Trace{Fate: fateNames[f]}
 }

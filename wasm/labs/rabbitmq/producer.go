@@ -171,7 +171,7 @@ func (p *producer) send(h *sim.Host, byHand *letterTo) {
 		p.post.Publish(now, exchange, to.key, m, w.plan.mandatory)
 		return
 	}
-	w.Settle(h.Now(), number, messages.Acked, 0, -1) // so it thinks
+	w.Assume(h.Now(), number)
 	if p.amqp.Publish(now, exchange, to.key, m, w.plan.mandatory) == 0 {
 		w.Settle(h.Now(), number, messages.Failed, 0, -1)
 	}

@@ -117,6 +117,9 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteCannot:
 		return text("cannot work on #%d", "无法处理 #%d")
 	case noteNowhere:
+		if !w.plan.confirms {
+			return text("finds no binding for #%d: it is gone", "找不到适合 #%d 的绑定：消息没了")
+		}
 		return text("finds no binding for #%d: it is gone, and will be confirmed", "找不到适合 #%d 的绑定：消息没了，却照样会确认")
 	case noteBuried:
 		return text("sends #%d to the dead letter exchange", "把 #%d 送到死信交换器")

@@ -114,7 +114,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 		}
 	case lost:
 		if w.became[number].loss == nil { // its broker has not come back to miss it
-			return lab.Or(w.whyForgotten(past, number, past.Now()), w.whyUnworked(past, number))
+			return lab.Or(lab.All(last(noteBuried), w.whyForgotten(past, number, past.Now())), w.whyUnworked(past, number))
 		}
 		return lab.Or(last(noteLostDown, noteLostMirror, noteSurrendered), w.whyLost(past, w.became[number].loss, number))
 	case returned:
@@ -289,7 +289,7 @@ func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Cau
 		if w.argument("x-overflow") == "reject-publish" {
 			return full(past, e.At)
 		}
-		return w.masterless(past, e.Node, e.At)
+		return lab.Or(w.masterless(past, e.Node, e.At), byOrder(past, e.At, "delete-exchange"))
 	case noteBegins, noteDone:
 		if back := w.about(past, e, number, noteBack); back != nil && w.became[number].rounds > 0 {
 			return past.Event(back)

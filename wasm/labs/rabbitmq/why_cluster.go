@@ -140,9 +140,13 @@ func (w *world) whyLost(past *lab.Past, e *sim.Event, number int) lab.Causes {
 		return w.whyForgotten(past, number, e.At)
 	}
 	promoted := past.Last(e, lab.Noted(e.Node, noteLeads, noteLacks))
+	manual := lab.If(!w.plan.cluster.Policy.SyncAutomatically, lab.At(0, "older messages are not copied to it", "旧消息不会复制给它").Because(past.Setting("sync")))
 	if back := messages.Started(past, e.Node, e.At); back > kept.At {
 		return lab.All(lab.At(back, "%s comes back as an empty mirror, after #%d has come", "%s 重启后是一个空的镜像，而 #%d 在那之前就来了", name, number).Because(past.Stopped(e.Node, back-1, back-1)),
-			lab.If(!w.plan.cluster.Policy.SyncAutomatically, lab.At(0, "older messages are not copied to it", "旧消息不会复制给它").Because(past.Setting("sync"))), past.Event(promoted))
+			manual, past.Event(promoted))
+	}
+	if link := &w.plan.link; promoted != nil && promoted.Code == noteLacks && !lab.Severed(w.net, kept.Node, e.Node, kept.At, kept.At+link.Delay+link.Jitter) {
+		return lab.All(lab.At(kept.At, "%s takes #%d before %s has begun to mirror the queue", "%s 收下 #%d 时，%s 还没有开始做镜像", master, number, name), manual, past.Event(promoted))
 	}
 	return lab.All(lab.At(kept.At, "%s takes #%d, and %s gets no copy of it", "%s 收下 #%d，%s 却没有得到副本", master, number, name).Because(past.Between(kept.Node, e.Node, kept.At, e.At)), past.Event(promoted),
 		lab.If(!w.plan.confirms, unconfirmed(past, 0)))

@@ -76,7 +76,8 @@ type world struct {
 	apart    sim.Time // for how long, at most
 	everUp   bool     // somebody has served
 
-	mostRefused, mostRounds int // the message that consumers have refused most often, and how often
+	rounds                  map[copyIn]int // how often each could not be worked on; only looked up
+	mostRefused, mostRounds int            // the message that consumers have refused most often, and how often
 }
 
 // jumboBytes is what a packet holds in a data centre, whose networks take frames of
@@ -90,7 +91,7 @@ func join(net *sim.Network, p plan) *world {
 	if p.vhosts == nil {
 		p.vhosts = vhosts[:1]
 	}
-	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), served: make([]bool, p.consumers), hurried: -1, twice: -1, apartAt: sim.Forever,
+	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), served: make([]bool, p.consumers), hurried: -1, twice: -1, apartAt: sim.Forever, rounds: map[copyIn]int{},
 		History: messages.New(p.producers, lab.Text{En: "message", Zh: "消息"}, lab.Text{En: "queue", Zh: "队列"})}
 	w.push = messages.Push{Trail: messages.Trail{Net: net}, Link: p.link, Heartbeat: p.heartbeat, AutoAck: p.noAck, Client: w.client, Shut: w.shut}
 	for _, q := range p.topology.queues {
