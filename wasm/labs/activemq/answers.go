@@ -154,7 +154,7 @@ func (w *world) checkAnswered() lab.Check {
 			case len(refused) > 0:
 				return lab.Say("%s was answered, and could not be worked on after all", "%s 已经应答，结果却无法处理", lab.Numbers(refused))
 			case len(missing) > 0:
-				return lab.Say("%s was worked on, and never answered", "%s 处理完了，却没有应答", lab.Numbers(missing))
+				return lab.Say("%s was worked on, and the broker has no answer to it", "%s 处理完了，代理那里却没有应答", lab.Numbers(missing))
 			}
 			return lab.Say("%d messages were answered, each once", "%d 条消息，每条恰好应答一次", w.done())
 		}}

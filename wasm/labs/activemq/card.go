@@ -59,7 +59,7 @@ func (w *world) producerRows(p *producer) []lab.Row {
 		cell := &sent.Cells[i]
 		_, waits := slices.BinarySearch(held, number)
 		switch b := &w.became[number]; {
-		case b.buried:
+		case w.isBuried(b):
 			cell.Color = signDead.Cell.Color
 		case b.discarded || over && !waits && w.isLost(number):
 			cell.Color, cell.Look = signLost.Cell.Color, signLost.Cell.Look

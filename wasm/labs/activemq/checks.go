@@ -13,7 +13,12 @@ import (
 // nor put into the dead letter queue.
 func (w *world) isLost(number int) bool {
 	m, b := &w.All[number], &w.became[number]
-	return m.Fate == messages.Acked && !b.mistake && !b.buried && w.Missing(m) > 0
+	return m.Fate == messages.Acked && !b.mistake && !w.isBuried(b) && w.Missing(m) > 0
+}
+
+// isBuried says whether a message lies in the dead letter queue, which a broker without a store forgets.
+func (w *world) isBuried(b *became) bool {
+	return b.buried > 0 && (w.plan.store || !messages.CrashedSince(w.net, w.broker(), b.buried))
 }
 
 // lost are the numbers of all such messages.
@@ -95,7 +100,7 @@ func (w *world) ended() lab.Text {
 	case w.plan.subscribers > 0:
 		text = lab.Say("every subscriber got all %d messages", "每个订阅者都收到全部 %d 条消息", done)
 	}
-	text = and(text, w.count(func(b *became) bool { return b.buried }), ", %d went to the dead letter queue", "，%d 条进了死信队列")
+	text = and(text, w.count(w.isBuried), ", %d went to the dead letter queue", "，%d 条进了死信队列")
 	text = and(text, w.count(func(b *became) bool { return b.refused }), ", %d were refused", "，%d 条被拒绝")
 	return and(text, w.unheard(), ", %d got no receipt", "，%d 条没有收到回执")
 }
@@ -114,7 +119,7 @@ func (w *world) done() (n int) {
 // producer knows.
 func (w *world) unheard() (n int) {
 	for i := range w.All {
-		if m := &w.All[i]; m.Fate != messages.Acked && !w.became[i].refused && w.Missing(m) > 0 {
+		if m := &w.All[i]; m.Fate != messages.Acked && !w.became[i].refused && !w.isBuried(&w.became[i]) && w.Missing(m) > 0 {
 			n++
 		}
 	}

@@ -88,3 +88,28 @@ func TestTheQueueWaitsForItsConsumers(t *testing.T) {
 		t.Errorf("the producer's card shows messages as lost: %s", got)
 	}
 }
+
+// Verdict, fate and measures agree on what is gone.
+func TestWhatIsGone(t *testing.T) {
+	crash := []lab.Action{{At: 6 * sim.Second, Do: "crash broker/0"}, {At: 7 * sim.Second, Do: "restart broker/0"}}
+	for _, c := range []struct {
+		settings      string
+		script        []lab.Action
+		verdict, fate string // of #3
+		acked         float64
+	}{
+		{"refuse 4", crash, "11 of 14 messages were worked on, 3 went to the dead letter queue", "among the dead letters", 14},
+		{"refuse 4 store false", crash, "nobody ever finished 3 of 14 messages: #3 #7 #11", "lost: the broker does not have it", 14},
+		{"refuse 4 store false", crash[:1], "nobody ever finished 3 of 14 messages: #3 #7 #11", "lost: the broker does not have it", 14},
+		{"to topic durable false", leaves, "12 of 14 messages never reached subscriber/0: #1 … #12", "worked on by some, and lost for others", 14},
+		{"receipts false", nil, "all 14 messages were worked on", "worked on", 0},
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &ActiveMQ, Seed: 1, Settings: lab.Settings(strings.Fields(c.settings)...), Scripted: true, Script: c.script})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, fate, acked := verdict(p).En, p.World.Trace(3).Fate.En, p.World.Metrics()[1].Value; got != c.verdict || fate != c.fate || acked != c.acked {
+			t.Errorf("%s: %q, #3 %q, %v confirmed; expected %q, %q, %v", c.settings, got, fate, acked, c.verdict, c.fate, c.acked)
+		}
+	}
+}

@@ -26,6 +26,12 @@ var ActiveMQ = lab.Lab{
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Int("mistakes") > 0 && (lab.Mentions("producer")(v, script) || lab.Mentions("broker")(v, script))
 		}},
+		// Dead letters that a broker without a store had forgotten counted as kept.
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			return !v.Bool("store") && v.Int("refuse") > 0 && lab.Mentions("crash broker")(v, script)
+		}},
+		// Messages counted as confirmed though no receipt was asked for.
+		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return !v.Bool("receipts") }},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{

@@ -100,7 +100,7 @@ func (p *producer) transmit(h *sim.Host, number int) {
 	if w.plan.receipts {
 		f.Add("receipt", strconv.Itoa(number))
 	} else {
-		w.Settle(h.Now(), number, messages.Acked, 0, -1) // so it thinks
+		w.Assume(h.Now(), number)
 	}
 	if p.Machine.Do(int64(h.Now()), &f) != nil {
 		w.Settle(h.Now(), number, messages.Failed, 0, -1)

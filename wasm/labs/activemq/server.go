@@ -127,7 +127,9 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 	w.Changed = h.Now()
 	switch e.Kind {
 	case activemq.Enqueued:
-		m.buried = m.buried || e.Destination == deadLetters
+		if e.Destination == deadLetters {
+			m.buried = h.Now()
+		}
 		if e.Destination == answersName {
 			m.answers++
 		}

@@ -1,6 +1,8 @@
 package activemq
 
 import (
+	"slices"
+
 	"grapevine/protocols/field"
 	"grapevine/protocols/stomp"
 	"grapevine/wasm/lab"
@@ -205,13 +207,23 @@ func (w *world) trace(number int) lab.Trace {
 	if t.Fate.En == "" || w.Missing(&w.All[number]) == 0 {
 		return t
 	}
-	switch b := &w.became[number]; {
+	switch m, b := &w.All[number], &w.became[number]; {
 	case b.mistake:
 		t.Fate = lab.Text{En: "goes nowhere: it names no destination", Zh: "哪儿也去不了：它没有写目的地"}
-	case b.buried:
+	case w.isBuried(b):
 		t.Fate = lab.Text{En: "among the dead letters", Zh: "成了死信"}
 	case b.discarded:
 		t.Fate = lab.Text{En: "thrown away by the broker", Zh: "被代理丢掉"}
+	case m.Fate != messages.Acked:
+	case w.over() && !slices.Contains(w.holds(w.holder()), number):
+		t.Fate = lab.Text{En: "lost: the broker does not have it", Zh: "丢失了：代理那里没有它"}
+		if m.Done > 0 {
+			t.Fate = lab.Text{En: "worked on by some, and lost for others", Zh: "有的接收者处理了，有的没收到"}
+		}
+	case m.Again:
+		t.Fate = lab.Text{En: "worked on more than once by some, others have yet to", Zh: "有的消费者处理了不止一次，还有的没有处理"}
+	case m.Done == 0 && !w.plan.receipts:
+		t.Fate = lab.Text{En: "sent without a receipt, and not worked on yet", Zh: "已发送，不等回执，还没有处理"}
 	}
 	return t
 }

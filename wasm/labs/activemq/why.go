@@ -98,13 +98,15 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	switch {
 	case b.mistake:
 		return w.whyMistaken(past, number)
-	case m.Again:
+	case m.Again && w.Missing(m) == 0:
 		return w.push.Twice(past, number, 1+w.plan.subscribers, w.producerOf(number))
 	case w.Missing(m) == 0:
 		return past.Event(w.about(past, nil, number, noteDone))
 	case m.Fate == messages.Failed && m.Done == 0:
 		return w.whyGivenUp(past, number)
-	case b.buried || b.discarded:
+	case b.buried > 0 && !w.isBuried(b):
+		return lab.All(past.Event(w.about(past, nil, number, noteBuried)), w.forgotten(past, number, b.buried))
+	case b.buried > 0 || b.discarded:
 		return past.Event(w.about(past, nil, number, noteBuried, noteDiscarded))
 	}
 	if waits := w.about(past, nil, number, noteWaits, noteGoesOn); waits != nil && waits.Code == noteWaits && w.push.Step(messages.Keeps, number, 0, waits.At) == nil &&
@@ -166,7 +168,7 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 	m, now, producer := &w.All[number], past.Now(), w.producerOf(number)
 	q := messages.Queue{ID: queue, Broker: w.broker(), Consumers: w.takers(queue)}
 	if cannot := w.about(past, nil, number, noteCannot); cannot != nil && slices.Contains(q.Consumers, cannot.Node) {
-		return lab.All(past.Event(cannot), lab.If(w.push.AutoAck, past.Setting("ack")),
+		return lab.All(past.Event(cannot), lab.If(w.push.AutoAck, past.Setting("ack")), w.swept(past, number, queue),
 			lab.At(0, "no NACK has reached the broker", "代理没有收到 NACK").OnlyBecause(lab.If(!w.push.AutoAck, past.Between(cannot.Node, w.broker(), cannot.At, now))),
 			lab.If(!w.push.AutoAck && w.plan.version == "1.0", lab.At(0, "it has no NACK to say so", "它没有 NACK 可用，无法告诉代理").Because(past.Setting("version"))))
 	}
@@ -195,7 +197,12 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 	if causes := w.push.Unworked(past, number, q); causes != nil {
 		return lab.All(causes, w.swept(past, number, queue))
 	}
-	crash := past.Told(messages.Crash(past, w.broker(), came, now))
+	return w.forgotten(past, number, came)
+}
+
+// forgotten is why a crash has cost a message that the broker took at an instant; nil if it has had none since.
+func (w *world) forgotten(past *lab.Past, number int, came sim.Time) lab.Causes {
+	crash := past.Told(messages.Crash(past, w.broker(), came, past.Now()))
 	memory := lab.At(came, "the broker keeps #%d in its memory only", "代理只把 #%d 放在内存里", number).
 		OnlyBecause(lab.If(!w.plan.persistent, messages.Setting(past, "persistent")), lab.If(!w.plan.store, past.Setting("store")))
 	return lab.If(crash != nil, lab.Or(memory, lab.At(came, "the broker takes #%d, and does not get it onto its disk in time", "代理收下 #%d，却没来得及落盘", number)), crash)
@@ -248,7 +255,9 @@ func (w *world) whyUncopied(past *lab.Past, number int, q messages.Queue, came s
 			Because(lab.Or(lab.If(w.client(node).Comes > 0, past.Setting("late")), past.Between(node, w.broker(), 0, came)))
 	}
 	ends := lab.Or(past.Told(messages.Crash(past, node, admitted.At, now)), past.Told(messages.Crash(past, w.broker(), admitted.At, now)))
-	if closed := w.push.Latest(now, func(s *messages.Step) bool { return s.Is == messages.Closes && s.Node == node && s.At >= admitted.At }); ends == nil && closed != nil {
+	// A broker that was paused admits subscribers who have hung up meanwhile.
+	since := w.connectedAt(node, admitted.At)
+	if closed := w.push.Latest(now, func(s *messages.Step) bool { return s.Is == messages.Closes && s.Node == node && s.At >= since }); ends == nil && closed != nil {
 		ends = w.push.Closed(past, closed)
 	}
 	switch {
@@ -345,6 +354,8 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		return w.push.Hoarded(past, w.consumerID(w.sharing.Full), w.consumerID(w.sharing.Idle), w.sharing.Since)
 	case "room":
 		return past.Event(past.First(nil, lab.Noted(w.broker(), noteWaits)))
+	case "one-taker": // whatever has become of the topic's copies
+		return w.push.Twice(past, w.twice, 1, w.producerOf(w.twice))
 	case "answered":
 		return w.whyAnswered(past)
 	case "a-copy-each": // whatever has become of the message in the queue
@@ -374,6 +385,8 @@ func (w *world) whyAnswered(past *lab.Past) lab.Causes {
 	case len(refused) > 0:
 		return lab.All(counts, w.whyMessage(past, number))
 	}
-	return lab.At(last.At, "the answer of %s to #%d has not come into its queue", "%s 对 #%d 的应答没有进入队列", w.net.Name(last.Node), number).
-		Because(w.push.Hindered(past, last.Node, w.broker(), last.At, past.Now()), lab.If(w.stuck > 0, past.Event(past.Last(nil, lab.Noted(w.broker(), noteWaits)))))
+	return lab.At(last.At, "the answer of %s to #%d is not in its queue", "%s 对 #%d 的应答不在队列里", w.net.Name(last.Node), number).
+		Because(w.push.Hindered(past, last.Node, w.broker(), last.At, past.Now()),
+			lab.If(messages.CrashedSince(w.net, w.broker(), last.At), lab.If(!w.plan.persistent, past.Setting("persistent")), lab.If(!w.plan.store, past.Setting("store"))),
+			lab.If(w.stuck > 0, past.Event(past.Last(nil, lab.Noted(w.broker(), noteWaits)))))
 }

@@ -59,12 +59,12 @@ type world struct {
 
 // became is what only ActiveMQ does to messages.
 type became struct {
-	mistake   bool // it names no destination
-	refused   bool // so the broker has found, as it has come there
-	blamed    bool // its producer knows that it was refused
-	buried    bool // it is in the dead letter queue
-	discarded bool // the broker has thrown it away
-	answers   int  // that somebody can get
+	mistake   bool     // it names no destination
+	refused   bool     // so the broker has found, as it has come there
+	blamed    bool     // its producer knows that it was refused
+	buried    sim.Time // when it was put into the dead letter queue; 0: never
+	discarded bool     // the broker has thrown it away
+	answers   int      // that somebody can get
 }
 
 // sharers are the queue's consumers, as one group of the History. Each subscriber
