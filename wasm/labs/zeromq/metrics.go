@@ -46,18 +46,28 @@ func (w *world) checks() []lab.Check {
 				return lab.Say("%d of %d were not delivered: %s", "%[2]d 条里有 %[1]d 条没有送达：%[3]s", len(unread), len(w.All), lab.Numbers(unread))
 			}},
 		{Name: "exits", Kind: lab.Finally,
-			Claim: lab.Text{En: "A program that has sent everything can exit.", Zh: "全部发完的程序可以退出。"},
+			Claim: lab.Text{En: "Every sender that has not crashed sends all it has, and exits.", Zh: "没有崩溃的发送方，都能发完消息并退出。"},
 			Holds: func() bool { return len(w.hanging()) == 0 },
 			Detail: func() lab.Text {
-				if names := w.hanging(); len(names) > 0 {
-					return lab.Say("programs that cannot exit, as their sockets still have messages: %s", "套接字里还有消息、退不出去的程序：%s", lab.Some(names))
+				names := w.hanging()
+				held := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+					id, _ := w.net.Named(name)
+					return !w.node(id).closed || w.net.Paused(id)
+				})
+				switch {
+				case len(held) > 0:
+					return lab.Say("programs that cannot exit, as their sockets still have messages: %s", "套接字里还有消息、退不出去的程序：%s", lab.Some(held))
+				case len(names) > 0:
+					return lab.Say("programs that have not come to their end, as they are paused or wait to send: %s", "被暂停或还在等着发送、没有运行完的程序：%s", lab.Some(names))
+				case slices.Contains(w.exited, false):
+					return lab.Text{En: "all that have not crashed have exited", Zh: "没有崩溃的都退出了"}
 				}
 				return lab.Text{En: "all have exited", Zh: "全部退出了"}
 			}},
 	}
 }
 
-// hanging are the programs that have closed their socket and cannot end.
+// hanging are the senders that are up, and have not exited.
 func (w *world) hanging() (names []string) {
 	for i := range w.plan.senders {
 		if one := w.senders.Member(i); one != nil && w.net.Up(w.senderID(i)) && !w.exited[i] {

@@ -2,6 +2,7 @@ package zeromq
 
 import (
 	"grapevine/protocols/zeromq"
+	"grapevine/protocols/zmtp"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
@@ -180,24 +181,9 @@ func (n *node) Wake(h *sim.Host, t sim.Timer) {
 
 // markFrame says what a frame is, and how long.
 func markFrame(b []byte) (kind uint8, bytes int) {
-	const greeting, long, command = 64, 2, 4
-	switch flags := b[0]; {
-	case flags == 0xff:
-		return kindControl, greeting
-	case len(b) < 2:
-		return kindMessage, len(b)
-	default:
-		kind, bytes = kindMessage, 2+int(b[1])
-		if flags&command != 0 {
-			kind = kindControl
-		}
-		if flags&long != 0 && len(b) >= 9 {
-			size := 0
-			for _, c := range b[1:9] {
-				size = size<<8 | int(c)
-			}
-			bytes = 9 + size
-		}
-		return kind, max(bytes, 1)
+	what, bytes := zmtp.Mark(b)
+	if what != "" {
+		return kindControl, bytes
 	}
+	return kindMessage, bytes
 }

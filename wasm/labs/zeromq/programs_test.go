@@ -36,3 +36,20 @@ func TestAREQAsksWhenItHasAPeer(t *testing.T) {
 		t.Errorf("%v of 12 questions were read", read)
 	}
 }
+
+// A sender that has not come to close its socket is not held up by that.
+func TestWhyASenderHasNotExited(t *testing.T) {
+	for do, want := range map[string]string{
+		"pause push/0": "programs that have not come to their end, as they are paused or wait to send: push/0",
+		"crash push/0": "all that have not crashed have exited",
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Script: []lab.Action{{At: sim.Second, Do: do}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		if got := p.Checks()[1].Detail.En; got != want {
+			t.Errorf("%s: %q, expected %q", do, got, want)
+		}
+	}
+}

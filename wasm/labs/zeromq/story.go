@@ -50,6 +50,8 @@ func (w *world) fate(number int) lab.Text {
 		return w.Became(number)
 	case dropped:
 		return lab.Text{En: "thrown away by a socket", Zh: "被套接字丢掉"}
+	case w.over() && w.plan.pattern == reqRep:
+		return lab.Text{En: "never worked on, and never answered", Zh: "始终没人处理，也没有应答"}
 	case w.over():
 		return lab.Text{En: "never worked on, and its sender does not know", Zh: "始终没人处理，发送者并不知道"}
 	}

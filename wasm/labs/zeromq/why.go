@@ -163,7 +163,7 @@ func (w *world) whyGone(past *lab.Past, number int, readers []sim.NodeID) lab.Ca
 	if sent != nil {
 		return w.whyUnarrived(past, sent, number)
 	}
-	if crash := messages.Crash(past, from, m.Sent, now); crash != nil {
+	if crash := messages.Crash(past, from, m.Sent, now); crash != nil && !w.isPassed(number, readers[0], crash.At) {
 		return lab.At(m.Sent, "#%d is only in the memory of %s", "#%d 只在 %s 的内存里", number, w.net.Name(from)).Because(past.Told(crash))
 	}
 	if born := messages.Started(past, readers[0], m.Sent); receives[w.plan.pattern] == zeromq.Sub && past.Last(nil, func(e *sim.Event) bool {
@@ -172,6 +172,15 @@ func (w *world) whyGone(past *lab.Past, number int, readers []sim.NodeID) lab.Ca
 		return lab.At(m.Sent, "#%d is published before the subscription of %s has arrived", "发布 #%d 时，%s 的订阅还没有送到", number, w.net.Name(readers[0])).Because(w.unsubscribed(past, from, readers, m.Sent))
 	}
 	return lab.At(m.Sent, "%s has given #%d to a connection, which has not sent it", "%s 把 #%d 交给了连接，连接还没有把它发出去", w.net.Name(from), number).Because(w.apart(past, from, readers, m.Sent, now))
+}
+
+// isPassed says whether a SUB has read a later message of the same PUB, published before an
+// instant: so this one was not waiting for it then.
+func (w *world) isPassed(number int, reader sim.NodeID, at sim.Time) bool {
+	group := w.Group(w.groupOf(int(reader - w.receiverID(0))))
+	return receives[w.plan.pattern] == zeromq.Sub && slices.ContainsFunc(w.All[number:], func(m messages.Message) bool {
+		return m.Producer == w.All[number].Producer && m.Sent < at && m.ReadBy[group] > 0
+	})
 }
 
 func arrival(past *lab.Past, sent *sim.Event, number int) *sim.Event {
