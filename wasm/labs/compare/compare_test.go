@@ -70,3 +70,22 @@ func TestAllAreAtWorkThen(t *testing.T) {
 		}
 	}
 }
+
+// What a producer or a consumer still has is not lost; what a crash took from a consumer of ZeroMQ is.
+func TestWhatIsLost(t *testing.T) {
+	for do, want := range map[string]string{
+		"crash rabbitmq-broker/0": "none is lost",
+		"pause zeromq-pull/0":     "messages lost: 1 by ZeroMQ (#2); some may only be stuck",
+		"crash zeromq-pull/0":     "messages lost: 2 by ZeroMQ (#0 #2)",
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &Compare, Seed: 1, Settings: lab.Settings("messages", "4"), Script: []lab.Action{{At: 1600 * sim.Millisecond, Do: do}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for p.Advance(5*sim.Second, 1<<20) == sim.Budget {
+		}
+		if got := p.World.Checks[0].Detail().En; !strings.HasPrefix(got, want) {
+			t.Errorf("%s: %q, expected %q", do, got, want)
+		}
+	}
+}

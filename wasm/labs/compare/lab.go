@@ -24,9 +24,9 @@ var Compare = lab.Lab{
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
 			return kafka.LateCommits(v, script, begins+sim.Time(v.Int("messages")-v.Int("keys"))*v.Time("every"))
 		}},
-		// What a broker kept while no consumer was left counted as lost.
+		// What a node still kept, or no broker had confirmed, counted as lost. Not so when one of several consumers died at work.
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
-			return slices.ContainsFunc(script, func(a lab.Action) bool { return v.Int("consumers") == 1 || !strings.HasSuffix(a.Do, "/0") })
+			return slices.ContainsFunc(script, func(a lab.Action) bool { return v.Int("consumers") == 1 || !slices.Contains(consumerDies, a) })
 		}},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},

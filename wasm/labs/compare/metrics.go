@@ -38,14 +38,39 @@ func which(is func(*messages.Message) bool) func(*messages.Lane) []int {
 // left are those that were sent and not worked on.
 var left = which(func(m *messages.Message) bool { return m.Done == 0 })
 
-// lost are those of them that no broker keeps for a consumer to come.
+// lost are those of them that their producer takes for delivered, and that no node has any more.
 func (w *world) lost(l *messages.Lane) []int {
-	if len(l.Roles) == 2 { // it has none
-		return left(l)
+	var kept []int
+	for place, role := range l.Roles {
+		_, span := w.net.Role(role)
+		for node := span.First; span.Has(node); node++ {
+			kept = append(kept, l.Holds(node)...)
+			if place == len(l.Roles)-1 && w.net.Up(node) {
+				if work, ok := l.Works(int(node - span.First)); ok {
+					kept = append(kept, work.Number)
+				}
+			}
+		}
 	}
-	_, broker := w.net.Role(l.Roles[1])
-	kept := slices.Sorted(slices.Values(l.Holds(broker.First)))
-	return slices.DeleteFunc(left(l), func(number int) bool { _, is := slices.BinarySearch(kept, number); return is })
+	slices.Sort(kept)
+	return slices.DeleteFunc(left(l), func(number int) bool {
+		_, is := slices.BinarySearch(kept, number)
+		return is || l.All[number].Fate != messages.Acked
+	})
+}
+
+// isStalled says whether a pause or a cut parts two nodes that are up, in a system that has lost
+// messages: nobody looks into its connections.
+func (w *world) isStalled() bool {
+	for a := range sim.NodeID(w.net.Nodes()) {
+		l, _ := w.lane(a)
+		for b := range a {
+			if other, _ := w.lane(b); l == other && w.net.Up(a) && w.net.Up(b) && !lab.Reaches(w.net, a, b) && len(w.lost(l)) > 0 {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // overtaken are the messages that were worked on after a later one with their key.
@@ -146,9 +171,13 @@ func (w *world) checks() []lab.Check {
 	found := kept.Detail
 	kept.Detail = func() lab.Text {
 		if kept.Holds() && slices.ContainsFunc(w.lanes[:], func(l *messages.Lane) bool { return left(l) != nil }) {
-			return lab.Text{En: "none is lost: what was not worked on still waits at its broker", Zh: "没有消息丢失：没有处理的还在代理那里等着"}
+			return lab.Text{En: "none is lost: what was not worked on still waits at some node, or was never confirmed to its producer", Zh: "没有消息丢失：没有处理的还在某个节点等着，或者从未向生产者确认"}
 		}
-		return found()
+		text := found()
+		if kept.Holds() || !w.isStalled() {
+			return text
+		}
+		return lab.Text{En: text.En + "; some may only be stuck on their way, as a pause or a cut still lasts", Zh: text.Zh + "；暂停或断网还没结束，有些可能只是堵在路上"}
 	}
 	return []lab.Check{
 		kept,
