@@ -114,7 +114,7 @@ func (m *queueMade) apply(b *Broker, now int64) {
 	}
 	b.settleIn(now, q)
 	if !isNew {
-		b.firstLed(q) // a lesson tells who leads
+		b.firstLed(q) // a briefing tells who leads
 	}
 	if isNew && b.standing == running && q.synced == 0 {
 		q.synced = only(q.leader)

@@ -35,7 +35,7 @@ type cluster struct {
 	proposals map[uint64]proposal
 	orders    map[uint64]*ordered // by version
 	unheard   *ordered            // the last of them by which nodes are gone
-	lesson    *lesson
+	briefing  *briefing
 	early     []early
 	held      []confirmation // entries whose masters are to be told that they are here
 }

@@ -3,8 +3,8 @@ package rabbitmq
 // Kind says what an Event tells.
 type Kind uint8
 
-// Four kinds ask the caller to do something; the others tell what happened to a
-// message, for checks, counters and the stage.
+// The first four kinds and Restart ask the caller to do something; the others tell what
+// happened to a message or a node, for checks, counters and the stage.
 const (
 	_      Kind = iota
 	Dial        // open Conn to Node

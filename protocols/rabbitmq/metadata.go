@@ -281,9 +281,9 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		}
 	case *agreed:
 		b.agreed(m.Token)
-	case change: // of a lesson
-		if b.lesson != nil && b.lesson.from == l {
-			b.lesson.changes = append(b.lesson.changes, m)
+	case change: // of a briefing
+		if b.briefing != nil && b.briefing.from == l {
+			b.briefing.changes = append(b.briefing.changes, m)
 		}
 	case *side:
 		b.compare(now, l, m)

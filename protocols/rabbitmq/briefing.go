@@ -1,18 +1,18 @@
 package rabbitmq
 
-// lesson is all that is declared, as another node tells it. It counts when it is
+// briefing is all that is declared, as another node tells it. It counts when it is
 // whole.
-type lesson struct {
+type briefing struct {
 	from    *link
 	version uint64
 	running nodeSet
 	changes []change
 }
 
-// learn begins a lesson. A node that takes over teaches, too: then those before it
+// learn begins a briefing. A node that takes over teaches, too: then those before it
 // are gone, even if this one can still reach them.
 func (b *Broker) learn(now int64, l *link, m *teaching) {
-	b.lesson = &lesson{from: l, version: m.Version, running: nodeSet(m.Running)}
+	b.briefing = &briefing{from: l, version: m.Version, running: nodeSet(m.Running)}
 	if b.standing == running {
 		(b.running&(only(l.node)-1) | only(b.senior)).each(func(before int) {
 			if old := b.nodes[before].link; old != nil && old != l {
@@ -25,11 +25,11 @@ func (b *Broker) learn(now int64, l *link, m *teaching) {
 // learned makes what was taught true. Exchanges and bindings are made anew; queues
 // that are still there keep what they have.
 func (b *Broker) learned(now int64, from *link) {
-	l := b.lesson
+	l := b.briefing
 	if l == nil || l.from != from {
 		return // another teacher has begun since, and is not done
 	}
-	b.lesson = nil
+	b.briefing = nil
 	for _, name := range sorted(b.vhosts) {
 		b.vhosts[name].exchanges, b.vhosts[name].policies = newVhost(name).exchanges, nil
 	}

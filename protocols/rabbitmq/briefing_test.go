@@ -31,9 +31,9 @@ func TestQueuesDeclaredApart(t *testing.T) {
 	}
 }
 
-// A node joins, and its teacher dies while the lesson is on its way. The next senior node
-// teaches, too, and the pieces of both lessons come in turn.
-func TestTwoLessonsAtOnce(t *testing.T) {
+// A node joins, and its teacher dies while the briefing is on its way. The next senior node
+// teaches, too, and the pieces of both briefings come in turn.
+func TestTwoBriefingsAtOnce(t *testing.T) {
 	w := newWorld(t, Config{}, 3)
 	w.draw = func(n int) int { return n - 1 } // a crash loses nothing, and the others hear of it
 	w.run(1_000_000)
@@ -53,11 +53,11 @@ func TestTwoLessonsAtOnce(t *testing.T) {
 	w.crash(0)
 	w.run(10_000)
 
-	// begin lets through what a teacher has said until its lesson has begun.
+	// begin lets through what a teacher has said until its briefing has begun.
 	begin := func(teacher int) {
 		l := pupil.linkTo(teacher)
 		p := w.nodes[2].pipes[l.id].back
-		for pupil.lesson == nil || pupil.lesson.from != l {
+		for pupil.briefing == nil || pupil.briefing.from != l {
 			pupil.Receive(w.agenda.Now, l.id, p.waiting[0][:1])
 			if p.waiting[0] = p.waiting[0][1:]; len(p.waiting[0]) == 0 {
 				p.waiting = p.waiting[1:]
