@@ -109,3 +109,22 @@ func TestOneShop(t *testing.T) {
 		t.Errorf("%q failed", got)
 	}
 }
+
+// Calls that were given up during a cut reach the shops long after it, and these take them.
+func TestRunWaitsForLateCalls(t *testing.T) {
+	run := lab.Run{Lab: &Shop, Seed: 2, Settings: lab.Settings("answer", "early"),
+		Script: []lab.Action{{At: 3 * sim.Second, Do: "cut customer/0"}, {At: 10 * sim.Second, Do: "heal"}}}
+	if p := play(t, run); failed(p) != "once" || p.CutOff() {
+		t.Errorf("%q failed at %v, expected once", failed(p), p.Now())
+	}
+	if run.Version = 1; run.Repeats() {
+		t.Error("a link of version 1 gets no notice")
+	}
+}
+
+func TestNobodyWaitsForTheOrderOfACrashedCustomer(t *testing.T) {
+	p := play(t, lab.Run{Seed: 1, Script: []lab.Action{{At: 2700 * sim.Millisecond, Do: "crash customer/0"}}})
+	if fate := p.World.Trace(3).Fate.En; p.CutOff() || !strings.Contains(fate, "has crashed") {
+		t.Errorf("the run ends at %v; #3: %s", p.Now(), fate)
+	}
+}

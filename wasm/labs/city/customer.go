@@ -7,6 +7,7 @@ import (
 	"grapevine/protocols/grpc/pb"
 	"grapevine/protocols/machine"
 	"grapevine/wasm/driver"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
@@ -30,9 +31,10 @@ type customer struct {
 // callConn is a connection to a shop.
 type callConn struct {
 	driver.Conn
-	grpc *grpc.Conn
-	kind uint8 // of what it sends now
-	gone bool
+	grpc   *grpc.Conn
+	kind   uint8 // of what it sends now
+	gone   bool
+	dialed sim.Time
 }
 
 func (c *callConn) mark(b []byte) (uint8, int) { return c.kind, len(b) }
@@ -46,6 +48,7 @@ const (
 const (
 	askAgainAfter = 250 * sim.Millisecond
 	shownOrders   = 8
+	pingBytes     = 17 // of HTTP/2; every call is longer
 )
 
 func (c *customer) Start(h *sim.Host) {
@@ -127,11 +130,22 @@ func (c *customer) connTo(h *sim.Host, shop sim.NodeID) *callConn {
 			return conn
 		}
 	}
-	conn := &callConn{grpc: grpc.NewClient(grpc.Config{Authority: "shop.example"}), kind: kindControl}
+	conn := &callConn{grpc: grpc.NewClient(grpc.Config{Authority: "shop.example"}), kind: kindControl, dialed: h.Now()}
 	conn.Conn = driver.Conn{Machine: machine.FromHTTP2(conn.grpc), Stream: h.Dial(shop, grpcPort), Marks: driver.MarkFunc(conn.mark)}
 	conn.Stream.User = conn
 	c.calls = append(c.calls, conn)
 	return conn
+}
+
+// calling says whether TCP is still going to bring a shop something. A shop that answers at once
+// takes even a call that was given up long ago. One that has crashed since knows the stream no more.
+func (c *customer) calling() bool {
+	net := c.w.net
+	return slices.ContainsFunc(c.calls, func(conn *callConn) bool {
+		shop := conn.Stream.Peer()
+		return conn.Stream.Unacknowledged() > pingBytes && lab.Reaches(net, sim.NodeID(c.member), shop) &&
+			!slices.ContainsFunc(net.FaultsOf(shop, conn.dialed, net.Now()), func(a sim.Action) bool { return a.Verb() == "crash" })
+	})
 }
 
 func (c *customer) Opened(h *sim.Host, _ *sim.Stream) { c.settle(h) }

@@ -1,11 +1,12 @@
 package city
 
 import (
+	"slices"
+
 	"grapevine/protocols/swim"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
-	"slices"
 )
 
 // begin writes a new order into the book.
@@ -75,27 +76,44 @@ func (w *world) trace(number int) lab.Trace {
 }
 
 func (w *world) became(n int) lab.Text {
-	broker, ok := w.trade(w.queue()).(*queue)
-	queued := ok && slices.Contains(broker.holds(), n) // a queue that is down has it on its disk
-	switch o := &w.book.All[n]; {
+	o := &w.book.All[n]
+	crashed := o.Fate == orders.Gone || o.Fate == orders.Open && w.book.Down(o.Client)
+	switch {
 	case o.Executed > 1:
 		return lab.Say("packed %d times", "打包了 %d 次", o.Executed)
 	case o.Executed == 1 && o.Fate == orders.Placed:
 		return lab.Text{En: "packed once, and its customer has the receipt", Zh: "打包了一次，顾客拿到了回执"}
 	case o.Executed == 1 && o.Fate == orders.Failed:
 		return lab.Text{En: "packed, though its customer was told that it failed", Zh: "已打包，顾客却以为失败了"}
+	case o.Executed == 1 && crashed:
+		return lab.Text{En: "packed, and its customer has crashed without a receipt", Zh: "已打包，顾客没拿到回执就崩溃了"}
 	case o.Executed == 1:
 		return lab.Text{En: "packed, and its customer does not know yet", Zh: "已打包，顾客还不知道"}
-	case lost(o) && w.over() && !queued:
+	case lost(o) && !w.somewhere(n):
 		return lab.Text{En: "lost: its customer has a receipt, and nobody has the order", Zh: "丢失：顾客有回执，订单却哪儿都没有"}
 	case o.Fate == orders.Placed:
 		return lab.Text{En: "its customer has the receipt, and it waits to be packed", Zh: "顾客有回执，订单等着打包"}
 	case o.Fate == orders.Failed:
 		return lab.Text{En: "failed, and its customer knows", Zh: "失败了，顾客也知道"}
-	case o.Fate == orders.Gone:
+	case crashed:
 		return lab.Text{En: "its customer has crashed", Zh: "顾客崩溃了"}
 	}
 	return lab.Text{En: "on its way", Zh: "还在途中"}
+}
+
+// somewhere says whether a shop or the queue has an order, or may still get it from a shop that has crashed.
+func (w *world) somewhere(n int) (is bool) {
+	for i := range w.plan.shops {
+		if s, ok := w.trade(w.shop(i)).(*shop); ok && w.net.Up(w.shop(i)) && slices.ContainsFunc(s.jobs, func(j *job) bool { return j.number == n }) {
+			return true
+		}
+	}
+	w.net.Flights(func(f sim.Flight) bool {
+		is = f.Kind == kindMessage && f.To == w.queue() && !w.net.Up(f.From)
+		return !is
+	})
+	broker, ok := w.trade(w.queue()).(*queue)
+	return is || ok && slices.Contains(broker.holds(), n) // a queue that is down has it on its disk
 }
 
 // tally is how long it took until no customer called a shop that had crashed.

@@ -144,7 +144,8 @@ func (w *world) unfound(past *lab.Past, node sim.NodeID, at sim.Time) (causes la
 			return e.At >= born && e.At <= at && e.Value == int64(other) && lab.Noted(node, noteFinds, noteAvoids, noteParts)(e)
 		})
 		if news == nil {
-			causes = lab.All(causes, lab.At(born, "no gossip has told %s yet whom to turn to", "Gossip 还没有告诉 %s 该找谁", w.net.Name(node)).Because(past.Between(node, other, born, at)))
+			causes = lab.All(causes, lab.At(born, "no gossip has told %s yet whom to turn to", "Gossip 还没有告诉 %s 该找谁", w.net.Name(node)).
+				Because(lab.Or(past.Between(node, other, born, at), lab.If(at-born > w.plan.period, past.Setting("period")))))
 		} else if news.Code != noteFinds {
 			causes = lab.All(causes, past.Event(news))
 		}
@@ -257,12 +258,29 @@ func (w *world) delivered(past *lab.Past, e *sim.Event, n int) lab.Causes {
 			return nil
 		}
 		causes := past.Event(second)
-		if first := last(past, second, n, noteWrites); first != nil && w.unconfirmed(past, second) == nil {
-			causes = lab.All(past.Told(first), past.Told(second), past.Event(last(past, e, n, noteAgain)))
+		// A writing that went unconfirmed may never have arrived: the first copy can be another shop's.
+		first := past.Last(second, lab.During(0, keeps[len(gets)-2].At, orders.About(sim.Nobody, n, noteWrites)))
+		if first != nil && (first.Node != second.Node || w.unconfirmed(past, second) == nil) {
+			causes = lab.All(past.Told(first), past.Told(second), past.Event(askedAgain(past, first, second, n)))
 		}
 		return lab.At(kept.At, "the queue gets #%d once more, and takes it for a new message", "队列又收到一次 #%d，把它当成一条新消息", n+1).Because(causes)
 	}
 	return w.push.Delivered(past, got, sim.Nobody)
+}
+
+// askedAgain is the note with which a customer went on from the earlier of the calls that led to two
+// writings of an order. Other calls may have failed before, between and after these.
+func askedAgain(past *lab.Past, first, second *sim.Event, n int) *sim.Event {
+	var earlier *sim.Event
+	for _, writes := range []*sim.Event{first, second} {
+		call := past.Last(writes, func(b *sim.Event) bool {
+			return lab.Noted(sim.Nobody, notePlaces, noteAgain)(b) && b.Value == writes.Value
+		})
+		if call != nil && (earlier == nil || call.ID < earlier.ID) {
+			earlier = call
+		}
+	}
+	return past.First(earlier, orders.About(sim.Nobody, n, noteAgain))
 }
 
 // unanswered is why the call before a note has ended without an answer.
@@ -278,7 +296,8 @@ func (w *world) unanswered(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	causes := past.Between(e.Node, shop, call.At, e.At)
 	if takes := last(past, e, n, noteTakes); causes == nil && takes != nil && takes.At >= call.At && !w.plan.early {
 		causes = lab.Or(lab.If(w.plan.work >= w.plan.timeout, past.Setting("work")),
-			lab.At(0, "a shop answers only when the queue has confirmed the order", "商店要等队列确认了订单才应答").Because(w.push.Hindered(past, shop, w.queue(), takes.At, e.At)))
+			lab.At(0, "a shop answers only when the queue has confirmed the order", "商店要等队列确认了订单才应答").
+				Because(lab.Or(w.push.Hindered(past, shop, w.queue(), takes.At, e.At), w.tooLong(past))))
 	}
 	if causes == nil {
 		causes = w.push.Hindered(past, e.Node, shop, call.At, e.At)
@@ -287,6 +306,15 @@ func (w *world) unanswered(past *lab.Past, e *sim.Event, n int) lab.Causes {
 		causes = lab.All(causes, lab.At(call.At, "no gossip has told it of that yet", "Gossip 还没有把这件事告诉它").Because(past.Setting("period")))
 	}
 	return lab.At(call.At, "its call of %s gets no answer in time", "它对 %s 的调用没有及时得到应答", w.net.Name(shop)).Because(causes, lab.If(e.At-call.At >= w.plan.timeout, past.Setting("timeout")))
+}
+
+// tooLong is for a call that nothing has hindered: its packets go there and back twice, and a
+// new connection takes a third time.
+func (w *world) tooLong(past *lab.Past) lab.Causes {
+	p := &w.plan
+	return lab.If(p.work+6*(p.link.Delay+p.link.Jitter) >= p.timeout,
+		lab.At(0, "the work and the ways to the shop and to the queue can take longer than the customer waits", "处理订单，加上往返商店和队列，用时可能超过顾客等待的时间").
+			Because(past.Setting("work"), orders.Way{Past: past, Link: p.link}.Length()))
 }
 
 // whyNode is why a node is in its state.
@@ -325,7 +353,14 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	if name != "answered" {
 		return nil
 	}
-	_, n := w.book.Longest(past.Now())
+	// The verdict names the first that took too long; another may have taken longer since.
+	n := slices.IndexFunc(w.book.All, func(o orders.Order) bool {
+		due := o.Begun + orders.MaxWait
+		return due < past.Now() && (o.Fate == orders.Open || o.Ended > due) && past.Crashes(sim.NodeID(o.Client), o.Begun, due) == nil
+	})
+	if n < 0 {
+		return nil
+	}
 	o := &w.book.All[n]
 	customer, at := sim.NodeID(o.Client), min(o.Begun+orders.MaxWait, past.Now())
 	return lab.Or(past.Stopped(customer, o.Begun, at), w.unfound(past, customer, at), past.Event(last(past, nil, n, noteAgain, noteFailed)), w.whyOrder(past, n+1))

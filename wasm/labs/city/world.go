@@ -160,11 +160,8 @@ func (w *world) over() bool {
 	if script := w.net.Script(); len(script) > 0 && w.net.Now() < script[len(script)-1].At+quiet {
 		return false
 	}
-	if w.book.Ended < len(w.book.All) {
-		return false
-	}
 	for i, made := range w.made {
-		if c, _ := w.trade(sim.NodeID(i)).(*customer); w.net.Up(sim.NodeID(i)) && (made < w.plan.orders || c.extra > 0) {
+		if c, _ := w.trade(sim.NodeID(i)).(*customer); w.net.Up(sim.NodeID(i)) && (made < w.plan.orders || c.extra > 0 || c.order >= 0 || w.plan.early && c.calling()) {
 			return false
 		}
 	}
@@ -179,6 +176,14 @@ func (w *world) over() bool {
 	}
 	broker, ok := w.trade(w.queue()).(*queue)
 	return ok && packer.parcel == nil && !(w.net.Up(w.queue()) && len(broker.holds()) > 0)
+}
+
+// misended reports whether version 1 may have ended a run at another time: before a visitor's order
+// or a late call was taken, or only at its limit, for the order of a customer that had crashed.
+func misended(v lab.Values, script []lab.Action) bool {
+	has := func(words string) bool { return lab.Mentions(words)(v, script) }
+	late := lab.EndedEarly(v, nil) || has("heal") || has("lose") || has("slow")
+	return has(" "+orderMore) || has("crash customer") || v.Choice("answer") == "early" && late
 }
 
 // length bounds how long a run goes on.
