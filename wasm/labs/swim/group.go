@@ -15,8 +15,8 @@ type group struct {
 	net              *sim.Network
 	config           swim.Config // what all have in common
 	lag              sim.Time    // how late an overloaded node reads
-	trip             sim.Time    // how long there and back takes at most
-	n                int         // members at the beginning; behind them comes the newcomer
+	link             sim.Link
+	n                int // members at the beginning; behind them comes the newcomer
 	hosts            [2]*sim.Hosts[*member]
 	names            []string    // by node: under which it is, or was last, a member
 	addrs            []swim.Addr // by node
@@ -42,6 +42,7 @@ type memberTally struct {
 	wrong                        int        // declared faulty, and well
 	wrongOne                     int        // the number of the suspicion that led to the latest of these
 	wrongAt                      sim.Time   // the first of these
+	excused                      []int      // the suspicions that ended so, but for a cut in the network
 	fellAt                       sim.Time   // the latest crash of a member
 	fell                         sim.NodeID // sim.Nobody: none has
 	suspected, declared, known   sim.Time   // how long after it
@@ -150,7 +151,9 @@ func (g *group) opinion(h *sim.Host, e *swim.Event, own bool) {
 			break
 		}
 		g.current(node).declared, g.current(node).judge = true, h.Self()
-		if g.well(node) {
+		if well := g.well(node); well && g.wasCut() {
+			t.excused = append(t.excused, g.latest[node])
+		} else if well {
 			if t.wrong++; t.wrong == 1 {
 				t.wrongAt = h.Now()
 			}
@@ -170,15 +173,21 @@ func (g *group) opinion(h *sim.Host, e *swim.Event, own bool) {
 // illPeriods is how long after a trouble its consequences may still come to light.
 const illPeriods = 12
 
-// well says that there is no reason to take a node for faulty: for a while it has run
-// and read what it got, and the network has been in one piece.
+// well says that a node gives no reason to take it for faulty: for a while it has run
+// and read what it got.
 func (g *group) well(node sim.NodeID) bool {
-	if g.lookAtNetwork(); !g.joined[node] {
+	if !g.joined[node] {
 		return false
 	}
 	m, least := g.member(node), g.net.Now()-illPeriods*sim.Time(g.config.PeriodMicros)
 	stopped := len(g.net.FaultsOf(node, least, g.net.Now())) > 0
-	return !stopped && !m.busy && (m.illAt == 0 || m.illAt < least) && (g.cutAt == 0 || g.cutAt < least)
+	return !stopped && !m.busy && (m.illAt == 0 || m.illAt < least)
+}
+
+// wasCut says whether the network has been cut of late: nobody can tell that from a crash.
+func (g *group) wasCut() bool {
+	g.lookAtNetwork()
+	return g.cutAt > 0 && g.cutAt >= g.net.Now()-illPeriods*sim.Time(g.config.PeriodMicros)
 }
 
 // misjudged reports whether a script stops a member in a way that version 2 got wrong: it took one

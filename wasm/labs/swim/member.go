@@ -207,8 +207,8 @@ func (m *member) tell(h *sim.Host, e *swim.Event) {
 		}
 	case swim.Refuted:
 		g.tally.refuted++
-		if s := g.current(self); s != nil {
-			s.objected = true
+		if g.accused(self, h.Now()) {
+			g.current(self).objected = true
 		}
 		g.change()
 		h.Note(noteRefutes, int64(e.Incarnation))

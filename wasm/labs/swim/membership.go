@@ -147,7 +147,7 @@ func newGroup(v lab.Values, seed uint64, guest sim.Role) *group {
 		addrs[i] = swim.Addr{IP: swim.Bytes(binary.BigEndian.AppendUint32(nil, 10<<24+uint32(i)+1)), Port: swimPort}
 	}
 	g := &group{net: sim.New(seed), n: n, lag: v.Time("lag"), names: names, addrs: addrs, seen: make([]seen, n+1), latest: make([]int, n+1), joined: make([]bool, n+1)}
-	g.trip = 2 * (lab.Physics(v).Delay + lab.Physics(v).Jitter)
+	g.link = lab.Physics(v)
 	g.config, g.tally.fell = configOf(v), sim.Nobody
 	g.config.Roster = swim.NewRoster(names[:n:n], addrs[:n])
 	g.names = append([]string(nil), names...) // the roster keeps its own
@@ -163,7 +163,7 @@ func newGroup(v lab.Values, seed uint64, guest sim.Role) *group {
 	}
 	for _, from := range roles {
 		for _, to := range roles {
-			g.net.Connect(from, to, lab.Physics(v))
+			g.net.Connect(from, to, g.link)
 		}
 	}
 	g.net.Finished = g.over

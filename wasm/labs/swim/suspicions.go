@@ -43,6 +43,12 @@ func (g *group) suspicionAt(node sim.NodeID, at sim.Time) int {
 	return number
 }
 
+// accused says whether a suspicion against a node lasts at an instant.
+func (g *group) accused(node sim.NodeID, at sim.Time) bool {
+	number := g.suspicionAt(node, at)
+	return number > 0 && g.suspicions[number-1].lasts(at)
+}
+
 // trace tells how a suspicion went. What led to it belongs to it: the crash, who asked
 // others to try, and that the one who judges reads late itself.
 func (g *group) trace(number int) lab.Trace {

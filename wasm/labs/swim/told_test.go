@@ -93,3 +93,11 @@ func TestCrashAtTheBeginningIsMeasured(t *testing.T) {
 		}
 	}
 }
+
+// A member that is cut off declares healthy ones faulty. The check holds, and says what it has left out.
+func TestVerdictTellsWhatACutExcuses(t *testing.T) {
+	p := play(t, 1, []lab.Action{{At: 2 * sim.Second, Do: "cut member/7"}}, nil, "n", "8")
+	if s := p.Checks()[0]; s.State != lab.Held || !strings.HasSuffix(s.Detail.En, "not counted, as the network was cut: #1 … #8") {
+		t.Errorf("%v: %q", s.State, s.Detail.En)
+	}
+}

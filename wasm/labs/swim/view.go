@@ -74,6 +74,9 @@ func (g *group) world() *lab.World {
 				Claim: lab.Text{En: "No healthy member is declared faulty.", Zh: "健康的成员不会被确认故障。"},
 				Holds: func() bool { return g.tally.wrong == 0 },
 				Detail: func() lab.Text {
+					if g.tally.wrong == 0 && len(g.tally.excused) > 0 {
+						return lab.Say("declared faulty though they ran, but not counted, as the network was cut: %s", "仍在运行却被确认故障，但当时网络断开，所以不算：%s", lab.Numbers(g.tally.excused))
+					}
 					if g.tally.wrong == 0 {
 						return lab.Text{}
 					}
@@ -176,13 +179,16 @@ func (g *group) say(e *sim.Event) lab.Text {
 	case noteAllKnow:
 		return lab.Say("is the last to hear that %s (#%d) is faulty", "最后一个得知 %s（#%d）故障", name, number)
 	case noteRefutes:
+		if !g.accused(e.Node, e.At) {
+			return lab.Say("hears outdated word of itself, and objects: I am alive, incarnation %d", "听到关于自己的过时消息，于是反驳：我还在，实例号 %d", e.Value)
+		}
 		return lab.Say("hears that it is suspected (#%d), and objects: I am alive, incarnation %d", "听说自己被怀疑（#%d），于是反驳：我还在，实例号 %d", g.suspicionAt(e.Node, e.At), e.Value)
 	case noteJoined:
 		return lab.Say("has got a list, and knows of %d members now", "收到成员列表，现在知道 %d 个成员", e.Value)
 	case noteLeaves:
 		return lab.Text{En: "says goodbye", Zh: "开始告别"}
 	case noteGone:
-		if number > 0 && g.suspicions[number-1].lasts(e.At) {
+		if g.accused(e.Node, e.At) {
 			return lab.Say("has left while it is suspected (#%d)", "已离开，此时它正被怀疑（#%d）", number)
 		}
 		return lab.Text{En: "has left, and nobody suspects it", Zh: "已正常离开，没有成员怀疑它"}

@@ -66,8 +66,9 @@ func (g *group) unanswered(past *lab.Past, e *sim.Event) lab.Causes {
 	if gone := past.Last(e, lab.Noted(node, noteGone, noteJoined)); gone != nil && gone.Code == noteGone {
 		direct = lab.All(direct, past.Told(gone))
 	}
-	if direct == nil && g.trip > timeout {
-		direct = lab.At(0, "there and back can take longer than it waits", "一来一回可能比它等的时间还长").Because(past.Setting("delay"), past.Setting("timeout"))
+	if direct == nil && 2*(g.link.Delay+g.link.Jitter) > timeout {
+		direct = lab.At(0, "there and back can take longer than it waits", "一来一回可能比它等的时间还长").
+			Because(lab.If(g.link.Delay >= g.link.Jitter, past.Setting("delay")), lab.If(g.link.Delay < g.link.Jitter, past.Setting("jitter")), past.Setting("timeout"))
 	}
 	causes := lab.At(asks.At, "%s gets no ack from %s in time", "%s 没有按时收到 %s 的应答", g.net.Name(e.Node), g.net.Name(node)).Because(direct)
 	if e.Code == noteAsks {
@@ -136,6 +137,9 @@ func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteAllKnow:
 		return past.Event(past.Last(e, about(sim.Nobody, node, noteDeclares)))
 	case noteRefutes:
+		if back := joins(past, e.Node, e); back != nil && !g.accused(e.Node, e.At) {
+			return lab.At(0, "the others' lists still tell of the time before it came back", "其他成员的列表里，记的还是它回来之前的情况").Because(past.Told(back))
+		}
 		return past.Event(past.Last(e, about(sim.Nobody, e.Node, noteSuspects, noteDeclares)))
 	case noteRefuses:
 		return g.nameTaken(past, node, e.At)
@@ -293,7 +297,7 @@ func (g *group) whyListed(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 		return lab.At(0, "%s does not take %s into its list", "%s 没有把 %s 加入列表", who, whom).Because(g.nameTaken(past, node, now))
 	case e.State == swim.Faulty:
 		var never lab.Causes
-		if g.config.ReconnectMicros == 0 {
+		if g.config.ReconnectMicros == 0 && apart == nil { // while they are apart, trying would not help
 			never = lab.At(0, "members do not try to reach one that they take for faulty", "成员不会再联系已确认故障的成员").Because(past.Setting("reconnect"))
 		}
 		return lab.At(sim.Time(e.Since), "%s takes %s for faulty, and has heard no objection since", "%s 认为 %s 已故障，此后没有听到反驳", who, whom).
