@@ -266,6 +266,7 @@ func TestACutBeforeAllMessages(t *testing.T) {
 func TestAllHearSaysWhatItLeavesOut(t *testing.T) {
 	for _, c := range []struct{ fault, detail string }{
 		{"cut node/39", "not counted, as the network was cut: #1 … #5"},
+		{"pause node/39", "not counted, as paused: node/39"},
 		{"crash node/0", "nothing has been broadcast"},
 	} {
 		g := open(t, 1, []lab.Action{{Do: c.fault}})

@@ -117,24 +117,49 @@ func (g *group) checkAllHear() lab.Check {
 		})
 	found := check.Detail
 	check.Detail = func() lab.Text {
-		said, excused := found(), uint64(0)
-		for number := 1; number < len(g.messages); number++ {
-			if g.messages[number].cut {
-				excused |= 1 << number
-			}
-		}
-		uncounted := lab.Say("not counted, as the network was cut: %s", "网络断开期间的不算：%s", names(excused))
-		switch {
-		case g.newest() == 0:
+		if g.newest() == 0 {
 			return lab.Text{En: "nothing has been broadcast", Zh: "没有广播过消息"}
-		case excused == 0:
-			return said
-		case said.En == "":
-			return uncounted
 		}
-		return lab.Say("%s; %s", "%s；%s", said, uncounted)
+		said := found()
+		for _, more := range g.uncounted() {
+			if said.En != "" {
+				more = lab.Say("%s; %s", "%s；%s", said, more)
+			}
+			said = more
+		}
+		return said
 	}
 	return check
+}
+
+// uncounted is what all-hear leaves out, though a living node may lack a message by it.
+func (g *group) uncounted() (all []lab.Text) {
+	var cut uint64
+	for number := 1; number < len(g.messages); number++ {
+		if g.messages[number].cut {
+			cut |= 1 << number
+		}
+	}
+	var paused, anew []string
+	for i := range g.nodes {
+		switch id, n := sim.NodeID(i), &g.nodes[i]; {
+		case !g.net.Up(id):
+		case g.net.Paused(id) && g.missed(n) != 0:
+			paused = append(paused, g.net.Name(id))
+		case n.from > 1:
+			anew = append(anew, g.net.Name(id))
+		}
+	}
+	if cut != 0 {
+		all = append(all, lab.Say("not counted, as the network was cut: %s", "网络断开期间的不算：%s", names(cut)))
+	}
+	if paused != nil {
+		all = append(all, lab.Say("not counted, as paused: %s", "暂停的节点不算：%s", lab.Some(paused)))
+	}
+	if anew != nil {
+		all = append(all, lab.Say("not counted: what was sent before the restart of %s", "%s 重启之前发出的消息不算", lab.Some(anew)))
+	}
+	return all
 }
 
 func (g *group) checkOnce() lab.Check {

@@ -4,6 +4,7 @@ import (
 	"math/bits"
 	"slices"
 
+	"grapevine/protocols/hyparview"
 	"grapevine/protocols/plumtree"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -19,6 +20,13 @@ func (g *group) reasons() lab.Reasons {
 func of(node sim.NodeID, number plumtree.Number, code uint16) func(*sim.Event) bool {
 	is := lab.Noted(node, code)
 	return func(e *sim.Event) bool { return is(e) && plumtree.Number(e.Value>>32) == number }
+}
+
+// copies is the test for the whole messages that the network has doubled on a link since an instant.
+func copies(from, to sim.NodeID, since sim.Time) func(*sim.Event) bool {
+	return func(e *sim.Event) bool {
+		return e.Kind == sim.KindCopy && e.Node == from && e.Peer == to && uint8(e.Code) == kindMessage && e.At >= since
+	}
 }
 
 // other is the node that a note names.
@@ -87,6 +95,9 @@ func (g *group) brokenBranch(past *lab.Past, node sim.NodeID, number plumtree.Nu
 		if broken := past.Between(e.Peer, e.Node, sends.At, until); broken != nil {
 			return lab.At(0, "the way that #%d took is disturbed between %s and %s", "#%d 走过的那条路，在 %s 与 %s 之间出了问题", number-1, g.net.Name(e.Peer), g.net.Name(e.Node)).Because(broken)
 		}
+		if copied := past.Last(sends, copies(e.Peer, e.Node, g.messages[number-1].at)); copied != nil {
+			return lab.At(0, "%s has got #%d twice from %s, and so has pruned its own branch", "%s 从 %[3]s 收到两份 #%[2]d，于是剪掉了自己的树枝", g.net.Name(e.Node), number-1, g.net.Name(e.Peer)).Because(past.Event(copied))
+		}
 	}
 	return nil
 }
@@ -111,9 +122,7 @@ func (g *group) whyWaits(past *lab.Past, node sim.NodeID, number plumtree.Number
 // whyTwice is why a message had two ways to a node.
 func (g *group) whyTwice(past *lab.Past, e *sim.Event) lab.Causes {
 	number, peer := plumtree.Number(e.Value>>32), other(e)
-	if copied := past.Last(e, func(c *sim.Event) bool {
-		return c.Kind == sim.KindCopy && c.Node == peer && c.Peer == e.Node && uint8(c.Code) == kindMessage && c.At >= g.messages[number].at
-	}); copied != nil {
+	if copied := past.Last(e, copies(peer, e.Node, g.messages[number].at)); copied != nil {
 		return past.Event(copied)
 	}
 	if number == 1 {
@@ -282,7 +291,7 @@ func (g *group) stuck(past *lab.Past, node sim.NodeID, number plumtree.Number) l
 	}
 
 	lost, lostAt := (*sim.Event)(nil), sim.Nobody
-	var missed *sim.Event                 // the last neighbour missed before it was sent, or else the first since
+	var missed *sim.Event                 // the last neighbour missed before it was sent, or else the first since that could have brought it
 	late := map[sim.NodeID][]sim.NodeID{} // by node: the neighbours that it has missed since; only looked up
 	g.net.Journal.WalkOn(0, func(e *sim.Event) {
 		switch {
@@ -293,7 +302,7 @@ func (g *group) stuck(past *lab.Past, node sim.NodeID, number plumtree.Number) l
 			if e.At > sent {
 				late[e.Node] = append(late[e.Node], other(e))
 			}
-			if e.At <= sent || missed == nil {
+			if n := &g.nodes[other(e)]; e.At <= sent || missed == nil && (n.has(number) || n.from > number || !g.net.Up(other(e))) {
 				missed = e
 			}
 		}
@@ -312,6 +321,9 @@ func (g *group) stuck(past *lab.Past, node sim.NodeID, number plumtree.Number) l
 		alone := lab.At(0, "it has no neighbour that runs", "它没有运行中的邻居")
 		if len(without) > 1 {
 			alone = lab.At(0, "none of the %d nodes that it reaches by neighbours has it", "它经邻居能到达的 %d 个节点都没有这条消息", len(without)-1)
+		}
+		if missed == nil && causes == nil && past.Whole() && g.config.views.Active < hyparview.DefaultConfig(0).Active {
+			return alone.Because(lab.At(0, "with few neighbours each, the group can fall into parts", "每个节点的邻居太少，整个网络就可能分成几块").Because(past.Setting("active")))
 		}
 		causes = lab.All(causes, alone.Because(past.Event(missed)))
 		if missed != nil && g.config.views.ReconnectMicros == 0 && g.reachable(missed.Node, other(missed)) {
