@@ -14,8 +14,9 @@ import (
 // deletion by death certificates, as in sections 1.5 and 2 of Demers et al. 1987.
 // Its nodes have a database of one key.
 var Backup = lab.Lab{
-	ID: "gossip/backup", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: ordersAtOnce}},
-	Title: lab.Text{En: "Rumours with a backup", Zh: "谣言传播与反熵传播兜底"},
+	ID: "gossip/backup", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{{Version: 2, Touches: ordersAtOnce}, {Version: 3, Touches: lateRumors}},
+	Title:       lab.Text{En: "Rumours with a backup", Zh: "谣言传播与反熵传播兜底"},
 	Claim: lab.Text{
 		En: "Rumours are quick and miss some; anti-entropy behind them finds those too. What is deleted needs a death certificate, or an old copy brings it back.",
 		Zh: "谣言传得快，但会漏掉一些节点；再用反熵传播兜底，就一个也不漏。删除数据要靠死亡证书，否则旧数据会卷土重来。"},
@@ -114,6 +115,14 @@ func ordersAtOnce(_ lab.Values, script []lab.Action) bool {
 	return false
 }
 
+// lateRumors reports whether, with no comparisons behind them, rumours may arrive three periods
+// after the last was sent. Version 2 did not wait for them.
+func lateRumors(v lab.Values, script []lab.Action) bool {
+	l := lab.Physics(v)
+	return v.Time("backup") == 0 &&
+		(2*(l.Delay+l.Jitter) >= 3*v.Time("period") || lab.Mentions("resume")(v, script) || lab.Mentions("slow")(v, script))
+}
+
 func buildBackup(v lab.Values, seed uint64) (*lab.World, error) {
 	n, keepers := v.Int("n"), v.Int("keepers")
 	if keepers > n {
@@ -134,7 +143,7 @@ func buildBackup(v lab.Values, seed uint64) (*lab.World, error) {
 	net := sim.New(seed)
 	role := net.AddRole("gossiper", n, b)
 	net.Connect(role, role, lab.Physics(v))
-	net.Finished = func() bool { return b.over(net.Now()) }
+	net.Finished = func() bool { return b.over(net) }
 	w := b.world(net)
 	w.End = 60*b.period + 25*max(b.backup, b.period)
 	return w, nil

@@ -52,6 +52,7 @@ type nodeNow struct {
 	hot   bool
 	back  bool // what it has was deleted before it came
 	since sim.Time
+	kept  bool // it was right when it crashed
 }
 
 // The states, in the order of the lab's table.
@@ -95,7 +96,10 @@ func (b *backed) Start(ctx *sim.Ctx) {
 		b.drain(ctx, m, 0, false)
 		e, found := b.members[m].Store.Get(theKey)
 		now.back = found && !e.Dead() && e.Version.Compare(b.erased) <= 0
-		b.look(ctx, m)
+		since := now.since
+		if b.look(ctx, m); now.kept && now.right {
+			now.since = since // it has had that all along, on its disk
+		}
 	}
 	ctx.After(sim.Time(ctx.Intn(int(b.period))), timerTell)
 	if b.backup > 0 {
@@ -115,7 +119,7 @@ func (b *backed) Crash(m int) {
 	if now.hot {
 		b.hot--
 	}
-	now.down, now.right, now.hot = true, false, false
+	now.down, now.kept, now.right, now.hot = true, now.right, false, false
 }
 
 // Wake tells one other node what is hot, or compares stores with one.
@@ -247,12 +251,24 @@ func sign(up bool) int {
 
 // over reports whether the run has nothing left to tell: all have the same, or nobody
 // compares, and no news is on its way.
-func (b *backed) over(now sim.Time) bool {
+func (b *backed) over(net *sim.Network) bool {
 	with := b.states[stateSpreads] + b.states[stateHas] + b.states[stateBack]
-	if b.hot > 0 || now < max(b.newsAt, b.ordered)+3*b.period {
+	if b.hot > 0 || net.Now() < max(b.newsAt, b.ordered)+3*b.period {
 		return false
 	}
-	return b.backup == 0 || b.right == b.living || (with == 0 || with == b.living) && len(b.apart()) == 0
+	if b.backup == 0 {
+		return !rumorComes(net)
+	}
+	return b.right == b.living || (with == 0 || with == b.living) && len(b.apart()) == 0
+}
+
+// rumorComes reports whether one is on its way to a node that runs, or has waited there during a pause.
+func rumorComes(net *sim.Network) (some bool) {
+	net.Flights(func(f sim.Flight) bool {
+		some = f.Kind == kindRumor && f.Why == sim.Alive && net.Up(f.To) && !net.Paused(f.To)
+		return !some
+	})
+	return some
 }
 
 // Accepts takes "write", "write VALUE" and "delete".

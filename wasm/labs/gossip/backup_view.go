@@ -154,6 +154,16 @@ func (b *backed) apart() (different []int) {
 	return different
 }
 
+// undead are the nodes with a value that was deleted.
+func (b *backed) undead() (members []int) {
+	for m := range b.members {
+		if v, has := b.value(m); has && v.Compare(b.erased) <= 0 {
+			members = append(members, m)
+		}
+	}
+	return members
+}
+
 // checks look at the stores themselves, not at the books about them.
 func (b *backed) checks(net *sim.Network) []lab.Check {
 	some := func(members []int) string {
@@ -162,14 +172,6 @@ func (b *backed) checks(net *sim.Network) []lab.Check {
 			names = append(names, net.Name(sim.NodeID(m)))
 		}
 		return lab.Some(names)
-	}
-	undead := func() (members []int) { // nodes with a value that was deleted
-		for m := range b.members {
-			if v, has := b.value(m); has && v.Compare(b.erased) <= 0 {
-				members = append(members, m)
-			}
-		}
-		return members
 	}
 	lives := func() bool { // somebody has what was written last, if only on the disk of a node that is down
 		return slices.ContainsFunc(b.members, func(r gossip.Replica) bool {
@@ -192,13 +194,15 @@ func (b *backed) checks(net *sim.Network) []lab.Check {
 			}},
 		{Name: "stays-deleted", Kind: lab.Finally,
 			Claim: lab.Text{En: "What was deleted stays deleted.", Zh: "删除了的数据不再出现。"},
-			Holds: func() bool { return len(undead()) == 0 },
+			Holds: func() bool { return len(b.undead()) == 0 },
 			Detail: func() lab.Text {
-				switch back := undead(); {
+				switch back := b.undead(); {
 				case b.erased.Counter == 0:
 					return lab.Text{En: "nothing was deleted", Zh: "没有删除过数据"}
 				case len(back) > 0:
 					return lab.Say("%d of %d nodes have the deleted value: %s", "%[2]d 个节点里有 %[1]d 个还有已删除的数据：%[3]s", len(back), b.living, some(back))
+				case b.returned > 0:
+					return lab.Text{En: "the deleted value came back for a while, and nobody has it now", Zh: "已删除的数据一度卷土重来，现在没有节点还有它"}
 				}
 				return lab.Text{En: "nobody has the deleted value", Zh: "没有节点还有已删除的数据"}
 			}},

@@ -70,7 +70,7 @@ var Multicast = lab.Lab{
 	States: []lab.State{
 		stateWaiting: {ID: "waiting", Label: lab.Text{En: "waits for the latest message", Zh: "还没收到最新一条"}, Shape: "ring", Color: lab.Grey},
 		stateHeard:   {ID: "heard", Label: lab.Text{En: "has the latest message", Zh: "已收到最新一条"}, Shape: "disc", Color: lab.Orange},
-		stateMissed:  {ID: "missed", Label: lab.Text{En: "has missed a message", Zh: "漏掉过消息"}, Shape: "ring", Color: lab.Pink},
+		stateMissed:  {ID: "missed", Label: lab.Text{En: "lacks an earlier message", Zh: "还缺之前的消息"}, Shape: "ring", Color: lab.Pink},
 		stateSource:  {ID: "source", Label: lab.Text{En: "the source", Zh: "源头"}, Shape: "disc", Color: lab.Blue},
 		stateOutside: {ID: "outside", Label: lab.Text{En: "not in the group", Zh: "不在组内"}, Shape: "bar", Color: lab.Grey},
 	},

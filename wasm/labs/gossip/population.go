@@ -24,6 +24,7 @@ type population struct {
 	config  gossip.RumorConfig
 	machine *gossip.Rumor
 	net     *sim.Network
+	link    sim.Link
 	sites   []gossip.Site
 	tellers [][]sim.NodeID // by site: all who have told it; nil unless remembered
 	// cutForGood is when the lab's own script cuts the network, if it never heals it; else 0.
@@ -46,7 +47,7 @@ const noInstant sim.Time = -1
 
 // newPopulation makes a network of sites.
 func newPopulation(cfg gossip.RumorConfig, l sim.Link, seed uint64) *population {
-	p := &population{config: cfg, machine: gossip.NewRumor(cfg), net: sim.New(seed), sites: make([]gossip.Site, cfg.Sites)}
+	p := &population{config: cfg, machine: gossip.NewRumor(cfg), net: sim.New(seed), link: l, sites: make([]gossip.Site, cfg.Sites)}
 	p.period, p.cycles = sim.Time(cfg.PeriodMicros), cfg.Cycles
 	role := p.net.AddRole("gossiper", cfg.Sites, p)
 	p.net.Connect(role, role, l)
@@ -159,7 +160,7 @@ func (p *population) silent() bool {
 	if p.infective > 0 {
 		return false
 	}
-	if p.quietAt == noInstant {
+	if p.net.Now() > p.quietAt { // once more before saying yes: what has waited for a paused site is due anew
 		p.quietAt = 0
 		p.net.Flights(func(f sim.Flight) bool {
 			if f.Why == sim.Alive && (f.Kind == uint8(gossip.RumorPush) || f.Kind == uint8(gossip.RumorReply)) {

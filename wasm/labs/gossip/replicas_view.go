@@ -176,10 +176,16 @@ func (r *replicas) checkEqual(net *sim.Network) lab.Check {
 			if up == 0 {
 				return noneRuns
 			}
-			if len(different) == 0 {
-				return lab.Say("all %d nodes hold the same", "%d 个节点的数据完全相同", up)
+			if len(different) > 0 {
+				return lab.Say("%d of %d nodes differ from the first of them: %s", "%[2]d 个节点里有 %[1]d 个与第一个不同：%[3]s", len(different), up, lab.Some(different))
 			}
-			return lab.Say("%d of %d nodes differ from the first of them: %s", "%[2]d 个节点里有 %[1]d 个与第一个不同：%[3]s", len(different), up, lab.Some(different))
+			for key, v := range r.newest {
+				if r.current == 0 && !r.held(key, v) {
+					return lab.Say("all %d nodes hold the same, but a crash has taken the last copy of %s", "%d 个节点的数据完全相同，但 %s的最后一份已在崩溃中丢失",
+						up, sayVersion("%s, version %v", "%s 的版本 %v", keyName(key), v))
+				}
+			}
+			return lab.Say("all %d nodes hold the same", "%d 个节点的数据完全相同", up)
 		},
 	}
 }

@@ -96,3 +96,41 @@ func TestVersionThatWentWithItsWriter(t *testing.T) {
 		}
 	}
 }
+
+// What has waited for a paused node is read when it goes on, also if the run had ended before.
+func TestRumorWaitsForWhoGoesOn(t *testing.T) {
+	pause := lab.Action{At: 100 * sim.Millisecond, Do: "pause gossiper/3"}
+	p := playOut(t, &Rumor, 1, []lab.Action{pause}, "k=4")
+	if err := p.Act("resume gossiper/3"); err != nil {
+		t.Fatal(err)
+	}
+	end(p)
+	script, _ := p.Script()
+	if link := playOut(t, &Rumor, 1, script, "k=4"); p.World.State(3) == 0 || p.Now() != link.Now() {
+		t.Errorf("gossiper/3 is %s at the end, %v; the run's link ends at %v", Rumor.States[p.World.State(3)].ID, p.Now(), link.Now())
+	}
+}
+
+func TestRumorsWithoutBackupWaitForWhoGoesOn(t *testing.T) {
+	script := []lab.Action{writeOnly[0], {At: 600 * sim.Millisecond, Do: "pause gossiper/3"}, {At: 40 * sim.Second, Do: "resume gossiper/3"}}
+	mustHold(t, playOut(t, &Backup, 1, script, "backup=0s", "k=6"), "after the pause")
+	if (lab.Run{Lab: &Backup, Version: 2, Script: script, Settings: lab.Settings("backup", "0s")}).Repeats() {
+		t.Error("a link of version 2 gets no notice")
+	}
+}
+
+// A node that comes back with the value on its disk has not got it late.
+func TestRestartIsNoDelay(t *testing.T) {
+	script := []lab.Action{writeOnly[0], {At: 30 * sim.Second, Do: "crash gossiper/3"}, {At: 40 * sim.Second, Do: "restart gossiper/3"}}
+	if got, want := figure(t, playOut(t, &Backup, 1, script), "t_last"), figure(t, playOut(t, &Backup, 1, writeOnly), "t_last"); got != want {
+		t.Errorf("t_last is %v, and %v without the crash", got, want)
+	}
+}
+
+// All nodes lack something then, and are equal all the same.
+func TestVerdictTellsOfALostWrite(t *testing.T) {
+	p := playOut(t, &Exchange, 1, []lab.Action{{At: 8 * sim.Second, Do: "send gossiper/7 write"}, {At: 8*sim.Second + 1, Do: "crash gossiper/7"}})
+	if detail := p.Checks()[0].Detail.En; !strings.Contains(detail, "the last copy of k1, version 2 by 7") {
+		t.Error(detail)
+	}
+}

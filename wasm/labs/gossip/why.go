@@ -129,6 +129,9 @@ func (s search) mostlyLost() lab.Causes {
 	if lost == 0 || 2*lost < all {
 		return nil
 	}
+	if all == 1 {
+		return s.past.Event(last)
+	}
 	return lab.At(0, "of all %[2]d packets with it, %[1]d get lost", "发往各处的 %[2]d 份里丢了 %[1]d 份", lost, all).Because(s.past.WhyEvent(last))
 }
 

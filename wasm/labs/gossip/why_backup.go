@@ -62,9 +62,9 @@ func (b *backed) whyOld(past *lab.Past, node sim.NodeID, before *sim.Event) lab.
 	return passedOn(past, theKey, way, lab.At(0, "%s has kept its copy: the deletion has not reached it", "%s 还留着旧数据：删除没有传到它", past.World().Net.Name(node)).Because(missed))
 }
 
-// unopposed is why no certificate stands against the deleted value, at an event or now; nil
-// while there are some about.
-func (b *backed) unopposed(past *lab.Past, before *sim.Event) lab.Causes {
+// unopposed is why no certificate stands against the deleted value at a node, at an event or now;
+// nil while there are some about.
+func (b *backed) unopposed(past *lab.Past, node sim.NodeID, before *sim.Event) lab.Causes {
 	at, r := past.Now(), &b.members[0].Store.Retention
 	if before != nil {
 		at = before.At
@@ -79,13 +79,18 @@ func (b *backed) unopposed(past *lab.Past, before *sim.Event) lab.Causes {
 		return nil
 	}
 	expires := last.At + sim.Time(r.Active)
-	keepers := lab.At(0, "none that keeps it dormant has met the old copy yet", "保管休眠证书的节点还没有遇到旧数据")
+	keepers := lab.At(0, "none that keeps it dormant has met the old copy yet", "保管休眠证书的节点还没有遇到旧数据").
+		Because(past.Between(last.Node, node, at, at), lab.If(b.backup == 0, neverCompare(past)))
 	if r.Keepers == 0 {
 		keepers = lab.At(0, "nobody keeps it dormant", "没有节点保管休眠的证书").Because(past.Setting("keepers"))
 	} else if ends := expires + sim.Time(r.Dormant); at >= ends {
 		keepers = lab.At(ends, "those that kept it dormant forget it, too", "保管节点也把它忘掉了").Because(past.Setting("tau2"))
 	}
 	return lab.All(expiry(past, expires), keepers)
+}
+
+func neverCompare(past *lab.Past) lab.Causes {
+	return lab.At(0, "nodes never compare their stores", "节点之间从不比对数据").Because(past.Setting("backup"))
 }
 
 func expiry(past *lab.Past, at sim.Time) lab.Causes {
@@ -108,7 +113,7 @@ func (b *backed) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteHearsOf, noteSwept, noteCancels:
 		return b.wayOf(past, e)
 	case noteReturns:
-		return lab.All(b.whyOld(past, e.Node, &sim.Event{ID: e.ID + 1, At: e.At}), b.unopposed(past, e))
+		return lab.All(b.whyOld(past, e.Node, &sim.Event{ID: e.ID + 1, At: e.At}), b.unopposed(past, e.Node, e))
 	case noteSleeps:
 		return lab.All(expiry(past, e.At),
 			lab.At(0, "it is one of the retention sites", "它是保管节点之一").Because(past.Setting("keepers")))
@@ -143,7 +148,7 @@ func (b *backed) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Caus
 	note := lastChange(past, node, nil)
 	switch state := b.nodesNow[node].state; {
 	case state == stateBack:
-		return lab.All(b.whyOld(past, node, nil), b.unopposed(past, nil))
+		return lab.All(b.whyOld(past, node, nil), b.unopposed(past, node, nil))
 	case state != stateLacks:
 		return past.Event(note)
 	case b.latest.Counter == 0:
@@ -189,16 +194,15 @@ func (b *backed) whyLacks(past *lab.Past, node sim.NodeID) lab.Causes {
 	rumour := lab.At(0, "partners are picked by chance, and the rumour has not come to it yet", "伙伴是随机挑的，谣言还没有传到它")
 	if b.hot == 0 {
 		quiet := past.Last(nil, lab.Noted(sim.Nobody, noteQuiet))
-		if quiet != nil && quiet.At < b.ordered {
+		if quiet != nil && (quiet.At < b.ordered || quiet.Value == 0) { // who was down did not count as missed
 			quiet = nil
 		}
 		rumour = lab.At(0, "the rumour has died out without reaching it", "谣言还没传到它就平息了").Because(past.Event(quiet))
 	}
-	backup := lab.At(0, "no comparison has brought it yet", "还没有哪次比对把它补上")
 	if b.backup == 0 {
-		backup = lab.At(0, "nodes never compare their stores", "节点之间从不比对数据")
+		return lab.All(lost, rumour, neverCompare(past))
 	}
-	return lab.All(lost, rumour, backup.Because(past.Setting("backup")))
+	return lab.All(lost, rumour, lab.At(0, "no comparison has brought it yet", "还没有哪次比对把它补上").Because(past.Setting("backup")))
 }
 
 func (b *backed) whyCheck(past *lab.Past, name string) lab.Causes {
@@ -206,11 +210,18 @@ func (b *backed) whyCheck(past *lab.Past, name string) lab.Causes {
 	if name == "newer-lives" {
 		return past.Event(past.Last(nil, lab.Noted(sim.Nobody, noteCancels)))
 	}
-	if node, found := firstNode(net, func(node sim.NodeID) bool {
+	old := func(node sim.NodeID) bool {
 		v, has := b.value(int(node))
 		return has && v.Compare(b.erased) <= 0
-	}); found {
-		unopposed := b.unopposed(past, nil)
+	}
+	// Where most have the deleted value, it is the others that differ.
+	if node, found := firstNode(net, func(node sim.NodeID) bool { return !old(node) }); found && name == "all-equal" && 2*len(b.undead()) > b.living {
+		if apart := lab.Or(past.StoppedNow(node), cutOff(past, node, old, false)); apart != nil {
+			return lab.At(0, "most have the deleted value, but not %s", "多数节点有已删除的数据，%s 却没有", net.Name(node)).Because(apart)
+		}
+	}
+	if node, found := firstNode(net, old); found {
+		unopposed := b.unopposed(past, node, nil)
 		if unopposed == nil && b.deleted {
 			unopposed = b.whyLacks(past, node)
 		}

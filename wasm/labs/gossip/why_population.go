@@ -272,9 +272,13 @@ func (p *population) whyCheck(past *lab.Past, name string) lab.Causes {
 	if last == nil {
 		return nil
 	}
-	var lost lab.Causes
+	var lost, slow lab.Causes
 	if name == "log" {
 		lost = search{past: past, carries: bringsNews}.mostlyLost()
+		if p.link.Delay+p.link.Jitter > p.period {
+			slow = lab.At(0, "a packet can take longer than a round", "一个数据包在路上的时间可能超过一轮").
+				Because(lab.If(p.link.Delay >= p.link.Jitter, past.Setting("delay")), lab.If(p.link.Delay < p.link.Jitter, past.Setting("jitter")), past.Setting("period"))
+		}
 	}
-	return lab.All(lab.At(last.At, "%s is the last to hear", "%s 最后一个听到", p.net.Name(last.Node)).Because(past.WhyEvent(last)), lost)
+	return lab.All(lab.At(last.At, "%s is the last to hear", "%s 最后一个听到", p.net.Name(last.Node)).Because(past.WhyEvent(last)), lost, slow)
 }
