@@ -103,7 +103,7 @@ func (w *world) atShop(past *lab.Past, node sim.NodeID, n int) lab.Causes {
 	if s.jobs[i].until > now || w.net.Paused(node) {
 		return messages.AtWork(0, name, n+1).Because(lab.Or(past.StoppedNow(node), past.Setting("work")))
 	}
-	return lab.At(0, "%s cannot write #%d into the queue", "%s 没法把 #%d 写进队列", name, n+1).Because(w.push.Apart(past, node))
+	return lab.At(0, "%s cannot write #%d into the queue", "%s 没法把 #%d 写进队列", name, n+1).Because(w.push.Apart(past, node), w.misinformed(past, node))
 }
 
 // whyUnpacked is why an order is not packed whose customer has the receipt.
@@ -117,7 +117,7 @@ func (w *world) whyUnpacked(past *lab.Past, n int) lab.Causes {
 			q.Given = q.Given && w.net.Up(w.queue())
 		}
 		if causes := w.push.Unworked(past, n+1, q); causes != nil {
-			return causes
+			return lab.All(causes, w.misinformed(past, w.warehouse()))
 		}
 	}
 	takes := last(past, nil, n, noteTakes)
@@ -130,6 +130,15 @@ func (w *world) whyUnpacked(past *lab.Past, n int) lab.Causes {
 	}
 	return lab.All(causes, lab.If(w.plan.early,
 		lab.At(takes.At, "the shop gives the receipt before the queue has the order, so the customer does not ask again", "队列还没收到订单，商店就给了回执，顾客也就不会再下单").Because(past.Setting("answer"))))
+}
+
+// misinformed says so if a node could reach the queue, and does not try.
+func (w *world) misinformed(past *lab.Past, node sim.NodeID) lab.Causes {
+	if !lab.Reaches(w.net, node, w.queue()) || w.client(node).Open || len(w.node(node).find(serviceQueue)) > 0 {
+		return nil
+	}
+	return lab.At(0, "%s could reach the queue now, but no gossip has told it that", "%s 现在连得上队列，可 Gossip 还没有告诉它", w.net.Name(node)).
+		Because(w.unfound(past, node, past.Now()), past.Setting("period"))
 }
 
 // unfound is why a node knows nobody at an instant who has what it needs.

@@ -79,8 +79,11 @@ func (b *backed) unopposed(past *lab.Past, node sim.NodeID, before *sim.Event) l
 		return nil
 	}
 	expires := last.At + sim.Time(r.Active)
-	keepers := lab.At(0, "none that keeps it dormant has met the old copy yet", "保管休眠证书的节点还没有遇到旧数据").
-		Because(past.Between(last.Node, node, at, at), lab.If(b.backup == 0, neverCompare(past)))
+	keepers := lab.At(0, "none that keeps it dormant has met the old copy yet", "保管休眠证书的节点还没有遇到旧数据")
+	if last.Code == noteAwakens {
+		keepers = lab.At(0, "no old copy has awakened it again since", "此后还没有旧数据再次唤醒它")
+	}
+	keepers = keepers.Because(past.Between(last.Node, node, at, at), lab.If(b.backup == 0, neverCompare(past)))
 	if r.Keepers == 0 {
 		keepers = lab.At(0, "nobody keeps it dormant", "没有节点保管休眠的证书").Because(past.Setting("keepers"))
 	} else if ends := expires + sim.Time(r.Dormant); at >= ends {

@@ -291,7 +291,7 @@ func (g *group) stuck(past *lab.Past, node sim.NodeID, number plumtree.Number) l
 	}
 
 	lost, lostAt := (*sim.Event)(nil), sim.Nobody
-	var missed *sim.Event                 // the last neighbour missed before it was sent, or else the first since that could have brought it
+	var missed *sim.Event                 // the last neighbour missed before it was sent, or else the first that went while it spread
 	late := map[sim.NodeID][]sim.NodeID{} // by node: the neighbours that it has missed since; only looked up
 	g.net.Journal.WalkOn(0, func(e *sim.Event) {
 		switch {
@@ -302,7 +302,7 @@ func (g *group) stuck(past *lab.Past, node sim.NodeID, number plumtree.Number) l
 			if e.At > sent {
 				late[e.Node] = append(late[e.Node], other(e))
 			}
-			if n := &g.nodes[other(e)]; e.At <= sent || missed == nil && (n.has(number) || n.from > number || !g.net.Up(other(e))) {
+			if e.At <= sent || missed == nil && lab.Severed(g.net, e.Node, other(e), sent, g.messages[number].spoken) {
 				missed = e
 			}
 		}
