@@ -265,7 +265,7 @@ func (t *txn) after(err error, done func()) {
 			done()
 		}
 	case err == kerr.InvalidProducerIDMapping && t.state == aborting:
-		t.forgotten, t.bump, t.touched = true, true, false // nothing is left to abort
+		t.forgotten, t.bump, t.touched, t.unsure = true, true, false, false // nothing is left to abort
 	case mayPass(err) || err == kerr.ConcurrentTransactions:
 		t.paused = true
 		t.p.timers.Set(&t.alarm, t.p.client.now+t.p.client.retryPause(t.tries))

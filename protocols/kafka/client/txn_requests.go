@@ -1,6 +1,7 @@
 package client
 
 import (
+	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
@@ -139,17 +140,23 @@ func (t *txn) commitOffsets(o *groupOffsets) {
 
 // end tells the coordinator to commit or to abort.
 func (t *txn) end() {
-	if !t.touched {
-		t.bump = t.bump || t.unsure // a new epoch ends whatever there may be
+	if !t.touched && !t.unsure {
 		t.ended()
 		return
 	}
+	// A new epoch keeps out a request that is still on its way. If that has come, its transaction
+	// has to end first: the coordinator fences who asks for an epoch in the midst of one.
+	t.bump = t.bump || !t.touched
 	req := kmsg.NewPtrEndTxnRequest()
 	req.TransactionalID = t.p.config.TransactionalID
 	req.ProducerID, req.ProducerEpoch = t.p.identity.id, t.p.identity.epoch
 	req.Commit = t.state == committing
 	t.request(t.coordinator, req, func(r kmsg.Response) error {
-		return errorOf(r.(*kmsg.EndTxnResponse).ErrorCode)
+		err := errorOf(r.(*kmsg.EndTxnResponse).ErrorCode)
+		if err == kerr.InvalidTxnState && !t.touched {
+			return nil // it had not come
+		}
+		return err
 	}, func(kmsg.Response) { t.ended() })
 }
 
