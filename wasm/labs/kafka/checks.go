@@ -37,9 +37,17 @@ func (w *cluster) checkKept() lab.Check {
 
 // checkStays: what a consumer has read is not taken back.
 func (w *cluster) checkStays() lab.Check {
-	return lab.None("read-stays", lab.Finally, lab.Text{En: "What a consumer has read stays in the log.", Zh: "消费者读到过的记录，会一直留在日志里。"},
+	c := lab.None("read-stays", lab.Finally, lab.Text{En: "What a consumer has read stays in the log.", Zh: "消费者读到过的记录，会一直留在日志里。"},
 		"records read and then gone: %d", "读过又消失的记录：%d 条", func() int { return len(w.survey().unread) }).
 		Naming(func() string { return lab.Numbers(w.survey().unread) })
+	found := c.Detail
+	c.Detail = func() lab.Text {
+		if s := w.survey(); s.unreadAway > 0 && s.unreadAway == len(s.unread) { // a broker that comes back may still have them
+			return lab.Say("records read and now out of reach: %d (%s); their partitions have no leader", "读过、现在却读不到的记录：%d 条（%s）；它们的分区没有主副本", s.unreadAway, lab.Numbers(s.unread))
+		}
+		return found()
+	}
+	return c
 }
 
 // checkLed: in the end, every partition has a leader.
@@ -49,9 +57,25 @@ func (w *cluster) checkLed() lab.Check {
 		Naming(func() string { return lab.Some(w.survey().leaderless) })
 }
 
-// checkCopies: no record is in the log twice.
+// checkCopies: no record is in the log twice. Consumers find that out; what they have not read
+// when the run ends, the logs say.
 func (w *cluster) checkCopies() lab.Check {
-	return w.history.CheckCopies()
+	c := w.history.CheckCopies()
+	noneRead, found := c.Holds, c.Detail
+	left := func() []int {
+		if w.outside != nil || w.net.Now() < w.plan.end && !w.over() { // at the bridge a run has no end
+			return nil
+		}
+		return w.survey().copies
+	}
+	c.Holds = func() bool { return noneRead() && left() == nil }
+	c.Detail = func() lab.Text {
+		if copies := left(); noneRead() && copies != nil {
+			return lab.Say("records in the log at a second offset: %d (%s)", "在日志里另一个偏移量又出现的记录：%d 条（%s）", len(copies), lab.Numbers(copies))
+		}
+		return found()
+	}
+	return c
 }
 
 // checkAllRead: every group reads every record that was acknowledged, and of
@@ -88,6 +112,9 @@ func (w *cluster) checkACopyEach() lab.Check {
 					said := lab.Say("consumer/%d has missed %d records: %s", "consumer/%d 错过了 %d 条记录：%s", i, len(numbers), lab.Numbers(numbers))
 					en, zh = append(en, said.En), append(zh, said.Zh)
 				}
+			}
+			if w.history.Acked == 0 {
+				return lab.Text{En: "no record was acknowledged", Zh: "没有记录得到确认"}
 			}
 			if len(en) == 0 {
 				return lab.Say("subscribers: %d; each has worked on all %d records", "%d 个订阅者，每个都处理了全部 %d 条记录", len(w.history.Groups), w.history.Acked)

@@ -256,6 +256,7 @@ func (r *consumerNode) leave(h *sim.Host) {
 	if r.why != nil {
 		return
 	}
+	r.w.history.leaves = append(r.w.history.leaves, leave{h.Self(), h.Now()})
 	for _, p := range r.consumer.Positions() {
 		r.giveUp(h, noteRevoked, p.Topic, p.Partition)
 	}

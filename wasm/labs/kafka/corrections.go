@@ -44,6 +44,16 @@ func LateCommits(v lab.Values, script []lab.Action, busy sim.Time) bool {
 	})
 }
 
+// lateRequests reports whether a run may have ended before a producer's last request was written and
+// read. Not so if the network is good, and brokers only crash or lose sight of one another.
+func lateRequests(v lab.Values, script []lab.Action) bool {
+	return lab.Physics(v).Loss > 0 || slices.ContainsFunc(script, func(a lab.Action) bool {
+		verb, who, _ := strings.Cut(a.Do, " ")
+		return verb == "crash" && strings.HasPrefix(who, "producer") ||
+			slices.Contains([]string{"cut", "lose", "slow", "pause"}, verb) && strings.Count(who, "broker") < 2
+	})
+}
+
 // busyUntil is such a time for labs whose records go to the partitions in turn, unless they have keys.
 func busyUntil(v lab.Values, work sim.Time) sim.Time {
 	if v.Int("keys") > 0 {

@@ -25,6 +25,8 @@ type history struct {
 
 	generations []int32 // of the groups
 	members     int32   // of the group that began one last
+	rolls       []roll  // of all generations, in their order
+	leaves      []leave
 
 	owners     map[owned]owner                // only looked up
 	partitions map[partitionID]*partitionPast // only looked up

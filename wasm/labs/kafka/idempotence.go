@@ -9,7 +9,16 @@ import (
 
 // Idempotence is the lab queue/idempotence.
 var Idempotence = lab.Lab{
-	ID: "queue/idempotence", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: Corrected}},
+	ID: "queue/idempotence", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		{Version: 2, Touches: Corrected},
+		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
+			if txn := v.Int("txn"); txn > 0 { // one that the coordinator took back counted as open
+				return len(script) > 0 || v.Ratio("loss") > 0 || sim.Time(txn)*v.Time("every") > txnTimeout/2
+			}
+			return !v.Bool("idempotent") && (len(script) > 0 || v.Ratio("loss") > 0)
+		}},
+	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{
 		En: "When an acknowledgement is lost, the producer sends again; an idempotent one numbers its records, so that the broker writes each once.",

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"grapevine/protocols/kafka/broker"
+	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -77,6 +78,9 @@ func (w *cluster) told(h *sim.Host, member int, e *broker.Event) {
 		if e.Leading {
 			w.written(member, topic, e)
 		}
+		if p := &w.plan.produce; e.Leading && !p.Idempotent && p.Acks != client.AcksNone {
+			w.history.Changed = h.Now() // it may be a copy, of which no producer will hear
+		}
 	case broker.Watermark:
 		if e.Leading {
 			w.history.watermark(topic, e.Part, e.To)
@@ -105,10 +109,12 @@ func (w *cluster) told(h *sim.Host, member int, e *broker.Event) {
 		say(noteCommits, e.From)
 	case broker.Aborts:
 		say(noteAborts, e.From)
+		w.markedAborted(h.Now(), member, e)
 	case broker.Rebalanced:
 		if group := slices.Index(w.history.Groups, e.Group); group >= 0 && w.history.generation(group, e.Epoch) {
 			w.history.members = e.Count
 			h.Note(noteRebalanced, note(group, 0, int64(e.Epoch)))
+			w.callRoll(member, group)
 		}
 	case broker.Failed:
 		say(noteBroken, 0)

@@ -177,14 +177,14 @@ func (w *cluster) alone(member int) (alone []int) {
 
 // lostIn appends the lost records of one partition.
 func (w *cluster) lostIn(lost []int, topic int, part int32, leader *brokerNode, state *broker.PartitionState) []int {
-	held := map[int64]int{} // only looked up
+	held, latest := map[int64]int{}, w.latestOfKeys(leader, state) // only looked up
 	leader.look(state, state.Start, state.End, func(r logRecord) { held[r.offset] = r.number })
 	for number := range w.history.All {
 		o := &w.history.All[number]
 		if o.Fate != messages.Acked || o.Offset < state.Start || int(o.Topic) != topic || o.Partition != part {
 			continue
 		}
-		if at, ok := held[o.Offset]; !ok || at != number {
+		if at, ok := held[o.Offset]; (!ok || at != number) && o.Offset >= latest[o.Key] {
 			lost = append(lost, number)
 		}
 	}

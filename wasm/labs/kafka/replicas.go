@@ -11,9 +11,14 @@ import (
 
 // Replicas is the lab queue/kafka-replicas.
 var Replicas = lab.Lab{
-	ID: "queue/kafka-replicas", Version: 3, SameSince: 1, Older: oneOwnReplica,
-	Corrections: []lab.Correction{{Version: 3, Touches: correctedCluster}},
-	Title:       lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
+	ID: "queue/kafka-replicas", Version: 4, SameSince: 1, Older: oneOwnReplica,
+	Corrections: []lab.Correction{
+		{Version: 3, Touches: correctedCluster},
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			return acksOf(v) != client.AcksAll && (lateRequests(v, script) || v.Choice("faults") == "random")
+		}},
+	},
+	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
 		En: "Every partition has replicas: one leader serves reads and writes, the followers only copy it; a new leader comes out of the in-sync set.",
 		Zh: "每个分区都有副本：主副本负责读写，次级副本只从它那里复制；新的主副本从同步副本里选出。"},

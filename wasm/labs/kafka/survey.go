@@ -15,6 +15,8 @@ type survey struct {
 	firstLost  int
 	away       int          // of the lost: their partition has no leader, so nobody can read them
 	unread     []int        // records that a group has read, where something else is now, or nothing
+	unreadAway int          // of those: their partition has no leader
+	copies     []int        // records that a log has once more, for each further time
 	replaced   int          // that compaction took away: later ones with their keys are there
 	deleted    int          // that were deleted as too old, read or not
 	expired    []int        // acknowledged records that were deleted as too old before a group had read them, once for each
@@ -67,7 +69,14 @@ func (w *cluster) surveyPartition(s *survey, topic int, name string, part int32)
 	if leader == nil {
 		s.leaderless = append(s.leaderless, name+"-"+itoa(part))
 	} else {
+		seen := make([]bool, len(l.All))
 		leader.look(&state, state.Start, state.End, func(r logRecord) {
+			if r.number >= 0 {
+				if seen[r.number] {
+					s.copies = append(s.copies, r.number)
+				}
+				seen[r.number] = true
+			}
 			if held[r.offset] = r.number; s.held != nil {
 				s.held[r.number] = true
 			}
@@ -76,7 +85,7 @@ func (w *cluster) surveyPartition(s *survey, topic int, name string, part int32)
 	if state.Start > 0 {
 		s.held = nil
 	}
-	latest := w.latestOfKeys(topic, part)
+	latest := w.latestOfKeys(leader, &state)
 	for number := range l.All {
 		o := &l.All[number]
 		if o.Fate != messages.Acked || o.Offset < 0 || int(o.Topic) != topic || o.Partition != part {
@@ -95,7 +104,7 @@ func (w *cluster) surveyPartition(s *survey, topic int, name string, part int32)
 			s.there++
 			continue
 		}
-		if _, ok := held[latest[o.Key]]; ok && o.Offset < latest[o.Key] {
+		if o.Offset < latest[o.Key] {
 			s.replaced++
 			continue
 		}
@@ -113,25 +122,26 @@ func (w *cluster) surveyPartition(s *survey, topic int, name string, part int32)
 				continue
 			}
 			if at, ok := held[int64(offset)]; !ok || at != int(number) {
-				s.unread = append(s.unread, int(number))
+				if s.unread = append(s.unread, int(number)); leader == nil {
+					s.unreadAway++
+				}
 			}
 		}
 	}
 }
 
-// latestOfKeys is the offset of the last record of each key that was
-// acknowledged, where logs are compacted. It is only looked up.
-func (w *cluster) latestOfKeys(topic int, part int32) map[int32]int64 {
-	if !w.compacts() {
+// latestOfKeys is the offset of the last record of each key in a log that is compacted: it has
+// replaced the earlier ones, acknowledged or not. It is only looked up.
+func (w *cluster) latestOfKeys(leader *brokerNode, state *broker.PartitionState) map[int32]int64 {
+	if !w.compacts() || leader == nil {
 		return nil
 	}
 	latest := map[int32]int64{}
-	for i := range w.history.All {
-		o := &w.history.All[i]
-		if o.Fate == messages.Acked && int(o.Topic) == topic && o.Partition == part {
-			latest[o.Key] = max(latest[o.Key], o.Offset)
+	leader.look(state, state.Start, state.End, func(r logRecord) {
+		if r.number >= 0 {
+			latest[w.history.All[r.number].Key] = r.offset
 		}
-	}
+	})
 	return latest
 }
 

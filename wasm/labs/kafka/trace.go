@@ -21,6 +21,9 @@ func (w *cluster) trace(number int) lab.Trace {
 	if lost {
 		t.Fate = lab.Text{En: "lost: it was acknowledged, and its partition's leader does not have it", Zh: "丢了：曾经确认过，但现在的主副本没有它"}
 	}
+	if removed := w.removed(&w.history.All[number]); removed.En != "" && !lost {
+		t.Fate = removed
+	}
 	if m := &w.history.All[number]; m.Fate == messages.Acked && m.Offset < 0 && m.Done == 0 {
 		t.Fate = lab.Text{En: "counts as sent, without an acknowledgement, and is not worked on yet", Zh: "算作已发出（没有确认），还没有处理"}
 		if w.over() && w.survey().held != nil && !w.survey().held[number] {
@@ -50,6 +53,25 @@ func (w *cluster) trace(number int) lab.Trace {
 	}
 	t.Words = func(e *sim.Event) lab.Text { return telling.words(e) }
 	return t
+}
+
+// removed says how its log got rid of a record that nobody has worked on; nothing if it has not.
+func (w *cluster) removed(m *messages.Message) lab.Text {
+	if m.Fate != messages.Acked || m.Offset < 0 || m.Done > 0 {
+		return lab.Text{}
+	}
+	leader, state := w.leader(w.plan.topics[m.Topic], m.Partition)
+	switch {
+	case leader == nil:
+	case m.Offset < state.Start:
+		return lab.Text{En: "deleted from its log as too old, and not worked on", Zh: "已因过期从日志里删除，没有被处理"}
+	case w.compacts():
+		held := false
+		if leader.look(&state, m.Offset, m.Offset+1, func(logRecord) { held = true }); !held {
+			return lab.Text{En: "compacted away for a later record of its key, and not worked on", Zh: "压实时让位给了同键的新记录，没有被处理"}
+		}
+	}
+	return lab.Text{}
 }
 
 // behind is the latest of the script's actions that made it hard for brokers to copy a

@@ -1,7 +1,9 @@
 package kafka
 
 import (
+	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/client"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
@@ -49,7 +51,7 @@ func (s *producerNode) endTransaction(h *sim.Host) {
 }
 
 func (s *producerNode) abort(h *sim.Host) {
-	s.txn.ending = true
+	s.txn.ending, s.w.inTxn[s.member].aborting = true, true
 	_ = s.producer.Abort(int64(h.Now())) // if it is refused, the producer says why by an event
 }
 
@@ -70,11 +72,11 @@ func (s *producerNode) transacted(h *sim.Host, e client.ProducerEvent) {
 		if e.Kind == client.TxnAborted {
 			code = noteAbortedTxn
 			for _, number := range in.records {
-				s.w.history.Abort(h.Now(), number)
+				s.w.takeBack(h.Now(), number)
 			}
 		}
 		h.Note(code, int64(len(in.records)))
-		in.records, in.committing = in.records[:0], false
+		*in = txnRecords{records: in.records[:0]}
 		s.txn = transaction{ready: true}
 		if s.w.plan.every == 0 && s.due {
 			s.due = false
@@ -87,6 +89,7 @@ func (s *producerNode) transacted(h *sim.Host, e client.ProducerEvent) {
 type txnRecords struct {
 	records    []int
 	committing bool // it has asked for that
+	aborting   bool // or for this
 }
 
 // forgetTransaction ends the transaction that a producer's last life left open:
@@ -98,8 +101,35 @@ func (w *cluster) forgetTransaction(now sim.Time, sender int) {
 		if in.committing {
 			w.history.Doubt(number)
 		} else {
-			w.history.Abort(now, number)
+			w.takeBack(now, number)
 		}
 	}
-	in.records, in.committing = in.records[:0], false
+	*in = txnRecords{records: in.records[:0]}
+}
+
+// txnTimeout is how long a coordinator lets a transaction be open: the client's default, as in Kafka.
+const txnTimeout = 60 * sim.Second
+
+// markedAborted writes down the records before an abort marker that their producer has not asked
+// for: it may never hear that its transaction took too long.
+func (w *cluster) markedAborted(now sim.Time, member int, e *broker.Event) {
+	b := w.brokers.Member(member)
+	log := b.broker.Log(e.Topic, e.Part)
+	if log == nil || w.plan.txn == 0 {
+		return
+	}
+	for _, a := range log.Aborted(e.From, e.From+1) {
+		b.look(&broker.PartitionState{Topic: e.Topic, Part: e.Part}, a.First, a.Last, func(r logRecord) {
+			if r.number >= 0 && r.producer == a.Producer && !w.inTxn[w.history.All[r.number].Producer].aborting {
+				w.takeBack(now, r.number)
+			}
+		})
+	}
+}
+
+// takeBack writes down, once, that a record's transaction was taken back.
+func (w *cluster) takeBack(now sim.Time, number int) {
+	if w.history.All[number].Fate != messages.Aborted {
+		w.history.Abort(now, number)
+	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
@@ -245,6 +246,12 @@ func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab
 		return past.Event(past.Last(nil, lab.Noted(node, noteFollows)))
 	case role == 'b' && state == stateApart:
 		return lab.At(since.At, "it is fenced until the controller has its registration and its heartbeats", "控制器收到它的注册和心跳之前，它是被隔离的").Because(w.unheard(past, node, since.At, past.Now()))
+	case role == 'p' && state == stateApart:
+		causes := lab.At(since.At, "its client has given up for good: %s", "它的客户端彻底放弃了：%s", w.producers.Member(member).why.Error())
+		if in := w.inTxn[member].records; len(in) > 0 && w.history.All[in[0]].Fate == messages.Aborted {
+			return causes.Because(w.whyTakenBack(past, in[0]))
+		}
+		return causes
 	case role == 'p' && state == stateBusy:
 		if waiting := w.history.Unsettled(member); waiting != nil {
 			return lab.At(w.history.All[waiting[0]].Sent, "it waits for the acknowledgement of #%d", "它在等 #%d 的确认", waiting[0]).Because(past.WhyMessage(waiting[0]))

@@ -7,7 +7,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// Why groups share their partitions out anew, and why they read a record twice, not yet, or never.
+// Why members get partitions or give them up, and why groups read a record twice, not yet, or never.
 
 // members are the consumers of a group.
 func (w *cluster) members(group int) (nodes []sim.NodeID) {
@@ -38,8 +38,8 @@ func (w *cluster) whyGroupNote(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteRebalanced:
 		return w.whyRebalanced(past, e, int(e.Value>>32))
 	case noteRevoked:
-		if past.Step(e).Kind == sim.KindOrder {
-			return nil
+		if left := w.left(past, e.Node, e.At); left != nil {
+			return left
 		}
 		return lab.At(e.At, "its group shares the partitions out anew", "消费者组要重新分配分区").Because(past.Setting("assignor"))
 	case noteLost:
@@ -47,34 +47,14 @@ func (w *cluster) whyGroupNote(past *lab.Past, e *sim.Event) lab.Causes {
 		if joined == nil {
 			return nil
 		}
-		return lab.At(e.At, "its session with the coordinator has run out", "它与协调者的会话已超时").OnlyBecause(w.apart(past, e.Node, joined.At, e.At))
+		return lab.At(e.At, "its session with the coordinator has run out", "它与协调者的会话已超时").OnlyBecause(w.apart(past, e.Node, joined.At, e.At), w.shortSession(past))
 	}
-	causes := past.Event(past.Last(e, w.ofRecord(w.groupOf(e.Node), noteRebalanced)))
+	causes := w.returned(past, e)
+	if causes == nil {
+		causes = past.Event(past.Last(e, w.ofRecord(w.groupOf(e.Node), noteRebalanced)))
+	}
 	if e.Code == noteIdle {
 		return lab.All(lab.At(0, "a partition has one owner in a group, and none is left", "一个分区在组里只归一个消费者，已经没有剩下的了").Because(past.Setting("partitions")), causes)
-	}
-	return causes
-}
-
-// whyRebalanced is who has come or gone since a group's last generation.
-func (w *cluster) whyRebalanced(past *lab.Past, e *sim.Event, group int) (causes lab.Causes) {
-	before := past.Last(e, w.ofRecord(group, noteRebalanced))
-	if before == nil {
-		return lab.At(e.At, "the group's first members have joined", "组里的第一批成员加入了")
-	}
-	for _, node := range w.members(group) {
-		name, last := w.net.Name(node), past.Last(e, lab.Noted(node, noteJoined, noteLeft))
-		next := past.First(e, lab.Noted(node, noteJoined))
-		was := last != nil && last.Code == noteJoined && last.Value == before.Value&unknownOffset
-		is := next != nil && next.Value == e.Value&unknownOffset
-		switch {
-		case last != nil && last.Code == noteLeft && last.ID > before.ID:
-			causes = lab.All(causes, past.Event(last))
-		case was:
-			causes = lab.All(causes, lab.At(e.At, "the coordinator has missed the heartbeats of %s", "协调者收不到 %s 的心跳", name).OnlyBecause(w.apart(past, node, last.At, e.At)))
-		case is:
-			causes = lab.All(causes, lab.At(e.At, "%s joins the group", "%s 加入消费者组", name))
-		}
 	}
 	return causes
 }
@@ -101,27 +81,36 @@ func (w *cluster) whyAgain(past *lab.Past, e *sim.Event) lab.Causes {
 	if taken := past.Last(first, lab.Noted(first.Node, noteTaken)); taken != nil {
 		began = taken.At // it may have lost the partition while it worked
 	}
-	// Who is done second may have begun first.
-	if taken := past.Last(e, lab.Noted(e.Node, noteTaken)); e.Code == noteRead && taken != nil && taken.Value == e.Value && taken.At < began {
+	one, other := w.assigned(past, first), w.assigned(past, e)
+	// Who is done second may have had the partition first.
+	if one != nil && other != nil && other.ID < one.ID {
 		return lab.All(
-			lab.At(taken.At, "%s takes #%d, and is not done with it before the partition goes to another", "%s 取走了 #%d，还没处理完，分区就归了别人", w.net.Name(e.Node), number).
-				Because(w.apart(past, e.Node, taken.At, began)),
-			w.resumes(past, first))
+			lab.At(e.At, "%s works on #%d, though the partition has gone to another", "分区已经归了别人，%s 却还在处理 #%d", w.net.Name(e.Node), number).
+				Because(w.apart(past, e.Node, other.At, one.At)),
+			w.resumes(past, one))
+	}
+	until := e.At
+	if other != nil {
+		until = max(first.At, other.At) // a commit that came later would have come too late
 	}
 	return lab.All(
-		lab.At(first.At, "%s has worked on #%d, but no commit of that reaches the broker", "%s 处理完了 #%d，但这个进度没有提交到代理", name, number).
-			Because(w.apart(past, first.Node, began, e.At), past.Setting("commit")),
-		w.resumes(past, e))
+		lab.At(first.At, "%s has worked on #%d, but the broker has no commit of that", "%s 处理完了 #%d，但这个进度没有提交到代理", name, number).
+			Because(lab.If(w.plan.commit != commitNever, w.apart(past, first.Node, began, until)), past.Setting("commit")),
+		w.resumes(past, other))
 }
 
-// resumes says how the consumer of a note has begun with the record's partition, and why it had to.
-func (w *cluster) resumes(past *lab.Past, e *sim.Event) lab.Causes {
+// assigned is when the consumer of a note was last given the record's partition; nil if never.
+func (w *cluster) assigned(past *lab.Past, e *sim.Event) *sim.Event {
 	number, partition, _ := unpack(e.Value)
-	assigned := past.Last(e, w.ofPartition(partitionID{w.history.All[number].Topic, partition}, e.Node, noteAssigned))
+	return past.Last(e, w.ofPartition(partitionID{w.history.All[number].Topic, partition}, e.Node, noteAssigned))
+}
+
+// resumes says how a consumer has begun with a partition that it was given, and why it had to.
+func (w *cluster) resumes(past *lab.Past, assigned *sim.Event) lab.Causes {
 	if assigned == nil {
 		return nil
 	}
-	return lab.At(assigned.At, "%s goes on from the last offset that was committed", "%s 从最后提交的偏移量接着读", w.net.Name(e.Node)).Because(past.WhyEvent(assigned))
+	return lab.At(assigned.At, "%s goes on from the last offset that was committed", "%s 从最后提交的偏移量接着读", w.net.Name(assigned.Node)).Because(past.WhyEvent(assigned))
 }
 
 // whyUnread is why a group has not worked on a record that was written.
@@ -136,8 +125,19 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 		if deleted == nil {
 			return nil
 		}
+		var slow lab.Causes
+		for _, member := range w.members(group) {
+			slow = lab.All(slow, w.apart(past, member, w.instant(past, at), deleted.At), w.left(past, member, deleted.At))
+		}
+		if w.plan.joins != nil && w.plan.joins(0) > 0 {
+			slow = lab.All(past.Setting("late"), slow)
+		}
+		reads := w.noted(sim.Nobody, noteTaken, noteRead)
+		if slow == nil && past.Last(deleted, func(e *sim.Event) bool { return reads(e) && w.groupOf(e.Node) == group }) == nil {
+			slow = lab.At(0, "their group has not begun to read yet", "消费者组还没开始读")
+		}
 		return lab.All(lab.At(deleted.At, "%s deletes #%d", "%s 删除了 #%d", w.net.Name(deleted.Node), at.number).Because(past.WhyEvent(deleted)),
-			lab.At(0, "no consumer has come so far by then", "那时还没有消费者读到这里").Because(past.Setting("late")))
+			lab.At(0, "no consumer has come so far by then", "那时还没有消费者读到这里").Because(lab.Or(slow, past.Setting("work"))))
 	case state.HighWatermark <= at.offset:
 		return lab.At(0, "consumers get only what is committed", "消费者只能读到已提交的记录").Because(w.uncommitted(past, at, leader, &state))
 	case w.plan.consume.ReadCommitted && state.LastStable <= at.offset:
@@ -179,14 +179,29 @@ func (w *cluster) whyMissed(past *lab.Past, at write, subscriber sim.NodeID) lab
 	if note == nil || w.plan.fresh == nil || !w.plan.fresh(int(subscriber-w.consumerID(0))) {
 		return nil
 	}
-	back := past.First(note, lab.OfKind(subscriber, sim.KindStart, sim.KindOrder))
+	name, starts, joins := w.net.Name(subscriber), lab.OfKind(subscriber, sim.KindStart), isOrder(past, subscriber, orderJoin)
+	back := past.First(note, func(e *sim.Event) bool { return starts(e) || joins(e) })
+	reads := lab.Noted(subscriber, noteTaken, noteRead)
+	beyond := past.First(note, func(e *sim.Event) bool {
+		_, partition, offset := unpack(e.Value)
+		return reads(e) && partition == at.partition && offset > at.offset
+	})
+	passed := w.missed(w.consumers.Member(int(subscriber-w.consumerID(0))), &w.history.All[at.number])
+	if beyond != nil && (back == nil || beyond.ID < back.ID) || back == nil && passed && past.Last(nil, func(e *sim.Event) bool { return reads(e) && int(e.Value>>32) == at.number }) == nil {
+		began := sim.Time(0)
+		if last := past.Last(note, func(e *sim.Event) bool { return starts(e) || joins(e) }); last != nil {
+			began = last.At
+		}
+		return lab.All(
+			lab.At(note.At, "#%d is written before %s has learnt where the log ends", "#%d 写入时，%s 还没问到日志的末端在哪里", at.number, name).Because(w.apart(past, subscriber, began, note.At)),
+			lab.At(0, "%s keeps no offset, and begins there", "%s 不保存偏移量，从那里才开始读", name).Because(past.Setting("durable")))
+	}
 	if back == nil {
 		return nil
 	}
-	name := w.net.Name(subscriber)
 	return lab.All(
 		lab.At(note.At, "#%d is written, and %s is not there to read it", "#%d 写入了，%s 却不在", at.number, name).
-			Because(past.Stopped(subscriber, note.At, back.At), past.Event(past.Last(back, lab.Noted(subscriber, noteLeft)))),
+			Because(past.Stopped(subscriber, note.At, back.At), past.Told(w.order(past, subscriber, 0, back.At, orderClose, orderLeave))),
 		lab.At(back.At, "%s keeps no offset, and begins anew with what comes from now on", "%s 不保存偏移量，回来后只读新来的记录", name).Because(past.Setting("durable")))
 }
 
@@ -197,24 +212,24 @@ func (w *cluster) whyBehind(past *lab.Past, at write, group int, leader sim.Node
 	owner := members[0]
 	if w.plan.group(int(owner-w.consumerID(0))) != "" {
 		last := past.Last(nil, func(e *sim.Event) bool { return changes(e) && slices.Contains(members, e.Node) })
+		var absent lab.Causes
+		for _, member := range members {
+			absent = lab.All(absent, w.absent(past, member, w.apart(past, member, now, now)))
+		}
 		switch {
 		case last == nil:
-			var apart lab.Causes
-			for _, member := range members {
-				apart = lab.All(apart, w.apart(past, member, now, now))
-			}
-			return lab.At(0, "no consumer of the group %s has been given partition %s yet", "消费者组 %s 里还没有人分到分区 %s", w.history.Groups[group], where).Because(apart)
+			return lab.At(0, "no consumer of the group %s has been given partition %s yet", "消费者组 %s 里还没有人分到分区 %s", w.history.Groups[group], where).Because(absent, w.shortSession(past))
 		case last.Code != noteAssigned:
-			return lab.At(last.At, "partition %s has no owner in the group", "分区 %s 在组里暂时没有人负责", where).Because(past.Event(last))
+			return lab.At(last.At, "partition %s has no owner in the group", "分区 %s 在组里暂时没有人负责", where).Because(past.Event(last), absent)
 		}
 		owner = last.Node
 	}
 	name := w.net.Name(owner)
 	if causes := lab.At(0, "%s, which reads partition %s, gets nothing from its leader", "负责分区 %[2]s 的 %[1]s 从主副本那里读不到东西", name, where).
-		OnlyBecause(past.Between(owner, leader, now, now)); causes != nil {
+		OnlyBecause(w.absent(past, owner, past.Between(owner, leader, now, now))); causes != nil {
 		var others lab.Causes
 		for _, other := range members {
-			apart := past.Between(other, leader, now, now)
+			apart := w.absent(past, other, past.Between(other, leader, now, now))
 			if apart == nil {
 				return causes
 			}
@@ -228,5 +243,8 @@ func (w *cluster) whyBehind(past *lab.Past, at write, group int, leader sim.Node
 		}
 		return past.Told(work)
 	}
-	return lab.At(0, "%s, which reads partition %s, has not fetched it yet", "负责分区 %[2]s 的 %[1]s 还没有拉取到它", name, where).Because(past.Between(owner, leader, w.instant(past, at), now))
+	if dropped := w.dropped(past, owner, w.rollsOf(group, nil)); dropped != nil {
+		return lab.At(0, "%s, which had partition %s, is no longer in the group", "原来负责分区 %[2]s 的 %[1]s 已经不在组里了", name, where).Because(dropped)
+	}
+	return lab.At(0, "%s, which reads partition %s, has not fetched it yet", "负责分区 %[2]s 的 %[1]s 还没有拉取到它", name, where).Because(past.Between(owner, leader, w.instant(past, at), now), w.shortSession(past))
 }

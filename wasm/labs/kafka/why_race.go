@@ -16,8 +16,12 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 		return lab.All(lab.At(0, "records are acknowledged that are only in the page cache", "记录还只在页缓存里就得到了确认").Because(past.Setting("sync"), past.Setting("cache")), stopped)
 	}
 	inLog, inTable := int64(r.acked(0)), int64(r.acked(1))
+	faults := w.apart(past, w.producerID(0), 0, now)
+	for i := range w.plan.brokers {
+		faults = lab.All(faults, past.SlowDisk(w.brokerID(i), 0, now))
+	}
 	if inLog == 0 || inTable == 0 {
-		return lab.At(0, "not both have begun to write yet", "双方还没有都开始写")
+		return lab.At(0, "not both have begun to write yet", "双方还没有都开始写").Because(faults)
 	}
 	log, table := r.logStats(), w.tableDisks.Member(0).Stats()
 	var causes lab.Causes
@@ -33,7 +37,7 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 	if each := table.Busy / sim.Time(inTable); each < sim.Millisecond {
 		causes = lab.All(causes, lab.At(0, "writing all over costs the table little: its disk works %v for a record", "随机写没让表吃什么亏：每条记录磁盘只忙 %v", each).Because(past.Setting("disk"), past.Setting("cache")))
 	}
-	if causes == nil {
+	if causes = lab.All(lab.At(0, "the log's writing is held up", "日志的写入被耽误了").OnlyBecause(faults), causes); causes == nil {
 		return lab.At(0, "the log waits for the network and its brokers more than for its disk, which has worked %v of %v", "日志等网络和代理比等磁盘多：%[2]v 里磁盘只忙了 %[1]v", log.Busy, now).Because(past.Setting("delay"), past.Setting("batch"))
 	}
 	return causes

@@ -175,7 +175,7 @@ func (w *cluster) sentAgain(past *lab.Past, again write) lab.Causes {
 	producer := w.producerOf(again.number)
 	return lab.At(second.At, "%s has sent #%d again", "%s 重发了 #%d", w.net.Name(producer), again.number).Because(
 		lab.At(first.At, "%s writes it, but no acknowledgement reaches the producer in time", "%s 写下了它，确认却没有按时到达生产者", w.net.Name(first.Node)).
-			Because(past.Between(first.Node, producer, first.At, second.At)))
+			Because(past.Between(first.Node, producer, w.history.All[again.number].Sent, second.At)))
 }
 
 // whyUnwritten is why no leader has a record.
@@ -286,18 +286,28 @@ func (w *cluster) uncommitted(past *lab.Past, at write, leader *brokerNode, stat
 
 // whyAborted is why a record was taken back, and why it was read all the same.
 func (w *cluster) whyAborted(past *lab.Past, number int) lab.Causes {
-	m, producer := &w.history.All[number], w.producerOf(number)
-	causes := past.Stopped(producer, m.Sent, m.Settled)
-	if order := past.Last(nil, lab.During(m.Sent, m.Settled, lab.OfKind(producer, sim.KindOrder))); causes == nil && order != nil {
-		causes = past.Told(order)
-	} else if causes == nil && w.plan.aborts > 0 {
-		causes = past.Setting("aborts")
-	}
-	causes = lab.At(m.Settled, "the transaction of #%d is taken back", "#%d 所在的事务被中止", number).Because(causes)
+	causes := w.whyTakenBack(past, number)
 	if read := past.First(nil, w.ofRecord(number, noteRead)); read != nil {
 		return lab.All(lab.At(read.At, "%s reads #%d without asking how its transaction ends", "%s 不管事务结果如何就读了 #%d", w.net.Name(read.Node), number).Because(past.Setting("isolation")), causes)
 	}
 	return causes
+}
+
+// whyTakenBack is who has ended a record's transaction so.
+func (w *cluster) whyTakenBack(past *lab.Past, number int) lab.Causes {
+	m, producer := &w.history.All[number], w.producerOf(number)
+	causes := past.Crashes(producer, m.Sent, m.Settled)
+	switch order := w.order(past, producer, m.Sent, m.Settled, orderAbort); {
+	case causes != nil:
+	case past.Last(nil, lab.During(m.Settled, m.Settled, lab.Noted(producer, noteAbortedTxn))) == nil:
+		causes = lab.At(m.Settled, "the coordinator lets no transaction be open for more than %v", "协调者不允许事务超过 %v 还不结束", txnTimeout).
+			Because(lab.Or(lab.If(sim.Time(w.plan.txn)*w.plan.every >= txnTimeout, past.Setting("txn"), past.Setting("every")), w.apart(past, producer, m.Sent, m.Settled)))
+	case order != nil:
+		causes = past.Told(order)
+	case w.plan.aborts > 0:
+		causes = past.Setting("aborts")
+	}
+	return lab.At(m.Settled, "the transaction of #%d is taken back", "#%d 所在的事务被中止", number).Because(causes)
 }
 
 // overtaken is why a record was read after a later one of its producer's: of the same key, or else
@@ -324,6 +334,15 @@ func (w *cluster) overtaken(past *lab.Past, number int, ofKey bool) lab.Causes {
 	writes := w.writesOf(number)
 	if writes == nil {
 		return effect
+	}
+	if _, _, ahead := unpack(later.Value); read.Value&unknownOffset < ahead { // the log has them in their order
+		since := m.Sent
+		if assigned := w.assigned(past, read); assigned != nil {
+			since = assigned.At
+		}
+		return effect.Because(
+			lab.At(read.At, "%s is done with #%d only after the partition has gone to another", "分区归了别人之后，%s 才处理完 #%d", w.net.Name(read.Node), number).Because(w.apart(past, read.Node, since, later.At)),
+			lab.At(0, "the offset behind #%d was committed before that", "#%d 之后的偏移量早已提交", number).Because(past.Setting("commit")))
 	}
 	at := writes[len(writes)-1]
 	return effect.Because(lab.At(w.instant(past, at), "#%d comes into the log late, behind it", "#%d 很晚才写进日志，排在了后面", number).

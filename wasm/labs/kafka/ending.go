@@ -1,0 +1,115 @@
+package kafka
+
+import (
+	"slices"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// over says that the story is told: all has been sent and settled, every
+// partition has a leader again, and for some time nothing happened. The time
+// is short if all has been read as well.
+func (w *cluster) over() bool {
+	p, l := &w.plan, &w.history
+	disturbed := sim.Time(0)
+	if script := w.net.Script(); len(script) > 0 {
+		disturbed = script[len(script)-1].At
+	}
+	for i := range p.consumers {
+		if p.joins != nil {
+			disturbed = max(disturbed, p.joins(i))
+		}
+	}
+	idle := p.idle
+	// A rebalance that is still to come has a group read again what it has not committed.
+	if !w.unread() && (disturbed+p.idle <= w.net.Now() || !p.repeats || !w.owesCommits()) {
+		idle = min(idle, quickEnd+4*beyond(p.link, nearClients))
+	}
+	if p.idle == 0 || max(l.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() || w.awaitsJoin() {
+		return false
+	}
+	for i := range p.producers {
+		if s := w.producers.Member(i); s != nil && w.net.Up(w.producerID(i)) && !s.done() {
+			return false
+		}
+		// A request that its producer has given up still comes, when TCP tries again, and is written.
+		if !p.produce.Idempotent && lab.UnderWay(w.net, w.producerID(i), w.producers.Host(i), func(s *sim.Stream) bool { return s.Unacknowledged() > 0 && w.knows(s, i) }) {
+			return false
+		}
+	}
+	return w.allLed()
+}
+
+// knows says whether a broker has the other end of a producer's stream: after a crash it has not.
+func (w *cluster) knows(s *sim.Stream, producer int) (found bool) {
+	if role, member := w.split(s.Peer()); role == 'b' && w.brokers.Host(member) != nil {
+		w.brokers.Host(member).Streams(func(end *sim.Stream) bool {
+			found = end.Peer() == w.producerID(producer) && end.PeerPort() == s.LocalPort()
+			return !found
+		})
+	}
+	return found
+}
+
+// unread says whether records are left for a group. Where its work is judged, those count too
+// that are in a log while their producer has had no acknowledgement.
+func (w *cluster) unread() bool {
+	if w.history.Unread > 0 || !w.plan.repeats {
+		return w.history.Unread > 0
+	}
+	for topic := range w.plan.topics {
+		for part := range w.plan.settings.Partitions {
+			p := w.history.partitions[partitionID{uint8(topic), part}]
+			if p != nil && slices.ContainsFunc(p.found[:len(w.history.Groups)], func(found []int32) bool { return int64(len(found)) < p.watermark }) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// awaitsJoin says whether records are left for a consumer that is joining its group, at a broker
+// that it reaches. A JoinGroup that a crash has swallowed is given up later than a silence ends a run.
+func (w *cluster) awaitsJoin() bool {
+	if !w.plan.repeats || !w.unread() {
+		return false
+	}
+	for i := range w.plan.consumers {
+		if r := w.consumers.Member(i); r != nil && r.consumer != nil && r.why == nil &&
+			slices.Contains([]string{"joining", "assigning", "syncing"}, r.consumer.Membership()) && lab.Reaches(w.net, w.consumerID(i), w.brokerID(0)) {
+			return true
+		}
+	}
+	return false
+}
+
+// owesCommits says whether a group has worked on records that it has not committed.
+func (w *cluster) owesCommits() bool {
+	for i := range w.plan.consumers {
+		r := w.consumers.Member(i)
+		if r == nil || w.plan.group(i) == "" {
+			continue
+		}
+		for topic := range w.plan.topics {
+			for part := range w.plan.settings.Partitions {
+				if p := w.history.partitions[partitionID{uint8(topic), part}]; p != nil && int64(len(p.found[r.group])) > p.committed[r.group] {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+// atLongWork says whether a consumer is in the midst of work that may outlast the silence
+// which ends a run. One that is paused is waited for no longer than its work would take.
+func (w *cluster) atLongWork() bool {
+	for i := range w.plan.consumers {
+		work, ok := w.worksOn(i)
+		if ok && work.Until-work.Since > quickWork && w.net.Now() <= work.Until && w.net.Up(w.consumerID(i)) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,86 @@
+package kafka
+
+import (
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// played is a run at its end. Its script is written as on the command line.
+func played(t *testing.T, l *lab.Lab, script string, settings ...string) *lab.Play {
+	t.Helper()
+	run := lab.Run{Lab: l, Seed: 1, Settings: lab.Settings(settings...), Scripted: true}
+	for line := range strings.SplitSeq(script, "; ") {
+		if when, do, ok := strings.Cut(line, " "); ok {
+			at, err := sim.ParseTime(when)
+			if err != nil {
+				t.Fatal(err)
+			}
+			run.Script = append(run.Script, lab.Action{At: at, Do: do})
+		}
+	}
+	p, faults, err := lab.Open(run)
+	if err != nil || len(faults) > 0 {
+		t.Fatal(err, faults)
+	}
+	for p.Advance(sim.Forever, 1<<20) != sim.Finished {
+	}
+	return p
+}
+
+func TestWhatChecksFind(t *testing.T) {
+	const lostAnswers = "3.5s cut broker/0 to producer; 6.5s heal broker/0 to producer; "
+	plain, dirty := []string{"idempotent", "false"}, []string{"txn", "30", "every", "3s", "isolation", "uncommitted"}
+	for _, c := range []struct {
+		what     string
+		lab      *lab.Lab
+		settings []string
+		script   string
+		check    string
+		found    string
+	}{
+		{"copies that nobody reads", &Idempotence, plain, lostAnswers + "3.9s crash consumer/0", "no-copies", "records in the log at a second offset: 5 (#12 … #16)"},
+		{"copies that TCP brings late", &Idempotence, plain, lostAnswers + "3.6s cut producer/0; 10.6s heal producer/0", "no-copies", "records read at a second offset: 5 (#12 …)"},
+		{"a transaction that takes too long", &Idempotence, dirty, "", "only-committed", "records read and taken back: 21 (#0 … #20)"},
+		{"all brokers down", &Replicas, []string{"records", "4"}, "8s crash broker", "read-stays", "records read and now out of reach: 4 (#0 #1 #2 #3); their partitions have no leader"},
+		{"no acknowledgement", &PubSub, []string{"delay", "300ms"}, "5.92s crash producer/0", "all-read", "no record was acknowledged"},
+	} {
+		found := "no such check"
+		for _, s := range played(t, c.lab, c.script, c.settings...).Checks() {
+			if s.Check.Name == c.check {
+				found = s.Detail.En
+			}
+		}
+		if found != c.found {
+			t.Errorf("%s: %s finds %q, expected %q", c.what, c.check, found, c.found)
+		}
+	}
+}
+
+// Records that were written are read, though their producer crashed before it heard of them.
+func TestUnacknowledgedRecordsAreWaitedFor(t *testing.T) {
+	if n := counts(t, &PubSub, lab.Settings("delay", "300ms"), lab.Action{At: 5920 * sim.Millisecond, Do: "crash producer/0"}); n["acked"] != 0 || n["read"] != 33 {
+		t.Errorf("%v; expected no acknowledgement, and 11 records for each of three subscribers", n)
+	}
+}
+
+// What a log gets rid of as its topic asks is not lost, and will not be worked on.
+func TestFatesOfRemovedRecords(t *testing.T) {
+	for fate, settings := range map[string][]string{"compacted away": {"cleanup", "compact", "keys", "1"}, "deleted from its log": {"retention", "2s"}} {
+		p := played(t, &Kafka, "", append(settings, "late", "9s", "segment", "300", "brokers", "1", "partitions", "1", "records", "8")...)
+		if got := p.World.Trace(0).Fate.En; !strings.HasPrefix(got, fate) {
+			t.Errorf("%v: #0 is %q, expected %q", settings, got, fate)
+		}
+	}
+}
+
+// A producer that takes a transaction back goes on, though it does not know what the coordinator has heard of it.
+func TestAnAbortInDoubt(t *testing.T) {
+	n := counts(t, &Idempotence, lab.Settings("txn", "4", "aborts", "40%", "partitions", "2"),
+		lab.Action{At: 5040 * sim.Millisecond, Do: "cut producer/0"}, lab.Action{At: 8040 * sim.Millisecond, Do: "heal producer/0"})
+	if n["sent"] != 30 {
+		t.Errorf("%d records are sent, expected all 30", n["sent"])
+	}
+}
