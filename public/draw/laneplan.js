@@ -107,9 +107,11 @@ export function lanesPlan(scene, wanted, w, h, scale, abreast = 1) {
 export function lanesOnScreen(scene, wanted, w, h, scale) {
   const [single, double] = [1, 2].map((abreast) => lanesPlan(scene, wanted, w, h, scale, abreast));
   const large = said(scene, wanted, double) > Math.max(said(scene, wanted, single) + 0.1, 0.8) ? double : single;
-  if (large.cards || scale === 1) return large;
+  if (large.cards) return large;
   const small = lanesPlan(scene, wanted.map((size) => ({ w: size.w / scale, h: size.h / scale, whole: (size.whole ?? 0) / scale })), w, h, 1);
-  return small.cards ? { ...small, cards: { ...small.cards, zoom: 1 / scale } } : large;
+  if (small.cards) return { ...small, cards: { ...small.cards, zoom: 1 / scale } };
+  // Dots: as few lanes abreast as leave room for them between the names.
+  return [single, double].find((plan) => plan.spacing > 0) ?? lanesPlan(scene, wanted, w, h, scale, lanesOf(scene).length);
 }
 
 /** How much of what it must say the worst card has room for: 1 is all. @param {Scene} scene @param {Size[]} wanted @param {import("./layout.js").Plan} plan */

@@ -9,6 +9,7 @@ const scene = /** @type {import("./frames.js").Scene} */ ({
   roles: names.map((name, i) => ({ name, first: counts.slice(0, i).reduce((sum, count) => sum + count, 0), count: counts[i] })),
 });
 const wanted = names.map((_, i) => ({ w: 150, h: 60 + 5 * i }));
+const four = ["a", "b", "c", "d"].flatMap((lane, l) => ["producer", "broker", "consumer"].map((role, i) => ({ name: `${lane}-${role}`, first: 4 * l + i, count: i === 2 ? 2 : 1 })));
 
 test("each system has a lane of its own, from its producer to its consumers", () => {
   for (const [w, h] of [[700, 620], [370, 400]]) {
@@ -31,7 +32,6 @@ test("on a low stage the nodes are dots, and keep to their lanes", () => {
 });
 
 test("at a projector four lanes stand two abreast, and their letters stay large", () => {
-  const four = ["a", "b", "c", "d"].flatMap((lane, l) => ["producer", "broker", "consumer"].map((role, i) => ({ name: `${lane}-${role}`, first: 4 * l + i, count: i === 2 ? 2 : 1 })));
   /** @param {number} w @param {number} h @param {number} scale */
   const plan = (w, h, scale) => lanesOnScreen({ ...scene, nodes: 16, roles: four }, four.map(({ count }) => ({ w: 150 * scale, whole: 110 * scale, h: (count === 2 ? 55 : 100) * scale, bare: 50 * scale })), w, h, scale);
   const { x, y, cards, captions } = plan(1280, 416, 1.5);
@@ -42,4 +42,18 @@ test("at a projector four lanes stand two abreast, and their letters stay large"
   assert.ok(x[6] + cards.w[6] / 2 <= 1280);
   const desk = plan(1100, 700, 1);
   assert.equal(desk.x[4], desk.x[0], "where there is room, one below the other");
+});
+
+test("above a phone's open panel, names and dots keep apart and on the stage", () => {
+  for (const h of [40, 56, 78, 130]) {
+    const { x, y, r, captions } = lanesOnScreen({ ...scene, nodes: 16, roles: four }, four.map(() => ({ w: 150, whole: 110, h: 60 })), 375, h, 1);
+    const boxes = [
+      ...captions.map((name) => [name.x, name.y - 6.5, name.x + 64, name.y + 6.5]), // as wide as "rabbitmq"
+      ...[...x].map((_, i) => [x[i] - r, y[i] - r, x[i] + r, y[i] + r]),
+    ];
+    for (const [i, a] of boxes.entries()) {
+      assert.ok(a[0] >= 0 && a[1] >= 0 && a[2] <= 375 && a[3] <= h, `${a} is not on a stage ${h} high`);
+      for (const b of boxes.slice(0, i)) assert.ok(a[2] <= b[0] || b[2] <= a[0] || a[3] <= b[1] || b[3] <= a[1], `${a} is on ${b}, on a stage ${h} high`);
+    }
+  }
 });
