@@ -65,7 +65,11 @@ func updateInspect(m Model, msg Msg) (Model, []Effect) {
 	case Follow:
 		return follow(m, msg.Packet)
 	case Trace:
-		return trace(m, msg.Number)
+		m, effects := trace(m, msg.Number)
+		if msg.Number >= 0 { // the story may be out of sight of its number
+			effects = append(effects, Focus{"story"})
+		}
+		return m, effects
 	case AskOdds:
 		m.Panel, m.Odds, m.OddsStopped = Measures, &api.Odds{}, false
 		ask := api.Command{Verb: api.AskOdds, Play: true}
@@ -141,12 +145,8 @@ func trace(m Model, number int) (Model, []Effect) {
 		m.Panel = Inspect
 	}
 	m.Message, m.Story = number, nil
-	effects := []Effect{command(api.Command{Verb: api.Trace, Message: number}), m.selection()}
-	if m.Answer != nil { // the focus may be on a number in it
-		effects = append(effects, Focus{"story"})
-	}
 	m.forgetWhy()
-	return m, effects
+	return m, []Effect{command(api.Command{Verb: api.Trace, Message: number}), m.selection()}
 }
 
 // follow keeps the sequence view open: it has a line for the packet.

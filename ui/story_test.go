@@ -143,3 +143,16 @@ func TestEveryNumberLeadsToItsStory(t *testing.T) {
 		t.Errorf("got %s", text.HTML())
 	}
 }
+
+// A number may stand far from where its story is told: on a phone, a screen further down the panel.
+func TestANumberLeadsToItsStory(t *testing.T) {
+	b := newBrowser(t)
+	b.send(Picked{"node", 3}, Trace{1})
+	if last := b.other[len(b.other)-1]; last != Effect(Focus{"story"}) {
+		t.Errorf("the last effect is %+v, expected the story to get the focus", last)
+	}
+	b.send(Picked{"message", 2})
+	if last := b.other[len(b.other)-1]; last == Effect(Focus{"story"}) {
+		t.Error("a cell of a card takes the panel away from the node's buttons")
+	}
+}
