@@ -65,6 +65,15 @@ func TestFilesComeAndGo(t *testing.T) {
 	}
 }
 
+func TestThePageSaysWhatAFileLacks(t *testing.T) {
+	b := newBrowser(t)
+	file := api.File{Frame: "file", Name: "journal.shiviz.txt", Lacks: []api.Text{{En: "The file is full."}}}
+	b.send(file, file)
+	if _, saved := b.other[len(b.other)-1].(SaveFile); !saved || len(b.m.Notices) != 1 || b.m.Notices[0] != file.Lacks[0] {
+		t.Errorf("the effects are %v and the notices %v, expected the file and one notice", b.other, b.m.Notices)
+	}
+}
+
 // Who does something to a run that has ended sees what comes of it; a run that was
 // paused stays so.
 func TestAnEndedRunGoesOn(t *testing.T) {

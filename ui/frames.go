@@ -89,6 +89,9 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 			m.Compared = &frame
 		}
 	case api.File:
+		for _, t := range frame.Lacks {
+			m.notify(t)
+		}
 		return m, []Effect{SaveFile{frame}}
 	case api.Problem:
 		if m.Odds != nil && len(m.Odds.Chances) == 0 {
@@ -103,8 +106,7 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Answer == nil {
 			m.forgetWhy()
 		}
-		others := slices.DeleteFunc(slices.Clone(m.Notices), func(t api.Text) bool { return t == frame.Text })
-		m.Notices = append(others[max(len(others)+1-maxNotices, 0):], frame.Text)
+		m.notify(frame.Text)
 		m.Opening, m.GoesOn = false, false
 	}
 	return m, nil
@@ -170,4 +172,10 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 	}
 	m, more := fetchLesson(m)
 	return m, append(effects, more...)
+}
+
+// notify shows a notice, once, after the latest others.
+func (m *Model) notify(notice api.Text) {
+	others := slices.DeleteFunc(slices.Clone(m.Notices), func(t api.Text) bool { return t == notice })
+	m.Notices = append(others[max(len(others)+1-maxNotices, 0):], notice)
 }

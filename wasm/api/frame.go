@@ -192,6 +192,7 @@ type File struct {
 	Frame string `cbor:"frame"` // "file"
 	Name  string `cbor:"name"`
 	Bytes []byte `cbor:"bytes"`
+	Lacks []Text `cbor:"lacks,omitempty"` // what of the run is not in it
 }
 
 // Inspection reports the node and the packet that the page asked about.

@@ -45,8 +45,9 @@ func uploaded(t *testing.T, file []byte) [][]string {
 // A node's own part of its clock counts its events, and what it receives has happened
 // after what was sent.
 func TestShiViz(t *testing.T) {
-	events := uploaded(t, export.ShiViz(played(t, "queue/ptp"), math.MaxInt))
-	if len(events) < 100 || events[0][2] == "journal" {
+	file, lacks := export.ShiViz(played(t, "queue/ptp"), math.MaxInt)
+	events := uploaded(t, file)
+	if len(events) < 100 || lacks != nil || events[0][2] == "journal" {
 		t.Fatalf("%d events of a whole run, beginning with %q", len(events), events[0][0])
 	}
 	own := map[string]int{}
@@ -84,8 +85,9 @@ func TestShiVizSaysWhatIsLeftOut(t *testing.T) {
 		if level != sim.All {
 			want = "in a network this large the journal keeps only the events of a node that is picked"
 		}
-		first := uploaded(t, export.ShiViz(&lab.Play{World: &lab.World{Net: net}}, math.MaxInt))[0]
-		if !strings.HasSuffix(first[1], want) || first[2] != "journal" {
+		file, lacks := export.ShiViz(&lab.Play{World: &lab.World{Net: net}}, math.MaxInt)
+		first := uploaded(t, file)[0]
+		if !strings.HasSuffix(first[1], want) || len(lacks) != 1 || first[2] != "journal" {
 			t.Errorf("level %d: the first event is %q, expected %q", level, first[0], want)
 		}
 	}
@@ -95,7 +97,12 @@ func TestShiVizSaysWhatIsLeftOut(t *testing.T) {
 func TestShiVizKeepsToItsSize(t *testing.T) {
 	const most = 10_000
 	p := played(t, "gossip/rumor")
-	whole, events := uploaded(t, export.ShiViz(p, math.MaxInt)), uploaded(t, export.ShiViz(p, most))
+	all, _ := export.ShiViz(p, math.MaxInt)
+	file, lacks := export.ShiViz(p, most)
+	if len(lacks) != 1 || !strings.HasPrefix(lacks[0].En, "The file is full at ") {
+		t.Errorf("whoever saves it is told %v", lacks)
+	}
+	whole, events := uploaded(t, all), uploaded(t, file)
 	last, size := len(events)-1, 2
 	for i, e := range events[:last] {
 		if size >= most || e[0] != whole[i][0] {

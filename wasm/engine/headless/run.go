@@ -119,7 +119,8 @@ func (r *request) saveJournal(p *lab.Play) error {
 	if r.shiviz == "" {
 		return nil
 	}
-	if err := os.WriteFile(r.shiviz, export.ShiViz(p, maxShiVizBytes), 0o644); err != nil {
+	file, _ := export.ShiViz(p, maxShiVizBytes)
+	if err := os.WriteFile(r.shiviz, file, 0o644); err != nil {
 		return fmt.Errorf("-shiviz: %w", err)
 	}
 	return nil

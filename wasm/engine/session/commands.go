@@ -205,24 +205,26 @@ func (s *Session) doExport(api.Command) error {
 // maxShiVizBytes is what a tab has room for: the file is copied several times on its way out.
 const maxShiVizBytes = 20e6
 
-// saves are the files for other programs, by what is asked for.
-var saves = map[string]struct {
-	name  string
-	write func(*lab.Play) []byte
-}{
-	"journal":  {"journal.shiviz.txt", func(p *lab.Play) []byte { return export.ShiViz(p, maxShiVizBytes) }},
-	"measures": {"measures.csv", export.Measures},
-	"curves":   {"curves.csv", export.Curves},
-}
-
+// doSave sends a file for other programs.
 func (s *Session) doSave(c api.Command) error {
-	save, is := saves[c.Do]
-	if !is {
+	file := api.File{Frame: "file", Name: c.Do + ".csv"}
+	switch c.Do {
+	case "measures":
+		file.Bytes = export.Measures(s.play)
+	case "curves":
+		file.Bytes = export.Curves(s.play)
+	case "journal":
+		for s.refill() {
+		}
+		journal, lacks := export.ShiViz(s.play, maxShiVizBytes)
+		file.Name, file.Bytes = "journal.shiviz.txt", journal
+		for _, t := range lacks {
+			file.Lacks = append(file.Lacks, api.Text(t))
+		}
+	default:
 		return fmt.Errorf("save: expected journal, measures or curves, got %q", c.Do)
 	}
-	for c.Do == "journal" && s.refill() {
-	}
-	s.send(api.File{Frame: "file", Name: save.name, Bytes: save.write(s.play)})
+	s.send(file)
 	return nil
 }
 
