@@ -108,6 +108,9 @@ func (r *Realm) on(c goja.FunctionCall) goja.Value {
 	return nil
 }
 
+// Handles reports whether the code has a handler for a type of message.
+func (n *Node) Handles(kind string) bool { return n.handlers[handled{kind, true}] != nil }
+
 // receive hands a body to the question that it answers, or else to its handler.
 func (n *Node) receive(from string, text []byte) error {
 	r := n.realm

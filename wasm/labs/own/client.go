@@ -16,10 +16,12 @@ import (
 type clients struct {
 	w      *world
 	each   []client
-	busy   int  // that wait for an answer
-	ending int  // the node whose turn it is at the end
-	done   bool // all is asked
-	heard  bool // some node has answered at the end
+	busy   int      // that wait for an answer
+	ending int      // the node whose turn it is at the end
+	done   bool     // all is asked
+	heard  []bool   // by node: it has answered at the end
+	waited sim.Time // for faults to end
+	gaveUp bool     // and they have not
 	silent fault
 
 	topology []byte // who is beside whom, as the nodes are told
@@ -103,7 +105,7 @@ func (r *clients) Wake(ctx *sim.Ctx, t sim.Timer) {
 			ctx.After(r.w.plan.calm, timerLast)
 		}
 	case t == timerLast:
-		if r.busy > 0 || c.now != nil {
+		if r.busy > 0 || c.now != nil || r.putsOff() {
 			ctx.After(sim.Second, timerLast)
 			return
 		}
@@ -192,7 +194,7 @@ func (r *clients) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	}
 	r.end(ctx, c, fate)
 	if fate == answered {
-		if said := misfit(kindOf(o), m.Body); said.En != "" {
+		if said := r.w.misfit(kindOf(o), m.Body); said.En != "" {
 			name := r.w.net.Name(r.w.nodeID(o.node))
 			r.w.mistakes.add(lab.Text{En: name + " " + said.En, Zh: name + " " + said.Zh})
 		}
@@ -215,7 +217,7 @@ func (r *clients) end(ctx *sim.Ctx, c *client, f fate) {
 		said := lab.Say("n/%d does not answer %s", "n/%d 没有应答 %s", o.node, inWords(o.body))
 		why := lab.Say(" within %v", "（等了 %v）", r.w.plan.timeout)
 		switch {
-		case o.quiet:
+		case r.w.returnsNothing(o):
 			why = lab.Say(": what its on(%q, ...) returns is the answer, and it returned nothing", "：on(%q, ...) 的返回值就是应答，而它什么也没有返回", kindOf(o))
 		case o.bare:
 			why = lab.Say(": its answer has no type, such as %[1]s_ok", "：它的应答没有 type，例如 %[1]s_ok", kindOf(o))
@@ -224,8 +226,16 @@ func (r *clients) end(ctx *sim.Ctx, c *client, f fate) {
 		}
 		r.silent.show(o, lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh})
 	}
-	r.heard = r.heard || o.number == 0 && f != unknown
+	if o.number == 0 && f != unknown {
+		r.heard[o.node] = true
+	}
 	r.w.task.told(o)
+}
+
+// returnsNothing reports whether a request has no answer because its handler returned none. Code
+// that has answered such a request by send, as Raft does once it is committed, means to.
+func (w *world) returnsNothing(o *op) bool {
+	return o.quiet && !slices.ContainsFunc(w.ops, func(other op) bool { return other.quiet && other.answer != nil && kindOf(&other) == kindOf(o) })
 }
 
 // excused reports whether a request may be without an answer: its client or its node did not

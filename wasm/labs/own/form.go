@@ -2,6 +2,7 @@ package own
 
 import (
 	"math/big"
+	"regexp"
 	"slices"
 
 	"grapevine/protocols/maelstrom"
@@ -11,16 +12,20 @@ import (
 // has is what an answer to a client has beside its type, by the type of the request.
 // Maelstrom refuses an answer that has more, and so do we: what passes here passes there.
 var has = map[string][]string{
-	"echo": {"echo"}, "generate": {"id"}, "read": {"messages", "value"}, "txn": {"txn"},
+	"echo": {"echo"}, "generate": {"id"}, "read": {"value"}, "txn": {"txn"},
 	"send": {"offset"}, "poll": {"msgs"}, "list_committed_offsets": {"offsets"},
 }
 
 // misfit says what is wrong with the form of an answer; empty: nothing.
-func misfit(request string, answer []byte) (said lab.Text) {
+func (w *world) misfit(request string, answer []byte) (said lab.Text) {
+	fields := has[request]
+	if request == "read" && w.plan.links != nil { // a broadcast's
+		fields = []string{"messages"}
+	}
 	maelstrom.Fields(answer, func(field, value []byte) {
 		name := string(field)
 		switch {
-		case said.En != "" || name == "in_reply_to" || slices.Contains(has[request], name):
+		case said.En != "" || name == "in_reply_to" || slices.Contains(fields, name):
 		case request == "init" && name != "type": // there nobody minds
 		case name == "type":
 			if string(value) != `"`+request+`_ok"` {
@@ -35,4 +40,17 @@ func misfit(request string, answer []byte) (said lab.Text) {
 		}
 	})
 	return said
+}
+
+var quotedNumber = regexp.MustCompile(`[:\[,]("\d+")[,\]}]`)
+
+// orText adds to what is said of an answer that cannot be read the usual reason, if it has it:
+// inWords leaves quotes out, so a number that has become a text looks right there.
+func orText(o *op, said lab.Text) lab.Text {
+	found := quotedNumber.FindSubmatch(o.answer)
+	if found == nil || o.fate != answered {
+		return said
+	}
+	why := lab.Say(". It has the text %s where a number belongs", "。其中的 %s 是字符串，应该是数字", found[1])
+	return lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh}
 }

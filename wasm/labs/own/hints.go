@@ -40,6 +40,8 @@ func hint(lines []string, number int) lab.Text {
 	switch {
 	case fenced(lines):
 		return lab.Text{En: ". Only what stands between the lines with ``` is code", Zh: "。只有两行 ``` 之间的内容才是代码"}
+	case strings.HasPrefix(line, "#!"):
+		return lab.Text{En: ". #! begins a whole program, such as one saved for Maelstrom: here only your own part of it is needed", Zh: "。#! 是完整程序的开头，例如为 Maelstrom 保存的程序；这里只需要你自己写的那部分"}
 	case module.MatchString(line):
 		return lab.Text{En: ". There are no modules here: leave out import and export", Zh: "。这里没有模块，请去掉 import 和 export"}
 	case typed.MatchString(line):

@@ -23,6 +23,7 @@ type defaults struct {
 	grid                bool   // nodes have neighbours, and are told
 	service             string // that the nodes can ask, if any
 	frail               bool   // an answer need not survive crashes
+	converges           bool   // nodes only have to agree in the end
 	oneCopy             bool   // nodes have to agree before they answer
 	commits             bool   // clients can tell how far they have read
 }
@@ -60,7 +61,7 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 	l.Moments = moments
 	l.States, l.Kinds, l.Layout, l.SpeedPermille, l.File = states, kinds, "columns", 300, "node.js"
 	build := func(v lab.Values, seed uint64, programs Programs) (*world, error) {
-		p := plan{nodes: v.Int("nodes"), clients: v.Int("clients"), ops: v.Int("ops"), every: v.Time("every"), timeout: 2 * sim.Second, calm: d.calm, frail: d.frail, oneCopy: d.oneCopy,
+		p := plan{nodes: v.Int("nodes"), clients: v.Int("clients"), ops: v.Int("ops"), every: v.Time("every"), timeout: 2 * sim.Second, calm: d.calm, frail: d.frail, oneCopy: d.oneCopy, converges: d.converges,
 			link: lab.Physics(v), source: program(name + "." + v.Choice("program"))}
 		if d.service != "" {
 			p.services = []string{d.service}
@@ -85,6 +86,9 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 	}
 	return &taskLab{l, build}
 }
+
+// runsAnswer is the Touches of a change to a lab's worked answer.
+func runsAnswer(v lab.Values, _ []lab.Action) bool { return v.Choice("program") == "answer" }
 
 // crossing is how long it may take from one corner of the grid to the other, and back.
 func crossing(v lab.Values) sim.Time {

@@ -33,7 +33,8 @@ type oneCopy struct {
 type request struct {
 	access
 	fate fate
-	got  int // by a read
+	got  int  // by a read
+	none bool // it was told that there is no such key
 }
 
 // after is the state after a request, if the request can stand here. One of unknown outcome
@@ -48,7 +49,7 @@ func (c oneCopy) after(r *request) (oneCopy, bool) {
 	case r.Type == "write":
 		return oneCopy{value: *r.Value, unseen: unseen}, !c.unseen && (!unseen || *r.Value != c.value)
 	case r.fate == refused:
-		return oneCopy{value: c.value}, c.value != *r.From
+		return oneCopy{value: c.value}, c.value != *r.From && (!r.none || c.value == nothing)
 	}
 	return oneCopy{value: *r.To, unseen: unseen}, c.value == *r.From && (!unseen || *r.To != c.value)
 }
@@ -104,7 +105,7 @@ func historyOf(past []*op, key int, until sim.Time) []porcupine.Operation {
 	const never = int64(sim.Forever)
 	history := []porcupine.Operation{{Input: &request{}, Call: never - 1, Return: never - 1}}
 	for _, o := range past {
-		r, ended := &request{access: o.asked.(access), fate: o.fate}, int64(o.ended)
+		r, ended := &request{access: o.asked.(access), fate: o.fate, none: o.code == maelstrom.NoSuchKey}, int64(o.ended)
 		if o.fate == unknown || o.fate == open || o.ended > until {
 			r.fate, ended = unknown, never
 		}

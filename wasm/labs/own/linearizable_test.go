@@ -47,7 +47,7 @@ func TestNoOrderIsMissed(t *testing.T) {
 		case r.Type == "cas" && is == *r.From:
 			return r.fate != refused, *r.To
 		default:
-			return r.Type == "" || r.Type == "read" && is == r.got || r.Type == "cas" && r.fate != answered, is
+			return r.Type == "" || r.Type == "read" && is == r.got || r.Type == "cas" && (r.fate == unknown || r.fate == refused && (!r.none || is == nothing)), is
 		}
 	}}
 	luck, right := sim.NewLuck(1, 0), 0
@@ -59,7 +59,7 @@ func TestNoOrderIsMissed(t *testing.T) {
 			past = append(past, &op{began: began, ended: began + sim.Time(1+luck.Intn(6)),
 				asked:  access{Type: []string{"read", "write", "cas"}[luck.Intn(3)], Value: &one, From: &one, To: &two},
 				fate:   []fate{answered, answered, unknown, refused}[luck.Intn(4)],
-				code:   maelstrom.NoSuchKey,
+				code:   []maelstrom.Code{maelstrom.NoSuchKey, maelstrom.Precondition}[luck.Intn(2)],
 				answer: fmt.Appendf(nil, `{"value":%d}`, one)})
 		}
 		want := porcupine.CheckOperations(plain, historyOf(past, 0, sim.Forever))

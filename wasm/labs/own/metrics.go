@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"math"
 	"slices"
+	"strings"
 
 	"grapevine/protocols/maelstrom"
 	"grapevine/wasm/lab"
@@ -42,11 +43,15 @@ func (w *world) checkBudget() lab.Check {
 func (w *world) onceAsked(check lab.Check, end sim.Time) lab.Check {
 	holds, detail := check.Holds, check.Detail
 	// Where all are silent by their own fault, the check "answered" says so.
-	asked := func() bool { return w.clients.done && (w.clients.heard || w.clients.silent.count > 0) }
+	asked := func() bool {
+		return w.clients.done && (slices.Contains(w.clients.heard, true) || w.clients.silent.count > 0)
+	}
 	w.unasked = func() bool { return holds() && !asked() }
 	check.Holds = func() bool { return holds() && asked() }
 	check.Detail = func() lab.Text {
 		switch {
+		case check.Holds():
+			return w.unheard()
 		case !w.unasked():
 			return detail()
 		case w.clients.done:
@@ -58,10 +63,26 @@ func (w *world) onceAsked(check lab.Check, end sim.Time) lab.Check {
 		case w.net.Now() >= end:
 			return lab.Say("not judged: the time was up after %d of %d requests. Choose fewer, or more time between them",
 				"无法判定：时间到了，%[2]d 个请求只发了 %[1]d 个。请减少请求数，或加大请求间隔", len(w.ops), w.plan.ops)
+		case w.clients.waited > 0:
+			return lab.Say("the nodes have yet to be asked: c/0 waits for a fault to end, for %v at most", "还没有问各个节点：c/0 在等故障结束，最多等 %v", patience)
 		}
 		return lab.Text{En: "the nodes have yet to be asked", Zh: "还没有问各个节点"}
 	}
 	return check
+}
+
+// unheard names the nodes that a verdict on the end says nothing about; empty: there are none.
+func (w *world) unheard() lab.Text {
+	var names []string
+	for node, heard := range w.clients.heard {
+		if !heard {
+			names = append(names, w.net.Name(w.nodeID(node)))
+		}
+	}
+	if names == nil {
+		return lab.Text{}
+	}
+	return lab.Text{En: "not counted, because down or timed out at the end: " + strings.Join(names, ", "), Zh: "最后已停机或超时，因而不算的节点：" + strings.Join(names, "、")}
 }
 
 // checkServed is the claim that nodes do what they are asked for: who refuses all requests
@@ -121,7 +142,7 @@ func (w *world) metrics() []lab.Metric {
 	all := []lab.Metric{
 		{Name: "answered", Label: lab.Text{En: "requests answered", Zh: "已应答的请求"}, Value: float64(n)},
 		{Name: "refused", Label: lab.Text{En: "requests refused", Zh: "被拒绝的请求"}, Value: float64(w.count(refused))},
-		{Name: "unknown", Label: lab.Text{En: "requests without an answer", Zh: "没有应答的请求"}, Value: float64(w.count(unknown))},
+		{Name: "unknown", Label: lab.Text{En: "requests of unknown outcome", Zh: "结果未知的请求"}, Value: float64(w.count(unknown))},
 		{Name: "t_answer", Label: lab.Text{En: "an answer takes, on average", Zh: "应答平均用时"}, Value: took, Unit: "us"},
 		{Name: "t_slowest", Label: lab.Text{En: "the slowest answer took", Zh: "最慢的应答用时"}, Value: float64(most), Unit: "us"},
 		{Name: "between", Label: lab.Text{En: "messages among nodes for each request", Zh: "每个请求引起的节点间消息数"}, Value: w.each()},

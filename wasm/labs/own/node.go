@@ -63,6 +63,11 @@ func (r *nodes) begin(ctx *sim.Ctx) {
 	r.lives[l.member] = l
 	names := r.w.ids[r.w.nodeID(0):r.w.nodeID(r.w.plan.nodes)]
 	l.code = r.w.realm.Begin(r.w.code, l, names[l.member], names)
+	// The message of the run's beginning is gone. This one does not travel, so that none comes before it.
+	if p := &r.w.plan; p.links != nil && ctx.Now() > clientDelay(p.link) {
+		ctx.Note(noteNeighbours, 0)
+		l.code.Receive(r.w.idOf(0), maelstrom.With(r.w.clients.neighbours(), "msg_id", firstProbe-1))
+	}
 	l.ctx = nil
 }
 
@@ -159,7 +164,7 @@ func (l *life) Send(to string, body []byte) {
 	if strings.HasPrefix(to, "c") {
 		kind = kindAnswer
 	} else {
-		l.w.between++
+		l.w.sentBetween()
 	}
 	if err := l.w.send(l.ctx, kind, to, body); err != nil {
 		l.Threw(&script.Mistake{Line: l.w.realm.Line(), Text: "send to " + to + ": " + err.Error()})

@@ -123,7 +123,7 @@ func (w *world) greeted(node int, h maelstrom.Head, body []byte) error {
 	case h.Type == "error":
 		return fmt.Errorf("refused %v", waits)
 	}
-	if said := misfit(waits.String(), body); said.En != "" {
+	if said := w.misfit(waits.String(), body); said.En != "" {
 		return errors.New(said.En)
 	}
 	w.waits[node] = 0
@@ -199,7 +199,7 @@ func (o *Outside) Say(node int, line []byte) error {
 	case missing != nil:
 		return fmt.Errorf("wrote a message to %q, and there is no such node; there are %s", m.Dest, w.everybody())
 	case int(to) >= w.plan.clients:
-		w.between++
+		w.sentBetween()
 	case err != nil:
 		return errors.New("wrote an answer whose body has no type, or no whole number as in_reply_to")
 	default:

@@ -18,18 +18,21 @@ type overwrites struct {
 	lost  []int // the number of the request that first names; nil: none yet
 }
 
-// has reports whether a key has that value now.
-func (o *overwrites) has(value int) bool {
+// withheld reports whether a key has that value now, and a node that has read it since an instant got an older one.
+func (o *overwrites) withheld(value int, node string, since sim.Time) bool {
 	return slices.ContainsFunc(o.all, func(v *versions) bool {
-		return len(v.values) > 0 && string(v.values[len(v.values)-1]) == strconv.Itoa(value)
+		last := len(v.values) - 1
+		at, read := v.read[node]
+		return read && at >= since && v.seen[node] < last && string(v.values[last]) == strconv.Itoa(value)
 	})
 }
 
 // versions are what a key has had, one after the other.
 type versions struct {
 	values [][]byte
-	by     []*op          // whose request made it; nil: nobody can tell
-	seen   map[string]int // by node: the latest that it has read or written; only looked up
+	by     []*op               // whose request made it; nil: nobody can tell
+	seen   map[string]int      // by node: the latest that it has read or written; only looked up
+	read   map[string]sim.Time // by node: when it last has read; only looked up
 }
 
 // hear is told what a node has asked for, for which request, and what it got.
@@ -50,7 +53,7 @@ func (o *overwrites) hear(w *world, now sim.Time, from string, body, answer []by
 	}
 	v := o.keys[string(asked.Key)]
 	if v == nil {
-		v = &versions{seen: map[string]int{}}
+		v = &versions{seen: map[string]int{}, read: map[string]sim.Time{}}
 		o.keys[string(asked.Key)], o.all = v, append(o.all, v)
 	}
 	last := len(v.values) - 1
@@ -59,6 +62,7 @@ func (o *overwrites) hear(w *world, now sim.Time, from string, body, answer []by
 	}
 	switch asked.Type {
 	case "read":
+		v.read[from] = now
 		for i := last; i >= 0; i-- { // it may be an old one
 			if slices.Equal(v.values[i], got.Value) {
 				v.seen[from] = i
@@ -69,7 +73,8 @@ func (o *overwrites) hear(w *world, now sim.Time, from string, body, answer []by
 	case "cas":
 		asked.Value = asked.To
 	case "write":
-		if seen, has := v.seen[from]; has && seen < last && v.by[last] != nil && o.first.En == "" {
+		// Who never reads a key makes nothing of its value: such writes only move a reader to the present.
+		if _, read := v.read[from]; read && v.seen[from] < last && v.by[last] != nil && o.first.En == "" {
 			o.lost = []int{v.by[last].number}
 			o.first = lab.Say(". The first to be lost was #%d: at %v %s wrote over it what it had made of an older value",
 				"。最先丢失的是 #%d：%v 时，%s 用较早读到的值算出结果，把它覆盖了", v.by[last].number, now, w.nameOf(from))

@@ -64,7 +64,7 @@ func TestLineEnds(t *testing.T) {
 
 // Right code is not to blame for a cut that outlasts the clients' patience.
 func TestWhyTellsThatNodesWereAskedBeforeTheHealing(t *testing.T) {
-	script := []lab.Action{{At: 2 * sim.Second, Do: "cut n/0-1 n/2-4"}, {At: 8 * sim.Second, Do: "heal"}}
+	script := []lab.Action{{At: 2 * sim.Second, Do: "cut n/0-1 n/2-4"}, {At: 30 * sim.Second, Do: "heal"}}
 	p := play(t, lab.Run{Lab: &broadcastLab.Lab, Seed: 1, Settings: lab.Settings("program", "answer"), Script: script})
 	past := p.Recall(p.Now())
 	for !past.Advance(1 << 20) {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 	"strconv"
+	"strings"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -51,7 +52,7 @@ func (t *broadcast) told(o *op) {
 		if bytes.Contains(o.answer, []byte(`"messages":{}`)) {
 			why = lab.Text{En: ". A Set is no list: send [...set]", Zh: "。Set 不是数组，要写成 [...set]"}
 		}
-		t.mute.show(o, lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh})
+		t.mute.show(o, orText(o, lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh}))
 		return
 	}
 	slices.Sort(has.Messages)
@@ -102,6 +103,10 @@ var broadcastLab = newLab(lab.Lab{
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return lab.Physics(v).Delay == 0 }},
 		// With a long one they were asked before a message could have come.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return crossing(v) > broadcastCalm }},
+		// And in the middle of a fault.
+		{Version: 2, Touches: outlasts(broadcastCalm)},
+		// Code that began anew never heard of its neighbours.
+		{Version: 2, Touches: beginsLate},
 	},
 	Claim: lab.Text{En: "Clients tell single nodes, and all nodes have to know in the end, also when the network was cut for a while.", Zh: "客户端只告诉一个节点，最后所有节点都要知道，哪怕网络中断过一阵。"},
 	Presets: []lab.Preset{
@@ -114,9 +119,17 @@ var broadcastLab = newLab(lab.Lab{
 		{ID: "soon", Label: lab.Text{En: "25 nodes, and everywhere within 600 ms", Zh: "25 个节点，600 毫秒内传遍"}, Fails: maxLatency, Remedy: "program=tree",
 			Settings: lab.Settings("nodes", "25", maxLatency, "600ms", "delay", "100ms")},
 	},
-}, defaults{nodes: 5, clients: 3, ops: 20, every: 150 * sim.Millisecond, calm: broadcastCalm, grid: true, frail: true}, "broadcast", func(plan) task { return &broadcast{} })
+}, defaults{nodes: 5, clients: 3, ops: 20, every: 150 * sim.Millisecond, calm: broadcastCalm, grid: true, frail: true, converges: true}, "broadcast", func(plan) task { return &broadcast{} })
 
 // broadcastCalm is how long the nodes have for the last message, if the links are quick.
 const broadcastCalm = 3 * sim.Second
+
+// beginsLate reports whether a script has a node's code begin after the run has.
+func beginsLate(v lab.Values, script []lab.Action) bool {
+	return slices.ContainsFunc(script, func(a lab.Action) bool {
+		verb, _, _ := strings.Cut(a.Do, " ")
+		return verb == "restart" || verb == "pause" && a.At == 0 || verb == "send" && a.At > clientDelay(lab.Physics(v))
+	})
+}
 
 var cutForAWhile = []lab.Action{{At: sim.Second, Do: "cut n/0-1 n/2-4"}, {At: 3 * sim.Second, Do: "heal"}}

@@ -11,6 +11,7 @@ type counter struct {
 	noTask
 	sum, maybe int // what was surely added; what may have been
 	wrong      fault
+	short      bool // the first wrong value is too small
 	overwrites *overwrites
 }
 
@@ -53,8 +54,11 @@ func (t *counter) told(o *op) {
 	case o.answer == nil: // the check "answered" tells who is to blame
 	case o.fate == unknown && o.code == maelstrom.Timeout: // its own question to a service may have been lost
 	case o.fate != answered || !o.read(&is) || is.Value == nil:
-		t.wrong.show(o, lab.Say("n/%d does not say its value: %s", "n/%d 没说它的值：%s", o.node, inWords(o.answer)))
+		t.wrong.show(o, orText(o, lab.Say("n/%d does not say its value: %s", "n/%d 没说它的值：%s", o.node, inWords(o.answer))))
+	case *is.Value > t.sum+t.maybe && t.maybe > 0:
+		t.wrong.show(o, lab.Say("n/%d says %d, and at most %d were added", "n/%d 说是 %d，实际最多加了 %d", o.node, *is.Value, t.sum+t.maybe))
 	case *is.Value < t.sum || *is.Value > t.sum+t.maybe:
+		t.short = t.short || t.wrong.count == 0 && *is.Value < t.sum
 		t.wrong.show(o, lab.Say("n/%d says %d, and %d were added", "n/%d 说是 %d，实际加了 %d", o.node, *is.Value, t.sum))
 	}
 }
@@ -64,10 +68,10 @@ func (t *counter) checks() []lab.Check {
 	wrong := check.Detail
 	check.Detail = func() lab.Text {
 		said, why := wrong(), t.overwrites.first
-		if said.En == "" {
+		if !t.short {
 			return said
 		}
-		if why.En == "" && t.overwrites.has(t.sum) {
+		if why.En == "" && t.overwrites.withheld(t.sum, t.w.idOf(t.w.nodeID(t.wrong.clue.shownBy.node)), t.wrong.clue.shownBy.began) {
 			why = lab.Say(". The service has %d: it gave an older value, as it may", "。服务里已经是 %d：它给出了旧值，而这是允许的", t.sum)
 		}
 		return lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh}
@@ -78,10 +82,17 @@ func (t *counter) checks() []lab.Check {
 var counterLab = newLab(lab.Lab{
 	ID: "own/counter", Title: lab.Text{En: "Your own: a counter", Zh: "自己写：计数器"},
 	Version: 2, SameSince: 1,
-	// The answer read no further than to the first node that had added nothing.
-	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("program") == "answer" }}},
-	Claim:       lab.Text{En: "Three nodes count together. They have a service, seq-kv, that keeps values for them, and may answer from the past.", Zh: "三个节点一起计数。服务 seq-kv 替它们保存数据，但读到的可能是旧值。"},
+	Corrections: []lab.Correction{
+		// The answer read no further than to the first node that had added nothing.
+		{Version: 2, Touches: runsAnswer},
+		// The nodes were asked in the middle of a fault.
+		{Version: 2, Touches: outlasts(counterCalm)},
+	},
+	Claim: lab.Text{En: "Three nodes count together. They have a service, seq-kv, that keeps values for them, and may answer from the past.", Zh: "三个节点一起计数。服务 seq-kv 替它们保存数据，但读到的可能是旧值。"},
 	Presets: []lab.Preset{
 		{ID: "answer", Label: lab.Text{En: "An answer", Zh: "参考答案"}, Settings: lab.Settings("program", "answer")},
 	},
-}, defaults{nodes: 3, clients: 3, ops: 40, every: 40 * sim.Millisecond, calm: 3 * sim.Second, service: seqKV, frail: true}, "counter", func(p plan) task { return &counter{overwrites: p.overwrites} })
+}, defaults{nodes: 3, clients: 3, ops: 40, every: 40 * sim.Millisecond, calm: counterCalm, service: seqKV, frail: true, converges: true}, "counter", func(p plan) task { return &counter{overwrites: p.overwrites} })
+
+// counterCalm is how long the nodes have for the last addition.
+const counterCalm = 3 * sim.Second

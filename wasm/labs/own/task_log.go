@@ -170,7 +170,7 @@ func (t *logs) told(o *op) {
 			Offset *int `json:"offset"`
 		}
 		if !o.read(&got) || got.Offset == nil {
-			t.wrong.show(o, lab.Say("the answer to #%d has no offset: %s", "#%d 的应答里没有 offset：%s", o.number, inWords(o.answer)), o.number)
+			t.wrong.show(o, orText(o, lab.Say("the answer to #%d has no number as its offset: %s", "#%d 的应答里没有数字形式的 offset：%s", o.number, inWords(o.answer))), o.number)
 			return
 		}
 		r := record{*got.Offset, asked.Msg, o.ended}
@@ -183,7 +183,7 @@ func (t *logs) told(o *op) {
 	case polling:
 		got, ok := polled(o)
 		if !ok {
-			t.wrong.show(o, lab.Say("a poll was answered without msgs: %s", "poll 的应答里没有 msgs：%s", inWords(o.answer)))
+			t.wrong.show(o, orText(o, lab.Say("the answer to a poll needs msgs, with a list of [offset, message] for each key: %s", "poll 的应答里要有 msgs，每个键对应一个由 [偏移量, 消息] 组成的列表：%s", inWords(o.answer))))
 			return
 		}
 		for i := range logKeys {
@@ -214,7 +214,7 @@ func (t *logs) listed(o *op, keys []string) {
 		Offsets map[string]int `json:"offsets"`
 	}
 	if !o.read(&got) || got.Offsets == nil {
-		t.wrong.show(o, lab.Say("the answer to #%d has no offsets: %s", "#%d 的应答里没有 offsets：%s", o.number, inWords(o.answer)), o.number)
+		t.wrong.show(o, orText(o, lab.Say("the answer to #%d needs offsets, with a number for each key: %s", "#%d 的应答里要有 offsets，每个键对应一个数字：%s", o.number, inWords(o.answer))), o.number)
 		return
 	}
 	for _, key := range keys {
@@ -302,7 +302,10 @@ func (t *logs) checks() []lab.Check {
 
 var logLab = newLab(lab.Lab{
 	ID: "own/log", Title: lab.Text{En: "Your own: a log, like Kafka's", Zh: "自己写：像 Kafka 那样的日志"},
-	Claim: lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
+	Version: 2, SameSince: 1,
+	// The answer tried again for longer than a client waits.
+	Corrections: []lab.Correction{{Version: 2, Touches: runsAnswer}},
+	Claim:       lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
 	Presets: []lab.Preset{
 		{ID: "answer", Label: lab.Text{En: "An answer", Zh: "参考答案"}, Settings: lab.Settings("program", "answer")},
 	},

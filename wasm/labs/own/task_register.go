@@ -69,8 +69,29 @@ func (t *register) judge() bool {
 	said := lab.Say("#%d asked “%s” and got “%s” at %v: after all answers before it, a single copy of the data could not say that",
 		"#%d 请求“%s”，在 %[4]v 得到“%[3]s”：结合之前的所有应答，单一副本不可能这样回答", o.number, inWords(o.body), inWords(o.answer), o.ended)
 	before := latest(ends[:first], o.asked.(access).Key)
-	t.wrong.show(o, lab.Text{En: said.En + before.En, Zh: said.Zh + before.Zh}, o.number)
+	said, unless := orText(o, said), unlessDone(all, o)
+	t.wrong.show(o, lab.Text{En: said.En + before.En + unless.En, Zh: said.Zh + before.Zh + unless.Zh}, o.number)
 	return false
+}
+
+// unlessDone names a refused request that would explain a wrong answer, had it been done: nodes
+// like to refuse what has only timed out. Empty: none of the last few does.
+func unlessDone(all []*op, wrong *op) lab.Text {
+	tries := 4 // each is a search
+	for i, o := range slices.Backward(all) {
+		if a := o.asked.(access); o.fate != refused || tellsValue(o) || a.Type == "read" || a.Key != wrong.asked.(access).Key || o.began > wrong.ended {
+			continue
+		}
+		perhaps := *o
+		perhaps.fate = unknown
+		if linearizable(slices.Replace(slices.Clone(all), i, i+1, &perhaps), wrong.ended) == porcupine.Ok {
+			return lab.Say(". It would fit if #%d had been done, but its client got the error %d, which says that nothing was done", "。假如 #%d 办成了就说得通，可它的客户端收到的是错误 %d，意思是什么也没做", o.number, o.code)
+		}
+		if tries--; tries == 0 {
+			break
+		}
+	}
+	return lab.Text{}
 }
 
 // latest are the last answers for a key that say what it had.

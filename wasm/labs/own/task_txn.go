@@ -92,7 +92,7 @@ func (t *transactions) judge() bool {
 			continue
 		}
 		if !o.read(&got) || !slices.EqualFunc(got.Txn, o.asked.(txn).Txn, func(a, b micro) bool { return a.what == b.what && a.key == b.key }) {
-			t.wrong.show(o, lab.Say("the answer to #%d does not have its reads and writes: %s", "#%d 的应答里没有它的读写操作：%s", o.number, inWords(o.answer)), o.number)
+			t.wrong.show(o, orText(o, lab.Say("the answer to #%d does not have its reads and writes: %s", "#%d 的应答里没有它的读写操作：%s", o.number, inWords(o.answer))), o.number)
 			continue
 		}
 		for i, m := range got.Txn {

@@ -19,6 +19,7 @@ const (
 	noteLog     // text
 	noteMistake // text
 	noteProgram
+	noteNeighbours
 )
 
 var moments = []lab.Moment{
@@ -128,7 +129,7 @@ func (w *world) state(node sim.NodeID) uint8 {
 // inWords is a message's body for people: "broadcast, message 7".
 func inWords(body []byte) string {
 	text := strings.TrimPrefix(strings.TrimPrefix(strings.TrimSuffix(string(body), "}"), `{"type":`), "{")
-	return strings.NewReplacer("{", "(", "}", ")", `\"`, `"`, `"`, "", ":", " ", ", ", ", ", ",", ", ").Replace(text)
+	return strings.NewReplacer(`,"text":""`, "", "{", "(", "}", ")", `\"`, `"`, `"`, "", ":", " ", ", ", ", ", ",", ", ").Replace(text)
 }
 
 func (w *world) say(e *sim.Event) lab.Text {
@@ -140,6 +141,8 @@ func (w *world) say(e *sim.Event) lab.Text {
 		return w.texts[e.Value]
 	case noteProgram:
 		return lab.Text{En: "begins anew, with other code", Zh: "换上另一份代码，重新开始"}
+	case noteNeighbours:
+		return lab.Text{En: "is told again who its neighbours are", Zh: "再次得知自己的邻居是谁"}
 	case noteHears:
 		return lab.Say("hears of #%d", "得知 #%d", e.Value)
 	}

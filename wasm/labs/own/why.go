@@ -2,6 +2,7 @@ package own
 
 import (
 	"bytes"
+	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -43,6 +44,10 @@ func (w *world) gist(e *sim.Event) string {
 	maelstrom.Fields(w.body(e), func(name, value []byte) {
 		switch string(name) {
 		case "msg_id", "in_reply_to":
+		case "text":
+			if string(value) != `""` {
+				parts = append(parts, "text:"+string(value))
+			}
 		case "type":
 			parts = slices.Insert(parts, 0, string(value))
 		default:
@@ -73,6 +78,16 @@ func (w *world) lost(past *lab.Past, e *sim.Event) lab.Causes {
 		return nil
 	}
 	return lab.At(e.At, "a message from %s does not reach %s: %s", "%s 发给 %s 的消息没有到达：%s", w.net.Name(e.Peer), w.net.Name(e.Node), w.gist(e)).Because(past.WhyEvent(e))
+}
+
+// unhandled says that the code has no handler for a packet which has arrived; nil if it has, or needs none.
+func (w *world) unhandled(e *sim.Event) lab.Causes {
+	var kind string
+	l := w.life(e.Node)
+	if l == nil || e.Kind != sim.KindDeliver || w.part(e, "in_reply_to") != nil || json.Unmarshal(w.part(e, "type"), &kind) != nil || l.code.Handles(kind) {
+		return nil
+	}
+	return lab.At(0, "the code has no on(%q, ...)", "代码里没有 on(%q, ...)", kind)
 }
 
 // requestIn is the numbered request that an event sends; nil for any other.
@@ -185,7 +200,7 @@ func (w *world) whyRequest(past *lab.Past, o *op) lab.Causes {
 	}
 	var waits lab.Causes
 	switch {
-	case o.quiet:
+	case w.returnsNothing(o):
 		waits = lab.At(0, "the handler on %s returns nothing, so no answer is sent", "%s 的处理函数什么也没有返回，也就没有应答", name)
 	case o.bare || o.stray:
 		waits = lab.At(0, "what %s sends the client lacks a type or in_reply_to, so it is no answer", "%s 发给客户端的消息缺少 type 或 in_reply_to，不算应答", name)
@@ -195,7 +210,7 @@ func (w *world) whyRequest(past *lab.Past, o *op) lab.Causes {
 	case w.state(node) == stateWrong:
 		waits = past.Told(past.Last(nil, lab.During(0, until, lab.Noted(node, noteMistake))))
 	case troubles == nil && hindered == nil:
-		waits = lab.At(fate.At, "the last that comes of it is that %s gets: %s", "它引起的最后一件事是 %s 收到：%s", w.net.Name(last.Peer), w.gist(last))
+		waits = lab.At(fate.At, "the last that comes of it is that %s gets: %s", "它引起的最后一件事是 %s 收到：%s", w.net.Name(last.Peer), w.gist(last)).Because(w.unhandled(fate))
 	}
 	if troubles != nil || fate == nil && uint8(last.Code) == kindAsk {
 		hindered = past.Stopped(sim.NodeID(o.client), o.began, until) // the rest has been said of the packets
@@ -213,6 +228,10 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	note := e.Kind == sim.KindNote
 	switch {
+	case note && e.Code == noteNeighbours:
+		return lab.At(0, "code that begins anew does not know them", "重新开始的代码不知道邻居是谁").Because(past.Told(past.Last(e, func(begun *sim.Event) bool {
+			return begun.Node == e.Node && (begun.Kind == sim.KindCrash || begun.Kind == sim.KindNote && begun.Code == noteProgram)
+		})))
 	case note && e.Code == noteAsks:
 		return lab.At(0, "the clients make one request after the other", "客户端一个接一个地发请求").Because(past.Setting("every"))
 	case note && (e.Code == noteAnswer || e.Code == noteRefused || e.Code == noteSilence):

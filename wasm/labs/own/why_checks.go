@@ -57,25 +57,32 @@ func (t *broadcast) why(w *world, past *lab.Past, check string) lab.Causes {
 	return w.follow(past, t.mute.clue)
 }
 
-// askedEarly says that a node was asked at the end before, or just after, the script's last action.
+// askedEarly says that a node was asked at the end while a fault stood.
 func (w *world) askedEarly(o *op) lab.Causes {
-	script := w.net.Script()
-	return lab.If(len(script) > 0 && script[len(script)-1].At > o.began-w.plan.calm/2,
-		lab.At(o.began, "c/0 asks n/%d what it has, and does not wait for the script: what comes later does not count",
-			"c/0 去问 n/%d 有哪些消息，并不等脚本做完：之后才到的不算", o.node))
+	return lab.If(w.clients.gaveUp,
+		lab.At(o.began, "c/0 asks n/%d what it has, and does not wait more than %v for a fault to end: what comes later does not count",
+			"c/0 去问 n/%d 有什么；等故障结束最多等 %v，之后才到的不算", o.node, patience))
 }
 
 func (t *counter) why(w *world, past *lab.Past, _ string) lab.Causes {
 	c := t.wrong.clue
+	if !t.short {
+		return w.follow(past, c)
+	}
 	c.messages = t.overwrites.lost
-	return lab.Or(w.overwritten(past, c.messages), t.missed(past), w.follow(past, c))
+	var crashed lab.Causes // follow tells of the node that was asked
+	for node := range w.plan.nodes {
+		if crashed == nil && node != c.shownBy.node {
+			crashed = w.forgets(past, w.nodeID(node), 0)
+		}
+	}
+	return lab.Or(w.overwritten(past, c.messages), lab.All(lab.Or(t.missed(past), w.follow(past, c)), crashed, w.askedEarly(c.shownBy)))
 }
 
 // missed is the last packet from another node that was lost for the one which says too little.
 func (t *counter) missed(past *lab.Past) lab.Causes {
-	var is struct{ Value *int }
 	o := t.wrong.clue.shownBy
-	if !o.read(&is) || is.Value == nil || *is.Value >= t.sum || t.w.crashes[o.node] > 0 {
+	if t.w.crashes[o.node] > 0 {
 		return nil
 	}
 	return t.w.lost(past, past.Last(nil, func(e *sim.Event) bool {
@@ -88,7 +95,11 @@ func (t *logs) why(w *world, past *lab.Past, check string) lab.Causes {
 	if check == "kept" {
 		c = t.lost.clue
 	}
-	return lab.Or(w.overwritten(past, c.messages), w.follow(past, c))
+	var poll lab.Causes // that has shown it: the sends alone may look right
+	if c.messages != nil && !slices.Contains(c.messages, c.shownBy.number) {
+		poll = w.whyRequest(past, c.shownBy)
+	}
+	return lab.Or(w.overwritten(past, c.messages), lab.All(w.follow(past, c), poll, lab.If(c.messages != nil, w.forgotten(past, c.shownBy))))
 }
 
 func (t *register) why(w *world, past *lab.Past, _ string) lab.Causes {
@@ -132,7 +143,7 @@ func (w *world) whyMistake(past *lab.Past) lab.Causes {
 			break
 		}
 		answer := w.answerTo(past, &o)
-		if answer != nil && (first == nil || answer.ID < first.ID) && string(w.part(answer, "type")) != `"error"` && misfit(kindOf(&o), w.body(answer)).En != "" {
+		if answer != nil && (first == nil || answer.ID < first.ID) && string(w.part(answer, "type")) != `"error"` && w.misfit(kindOf(&o), w.body(answer)).En != "" {
 			first = answer
 		}
 	}
@@ -149,7 +160,7 @@ func (w *world) whyMany(past *lab.Past) (causes lab.Causes) {
 	allowed, sent := w.plan.budget*len(w.ops), 0
 	counts := map[string]int{} // only looked up
 	w.net.Journal.WalkOn(0, func(e *sim.Event) {
-		if e.Kind == sim.KindSend && uint8(e.Code) == kindBetween {
+		if e.Kind == sim.KindSend && uint8(e.Code) == kindBetween && sent < w.between {
 			kind := inWords(w.part(e, "type"))
 			if counts[kind]++; counts[kind] == 1 {
 				types = append(types, kind)
@@ -169,7 +180,11 @@ func (w *world) whyMany(past *lab.Past) (causes lab.Causes) {
 // whyLate is by which way a broadcast message came to a node too late, or how far it has come.
 func (w *world) whyLate(past *lab.Past, p probe) lab.Causes {
 	node, brings, o := w.nodeID(p.node), w.bringing(sim.KindDeliver, p.number), &w.ops[p.number-1]
-	settings := lab.All(w.alongGrid(past), past.Setting(p.bound.name))
+	var stopped lab.Causes
+	for i := range w.plan.nodes {
+		stopped = lab.Or(stopped, past.Stopped(w.nodeID(i), o.began, o.began+p.bound.within))
+	}
+	settings := lab.All(lab.Or(stopped, w.alongGrid(past)), past.Setting(p.bound.name))
 	if got := past.First(nil, func(e *sim.Event) bool { return e.Node == node && brings(e) }); got != nil {
 		return lab.All(lab.At(got.At, "#%d needs %v to %s", "#%d 用了 %v 才到 %s", p.number, got.At-o.began, w.net.Name(node)).Because(w.ledTo(past, got)), settings)
 	}
@@ -255,7 +270,7 @@ func (w *world) whyLacks(past *lab.Past, node sim.NodeID, number int) lab.Causes
 		if forgets := w.forgets(past, node, got.ID); forgets != nil {
 			return lab.All(gets, forgets, lab.At(0, "no later message brings it again", "之后再没有消息把它带来").Because(w.draft(past)))
 		}
-		return lab.All(gets, lab.At(0, "its answer to read does not list it", "它对 read 的应答里却没有这一条"))
+		return lab.All(gets, w.unhandled(got), lab.At(0, "its answer to read does not list it", "它对 read 的应答里却没有这一条"))
 	}
 	// A copy that was lost for another node tells as much, if that one has never had it either.
 	drop := past.Last(nil, func(e *sim.Event) bool { return e.Node == node && drops(e) })
@@ -302,7 +317,7 @@ func (w *world) untold(past *lab.Past, o *op) lab.Causes {
 	}
 	answers := steps[0]
 	sent := past.Last(answers, func(e *sim.Event) bool {
-		return e.Kind == sim.KindSend && e.Peer == node && uint8(e.Code) == kindBetween && bytes.Equal(w.part(e, "key"), key)
+		return e.Kind == sim.KindSend && e.Peer == node && uint8(e.Code) == kindBetween && bytes.Equal(w.part(e, "key"), key) && string(w.part(e, "type")) != `"read"`
 	})
 	if sent == nil {
 		return nil
@@ -315,28 +330,6 @@ func (w *world) untold(past *lab.Past, o *op) lab.Causes {
 	default:
 		return lab.At(fate.At, "the last that it has been told of this key is, by %s: %s", "关于这个键，它最后收到的是 %s 发来的：%s", w.net.Name(sent.Node), w.gist(sent)).Because(w.ledTo(past, sent))
 	}
-}
-
-// whyRead is by which packets a value came to a transaction that should not have seen it.
-func (w *world) whyRead(past *lab.Past, reader *op, value int) lab.Causes {
-	has := func(e *sim.Event) bool {
-		return e.Kind == sim.KindSend && uint8(e.Code) >= kindBetween && w.carries(e, value)
-	}
-	steps := w.before(past, w.answerTo(past, reader))
-	i := slices.IndexFunc(steps, has)
-	if i < 0 {
-		return w.whyRequest(past, reader)
-	}
-	wrote := past.Last(steps[i], func(e *sim.Event) bool { return e.Kind == sim.KindSend && e.Peer == steps[i].Node && has(e) })
-	writer := w.requestBehind(past, wrote)
-	if writer == nil {
-		return w.sends(steps[i]).Because(w.sends(wrote))
-	}
-	var early lab.Causes
-	if writer.fate == open || writer.ended > steps[i].At {
-		early = lab.At(0, "#%d is not over by then", "这时 #%d 还没有结束", writer.number)
-	}
-	return w.sends(steps[i]).Because(w.sends(wrote).Because(w.sends(w.asking(past, writer))), early)
 }
 
 // carries reports whether a number stands in a packet's body, wherever the code has put it.

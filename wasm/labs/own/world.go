@@ -22,6 +22,7 @@ type plan struct {
 	source              string // of the code, if the script has none
 	services            []string
 	frail, oneCopy      bool
+	converges           bool
 	overwrites          *overwrites // nil: nobody wants to know
 	commits             bool        // clients tell how far they have read a log
 	budget              int         // messages among nodes for each request; 0: any number
@@ -61,7 +62,7 @@ func newWorld(p plan, t task, seed uint64) (*world, error) {
 	w := &world{plan: p, task: t, ids: p.ids(), net: sim.New(seed), realm: script.NewRealm(), code: code}
 	w.heard, w.crashes = heard{by: make([]map[int]bool, p.nodes)}, make([]int, p.nodes)
 	w.nodes = &nodes{w: w, lives: make([]*life, p.nodes)}
-	w.clients = &clients{w: w, each: make([]client, p.clients)}
+	w.clients = &clients{w: w, each: make([]client, p.clients), heard: make([]bool, p.nodes)}
 	role, link := sim.Role(w.nodes), p.link
 	if p.programs != nil {
 		w.waits = make([]greeting, p.nodes)

@@ -4,24 +4,38 @@
 //| 每个节点只写自己的部分，谁也不会覆盖别人的。总和就是各部分之
 //| 和。读别的节点的部分可能得到旧值，所以要反复询问。
 
-state.own = 0;
 const known = {};
+const read = async (key) => (await rpc("seq-kv", { type: "read", key })).value;
 const write = (key, value) => rpc("seq-kv", { type: "write", key, value });
 
+// After a crash it goes on from what it had written.
+//| 崩溃以后，从自己写过的值接着加。
+const recall = async () => {
+  try {
+    const own = state.own ?? (await read(me));
+    state.own ??= own;
+  } catch (error) {
+    if (error.code !== 20) throw error;
+    state.own ??= 0;
+  }
+};
+
 on("add", async (body) => {
+  await recall();
   state.own += body.delta;
   await write(me, state.own);
   return { type: "add_ok" };
 });
 
 const learn = async (n) => {
-  const { value } = await rpc("seq-kv", { type: "read", key: n });
+  const value = await read(n);
   known[n] = Math.max(known[n] ?? 0, value);
 };
 
 // What fails here is tried again next time.
 //| 这里失败了也不要紧，下次再试。
 every(300, async () => {
+  await recall();
   // An older write may have arrived last.
   //| 较早的写入可能最后才到。
   write(me, state.own);
@@ -32,7 +46,7 @@ every(300, async () => {
 });
 
 on("read", () => {
-  let sum = state.own;
+  let sum = state.own ?? 0;
   for (const n of nodes) sum += known[n] ?? 0;
   return { type: "read_ok", value: sum };
 });

@@ -13,7 +13,7 @@ const read = async (key) => {
 };
 
 on("send", async (body) => {
-  for (;;) {
+  for (const began = now(); now() - began < 900; ) {
     const log = await read(body.key);
     try {
       await rpc("lin-kv", { type: "cas", key: body.key, from: log, to: [...log, body.msg], create_if_not_exists: true });
@@ -22,6 +22,9 @@ on("send", async (body) => {
       if (error.code !== 22) throw error;
     }
   }
+  // The client does not wait for ever. 11: nothing was done.
+  //| 客户端不会一直等。11：什么也没做。
+  throw { code: 11, text: "others were quicker" };
 });
 
 on("poll", async (body) => {

@@ -1,0 +1,74 @@
+package own
+
+import (
+	"slices"
+	"strings"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// Where nodes only have to agree in the end, c/0 does not ask them in the middle of a fault.
+// It goes by what has happened, never by what the script has yet to do: a visitor may add
+// that later, and the run until then has to stay what it was.
+
+// patience is how long c/0 waits for faults to end.
+const patience = 10 * sim.Second
+
+// putsOff reports whether c/0 waits another second before it asks.
+func (r *clients) putsOff() bool {
+	w := r.w
+	if !w.plan.converges {
+		return false
+	}
+	// A fault that has ended a while ago is no reason to begin waiting. Who waits grants the whole calm.
+	quiet := w.plan.calm
+	if r.waited == 0 {
+		quiet /= 2
+	}
+	r.gaveUp = r.waited >= patience && w.hinderedSince(w.net.Now())
+	if r.gaveUp || !w.hinderedSince(w.net.Now()-quiet) {
+		return false
+	}
+	r.waited += sim.Second
+	return true
+}
+
+// hinderedSince reports whether a node or service, or a link of theirs, had a fault at some time from then until now.
+func (w *world) hinderedSince(then sim.Time) bool {
+	now := w.net.Now()
+	for node := w.nodeID(0); int(node) < w.net.Nodes(); node++ {
+		faults := w.net.FaultsOf(node, then, now)
+		for other := range sim.NodeID(w.net.Nodes()) {
+			faults = append(append(faults, w.net.FaultsBetween(node, other, then, now)...), w.net.FaultsBetween(other, node, then, now)...)
+		}
+		if slices.ContainsFunc(faults, func(a sim.Action) bool { return ends[a.Verb()] != "" }) {
+			return true
+		}
+	}
+	return false
+}
+
+// sentBetween counts a message among nodes. While c/0 waits, a timer would make any number of them.
+func (w *world) sentBetween() {
+	if w.clients.waited == 0 {
+		w.between++
+	}
+}
+
+// ends has, for the faults that c/0 waits for, what ends them.
+var ends = map[string]string{"cut": "heal", "lose": "heal", "slow": "heal", "pause": "resume", "crash": "restart"}
+
+// outlasts is the Touches of that waiting: a fault is not over before it can make a difference.
+func outlasts(calm sim.Time) func(lab.Values, []lab.Action) bool {
+	return func(v lab.Values, script []lab.Action) bool {
+		clients := v.Int("clients")
+		soonest := starts + sim.Time((v.Int("ops")-1)/clients*clients)*v.Time("every")/2 + calm/2
+		return slices.ContainsFunc(script, func(fault lab.Action) bool {
+			verb, places, _ := strings.Cut(fault.Do, " ")
+			return ends[verb] != "" && !slices.ContainsFunc(script, func(a lab.Action) bool {
+				return fault.At < a.At && a.At < soonest && (a.Do == ends[verb] || a.Do == ends[verb]+" "+places)
+			})
+		})
+	}
+}
