@@ -20,6 +20,9 @@ func TestVerdictsAreSettled(t *testing.T) {
 		t.Skip("it takes seconds")
 	}
 	eachLab(t, func(t *testing.T, l *lab.Lab) {
+		if l.ID == "queue/kafka-disk" {
+			t.Skip("it judges rates over a given time")
+		}
 		tried := presets(l)
 		if !*everyPreset {
 			tried = tried[:1]
@@ -41,7 +44,8 @@ func withFaults(t *testing.T, run lab.Run) (all []lab.Run) {
 	p := open(t, run)
 	net := p.World.Net
 	script, _ := p.Script()
-	if net.Nodes() > settledNodes || p.Advance(sim.Forever, settledSteps) != sim.Finished {
+	neverSettles := run.Lab.ID == "gossip/membership" && lab.Physics(p.Values).Loss > 0 // false alarms go on
+	if neverSettles || net.Nodes() > settledNodes || p.Advance(sim.Forever, settledSteps) != sim.Finished {
 		return nil
 	}
 	seen := map[string]bool{}
