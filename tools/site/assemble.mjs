@@ -25,7 +25,7 @@ import { decode } from "../../public/draw/frames.js";
 import { filesIn, removeVersions, versionIn } from "./folder.mjs";
 import { writeHeaders } from "./headers.mjs";
 import { pictureOf } from "./picture.mjs";
-import { slim } from "./slim.mjs";
+import { slimOf } from "./slim.mjs";
 
 const source = "public";
 const compressible = new Set([".cbor", ".css", ".html", ".js", ".json", ".md", ".svg", ".txt", ".wasm"]);
@@ -100,7 +100,7 @@ async function collect() {
   site.set("grapevine-element.js", await classic("grapevine-lab.js"));
   const recorded = recordings.map((link) => `recording-${link.split("?")[0].replace("/", "-")}.cbor`);
   const made = (/** @type {string} */ name) => readFile(path.join(String(flags.made), name));
-  for (const program of programs) site.set(`page-${program}.wasm`, slim(await made(`programs/${program}`)));
+  for (const program of programs) site.set(`page-${program}.wasm`, slimOf(path.join(String(flags.made), "programs", program)));
   for (const name of ["catalogue.cbor", "titles.cbor", ...recorded]) site.set(name, await made(name));
   for (const [name, bytes] of await pictures(site)) site.set(`pictures/${name}`, bytes);
   site.set("wasm_exec.js", Buffer.from((await transform(await readFile(goJS, "utf8"), { minify: true })).code));

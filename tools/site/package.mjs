@@ -10,7 +10,7 @@ import path from "node:path";
 import { parseArgs, promisify } from "node:util";
 import zlib from "node:zlib";
 import { filesIn } from "./folder.mjs";
-import { slim } from "./slim.mjs";
+import { slimOf } from "./slim.mjs";
 
 const option = /** @type {const} */ ({ type: "string", default: "" });
 const { values: flags } = parseArgs({ options: { site: option, engine: option, "go-js": option, quality: option, dir: option } });
@@ -27,7 +27,7 @@ for (const name of names) {
 // Bundlers read it from the package, browsers from the site.
 await copyFile(path.join(site, "grapevine-lab.js"), path.join(dir, "element.js"));
 await copyFile(flags["go-js"], path.join(dir, "wasm_exec.js"));
-await pack(slim(await readFile(flags.engine)), path.join(dir, "engine.wasm.br"));
+await pack(slimOf(flags.engine), path.join(dir, "engine.wasm.br"));
 
 /** Brotli is the slow part: what did not change is left alone. @param {Buffer} bytes @param {string} file */
 async function pack(bytes, file) {

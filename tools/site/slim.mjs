@@ -7,7 +7,8 @@
 // Each piece says where it goes, which costs more than zeros once all is compressed.
 // And each function has tables of its files and lines, which only a stack trace reads.
 
-import { readFileSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { number, Reader } from "./binary.mjs";
 import { straightened } from "./jumps.mjs";
@@ -17,6 +18,24 @@ const dataSection = 11;
 const maxZeros = 1024; // between two pieces that become one
 
 /** A piece of memory with its content. @typedef {{at: number, bytes: Uint8Array}} Piece */
+
+/**
+ * The slim form of the program in a file. It takes a second for 15 MB, so it is kept in FILE.slim,
+ * behind a digest of the program and of the scripts that have made it.
+ * @param {string} file
+ */
+export function slimOf(file) {
+  const program = readFileSync(file);
+  const scripts = ["slim", "jumps", "instructions", "binary"].map((name) => readFileSync(new URL(`${name}.mjs`, import.meta.url)));
+  const digest = createHash("sha256").update(Buffer.concat(scripts)).update(program).digest();
+  const keptIn = `${file}.slim`;
+  const kept = existsSync(keptIn) ? readFileSync(keptIn) : Buffer.alloc(0);
+  if (kept.subarray(0, digest.length).equals(digest)) return kept.subarray(digest.length);
+  const made = slim(program);
+  writeFileSync(`${keptIn}.new`, Buffer.concat([digest, made]));
+  renameSync(`${keptIn}.new`, keptIn); // a build that is cut short leaves no half
+  return made;
+}
 
 /** @param {Buffer} program */
 export function slim(program) {
@@ -128,5 +147,5 @@ function dropLines(memory) {
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [program, to] = process.argv.slice(2);
-  writeFileSync(to, slim(readFileSync(program)));
+  writeFileSync(to, slimOf(program));
 }

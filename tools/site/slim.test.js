@@ -6,7 +6,7 @@ import path from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
-import { slim } from "./slim.mjs";
+import { slim, slimOf } from "./slim.mjs";
 
 const folder = mkdtempSync(path.join(tmpdir(), "slim-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -29,4 +29,16 @@ test("a program is smaller, and does the same but for the lines in its traces", 
   const smaller = compressedSize(readFileSync(slimmed)) / compressedSize(bytes);
   assert.ok(smaller < 0.9, `${smaller} of its size`);
   assert.deepEqual(slim(readFileSync(slimmed)), readFileSync(slimmed), "what is slim stays as it is");
+});
+
+test("what is kept of a program is used until the program changes", () => {
+  const file = path.join(folder, "program.wasm");
+  /** A module of one section with a name. @param {string} letter */
+  const named = (letter) => Buffer.from(`\0asm\x01\0\0\0\0\x02\x01${letter}`);
+  writeFileSync(file, named("a"));
+  assert.deepEqual(slimOf(file), named("a"));
+  writeFileSync(`${file}.slim`, "!", { flag: "a" });
+  assert.deepEqual(slimOf(file), named("a!"));
+  writeFileSync(file, named("b"));
+  assert.deepEqual(slimOf(file), named("b"));
 });
