@@ -56,7 +56,7 @@ run_tests() {
   # Payloads are overwritten once they are delivered: a node that keeps one is found out.
   local how=(-tags simdebug -timeout=30m)
   [[ ${1:-} != quick ]] || how=(-short)
-  start_background "${how[@]}"
+  in_background "linters and tests in virtual time" virtual_time_tests "${how[@]}"
   check "JavaScript tests" js_tests
   check "engine" build_engine
   check "engine for Node" build_engine_wasm
@@ -65,7 +65,9 @@ run_tests() {
   if [[ ${1:-} != quick ]]; then
     interop_tests
     check "edge" edge_tests
-    check "installed outside the checkout" node --test tests/package/install.mjs
+    check "site" build_for_browsers
+    # Only now: it builds the site too, and must find nothing to change under the browsers.
+    in_background "the package" check "installed outside the checkout" node --test tests/package/install.mjs
     browser_tests
   fi
   end_background
@@ -84,27 +86,34 @@ unit_tests() { GOGC=400 GOMEMLIMIT=2GiB go_test "$@"; }
 
 other_go_tests() { unit_tests "$@" $(go list ./... | grep -vxFf <(go list "${in_virtual_time[@]}")); }
 
-# start_background FLAG...: what only computes takes what the other tests leave of the processors,
-# for many of those wait for a socket or a browser. The flags are go test's.
-start_background() {
-  step "linters and tests in virtual time, in the background"
+# virtual_time_tests FLAG...: they may last as long as all the others together, whose turn comes first.
+virtual_time_tests() {
+  lint
+  check "Go tests in virtual time" unit_tests "$@" -timeout=1h "${in_virtual_time[@]}"
+}
+
+backgrounds=()
+
+# in_background WHAT COMMAND...: what only computes takes what the other tests leave of the
+# processors, for many of those wait for a socket or a browser.
+in_background() {
+  step "$1, in the background"
   set -m # a group of processes, to be ended together
-  (
-    lint
-    # They may last as long as all the others together, whose turn comes first.
-    check "Go tests in virtual time" unit_tests "$@" -timeout=1h "${in_virtual_time[@]}"
-  ) </dev/null >"$out/test/background.txt" 2>&1 &
-  background=$!
+  ("${@:2}") </dev/null >"$out/test/background-${#backgrounds[@]}.txt" 2>&1 &
+  backgrounds+=($!)
   set +m
-  trap 'kill -- -$background' EXIT
-  renice -n 19 -g $background >/dev/null || true # without it the tests are only slower
+  trap 'kill -- "${backgrounds[@]/#/-}" 2>/dev/null || true' EXIT
+  renice -n 19 -g $! >/dev/null || true # without it the tests are only slower
 }
 
 end_background() {
+  local i
   step "waiting for the background"
-  wait $background
+  for i in "${!backgrounds[@]}"; do
+    wait "${backgrounds[i]}"
+    cat "$out/test/background-$i.txt"
+  done
   trap - EXIT
-  cat "$out/test/background.txt"
 }
 
 lint() {
@@ -173,7 +182,6 @@ dubbo_is_refused() { [[ $(cd tests/interop/dubbo && go mod download dubbo.apache
 browser_tests() {
   need_browsers
   need_marks
-  check "site" build_for_browsers
   check "vet of the browser tests" in_e2e go vet ./...
   check "end to end" in_e2e go_test -count=1 -timeout=30m ./...
 }
