@@ -118,7 +118,7 @@ func (w *world) warehouseRows(p *warehouse) []lab.Row {
 	packs := lab.Row{Label: lab.Text{En: "packs", Zh: "正在打包"}}
 	if j := p.parcel; j != nil {
 		cell := orders.Cell(j.number, lab.Orange, lab.Lit)
-		cell.Value, cell.Max = int64(w.net.Now()-j.since), int64(j.until-j.since)
+		cell.Value, cell.Max = int64(min(w.net.Now(), j.until)-j.since), int64(j.until-j.since)
 		packs.Cells = []lab.Cell{cell}
 	}
 	done := lab.Row{Label: lab.Text{En: "packed", Zh: "已打包"}, Form: lab.Tail, Room: min(w.plan.customers*w.plan.orders, 2*shownOrders), Sample: lab.Plain("#24")}

@@ -1,6 +1,7 @@
 package city
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -126,5 +127,83 @@ func TestNobodyWaitsForTheOrderOfACrashedCustomer(t *testing.T) {
 	p := play(t, lab.Run{Seed: 1, Script: []lab.Action{{At: 2700 * sim.Millisecond, Do: "crash customer/0"}}})
 	if fate := p.World.Trace(3).Fate.En; p.CutOff() || !strings.Contains(fate, "has crashed") {
 		t.Errorf("the run ends at %v; #3: %s", p.Now(), fate)
+	}
+}
+
+// actions reads "2s crash queue/0; 3s restart queue/0".
+func actions(t *testing.T, script string) (all []lab.Action) {
+	t.Helper()
+	for line := range strings.SplitSeq(script, "; ") {
+		when, do, _ := strings.Cut(line, " ")
+		at, err := sim.ParseTime(when)
+		if err != nil {
+			t.Fatal(err)
+		}
+		all = append(all, lab.Action{At: at, Do: do})
+	}
+	return all
+}
+
+// When all is mended, everybody finds back to the queue.
+func TestClientsOfTheQueueComeBack(t *testing.T) {
+	for _, script := range []string{
+		"5s pause warehouse/0; 5.1s crash queue/0; 6s restart queue/0; 9s resume warehouse/0",
+		"5.5s crash queue/0; 8.4s send shop/0 leave; 9.5s restart queue/0",
+	} {
+		run := lab.Run{Lab: &Shop, Seed: 1, Settings: lab.Settings("answer", "early"), Script: actions(t, script)}
+		if p := play(t, run); p.CutOff() || strings.Contains(failed(p), "packed") {
+			t.Errorf("%s: %q failed at %v", script, failed(p), p.Now())
+		}
+		if run.Version, run.Settings = 1, nil; run.Repeats() {
+			t.Errorf("%s: a link of version 1 gets no notice", script)
+		}
+	}
+}
+
+// With this luck all word of the shops passes customer/2 by.
+func TestCustomerAsksForAListAgain(t *testing.T) {
+	run := lab.Run{Lab: &Shop, Seed: 3, Scripted: true, Settings: lab.Settings("customers", "4", "orders", "1")}
+	if p := play(t, run); p.CutOff() || failed(p) != "" {
+		t.Errorf("%q failed at %v", failed(p), p.Now())
+	}
+	if run.Version = 1; run.Repeats() {
+		t.Error("a link of version 1 gets no notice")
+	}
+}
+
+// Saying goodbye takes some periods.
+func TestShopOpensAgainWhileItCloses(t *testing.T) {
+	run := lab.Run{Lab: &Shop, Seed: 1, Settings: lab.Settings("orders", "1"), Script: actions(t, "3s send shop/1 leave; 3.1s send shop/1 join; 8s heal")}
+	if cell := play(t, run).World.Card(0).Rows[0].Cells[1]; cell.Color != lab.Green {
+		t.Errorf("customer/0 has %s in %s", cell.Text.En, cell.Color)
+	}
+	if run.Version = 1; run.Repeats() {
+		t.Error("a link of version 1 gets no notice")
+	}
+}
+
+// The times until customers hear of a crash are there once they have, and each customer counts once.
+func TestTimesUntilACrashIsHeardOf(t *testing.T) {
+	for _, c := range []struct {
+		script     string
+		first, all bool
+	}{
+		{"2s heal", false, false},
+		{"3s crash shop/1", true, true},
+		{"2s crash customer/1; 3s crash shop/1", true, true},
+		{"2s pause customer/1; 3s crash shop/1; 5s restart shop/1; 7s cut shop/1; 9s heal", true, false},
+	} {
+		for _, m := range play(t, lab.Run{Seed: 1, Script: actions(t, c.script)}).World.Metrics() {
+			if expected, ok := map[string]bool{"t_first": c.first, "t_all": c.all}[m.Name]; ok && (expected != (m.Value > 0) || !expected && !math.IsNaN(m.Value)) {
+				t.Errorf("%s: %s is %v", c.script, m.Name, m.Value)
+			}
+		}
+	}
+}
+
+func TestInspectSpeaksChinese(t *testing.T) {
+	p := play(t, lab.Run{Seed: 1})
+	if said := p.World.Inspect(0)[0].Parts[0].Value.Zh; said != "存活" {
+		t.Errorf("%q", said)
 	}
 }

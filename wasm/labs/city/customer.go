@@ -25,6 +25,7 @@ type customer struct {
 	turn   int
 	extra  int // orders that a visitor wants
 	last   []int
+	since  sim.Time // it has looked for a shop in vain; 0: it does not
 	timer  driver.Timer
 }
 
@@ -47,6 +48,7 @@ const (
 
 const (
 	askAgainAfter = 250 * sim.Millisecond
+	searchPeriods = 10
 	shownOrders   = 8
 	pingBytes     = 17 // of HTTP/2; every call is longer
 )
@@ -100,9 +102,10 @@ func (c *customer) ask(h *sim.Host) {
 		shops = others
 	}
 	if len(shops) == 0 {
-		h.After(askAgainAfter, timerAsk)
+		c.search(h)
 		return
 	}
+	c.since = 0
 	shop := shops[c.turn%len(shops)]
 	c.turn++
 	note := notePlaces
@@ -122,6 +125,18 @@ func (c *customer) ask(h *sim.Host) {
 	item, count := orders.Goods(c.order)
 	_ = call.SendLast(&pb.Order{Id: orders.Number(c.order), Customer: c.w.net.Name(h.Self()), Item: item, Count: count}) // if it is over, Finished tells
 	conn.kind = kindCall
+}
+
+// search waits for word of a shop. News is passed on only so often and may have passed this
+// customer by, so after a while it asks for a whole list again.
+func (c *customer) search(h *sim.Host) {
+	h.After(askAgainAfter, timerAsk)
+	if c.since == 0 {
+		c.since = h.Now()
+	} else if h.Now()-c.since >= searchPeriods*c.w.plan.period {
+		c.since = h.Now()
+		c.node.askForList(h)
+	}
 }
 
 func (c *customer) connTo(h *sim.Host, shop sim.NodeID) *callConn {

@@ -11,7 +11,7 @@ var Labs = []*lab.Lab{&Shop}
 // Shop is the lab city/shop.
 var Shop = lab.Lab{
 	ID: "city/shop", Version: 2, SameSince: 1,
-	Corrections: []lab.Correction{{Version: 2, Touches: misended}},
+	Corrections: []lab.Correction{{Version: 2, Touches: misended}, {Version: 2, Touches: stranded}, {Version: 2, Touches: opensSoon}},
 	Title:       lab.Text{En: "A shop in the city", Zh: "城里的商店"},
 	Claim: lab.Text{
 		En: "Customers find shops by gossip, place orders by remote calls, and a queue carries the orders to the warehouse. One crash is felt in all three.",

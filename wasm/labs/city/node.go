@@ -18,6 +18,7 @@ type node struct {
 	w     *world
 	agent *swim.Member // nil: it has not begun
 	away  bool         // it has left the group
+	opens bool         // it is to open again as soon as it has left
 	trade sim.App
 }
 
@@ -40,7 +41,12 @@ func (n *node) join(h *sim.Host) {
 			return driver.MarkFunc(func(b []byte) (uint8, int) { return kindGossip, len(b) })
 		}}
 	h.Listen(gossipPort)
-	seeds := []swim.Addr{addrOf(w.queue()), addrOf(w.shop(0))}
+	n.askForList(h)
+}
+
+// askForList has the agent ask those two whom they know.
+func (n *node) askForList(h *sim.Host) {
+	seeds := []swim.Addr{addrOf(n.w.queue()), addrOf(n.w.shop(0))}
 	n.agent.Join(int64(h.Now()), slices.DeleteFunc(seeds, func(a swim.Addr) bool { return a == addrOf(h.Self()) })...)
 	n.settle(h)
 }
@@ -77,7 +83,9 @@ func (n *node) settle(h *sim.Host) {
 		case e.Kind == swim.Gone:
 			n.away = true
 			h.Unlisten(gossipPort)
-			h.Note(noteGone, 0)
+			if h.Note(noteGone, 0); n.opens {
+				n.open(h)
+			}
 		}
 	}
 	n.Arm(h)
@@ -91,7 +99,7 @@ func (n *node) heard(h *sim.Host, e *swim.Event) {
 	}
 	c, _ := n.trade.(*customer)
 	if c != nil {
-		n.w.tally.hears(h.Now(), n.w.plan.customers, who, e.Is)
+		n.w.hears(h.Self(), who, e.Is)
 	}
 	switch {
 	case e.Is == swim.Alive && e.Was != swim.Alive:
@@ -105,10 +113,11 @@ func (n *node) heard(h *sim.Host, e *swim.Event) {
 	}
 }
 
-// find returns who offers a service, as far as the agent has heard.
+// find returns who offers a service, as far as the agent has heard. One that has left hears
+// of no recovery, so it tries all whom it has known.
 func (n *node) find(service string) (nodes []sim.NodeID) {
 	n.agent.Changes(func(e swim.Entry) {
-		if e.State == swim.Alive && string(e.Meta) == service {
+		if (e.State == swim.Alive || n.away) && string(e.Meta) == service {
 			nodes = append(nodes, nodeAt(e.Addr))
 		}
 	})
@@ -169,15 +178,20 @@ func (n *node) Order(h *sim.Host, args []string) {
 	case orderMore:
 		n.trade.(*customer).more(h)
 	case orderLeave:
-		if !n.away {
+		if n.opens = false; !n.away {
 			h.Note(noteCloses, 0)
 			n.agent.Leave(int64(h.Now()))
 			n.settle(h)
 		}
 	case orderJoin:
-		if n.away {
-			h.Note(noteOpens, 0)
-			n.join(h)
+		if n.opens = n.agent.Of(n.w.net.Name(h.Self())).State == swim.Left; n.away {
+			n.open(h)
 		}
 	}
+}
+
+func (n *node) open(h *sim.Host) {
+	n.opens = false
+	h.Note(noteOpens, 0)
+	n.join(h)
 }

@@ -120,8 +120,8 @@ func (w *world) somewhere(n int) (is bool) {
 type tally struct {
 	fell        sim.NodeID
 	fellAt      sim.Time // 0: none has
-	noticed     int      // customers that have heard of it
-	first, last sim.Time // after the crash: until the first has heard, and all
+	noticed     uint     // customers that have heard of it, a bit for each
+	first, last sim.Time // after the crash: until the first has heard, and all that run; 0: not yet
 }
 
 func (t *tally) crashed(now sim.Time, shop sim.NodeID) {
@@ -129,14 +129,18 @@ func (t *tally) crashed(now sim.Time, shop sim.NodeID) {
 }
 
 // hears is a customer's news of a shop.
-func (t *tally) hears(now sim.Time, customers int, shop sim.NodeID, is swim.State) {
-	if shop != t.fell || t.fellAt == 0 || is != swim.Suspect || t.noticed == customers {
+func (w *world) hears(customer, shop sim.NodeID, is swim.State) {
+	t := &w.tally
+	if shop != t.fell || t.fellAt == 0 || t.last > 0 || is != swim.Suspect && is != swim.Faulty {
 		return
 	}
-	if t.noticed++; t.noticed == 1 {
-		t.first = now - t.fellAt
+	if t.noticed |= 1 << customer; t.first == 0 {
+		t.first = w.net.Now() - t.fellAt
 	}
-	if t.noticed == customers {
-		t.last = now - t.fellAt
+	for other := range w.first[roleShop] {
+		if w.net.Up(other) && t.noticed>>other&1 == 0 {
+			return
+		}
 	}
+	t.last = w.net.Now() - t.fellAt
 }

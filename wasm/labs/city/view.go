@@ -165,7 +165,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 		case noteOpens:
 			return lab.Text{En: "opens again", Zh: "重新开业"}
 		case noteGone:
-			return lab.Text{En: "has left: the others know", Zh: "已经离开：大家都知道了"}
+			return lab.Text{En: "has said goodbye, and has left", Zh: "告别完毕，已经离开"}
 		}
 		return lab.Text{En: "cannot use its disk", Zh: "无法使用磁盘"}
 	}
@@ -226,6 +226,8 @@ func (w *world) adds(e *sim.Event) lab.Text {
 	return lab.Text{}
 }
 
+var statesInChinese = [...]string{swim.Alive: "存活", swim.Suspect: "疑似故障", swim.Faulty: "已确认故障", swim.Left: "已离开"}
+
 func (w *world) inspect(node sim.NodeID) []lab.Fact {
 	n := w.node(node)
 	if n == nil || n.agent == nil {
@@ -234,9 +236,9 @@ func (w *world) inspect(node sim.NodeID) []lab.Fact {
 	facts := []lab.Fact{lab.NumberFact(lab.Text{En: "members that it knows of", Zh: "它知道的成员数"}, n.agent.Members())}
 	var parts []lab.Fact
 	n.agent.Changes(func(e swim.Entry) {
-		value := lab.Plain(e.State.String())
+		value := lab.Text{En: e.State.String(), Zh: statesInChinese[e.State]}
 		if e.Meta != "" {
-			value = lab.Say("%s, offers: %s", "%s，提供：%s", e.State, string(e.Meta))
+			value = lab.Say("%s, offers: %s", "%s，提供：%s", value, string(e.Meta))
 		}
 		parts = append(parts, lab.Fact{Label: lab.Plain(e.Name), Value: value})
 	})
