@@ -49,6 +49,7 @@ type replicasState struct {
 	newest  []gossip.Version // by key: of all that was ever written
 	behind  []int32          // by node: keys whose newest value it lacks; -1 when it is down
 	since   []sim.Time       // by node: when it last came to lack none
+	back    []sim.Time       // by node: when it last restarted
 	living  int              // nodes that are up
 	current int              // those of them that lack none
 	began   sim.Time         // of the last write or joining
@@ -100,6 +101,7 @@ func newReplicas(c replicasConfig) *replicas {
 	r.newest = make([]gossip.Version, c.keys)
 	r.behind = make([]int32, c.nodes)
 	r.since = make([]sim.Time, c.nodes)
+	r.back = make([]sim.Time, c.nodes)
 	for _, e := range c.initial.Entries() {
 		r.newest[keyNumber(e.Key)] = e.Version
 	}
@@ -152,6 +154,7 @@ func (r *replicas) Start(ctx *sim.Ctx) {
 	first := ctx.Epoch() == 0
 	if !first {
 		r.living++
+		r.back[member] = ctx.Now()
 		r.empty(member)
 	}
 	// Writes before the first exchange, so that a write at 0 goes out at once.
@@ -291,6 +294,7 @@ func (r *replicas) copyState() *replicas {
 	c.newest = slices.Clone(r.newest)
 	c.behind = slices.Clone(r.behind)
 	c.since = slices.Clone(r.since)
+	c.back = slices.Clone(r.back)
 	c.highest = slices.Clone(r.highest)
 	return c
 }

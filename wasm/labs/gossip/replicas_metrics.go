@@ -9,14 +9,14 @@ import (
 
 // Numbers about stores, for people to look at.
 
-// metrics measures from the last write or joining on: how long until the
-// nodes had all that is newest.
+// metrics measures from the last write or joining on, or from a node's restart if that
+// came later: how long until the nodes had all that is newest.
 func (r *replicas) metrics(net *sim.Network) []lab.Metric {
 	var sum, last sim.Time
 	reached := 0
 	for i, b := range r.behind {
 		if b == 0 {
-			late := max(r.since[i]-r.began, 0)
+			late := max(r.since[i]-max(r.began, r.back[i]), 0)
 			sum += late
 			last = max(last, late)
 			reached++

@@ -134,3 +134,12 @@ func TestVerdictTellsOfALostWrite(t *testing.T) {
 		t.Error(detail)
 	}
 }
+
+// A node that comes back empty, long after all had agreed, has not been catching up all that time.
+func TestCatchingUpCountsFromTheRestart(t *testing.T) {
+	script := []lab.Action{{At: 20 * sim.Second, Do: "crash gossiper/3"}, {At: 30 * sim.Second, Do: "restart gossiper/3"}}
+	p, _ := ended(t, lab.Run{Lab: &AntiEntropy, Seed: 1, Settings: lab.Settings("keys", "5", "updates", "0", "join", "0s"), Script: script}, "all-equal")
+	if m := p.World.Metrics()[3]; m.Name != "t_last" || sim.Time(m.Value) != p.Now()-30*sim.Second {
+		t.Errorf("%s is %v, and the run ends at %v", m.Name, sim.Time(m.Value), p.Now())
+	}
+}
