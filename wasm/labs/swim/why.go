@@ -121,6 +121,9 @@ func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	if e.Kind != sim.KindNote {
 		return nil
 	}
+	if listed := g.fromList(past, e); listed != nil {
+		return listed
+	}
 	node := sim.NodeID(e.Value)
 	switch e.Code {
 	case noteAsks, noteSuspects, noteSuspectsToo:
@@ -146,9 +149,27 @@ func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteGone:
 		return past.Event(past.Last(e, lab.Noted(e.Node, noteLeaves)))
 	case noteJoined:
-		return lab.At(0, "it has asked the first members for their lists", "它向最早的几个成员要了成员列表").OnlyBecause(past.Told(joins(past, e.Node, e)))
+		if set := joins(past, e.Node, e); set != nil && past.First(set, lab.Noted(e.Node, noteJoined)).ID == e.ID {
+			return lab.At(0, "it has asked the first members for their lists", "它向最早的几个成员要了成员列表").Because(past.Told(set))
+		}
+		return lab.At(0, "from time to time it exchanges lists with another", "它不时与别的成员交换列表").
+			OnlyBecause(lab.If(g.config.ExchangeMicros > 0, past.Setting("exchange")), lab.If(g.config.ReconnectMicros > 0, past.Setting("reconnect")))
 	}
 	return nil
+}
+
+// fromList is why a member accuses a node of which no probe of its own has failed: what another's
+// list says of faults it takes for a suspicion. It is nil for all other notes.
+func (g *group) fromList(past *lab.Past, e *sim.Event) lab.Causes {
+	if !lab.Noted(e.Node, noteSuspects, noteSuspectsToo, noteDeclares)(e) {
+		return nil
+	}
+	node, step := sim.NodeID(e.Value), past.Step(e)
+	if step.Kind != sim.KindDeliver || uint8(step.Code) != kindList {
+		return nil
+	}
+	return lab.At(e.At, "the list of %s has %s as suspected or faulty", "在 %s 的列表里，%s 疑似故障或已确认故障", g.net.Name(step.Peer), g.net.Name(node)).
+		Because(past.Event(past.Last(e, about(sim.Nobody, node, noteSuspects))))
 }
 
 // joins is the order or the restart with which a node last set out to join, before an event
@@ -284,7 +305,8 @@ func (g *group) whyListed(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 	case !g.joined[node]:
 		why := lab.At(0, "word of that has not reached it yet", "消息还没有传到它").Because(past.StoppedNow(member), overloaded(past, member, now, now))
 		if gone := past.Last(nil, lab.Noted(node, noteGone)); g.net.Up(node) {
-			why = lab.All(past.Told(gone), why)
+			why = lab.All(lab.Or(past.Told(gone), past.LastCrash(node, now)), why,
+				lab.At(0, "by itself it finds that out only when it probes %s", "靠它自己，要等探测到 %s 时才会发现", whom))
 		} else if seen := g.seen[node]; seen.faulty > 0 {
 			why = lab.All(past.Event(g.noteIn(past, g.latest[node], noteDeclares)), why)
 		} else if seen.suspect > 0 {
