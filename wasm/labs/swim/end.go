@@ -1,6 +1,8 @@
 package swim
 
 import (
+	"slices"
+
 	"grapevine/protocols/swim"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -22,7 +24,25 @@ func (g *group) over() bool {
 	if g.suspects() > 0 {
 		return now >= last+max(patience(&g.config, g.n, g.lag), longestSuspicion(&g.config, g.n))
 	}
-	return now >= last+patience(&g.config, g.n, g.lag) || g.agreed() && !g.anyPaused()
+	if now >= last+patience(&g.config, g.n, g.lag) {
+		return !g.willFindOut()
+	}
+	return g.agreed() && !g.anyPaused()
+}
+
+// willFindOut says whether a member that runs still lists one who is gone. It has missed the
+// news, but is going to probe that one itself, which may take two walks through its list.
+func (g *group) willFindOut() bool {
+	if !g.searched {
+		g.searched, g.misled = true, nil
+		out := g.outside()
+		for i, joined := range g.joined {
+			if joined && g.listsAny(sim.NodeID(i), out) {
+				g.misled = append(g.misled, sim.NodeID(i))
+			}
+		}
+	}
+	return slices.ContainsFunc(g.misled, func(node sim.NodeID) bool { return !g.net.Paused(node) })
 }
 
 // anyPaused says whether a member holds still. While the lists agree, nobody has noticed that yet.
@@ -68,4 +88,13 @@ func longestSuspicion(c *swim.Config, n int) sim.Time {
 func outlasts(v lab.Values, _ []lab.Action) bool {
 	c, n := configOf(v), v.Int("n")
 	return longestSuspicion(&c, n) > patience(&c, n, v.Time("lag"))
+}
+
+// missesNews reports whether a member may miss that another is gone: on a bad network, or in a
+// group of a size at which news is repeated sparingly. Version 2 did not wait for its probe.
+func missesNews(v lab.Values, script []lab.Action) bool {
+	has := func(words string) bool { return lab.Mentions(words)(v, script) }
+	n := v.Int("n")
+	return (len(script) == 0 || has("leave") || has("crash")) &&
+		(lab.Physics(v).Loss > 0 || has("cut") || has("lose") || has("slow") || has("overload") || n < 10 || n > 30 && n < 1000)
 }

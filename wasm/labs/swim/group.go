@@ -22,13 +22,15 @@ type group struct {
 	addrs            []swim.Addr // by node
 	seen             []seen      // by node
 	suspicions       []suspicion
-	latest           []int      // by node: the number of its latest suspicion; 0: none
-	joined           []bool     // by node: it is up and takes part
-	running          int        // so many are
-	subject          sim.NodeID // the latest one that came under suspicion
-	changed          sim.Time   // when somebody last changed its mind
-	cutAt            sim.Time   // when the network was last seen to be cut
-	compared, agrees bool       // agreed was asked since anything changed; what it said
+	latest           []int        // by node: the number of its latest suspicion; 0: none
+	joined           []bool       // by node: it is up and takes part
+	running          int          // so many are
+	subject          sim.NodeID   // the latest one that came under suspicion
+	changed          sim.Time     // when somebody last changed its mind
+	cutAt            sim.Time     // when the network was last seen to be cut
+	compared, agrees bool         // agreed was asked since anything changed; what it said
+	searched         bool         // so was willFindOut
+	misled           []sim.NodeID // whom it found
 	tally            memberTally
 	programs
 }
@@ -76,7 +78,7 @@ func (g *group) part(node sim.NodeID, s *swim.Member) {
 }
 
 // change notes that a list has changed, or that somebody is gone.
-func (g *group) change() { g.changed, g.compared = g.net.Now(), false }
+func (g *group) change() { g.changed, g.compared, g.searched = g.net.Now(), false, false }
 
 // count counts who takes a node for what, and when that begins and ends.
 func (g *group) count(node sim.NodeID, s swim.State, by int) {
@@ -214,26 +216,31 @@ func (g *group) agreed() bool {
 		return g.agrees
 	}
 	g.compared, g.agrees = true, true
-	var out []int
+	out := g.outside()
 	for i, joined := range g.joined {
-		if !joined {
-			out = append(out, i)
-		}
-	}
-	for i, joined := range g.joined {
-		if !joined {
-			continue
-		}
-		s := g.member(sim.NodeID(i)).swim
-		right := s.Members() == g.running
-		for _, o := range out {
-			e := s.Of(g.names[o])
-			right = right && !(e.State.Here() && e.Addr == g.addrs[o])
-		}
-		if !right {
+		if node := sim.NodeID(i); joined && (g.member(node).swim.Members() != g.running || g.listsAny(node, out)) {
 			g.agrees = false
 			break
 		}
 	}
 	return g.agrees
+}
+
+// outside are the nodes that do not take part.
+func (g *group) outside() (out []int) {
+	for i, joined := range g.joined {
+		if !joined {
+			out = append(out, i)
+		}
+	}
+	return out
+}
+
+// listsAny says whether a member takes one of these nodes for a member.
+func (g *group) listsAny(node sim.NodeID, nodes []int) bool {
+	s := g.member(node).swim
+	return slices.ContainsFunc(nodes, func(o int) bool {
+		e := s.Of(g.names[o])
+		return e.State.Here() && e.Addr == g.addrs[o]
+	})
 }

@@ -70,7 +70,7 @@ func (m *member) begin(h *sim.Host, roster *swim.Roster, name string) {
 	h.Listen(swimPort)
 	g.names[h.Self()], g.joined[h.Self()] = name, true
 	g.running++
-	g.compared = false
+	g.compared, g.searched = false, false
 	m.settle(h)
 }
 

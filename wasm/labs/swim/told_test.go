@@ -101,3 +101,14 @@ func TestVerdictTellsWhatACutExcuses(t *testing.T) {
 		t.Errorf("%v: %q", s.State, s.Detail.En)
 	}
 }
+
+// With this luck member/3 misses the goodbye. Its own probe tells it, when that one's turn comes.
+func TestRunWaitsUntilAllHaveFoundWhoIsGone(t *testing.T) {
+	script := []lab.Action{{At: 2 * sim.Second, Do: "send member/9 leave"}, {At: 2 * sim.Second, Do: "cut member/3"}, {At: 7 * sim.Second, Do: "heal"}}
+	if p := play(t, 47, script, nil); p.Checks()[1].State != lab.Held || p.CutOff() {
+		t.Errorf("at %v: %s", p.Now(), p.Checks()[1].Detail.En)
+	}
+	if (lab.Run{Lab: &Membership, Version: 2, Script: script}).Repeats() {
+		t.Error("a link of version 2 gets no notice")
+	}
+}
