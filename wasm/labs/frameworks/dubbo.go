@@ -57,8 +57,8 @@ func (c *dubboClient) settle(now int64) {
 			end := clientEvent{kind: callEnded, order: order}
 			why := lab.Text{}
 			if errors.As(e.Err, &why) {
-				end.why = lab.Say("%s, %d times", "%s，共 %d 次", why.En, e.Attempt+1)
-				end.why.Zh = lab.Say("%s, %d times", "%s，共 %d 次", why.Zh, e.Attempt+1).Zh
+				// The attempts before the last may have failed in other ways.
+				end.why = lab.Say("%s, attempt %d", "%s，第 %d 次尝试", why, e.Attempt+1)
 			}
 			c.add(end)
 			continue
