@@ -9,7 +9,7 @@ import (
 
 // Call is the lab rpc/call: one remote call, part by part.
 var Call = lab.Lab{
-	ID: "rpc/call", Version: 2, SameSince: 1, Corrections: []lab.Correction{callsOutliveCallers},
+	ID: "rpc/call", Version: 3, SameSince: 1, Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts},
 	Title: lab.Text{En: "A remote call", Zh: "一次远程调用"},
 	Claim: lab.Text{
 		En: "A remote call looks like a local one: the caller is suspended, the arguments go out as bytes, and a result comes back.",

@@ -90,6 +90,8 @@ func (c *caller) connect(h *sim.Host) {
 	var stream *sim.Stream
 	if p.transport != rpc.OverDatagram {
 		stream = h.Dial(to, rpcPort)
+		done := &c.w.progress[c.member]
+		done.dials = append(done.dials, dial{at: h.Now(), opened: sim.Forever, port: stream.LocalPort()})
 	}
 	c.pipe = newPipe(rpc.NewClientTransport(p.transport, rpc.TransportLimits{}), stream, to, rpcPort)
 	c.machine.Resend(int64(h.Now()))
@@ -98,6 +100,8 @@ func (c *caller) connect(h *sim.Host) {
 
 // Opened lets the program begin when it is connected for the first time.
 func (c *caller) Opened(h *sim.Host, s *sim.Stream) {
+	dials := c.w.progress[c.member].dials
+	dials[len(dials)-1].opened = h.Now()
 	if !c.runs {
 		c.run(h)
 	}
@@ -131,6 +135,25 @@ func (c *caller) Closed(h *sim.Host, s *sim.Stream) {
 	h.After(redialAfter, timerRedial)
 }
 
+// hangUpIfOverdue closes a connection of HTTP/1.1 on which a call has timed out, and dials anew.
+// There a request cannot be taken back, and no other is sent before its reply, which may never come.
+func (c *caller) hangUpIfOverdue(h *sim.Host) {
+	if c.w.plan.transport != rpc.OverHTTP1 || c.pipe == nil {
+		return
+	}
+	for i := range c.machine.Outstanding() {
+		if o := c.machine.Waiting(i); !o.Busy && h.Now() >= patience(o) {
+			h.Note(noteHangsUp, c.w.place(rpc.CallKey{Client: c.id, Number: o.Number}))
+			c.pipe.Stream.Abort()
+			c.connect(h)
+			return
+		}
+	}
+}
+
+// patience is until when a client waits before it asks again, or gives up.
+func patience(o rpc.Waiting) sim.Time { return sim.Time(min(o.Again, machine.OrNever(o.Deadline))) }
+
 func (c *caller) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, payload []byte) {
 	c.pipe.Receive(int64(h.Now()), payload)
 	c.receive(h)
@@ -149,6 +172,7 @@ func (c *caller) Wake(h *sim.Host, t sim.Timer) {
 	switch t {
 	case driver.TimerMachine:
 		c.timer.Clear(h)
+		c.hangUpIfOverdue(h)
 		c.machine.Tick(int64(h.Now()))
 		if c.pipe != nil {
 			c.pipe.Tick(int64(h.Now()))

@@ -10,7 +10,7 @@ import (
 // CallID is the lab rpc/call-id: the tables by which both ends agree on which
 // function is meant.
 var CallID = lab.Lab{
-	ID: "rpc/call-id", Version: 2, SameSince: 1, Corrections: []lab.Correction{callsOutliveCallers},
+	ID: "rpc/call-id", Version: 3, SameSince: 1, Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts},
 	Title: lab.Text{En: "Which function? Call IDs", Zh: "调用哪个函数？Call ID"},
 	Claim: lab.Text{
 		En: "A function pointer means nothing elsewhere. Each function has a Call ID, kept in a table at both ends; the tables may differ in size, but an entry they share must agree.",

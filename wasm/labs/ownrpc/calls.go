@@ -34,6 +34,13 @@ type calls struct {
 // earlier lives for calls from outside, and did not count their executions.
 var callsOutliveCallers = lab.Correction{Version: 2, Touches: lab.Mentions("restart client")}
 
+// hangsUpAfterTimeouts is version 3 of these labs. Before it, a client kept a connection of HTTP/1.1
+// on which a call had timed out.
+var hangsUpAfterTimeouts = lab.Correction{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	return transportOf(v) == rpc.OverHTTP1 && (len(script) > 0 || link.Loss > 0 || link.Reorder > 0)
+}}
+
 // plan is what one run of such a lab is made of.
 type plan struct {
 	transport        rpc.Kind
@@ -92,6 +99,23 @@ type progress struct {
 	calls    int
 	made     []int // by task
 	finished int   // tasks
+	dials    []dial
+}
+
+// dial is a connection that a caller has asked for.
+type dial struct {
+	at, opened sim.Time // Forever while the handshake is not done
+	port       uint16
+}
+
+// dialled is a caller's latest one at an instant; the zero dial if there is none.
+func (p *progress) dialled(at sim.Time) dial {
+	for i := len(p.dials) - 1; i >= 0; i-- {
+		if p.dials[i].at <= at {
+			return p.dials[i]
+		}
+	}
+	return dial{}
 }
 
 // life is what a callee has on its disk, so to say.

@@ -199,6 +199,9 @@ func tableRow(t *rpc.Table, found rpc.Lookup) lab.Row {
 	return row
 }
 
+// stillRuns is an entry of the duplicate table that has no reply yet.
+var stillRuns = lab.Text{En: "running", Zh: "执行中"}
+
 // repliesRow shows the duplicate table: whose call, and how long it is kept.
 func (w *calls) repliesRow(c *callee) lab.Row {
 	const most = 6
@@ -213,7 +216,7 @@ func (w *calls) repliesRow(c *callee) lab.Row {
 		key := lab.Cell{Text: lab.Say("call %d, client %d", "客户端 %[2]d 的调用 %[1]d", r.Call.Number, r.Call.Client&0xffff)}
 		value := lab.Cell{Text: lab.Say("reply, %d B", "应答，%d B", r.Bytes), Color: lab.Green, Value: r.Expires - now, Max: expiry}
 		if r.Running {
-			value = lab.Cell{Text: lab.Text{En: "running", Zh: "执行中"}, Color: lab.Orange}
+			value = lab.Cell{Text: stillRuns, Color: lab.Orange}
 		}
 		row.Cells = append(row.Cells, key, value)
 	}

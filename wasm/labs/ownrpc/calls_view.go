@@ -30,13 +30,14 @@ const (
 	noteIgnores
 	noteTells    // the server's life, to a client that does not know it
 	noteUpgrades // how many entries the new table has
+	noteHangsUp
 )
 
 // callMoments are those of the labs whose clients make remote calls.
 var callMoments = []lab.Moment{
 	{Note: noteSuspended}, {Note: noteRuns}, {Note: noteReturns},
 	{Kind: sim.KindDrop, Slower: 4, Words: lab.Text{En: "A packet from {peer} to {node} is lost.", Zh: "从 {peer} 发往 {node} 的一个数据包丢了。"}},
-	{Note: noteResends, Slower: 2}, {Note: noteRepeats, Slower: 2},
+	{Note: noteHangsUp, Slower: 2}, {Note: noteResends, Slower: 2}, {Note: noteRepeats, Slower: 2},
 	{Note: noteRefuses}, {Note: noteFails, Every: true}, {Note: noteUpgrades, Every: true},
 }
 
@@ -177,6 +178,8 @@ func (w *calls) say(e *sim.Event) lab.Text {
 		return lab.Say("is suspended: %s is away", "挂起：%s 已发出", text)
 	case noteResends:
 		return lab.Say("asks again for %s", "再次请求 %s", text)
+	case noteHangsUp:
+		return lab.Say("closes its connection and dials anew: %s has timed out", "关闭连接，重新连接：%s 超时了", text)
 	case noteLate:
 		return lab.Say("gets a reply to %s, which is over, and throws it away", "收到 %s 的应答，但调用早已结束，丢弃", text)
 	case noteReturns:
@@ -292,7 +295,7 @@ func (w *calls) inspectCaller(c *caller) []lab.Fact {
 	for i := range min(c.machine.Outstanding(), 20) {
 		o := c.machine.Waiting(i)
 		waiting.Parts = append(waiting.Parts, lab.Fact{Label: lab.Say("call %d", "调用 %d", o.Number),
-			Value: lab.Say("%s, attempt %d, the next at %v", "%s，第 %d 次发出，%v 再发", o.Function, o.Attempts, sim.Time(o.Again))})
+			Value: lab.Say("%s, attempt %d, waits until %v", "%s，第 %d 次发出，等到 %v", o.Function, o.Attempts, patience(o))})
 	}
 	return append(facts, waiting)
 }
@@ -300,10 +303,13 @@ func (w *calls) inspectCaller(c *caller) []lab.Fact {
 func (w *calls) inspectCallee(c *callee) []lab.Fact {
 	kept := lab.Fact{Label: lab.Text{En: "duplicate table", Zh: "去重表"}}
 	list := c.machine.Remembered(20)
-	kept.Value = lab.Say("%d bytes of replies", "存有 %d 字节的应答", c.machine.RememberedBytes())
+	kept.Value = lab.Say("%d B of replies", "存有 %d 字节的应答", c.machine.RememberedBytes())
 	for _, r := range list {
-		kept.Parts = append(kept.Parts, lab.Fact{Label: lab.Say("client %d, call %d", "客户端 %d，调用 %d", r.Call.Client&0xffff, r.Call.Number),
-			Value: lab.Say("%d bytes, until %v", "%d 字节，保留到 %v", r.Bytes, sim.Time(r.Expires))})
+		value := lab.Say("%d B, until %v", "%d 字节，保留到 %v", r.Bytes, sim.Time(r.Expires))
+		if r.Running {
+			value = stillRuns
+		}
+		kept.Parts = append(kept.Parts, lab.Fact{Label: lab.Say("client %d, call %d", "客户端 %d，调用 %d", r.Call.Client&0xffff, r.Call.Number), Value: value})
 	}
 	facts := []lab.Fact{
 		lab.NumberFact(lab.Text{En: "life", Zh: "第几次启动"}, int(w.lives[c.member].boots)),

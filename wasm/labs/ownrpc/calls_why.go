@@ -23,18 +23,21 @@ func (w *calls) attempt(past *lab.Past, place int, before *sim.Event, until sim.
 	if sent := past.Last(before, orders.About(c.Client, place, noteSuspended, noteResends)); sent != nil {
 		c.Sent = sent.At
 	}
-	if c.Began = c.First(orders.About(c.Server, place, noteRuns, noteIgnores, noteRepeats, noteRefuses, noteTells)); c.Began != nil {
+	// What the server takes up before this connection is open is an earlier attempt, of another connection.
+	dial, takes := w.progress[o.caller].dialled(c.Sent), orders.About(c.Server, place, noteRuns, noteIgnores, noteRepeats, noteRefuses, noteTells)
+	c.Port = dial.port
+	if c.Began = c.First(func(e *sim.Event) bool { return e.At-p.link.Delay >= dial.opened && takes(e) }); c.Began != nil {
 		answers := orders.About(c.Server, place, noteReplies, noteRepeats, noteRefuses, noteTells)
 		c.Done = c.First(func(e *sim.Event) bool { return e.ID >= c.Began.ID && answers(e) })
 	}
 	came, closed := c.Sent+p.link.Delay+p.link.Jitter, past.Last(before, lab.Noted(c.Client, noteClosed))
-	switch ahead, forgotten := w.behind(past, place, c.Sent), w.forgotten(past, c, closed); {
+	switch ahead, forgotten, anew := w.behind(past, place, c.Sent), w.forgotten(past, c, closed), w.dialledAnew(past, c.Client, c.Sent); {
 	case closed != nil && closed.At <= until && closed.At+redialAfter > c.Sent:
 		c.Queued = past.Event(closed)
-	case forgotten != nil && (ahead != nil || c.Sent > o.begun+p.stub):
+	case forgotten != nil && ahead != nil:
 		c.Queued = forgotten
-	case ahead != nil:
-		c.Queued = lab.All(ahead, past.Between(c.Client, c.Server, c.Sent, until))
+	case ahead != nil || anew != nil:
+		c.Queued = lab.All(anew, ahead, past.Between(c.Client, c.Server, c.Sent, until))
 	case until > came && until <= came+p.stub:
 		c.Queued = stubWorks(past, place)
 	}
@@ -79,12 +82,23 @@ func (w *calls) behind(past *lab.Past, place int, at sim.Time) lab.Causes {
 func (w *calls) forgotten(past *lab.Past, c *orders.Call, closed *sim.Event) lab.Causes {
 	crash := past.LastCrash(c.Server, c.Sent)
 	if w.plan.transport != rpc.OverHTTP1 || crash == nil || crash[0].At < w.history[0].begun ||
-		closed != nil && closed.At >= crash[0].At || past.Crashes(c.Client, crash[0].At, c.Sent) != nil {
+		closed != nil && closed.At >= crash[0].At || past.Crashes(c.Client, crash[0].At, c.Sent) != nil ||
+		past.Last(nil, lab.During(crash[0].At, c.Sent, lab.Noted(c.Client, noteHangsUp))) != nil {
 		return nil
 	}
 	return lab.All(lab.At(0, "the reply to an earlier request will never come", "之前一个请求的应答永远不会来了").Because(crash),
 		lab.At(0, "HTTP/1.1 sends nothing until then, so its client does not learn that the connection is gone",
 			"HTTP/1.1 在等到它之前什么也不发，客户端也就无从得知连接已经断了").Because(past.Setting("transport")))
+}
+
+// dialledAnew is why a request waits that is handed over when its client has hung up and is not
+// connected again; nil at other instants.
+func (w *calls) dialledAnew(past *lab.Past, client sim.NodeID, at sim.Time) lab.Causes {
+	dial := w.progress[client].dialled(at)
+	if dial.opened <= at {
+		return nil
+	}
+	return awaitsHandshake(at, past.Told(past.Last(nil, lab.During(dial.at, dial.at, lab.Noted(client, noteHangsUp)))))
 }
 
 func (w *calls) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
@@ -103,6 +117,8 @@ func (w *calls) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		return lab.At(e.At, "a caller waits for a remote function as for one at home", "远程调用和本地调用一样，调用者要等它返回").Because(past.Event(last(noteCalls)))
 	case noteResends:
 		return w.whyResends(past, e, place)
+	case noteHangsUp:
+		return w.whyHangsUp(past, e)
 	case noteReturns:
 		return past.Event(last(noteReplies, noteRepeats))
 	case noteFails:
@@ -129,9 +145,16 @@ func (w *calls) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	return nil
 }
 
+func (w *calls) whyHangsUp(past *lab.Past, e *sim.Event) lab.Causes {
+	return lab.All(w.attempt(past, int(e.Value), e, e.At).TimedOut("timeout"),
+		lab.At(0, "HTTP/1.1 can give a request up only with its connection", "HTTP/1.1 要放弃一个请求，只能关闭连接").Because(past.Setting("transport")))
+}
+
 func (w *calls) whyResends(past *lab.Past, e *sim.Event, place int) lab.Causes {
 	c, step := w.attempt(past, place, e, e.At), past.Step(e)
-	switch {
+	switch hungUp := past.Last(e, lab.During(e.At, e.At, lab.Noted(e.Node, noteHangsUp))); {
+	case hungUp != nil:
+		return past.Event(hungUp)
 	case step.Kind == sim.KindWake && step.Value == int64(timerRedial):
 		return past.Event(past.Last(e, lab.Noted(e.Node, noteClosed)))
 	case step.Kind == sim.KindDeliver:
@@ -291,7 +314,11 @@ func (w *calls) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 // dials anew; nil at other instants.
 func redialled(past *lab.Past, client sim.NodeID, at sim.Time) lab.Causes {
 	closed := past.Last(nil, lab.During(at-redialAfter, at-redialAfter, lab.Noted(client, noteClosed)))
-	return lab.At(at, "it waits for the handshake of a new connection", "它在等新连接握手完成").OnlyBecause(past.Event(closed))
+	return awaitsHandshake(at, past.Event(closed))
+}
+
+func awaitsHandshake(at sim.Time, ended lab.Causes) lab.Causes {
+	return lab.At(at, "it waits for the handshake of a new connection", "它在等新连接握手完成").OnlyBecause(ended)
 }
 
 // whyCheck knows two checks. The others name a call, whose fate lab.Past explains.
@@ -318,7 +345,7 @@ func (w *calls) whyCheck(past *lab.Past, name string) lab.Causes {
 			causes = lab.All(causes, lab.At(0, "a stream delivers in order: all that follows a lost packet waits until that is sent again", "流必须按顺序交付：丢了一个包，后面的都要等它重传").Because(past.Setting("transport")))
 		}
 		if !t.heldReply {
-			causes = lab.All(causes, w.behind(past, c.Order, t.heldSince), redialled(past, c.Client, t.heldSince))
+			causes = lab.All(causes, w.behind(past, c.Order, t.heldSince), redialled(past, c.Client, t.heldSince), w.dialledAnew(past, c.Client, t.heldSince))
 		}
 		if causes == nil && w.plan.link.Reorder > 0 {
 			causes = past.Setting("reorder")

@@ -14,7 +14,13 @@ import (
 // Semantics is the lab rpc/semantics: how often a call is executed when
 // messages get lost and servers die.
 var Semantics = lab.Lab{
-	ID: "rpc/semantics", Version: 3, SameSince: 1, Corrections: []lab.Correction{callsOutliveCallers, {Version: 3, Touches: requestsOutlast}},
+	ID: "rpc/semantics", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		callsOutliveCallers,
+		{Version: 3, Touches: requestsOutlast},
+		// As hangsUpAfterTimeouts, and such runs have more time.
+		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return transportOf(v) == rpc.OverHTTP1 }},
+	},
 	Title: lab.Text{En: "How often is it executed?", Zh: "到底执行了几次？"},
 	Claim: lab.Text{
 		En: "When no reply comes, the caller cannot know whether its call was executed. Asking again executes it at least once; exactly once takes a table of duplicates at the server.",
@@ -106,6 +112,10 @@ func buildSemantics(v lab.Values, seed uint64) (*lab.World, error) {
 	p := &w.plan
 	attempts := sim.Time(min(p.client.MaxAttempts, 8))
 	round := 2*(p.link.Delay+p.link.Jitter) + 4*p.stub + p.execute + p.think + attempts*v.Time("timeout")
+	if p.transport == rpc.OverHTTP1 {
+		// Each attempt dials anew, and they fail until the timeout, which doubles, outlasts handshake and call.
+		round += 3 * (4*(p.link.Delay+p.link.Jitter) + 2*p.stub + p.execute)
+	}
 	world := w.build(seed, sim.Time(p.each)*round+10*sim.Second)
 	world.Checks = []lab.Check{w.checkOnce(), w.checkReturns()}
 	w.net.Finished = func() bool { return w.over() && !w.executes() }

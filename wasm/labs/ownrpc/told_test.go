@@ -124,3 +124,33 @@ func TestEachExecutionIsToldAsItWas(t *testing.T) {
 		t.Errorf("the executions of #2 are said to be wrong: %v", wrong)
 	}
 }
+
+// A server that has restarted never answers the request that is out, and HTTP/1.1 sends no other.
+func TestHTTP1OutlastsARestart(t *testing.T) {
+	script := []lab.Action{{At: 500 * sim.Millisecond, Do: "crash server/0"}, {At: sim.Second, Do: "restart server/0"}}
+	p := played(t, &Transport, lab.Settings("transport", "http1"), sim.Forever, script...)
+	expectCheck(t, p, "returns", lab.Held, "60 of 60")
+	expectCheck(t, p, "never-twice", lab.Held, "")
+	if (lab.Run{Lab: &Transport, Version: 2, Settings: p.Values.Settings(false), Script: script}).Repeats() {
+		t.Error("a link of version 2 gets no notice")
+	}
+	// Who asks only once loses that call, and no more.
+	p = played(t, &Semantics, lab.Settings("transport", "http1", "semantics", "maybe", "clients", "1", "loss", "0%"), sim.Forever,
+		lab.Action{At: 80 * sim.Millisecond, Do: "crash server/0"}, lab.Action{At: 150 * sim.Millisecond, Do: "restart server/0"})
+	expectCheck(t, p, "returns", lab.Failed, "11 of 12")
+}
+
+func TestHTTP1WithTooShortATimeout(t *testing.T) {
+	p := played(t, &Semantics, lab.Settings("transport", "http1", "delay", "300ms", "loss", "0%"), sim.Forever)
+	expectCheck(t, p, "returns", lab.Held, "24 of 24")
+}
+
+func TestInspectOfACallThatRuns(t *testing.T) {
+	p := played(t, &Semantics, lab.Settings("clients", "1", "loss", "0%", "attempts", "1"), 40*sim.Millisecond)
+	if entry := p.World.Inspect(1)[4].Parts[0].Value.En; entry != "running" {
+		t.Errorf("the duplicate table has %q", entry)
+	}
+	if waits := p.World.Inspect(0)[2].Parts[0].Value.En; !strings.Contains(waits, "attempt 1, waits until") {
+		t.Errorf("the only attempt: %q", waits)
+	}
+}

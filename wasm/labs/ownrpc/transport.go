@@ -9,8 +9,9 @@ import (
 
 // Transport is the lab rpc/transport: the same calls, carried four ways.
 var Transport = lab.Lab{
-	ID: "rpc/transport", Version: 2, SameSince: 1, Corrections: []lab.Correction{callsOutliveCallers, {Version: 2, Touches: turnsOutlast}},
-	Title: lab.Text{En: "By what transport?", Zh: "用什么传送？"},
+	ID: "rpc/transport", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{callsOutliveCallers, {Version: 2, Touches: turnsOutlast}, hangsUpAfterTimeouts},
+	Title:       lab.Text{En: "By what transport?", Zh: "用什么传送？"},
 	Claim: lab.Text{
 		En: "Call ID and arguments can travel in datagrams, a stream, HTTP/1.1 or HTTP/2; what is lost, doubled or slow then hurts different calls.",
 		Zh: "Call ID 和参数可以装进数据报、流、HTTP/1.1 或 HTTP/2；数据包丢失、重复或变慢时，受影响的调用各不相同。"},
