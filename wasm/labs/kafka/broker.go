@@ -16,6 +16,7 @@ type brokerNode struct {
 	broker   *broker.Broker
 	disk     *disk
 	unfenced bool                    // it may lead
+	former   *brokerNode             // the last life before this one that had opened its logs; nil: none
 	why      error                   // why there is no broker: its disk cannot be used
 	windows  map[topicPart]*windowOf // for the card; only looked up
 	left     map[topicPart]int64     // of a dead broker: where its logs end on its disk; only looked up
@@ -25,6 +26,11 @@ type brokerNode struct {
 const maxVoters = 3
 
 func (b *brokerNode) Start(h *sim.Host) {
+	if last := b.w.lives[b.member]; last != nil && last.broker != nil {
+		b.former = last.keeper()
+		b.former.former = nil
+	}
+	b.w.lives[b.member] = b
 	p := &b.w.plan
 	config := broker.Config{ID: int32(b.member), ClusterID: "grapevine", Rand: h.Rand, Wall: b.w.date.Wall, FromFirst: true, Settings: keepOwn(p.settings, p.brokers),
 		OnFenced:  b.w.outside != nil, // the recorded runs of links wait for all replicas

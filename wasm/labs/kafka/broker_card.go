@@ -36,7 +36,7 @@ func replicaRows(w *cluster, b *brokerNode) (rows []lab.Row) {
 		line.Sample, log.Room, log.Sample = lab.Plain(sample), replicaCells+1, lab.Plain("00")
 		rows = append(rows, line, log)
 	}
-	return append(rows, w.officeRow(b), w.deviceLine(b))
+	return append(rows, w.officeRow(w.lives[b.member]), w.deviceLine(b))
 }
 
 // copies is how many replicas a partition has.

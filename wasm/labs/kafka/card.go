@@ -15,7 +15,7 @@ func (w *cluster) card(node sim.NodeID) lab.Card {
 		}
 	case 'b':
 		if b := w.brokers.Member(i); b != nil && b.broker != nil {
-			return lab.Card{Rows: w.plan.brokerRows(w, b)}
+			return lab.Card{Rows: w.plan.brokerRows(w, b.keeper())}
 		}
 	case 't':
 		if t := w.tables.Member(i); t != nil && t.table != nil {

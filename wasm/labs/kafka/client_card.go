@@ -28,10 +28,13 @@ func (w *cluster) producerRows(s *producerNode) []lab.Row {
 // lostRow shows what a producer was told is written, and is lost.
 func (w *cluster) lostRow(s *producerNode) lab.Row {
 	var its []int
-	for _, number := range w.lost() {
+	for _, number := range w.shownLost() {
 		if int(w.history.All[number].Producer) == s.member {
 			its = append(its, number)
 		}
+	}
+	if w.unconfirmed() {
+		return messages.CrossedRow(lab.Text{En: "counted as sent, lost", Zh: "算作已发出，却丢了"}, its)
 	}
 	return messages.CrossedRow(lab.Text{En: "acknowledged, lost", Zh: "确认之后又丢了"}, its)
 }
@@ -172,7 +175,8 @@ func (w *cluster) workCells(r *consumerNode) []lab.Cell {
 	if !r.busy {
 		return nil
 	}
-	return []lab.Cell{w.history.WorkCell(r.value, r.group, w.net.Now()-r.began, w.plan.work(r.member))}
+	needs := w.plan.work(r.member)
+	return []lab.Cell{w.history.WorkCell(r.value, r.group, min(w.net.Now()-r.began, needs), needs)} // a pause makes it last longer
 }
 
 // membership says what a consumer is in its group.

@@ -35,8 +35,9 @@ type cluster struct {
 	inTxn      []txnRecords // of the producers
 	unplanned  []int        // records that each of them has made beyond the plan
 
-	unfenced []bool  // brokers that may lead, or might at some time
-	surveyed *survey // the last one
+	unfenced []bool        // brokers that may lead, or might at some time
+	lives    []*brokerNode // of each broker, the last one that has begun
+	surveyed *survey       // the last one
 
 	asked       bool  // the run is played to answer "why?"
 	lostRecords []int // as lost last found them
@@ -58,7 +59,7 @@ func join(net *sim.Network, p plan) *cluster {
 		p.bePatient()
 	}
 	w := &cluster{plan: p, net: net, first: sim.NodeID(net.Nodes()), history: newHistory(p.producers), unfenced: make([]bool, p.brokers),
-		inTxn: make([]txnRecords, p.producers), unplanned: make([]int, p.producers)}
+		lives: make([]*brokerNode, p.brokers), inTxn: make([]txnRecords, p.producers), unplanned: make([]int, p.producers)}
 	w.producers = sim.NewHosts(p.producers, func(i int) *producerNode { return &producerNode{w: w, member: i} })
 	w.brokers = sim.NewHosts(p.brokers, func(i int) *brokerNode { return &brokerNode{w: w, member: i} })
 	w.consumers = sim.NewHosts(p.consumers, func(i int) *consumerNode {

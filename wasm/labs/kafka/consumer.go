@@ -25,6 +25,8 @@ type consumerNode struct {
 	began    sim.Time         // of that work
 	busy     bool
 	closing  bool // it takes no more, and leaves when that work is done
+	leaving  bool // it has said so, and waits for the answer
+	rejoins  bool // when it has left
 	mine     bool // what it works on is still this member's to commit
 	leader   bool // of its group, in this generation
 	received messages.Received
@@ -121,8 +123,11 @@ func (r *consumerNode) heard(h *sim.Host, e client.ConsumerEvent) {
 			r.giveUp(h, code, p.Topic, p.Partition)
 		}
 	case client.Left:
-		r.consumer, r.commits, r.closing = nil, 0, false
 		h.Note(noteLeft, 0)
+		if r.rejoins {
+			h.After(0, timerJoin)
+		}
+		r.consumer, r.commits, r.closing, r.leaving, r.rejoins = nil, 0, false, false, false
 	case client.CommitFailed:
 		r.commits--
 	case client.Committed:
@@ -235,11 +240,12 @@ func (*consumerNode) Accepts(args []string) error {
 }
 
 func (r *consumerNode) Order(h *sim.Host, args []string) {
+	r.rejoins = args[0] == orderJoin && r.leaving
 	switch k := r.consumer; {
 	case args[0] == orderJoin && k == nil:
 		r.join(h)
 		return
-	case args[0] == orderJoin && r.busy:
+	case args[0] == orderJoin && !r.leaving:
 		r.closing = false // it has not left yet, and stays
 	case args[0] == orderClose && k != nil:
 		if r.closing = true; !r.busy {
@@ -256,6 +262,7 @@ func (r *consumerNode) leave(h *sim.Host) {
 	if r.why != nil {
 		return
 	}
+	r.leaving = true
 	r.w.history.leaves = append(r.w.history.leaves, leave{h.Self(), h.Now()})
 	for _, p := range r.consumer.Positions() {
 		r.giveUp(h, noteRevoked, p.Topic, p.Partition)

@@ -63,6 +63,23 @@ func busyUntil(v lab.Values, work sim.Time) sim.Time {
 	return max(sim.Time(records-partitions)*v.Time("every"), quickFirstJoin+sim.Time(records/partitions)*work)
 }
 
+// earlyJoin reports whether a consumer may have been told to join while it was leaving, which it
+// ignored. Without faults it has left when its work is done and a few packets have passed.
+func earlyJoin(v lab.Values, script []lab.Action, work sim.Time) bool {
+	link := lab.Physics(v)
+	takes := work + 10*(link.Delay+link.Jitter) + quickFirstJoin + sim.Second
+	good := link.Loss == 0 && !slices.ContainsFunc(script, func(a lab.Action) bool { return !strings.HasPrefix(a.Do, "send ") })
+	return slices.ContainsFunc(script, func(join lab.Action) bool {
+		return strings.HasSuffix(join.Do, " "+orderJoin) && slices.ContainsFunc(script, func(a lab.Action) bool {
+			leaves := strings.HasSuffix(a.Do, " "+orderClose) || strings.HasSuffix(a.Do, " "+orderLeave)
+			return leaves && a.At <= join.At && (!good || join.At < a.At+takes)
+		})
+	})
+}
+
+// earlyJoins is earlyJoin where all consumers work equally long.
+func earlyJoins(v lab.Values, script []lab.Action) bool { return earlyJoin(v, script, v.Time("work")) }
+
 // lateCommits is LateCommits where all consumers work equally long.
 func lateCommits(v lab.Values, script []lab.Action) bool {
 	return LateCommits(v, script, busyUntil(v, v.Time("work")))

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
@@ -26,7 +27,7 @@ func (w *cluster) over() bool {
 	if !w.unread() && (disturbed+p.idle <= w.net.Now() || !p.repeats || !w.owesCommits()) {
 		idle = min(idle, quickEnd+4*beyond(p.link, nearClients))
 	}
-	if p.idle == 0 || max(l.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() || w.awaitsJoin() {
+	if p.idle == 0 || max(l.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() || w.awaitsJoin() || w.awaitsTimeout() {
 		return false
 	}
 	for i := range p.producers {
@@ -78,6 +79,23 @@ func (w *cluster) awaitsJoin() bool {
 	for i := range w.plan.consumers {
 		if r := w.consumers.Member(i); r != nil && r.consumer != nil && r.why == nil &&
 			slices.Contains([]string{"joining", "assigning", "syncing"}, r.consumer.Membership()) && lab.Reaches(w.net, w.consumerID(i), w.brokerID(0)) {
+			return true
+		}
+	}
+	return false
+}
+
+// kafkaPatience is the request timeout of clients whose plan has none.
+const kafkaPatience = 30 * sim.Second
+
+// awaitsTimeout says whether records are left for a consumer whose request a broker's crash may have
+// swallowed, where clients give a request up later than a silence ends a run.
+func (w *cluster) awaitsTimeout() bool {
+	if w.plan.patience > 0 || !w.unread() {
+		return false
+	}
+	for i := range w.plan.brokers {
+		if messages.CrashedSince(w.net, w.brokerID(i), w.net.Now()-kafkaPatience-w.plan.idle) {
 			return true
 		}
 	}

@@ -19,6 +19,7 @@ var Groups = lab.Lab{
 			return v.Time("session") > 7500*sim.Millisecond || longOrUncommitted(v, script)
 		}},
 		{Version: 4, Touches: lateCommits},
+		{Version: 4, Touches: earlyJoins},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{

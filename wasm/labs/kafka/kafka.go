@@ -13,10 +13,18 @@ import (
 // Kafka is the lab queue/kafka.
 var Kafka = lab.Lab{
 	ID: "queue/kafka", Version: 4, SameSince: 1, Older: oneOwnReplica,
-	Corrections: []lab.Correction{{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
-		// Compaction took a segment that it had compressed anew to the same size for unchanged.
-		return correctedCluster(v, script) || v.Choice("cleanup") == "compact" && v.Choice("codec") != "none"
-	}}, {Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return LongWork(v.Time("work")) }}},
+	Corrections: []lab.Correction{
+		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
+			// Compaction took a segment that it had compressed anew to the same size for unchanged.
+			return correctedCluster(v, script) || v.Choice("cleanup") == "compact" && v.Choice("codec") != "none"
+		}},
+		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return LongWork(v.Time("work")) }},
+		{Version: 4, Touches: earlyJoins},
+		// A run ended before a consumer gave up the request that a broker's crash had swallowed.
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Int("own-replicas") == 1 && lab.Mentions("restart broker")(v, script)
+		}},
+	},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{
 		En: "A topic is split into partitions, each an ordered log on a broker's disk; producers append to them, and consumers pull at their own pace.",

@@ -58,6 +58,7 @@ func (w *cluster) waitAt(node sim.NodeID) (numbers []int) {
 	if b == nil || b.broker == nil {
 		return nil
 	}
+	b = b.keeper()
 	for part := range w.plan.settings.Partitions {
 		p, ok := b.broker.Partition(w.plan.topics[0], part)
 		if !ok {

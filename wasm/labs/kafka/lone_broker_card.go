@@ -241,7 +241,7 @@ func sequenceRows(w *cluster, b *brokerNode) []lab.Row {
 				key = fmt.Sprintf("%d: %s", p.Part, key)
 			}
 			if len(known.Cells) < lab.MaxCardCells-1 {
-				known.Cells = append(known.Cells, lab.Cell{Text: lab.Plain(key)}, lab.Cell{Text: lab.Plain(fmt.Sprint(producer.LastSequence))})
+				known.Cells = append(known.Cells, lab.Cell{Text: lab.Plain(key)}, lab.Cell{Text: lab.Plain(place(int64(producer.LastSequence)))})
 			}
 		}
 	}

@@ -1,29 +1,40 @@
 package kafka
 
-import (
-	"grapevine/protocols/kafka/client"
-	"grapevine/wasm/lab"
-)
+import "grapevine/wasm/lab"
 
 func (w *cluster) metrics() []lab.Metric {
 	l := &w.history
 	metrics := l.Sending()
 	if w.plan.losses {
-		lost := len(w.lost())
-		if w.plan.produce.Acks == client.AcksNone && w.over() { // until then some are on their way
-			lost = w.survey().lost
+		label := lab.Text{En: "acknowledged, then lost", Zh: "确认之后又丢了"}
+		if w.unconfirmed() {
+			label = lab.Text{En: "counted as sent, then lost", Zh: "算作已发出，却丢了"}
 		}
-		metrics = append(metrics, lab.Metric{Name: "lost", Label: lab.Text{En: "acknowledged, then lost", Zh: "确认之后又丢了"}, Value: float64(lost)})
+		metrics = append(metrics, lab.Metric{Name: "lost", Label: label, Value: float64(len(w.shownLost()))})
 	}
 	metrics = append(metrics, l.Reading()...)
 	metrics = append(metrics, lab.Metric{Name: "copies", Label: lab.Text{En: "read at a second offset", Zh: "在另一个偏移量又读到"}, Value: float64(l.Copies)})
-	metrics = append(metrics, l.Waits()...)
+	for _, wait := range l.Waits() {
+		if w.unconfirmed() { // what it took to send is no acknowledgement's time
+			wait.Value = 0
+		}
+		metrics = append(metrics, wait)
+	}
 	metrics = append(metrics, []lab.Metric{
 		{Name: "elections", Label: lab.Text{En: "changes of a partition's leader", Zh: "更换主副本的次数"}, Value: float64(l.elections)},
 		{Name: "truncated", Label: lab.Text{En: "records cut off logs", Zh: "被截断的记录"}, Value: float64(l.truncated)},
 		{Name: "rebalances", Label: lab.Text{En: "generations of groups", Zh: "消费者组重平衡次数"}, Value: float64(l.rebalances)},
 	}...)
 	return append(metrics, lab.Traffic(w.net)...)
+}
+
+// shownLost are the records that count as written and are lost. Those that nobody acknowledges
+// may be on their way until the run is over.
+func (w *cluster) shownLost() []int {
+	if w.unconfirmed() && w.over() {
+		return w.survey().unheld
+	}
+	return w.lost()
 }
 
 // world is the cluster as a lab shows it; a lab adds its checks.

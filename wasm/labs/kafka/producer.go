@@ -160,6 +160,9 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 	case client.Acked:
 		l.Settle(h.Now(), int(e.ID), messages.Acked, e.Partition, e.Offset)
 		l.acks[s.member]++
+		if s.w.unconfirmed() {
+			l.Assumed++ // as by Assume, which would not keep the partition
+		}
 		h.Note(noteAcked, note(int(e.ID), e.Partition, e.Offset))
 	case client.Failed:
 		l.Settle(h.Now(), int(e.ID), messages.Failed, -1, -1)
@@ -170,6 +173,9 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 		s.transacted(h, e)
 	}
 }
+
+// unconfirmed says that producers ask for no acknowledgement: a record counts as written when it is sent.
+func (w *cluster) unconfirmed() bool { return w.plan.produce.Acks == client.AcksNone }
 
 // What a visitor may order.
 const (

@@ -10,8 +10,11 @@ import (
 // PTP is the lab queue/ptp.
 var PTP = lab.Lab{
 	ID: "queue/ptp", Version: 3, SameSince: 1,
-	Corrections: []lab.Correction{{Version: 2, Touches: Corrected}, {Version: 3, Touches: longOrUncommitted}, {Version: 3, Touches: lateCommits}},
-	Title:       lab.Text{En: "Point to point: one taker for each message", Zh: "点对点（PTP）：每条消息只由一个消费者处理"},
+	Corrections: []lab.Correction{
+		{Version: 2, Touches: Corrected},
+		{Version: 3, Touches: longOrUncommitted}, {Version: 3, Touches: lateCommits}, {Version: 3, Touches: earlyJoins},
+	},
+	Title: lab.Text{En: "Point to point: one taker for each message", Zh: "点对点（PTP）：每条消息只由一个消费者处理"},
 	Claim: lab.Text{
 		En: "A producer puts messages into a queue, and of the consumers that compete for them one takes each: within a partition, first in, first out.",
 		Zh: "生产者把消息放进队列，几个消费者竞争，每条消息只有一个消费者取走；在每个分区内，先进先出。"},

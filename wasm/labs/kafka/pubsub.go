@@ -18,6 +18,9 @@ var PubSub = lab.Lab{
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
 			return LateCommits(v, script, busyUntil(v, min(v.Time("work"), v.Time("slow"))))
 		}},
+		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
+			return earlyJoin(v, script, max(v.Time("work"), v.Time("slow")))
+		}},
 	},
 	Title: lab.Text{En: "Publish and subscribe: a copy for everyone", Zh: "发布/订阅（Pub-Sub）：人手一份"},
 	Claim: lab.Text{

@@ -161,7 +161,8 @@ func (r *race) lost() (inLog, inTable int) {
 func (r *race) lostIn(part int32) int {
 	w, topic := r.w, r.w.plan.topics[0]
 	for i := range w.plan.brokers {
-		if b := w.brokers.Member(i); b != nil && b.broker != nil && w.down(b) {
+		if b := w.brokers.Member(i); b != nil && b.broker != nil && w.down(b.keeper()) {
+			b = b.keeper()
 			if p, ok := b.broker.Partition(topic, part); ok {
 				return len(w.lostIn(nil, 0, part, b, &p))
 			}

@@ -38,8 +38,19 @@ func forget(row *lab.Row) {
 	}
 }
 
-// down says whether a broker is.
-func (w *cluster) down(b *brokerNode) bool { return !w.net.Up(w.brokerID(b.member)) }
+// down says whether a life of a broker has ended.
+func (w *cluster) down(b *brokerNode) bool {
+	return !w.net.Up(w.brokerID(b.member)) || b != w.lives[b.member]
+}
+
+// keeper is the life of a broker that knows what is on its disk. A new one opens its logs only
+// when the controller has told it of them, seconds later.
+func (b *brokerNode) keeper() *brokerNode {
+	if b.former != nil && b.broker != nil && len(b.broker.Partitions()) == 0 {
+		return b.former
+	}
+	return b
+}
 
 // end is where a replica's log ends: that of a dead broker on its disk.
 func (b *brokerNode) end(p *broker.PartitionState) int64 {
@@ -157,12 +168,14 @@ func (w *cluster) alone(member int) (alone []int) {
 				if b == nil || b.broker == nil {
 					continue
 				}
+				up := !w.down(b)
+				b = b.keeper()
 				p, _ := b.broker.Partition(at, part)
 				if i == member {
 					own = p.End
 					continue
 				}
-				others, some = max(others, b.end(&p)), some || !w.down(b)
+				others, some = max(others, b.end(&p)), some || up
 			}
 			for number := range w.history.All {
 				o := &w.history.All[number]

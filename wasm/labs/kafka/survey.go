@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"grapevine/protocols/kafka/broker"
-	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/labs/messages"
 )
 
@@ -21,6 +20,7 @@ type survey struct {
 	deleted    int          // that were deleted as too old, read or not
 	expired    []int        // acknowledged records that were deleted as too old before a group had read them, once for each
 	leaderless []string     // partitions
+	unheld     []int        // where nothing is acknowledged: the lost
 	held       map[int]bool // where nothing is acknowledged: the records in the logs; nil if some log has deleted any
 }
 
@@ -31,7 +31,7 @@ func (w *cluster) survey() *survey {
 	}
 	s := &survey{step: w.net.Steps()}
 	w.surveyed = s
-	if w.plan.produce.Acks == client.AcksNone && !w.compacts() {
+	if w.unconfirmed() && !w.compacts() {
 		s.held = map[int]bool{}
 	}
 	for topic, name := range w.plan.topics {
@@ -54,6 +54,7 @@ func (w *cluster) surveyUnacked(s *survey) {
 		case s.held[number]:
 			s.there++
 		default:
+			s.unheld = append(s.unheld, number)
 			if s.lost++; s.lost == 1 {
 				s.firstLost = number
 			}
