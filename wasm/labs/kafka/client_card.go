@@ -242,7 +242,7 @@ func (w *cluster) copiesRow(r *consumerNode) lab.Row {
 		cell := messages.Cell(number, lab.Blue, lab.Usual)
 		switch {
 		case o.ReadBy[r.group] > 0:
-		case r.busy && r.taken.Partition == o.Partition && r.taken.Records[0].Offset == o.Offset:
+		case r.worksAt(o):
 			cell = w.workCells(r)[0]
 		case w.missed(r, o):
 			cell.Color, cell.Look = lab.Pink, lab.Crossed
@@ -252,6 +252,11 @@ func (w *cluster) copiesRow(r *consumerNode) lab.Row {
 		row.Cells = append(row.Cells, cell)
 	}
 	return row
+}
+
+// worksAt says whether a consumer works on a record.
+func (r *consumerNode) worksAt(o *messages.Message) bool {
+	return r.busy && r.taken.Partition == o.Partition && r.taken.Records[0].Offset == o.Offset
 }
 
 // missed says whether a consumer has gone past a record without reading it.

@@ -96,7 +96,9 @@ func (w *cluster) awaitsTimeout() bool {
 	}
 	for i := range w.plan.brokers {
 		if messages.CrashedSince(w.net, w.brokerID(i), w.net.Now()-kafkaPatience-w.plan.idle) {
-			return true
+			return slices.ContainsFunc(w.history.All, func(m messages.Message) bool {
+				return m.Fate == messages.Acked && w.history.Missing(&m) > 0 && w.removed(&m) == lab.Text{}
+			})
 		}
 	}
 	return false

@@ -11,13 +11,14 @@ import (
 type history struct {
 	messages.History
 
-	acks        []int // that each producer has had
-	beyond      int   // reads at or above the high watermark
-	firstBeyond int   // the record of the first of them
-	shared      int   // times that a partition had two owners in one generation
-	truncated   int64 // records that brokers cut off their logs
-	repeated    int64 // records that brokers were sent again, and did not write again
-	elections   int   // of partitions' leaders, beyond the first
+	acks        []int      // that each producer has had
+	lastAck     []sim.Time // and when
+	beyond      int        // reads at or above the high watermark
+	firstBeyond int        // the record of the first of them
+	shared      int        // times that a partition had two owners in one generation
+	truncated   int64      // records that brokers cut off their logs
+	repeated    int64      // records that brokers were sent again, and did not write again
+	elections   int        // of partitions' leaders, beyond the first
 	rebalances  int
 
 	writes []write // in their order
@@ -59,7 +60,8 @@ type inSync struct {
 
 func newHistory(producers int) history {
 	return history{History: messages.New(producers, lab.Text{En: "record", Zh: "记录"}, lab.Text{En: "partition", Zh: "分区"}),
-		acks: make([]int, producers), owners: map[owned]owner{}, partitions: map[partitionID]*partitionPast{}}
+		acks: make([]int, producers), lastAck: make([]sim.Time, producers),
+		owners: map[owned]owner{}, partitions: map[partitionID]*partitionPast{}}
 }
 
 // generation writes down a generation of a group; false: that is the one it is

@@ -98,15 +98,21 @@ func queueRows(w *cluster, b *brokerNode) []lab.Row {
 // skippedRow shows the records that nobody will ever work on: their offsets are
 // committed, and who was to work on them is dead.
 func (w *cluster) skippedRow(b *brokerNode) lab.Row {
-	h, name := &w.history, w.plan.group(0)
+	h := &w.history
 	var skipped []int
 	for number := h.Recent(); number < len(h.All); number++ {
-		o := &h.All[number]
-		if topic := w.plan.topics[o.Topic]; o.Fate == messages.Acked && o.ReadBy[0] == 0 && o.Offset >= 0 && o.Offset < b.broker.Committed(name, topic, o.Partition) && !w.workedOn(topic, o.Partition, o.Offset) {
+		if w.neverDone(b, &h.All[number]) {
 			skipped = append(skipped, number)
 		}
 	}
 	return messages.CrossedRow(lab.Text{En: "committed, never done", Zh: "提交了却没处理"}, skipped)
+}
+
+// neverDone says whether a record is one of those.
+func (w *cluster) neverDone(b *brokerNode, o *messages.Message) bool {
+	topic := w.plan.topics[o.Topic]
+	return o.Fate == messages.Acked && o.ReadBy[0] == 0 && o.Offset >= 0 &&
+		o.Offset < b.broker.Committed(w.plan.group(0), topic, o.Partition) && !w.workedOn(topic, o.Partition, o.Offset)
 }
 
 // workedOn says whether a consumer works on a record.

@@ -160,6 +160,7 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 	case client.Acked:
 		l.Settle(h.Now(), int(e.ID), messages.Acked, e.Partition, e.Offset)
 		l.acks[s.member]++
+		l.lastAck[s.member] = h.Now()
 		if s.w.unconfirmed() {
 			l.Assumed++ // as by Assume, which would not keep the partition
 		}

@@ -13,7 +13,9 @@ import (
 type race struct {
 	w      *cluster
 	length sim.Time
+	batch  int
 	first  [2]sim.Time // when each of the producers had its first acknowledgement; 0: not yet
+	before [2]int      // the records of that one: they were written before the clock began
 }
 
 // acked is how many of a producer's records count as written.
@@ -24,7 +26,7 @@ func (r *race) began(sender int) sim.Time {
 	if r.first[sender] == 0 && r.acked(sender) > 0 {
 		for i := range r.w.history.All {
 			if o := &r.w.history.All[i]; int(o.Producer) == sender && o.Fate == messages.Acked {
-				r.first[sender] = o.Settled
+				r.first[sender], r.before[sender] = o.Settled, min(r.acked(sender), r.batch)
 				break
 			}
 		}
@@ -32,18 +34,31 @@ func (r *race) began(sender int) sim.Time {
 	return r.first[sender]
 }
 
-// rate is how many records a second a producer gets written.
+// timed is how many of a producer's records were written since then.
+func (r *race) timed(sender int) int {
+	r.began(sender)
+	return r.acked(sender) - r.before[sender]
+}
+
+// rate is how many records a second a producer gets written. Batches are acknowledged whole, so
+// it holds from one to the next, until that one is overdue.
 func (r *race) rate(sender int) int64 {
 	began := r.began(sender)
 	if began == 0 || r.w.net.Now() <= began {
 		return 0
 	}
-	return int64(r.acked(sender)-1) * int64(sim.Second) / int64(r.w.net.Now()-began)
+	over := func(records int, until sim.Time) int64 {
+		return int64(records) * int64(sim.Second) / int64(max(until-began, 1))
+	}
+	return min(over(r.timed(sender), r.w.history.lastAck[sender]), over(r.timed(sender)+r.batch-1, r.w.net.Now()))
 }
 
 // over says that both have written for long enough, and nobody is down.
 func (r *race) over() bool {
 	began := max(r.began(0), r.began(1))
+	if r.batch > 1 && min(r.timed(0), r.timed(1)) == 0 { // one batch may take longer than the race
+		return false
+	}
 	return r.began(0) > 0 && r.began(1) > 0 && r.w.net.Now() >= began+r.length && r.w.allLed()
 }
 

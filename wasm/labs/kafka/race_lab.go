@@ -9,8 +9,10 @@ import (
 
 // Disk is the lab queue/kafka-disk.
 var Disk = lab.Lab{
-	ID: "queue/kafka-disk", Version: 1,
-	Title: lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},
+	ID: "queue/kafka-disk", Version: 2, SameSince: 1,
+	// A rate counted the first batch, without its time.
+	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("batch") > 1 }}},
+	Title:       lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},
 	Claim: lab.Text{
 		En: "A log is written where it ends, so the disk's head stays where it is; a table is written all over, and the head has to move for each row. The same records, the same disk: one is many times as fast.",
 		Zh: "日志总写在末尾，磁头不用挪；表要写到各处，每一行磁头都得移动。同样的记录、同样的磁盘，速度差许多倍。"},
@@ -86,19 +88,20 @@ func buildDisk(v lab.Values, seed uint64) (*lab.World, error) {
 	if all := v.Int("batch") * size; all > maxBatchBytes {
 		return nil, lab.Say("a batch would have %d bytes, and brokers take up to %d: make records smaller, or put fewer into a batch", "一批会有 %d 字节，而代理最多收 %d 字节：请减小记录，或减少每批记录数", all, maxBatchBytes)
 	}
+	tableBatch := sim.Time(v.Int("batch")) * disk.Seek // how long the table takes for one
 	w := newCluster(seed, plan{
 		brokers: brokers, whole: brokers > 1, producers: 2, consumers: v.Int("consumers"), table: true,
 		topics: []string{"log", "table"}, records: 1 << 30, size: size,
 		produce: client.ProducerConfig{Acks: client.AcksAll, MaxInFlight: inFlight, BatchBytes: v.Int("batch") * size, Partitioner: client.RoundRobin},
-		window:  inFlight * v.Int("batch") * brokers, retry: 10 * sim.Millisecond, patience: 2 * sim.Second,
+		window:  inFlight * v.Int("batch") * brokers, retry: 10 * sim.Millisecond, patience: max(2*sim.Second, 2*inFlight*tableBatch),
 		group:      func(int) string { return "" },
 		reads:      func(int) []string { return []string{"log"} },
 		consume:    client.ConsumerConfig{Reset: client.ResetEarliest},
 		work:       func(int) sim.Time { return 0 },
 		brokerRows: segmentRows,
-		settings:   settings, end: 10*sim.Second + 4*v.Time("time"),
+		settings:   settings, end: max(10*sim.Second, 3*tableBatch) + 4*v.Time("time"),
 		link: lab.Physics(v), disk: disk,
 	})
-	race := race{w: w, length: v.Time("time")}
+	race := race{w: w, length: v.Time("time"), batch: v.Int("batch")}
 	return race.world(), nil
 }

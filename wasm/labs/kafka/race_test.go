@@ -137,3 +137,14 @@ func TestForgottenRecordsDoNotCount(t *testing.T) {
 		t.Errorf("%s has %v: %s", s.Check.Name, s.State, s.Detail.En)
 	}
 }
+
+// Each row costs a move of 8 ms, however many come in a batch; also where a batch takes longer
+// than the race was to last, and five of them longer than a client's usual patience.
+func TestBatchesDoNotHelpTheTable(t *testing.T) {
+	for _, c := range [][2]string{{"20", ""}, {"100", ""}, {"100", "100ms crash producer/1; 200ms restart producer/1"}} {
+		p := played(t, &Disk, c[1], "batch", c[0])
+		if rate := measure(p, "table_rate").Value; rate < 120 || rate > 128 || p.CutOff() {
+			t.Errorf("batch=%s %s: %v rows a second until %v, expected about 125", c[0], c[1], rate, p.Now())
+		}
+	}
+}

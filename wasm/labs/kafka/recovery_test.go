@@ -82,3 +82,19 @@ func TestTheCardOfABrokerThatIsJustBack(t *testing.T) {
 		t.Errorf("partition 0 shows %v, expected the 6 records that it showed while the broker was down", cells)
 	}
 }
+
+// A record that somebody has gone past for good does not wait for it.
+func TestFatesOfSkippedRecords(t *testing.T) {
+	for _, c := range []struct {
+		play   *lab.Play
+		number int
+		fate   string
+	}{
+		{played(t, &PTP, "4.6s crash consumer/0", "commit", "before"), 2, "committed, and never worked on"},
+		{played(t, &PubSub, "4s crash consumer/2; 6.5s restart consumer/2", "durable", "2"), 12, "missed for good by consumer/2"},
+	} {
+		if got := c.play.World.Trace(c.number).Fate.En; got != c.fate {
+			t.Errorf("%s: #%d is %q, expected %q", c.play.Lab.ID, c.number, got, c.fate)
+		}
+	}
+}

@@ -24,6 +24,9 @@ func (w *cluster) trace(number int) lab.Trace {
 	if removed := w.removed(&w.history.All[number]); removed.En != "" && !lost {
 		t.Fate = removed
 	}
+	if skipped := w.skipped(&w.history.All[number]); skipped.En != "" && !lost {
+		t.Fate = skipped
+	}
 	if m := &w.history.All[number]; m.Fate == messages.Acked && m.Offset < 0 && m.Done == 0 {
 		t.Fate = lab.Text{En: "counts as sent, without an acknowledgement, and is not worked on yet", Zh: "算作已发出（没有确认），还没有处理"}
 		if w.over() && w.survey().held != nil && !w.survey().held[number] {
@@ -72,6 +75,26 @@ func (w *cluster) removed(m *messages.Message) lab.Text {
 		}
 	}
 	return lab.Text{}
+}
+
+// skipped says who has gone past a record for good without working on it; nothing if nobody has.
+func (w *cluster) skipped(m *messages.Message) lab.Text {
+	if m.Fate != messages.Acked || m.Offset < 0 {
+		return lab.Text{}
+	}
+	if b := w.brokers.Member(0); w.plan.commit != commitAfter && b != nil && b.broker != nil && w.neverDone(b.keeper(), m) {
+		return lab.Text{En: "committed, and never worked on", Zh: "提交了，却始终没有处理"}
+	}
+	var names []string
+	for i := range w.plan.consumers {
+		if r := w.consumers.Member(i); r != nil && w.plan.fresh != nil && w.plan.fresh(i) && m.ReadBy[r.group] == 0 && !r.worksAt(m) && w.missed(r, m) {
+			names = append(names, w.net.Name(w.consumerID(i)))
+		}
+	}
+	if names == nil {
+		return lab.Text{}
+	}
+	return lab.Say("missed for good by %s", "%s 错过了它，再也收不到", lab.Some(names))
 }
 
 // behind is the latest of the script's actions that made it hard for brokers to copy a
