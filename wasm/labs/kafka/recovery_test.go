@@ -98,3 +98,11 @@ func TestFatesOfSkippedRecords(t *testing.T) {
 		}
 	}
 }
+
+// A broker that has no replica says so when it is back, whatever it knew before its crash.
+func TestTheCardOfABrokerWithoutReplicas(t *testing.T) {
+	p := played(t, &Replicas, "100ms crash broker/2; 1s restart broker/2", "partitions", "1", "replicas", "2", "records", "2")
+	if got := p.World.Card(3).Rows[0].Cells[0].Text.En; got != "not here" {
+		t.Errorf("partition 0 is %q, expected \"not here\"", got)
+	}
+}

@@ -46,7 +46,7 @@ func (w *cluster) down(b *brokerNode) bool {
 // keeper is the life of a broker that knows what is on its disk. A new one opens its logs only
 // when the controller has told it of them, seconds later.
 func (b *brokerNode) keeper() *brokerNode {
-	if b.former != nil && b.broker != nil && len(b.broker.Partitions()) == 0 {
+	if b.former != nil && b.broker != nil && !b.unfenced && len(b.broker.Partitions()) == 0 {
 		return b.former
 	}
 	return b
