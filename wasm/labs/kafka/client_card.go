@@ -28,10 +28,13 @@ func (w *cluster) producerRows(s *producerNode) []lab.Row {
 // lostRow shows what a producer was told is written, and is lost.
 func (w *cluster) lostRow(s *producerNode) lab.Row {
 	var its []int
-	for _, number := range w.lost() {
+	for _, number := range w.shownLost() {
 		if int(w.history.All[number].Producer) == s.member {
 			its = append(its, number)
 		}
+	}
+	if w.unconfirmed() {
+		return messages.CrossedRow(lab.Text{En: "counted as sent, lost", Zh: "算作已发出，却丢了"}, its)
 	}
 	return messages.CrossedRow(lab.Text{En: "acknowledged, lost", Zh: "确认之后又丢了"}, its)
 }
@@ -172,7 +175,8 @@ func (w *cluster) workCells(r *consumerNode) []lab.Cell {
 	if !r.busy {
 		return nil
 	}
-	return []lab.Cell{w.history.WorkCell(r.value, r.group, w.net.Now()-r.began, w.plan.work(r.member))}
+	needs := w.plan.work(r.member)
+	return []lab.Cell{w.history.WorkCell(r.value, r.group, min(w.net.Now()-r.began, needs), needs)} // a pause makes it last longer
 }
 
 // membership says what a consumer is in its group.
@@ -238,7 +242,7 @@ func (w *cluster) copiesRow(r *consumerNode) lab.Row {
 		cell := messages.Cell(number, lab.Blue, lab.Usual)
 		switch {
 		case o.ReadBy[r.group] > 0:
-		case r.busy && r.taken.Partition == o.Partition && r.taken.Records[0].Offset == o.Offset:
+		case r.worksAt(o):
 			cell = w.workCells(r)[0]
 		case w.missed(r, o):
 			cell.Color, cell.Look = lab.Pink, lab.Crossed
@@ -248,6 +252,11 @@ func (w *cluster) copiesRow(r *consumerNode) lab.Row {
 		row.Cells = append(row.Cells, cell)
 	}
 	return row
+}
+
+// worksAt says whether a consumer works on a record.
+func (r *consumerNode) worksAt(o *messages.Message) bool {
+	return r.busy && r.taken.Partition == o.Partition && r.taken.Records[0].Offset == o.Offset
 }
 
 // missed says whether a consumer has gone past a record without reading it.
