@@ -44,7 +44,8 @@ func openAddress(m Model, address string) (Model, []Effect) {
 	if address == m.Latest {
 		next.Script = m.LatestScript // a link leaves the lab's own script out
 	}
-	if undone, ok := firstUndone(m.Opened.Run, m.Status.Script, next); ok && !wait {
+	acted := len(m.run().Script) > 0 // else all that was done is the lab's own, and is done again
+	if undone, ok := firstUndone(m.Opened.Run, m.Status.Script, next); ok && acted && !wait {
 		at = undone
 	}
 	m.Opening, m.Push = true, false

@@ -68,6 +68,17 @@ func TestTakeBack(t *testing.T) {
 	}
 }
 
+// A lesson's link leaves out the lab's own script, and takes none of it back.
+func TestLinkToTheOpenLabPlaysItFromItsBeginning(t *testing.T) {
+	b := newBrowser(t)
+	b.status(api.Status{Now: 6_000_000, Link: defaultLink, Script: []api.Action{{At: 4_600_000, Do: "crash gossiper/0"}}})
+	b.sent = nil
+	b.send(AddressChanged{b.m.Opened.Lab})
+	if c := b.sent[0]; c.Verb != api.Open || c.At != 0 {
+		t.Errorf("sent %s at %d, expected the run from its beginning", c.Verb, c.At)
+	}
+}
+
 func TestStoppedOddsStay(t *testing.T) {
 	b := newBrowser(t)
 	b.status(api.Status{Finished: true, Checks: []api.Check{{Name: "kept", State: "failed"}}})
