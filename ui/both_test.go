@@ -63,7 +63,7 @@ func TestBothRuns(t *testing.T) {
 	}
 }
 
-// Where a student's code has broken a rule, one click shows what a right answer does with
+// Where a student's code has broken a rule, one click shows what the worked answer does with
 // the same seed and the same faults, and the present run keeps the student's code.
 func TestAnswerBeside(t *testing.T) {
 	b := newBrowser(t)
@@ -77,13 +77,13 @@ func TestAnswerBeside(t *testing.T) {
 	b.m.Labs = append(b.m.Labs, lab)
 	b.send(api.Opened{Lab: lab.ID, Link: link, Run: run.Run, Nodes: 10})
 	b.status(broken)
-	if !strings.Contains(b.html(), ">Show a right answer beside it</button>") {
+	if !strings.Contains(b.html(), ">Show the worked answer beside it</button>") {
 		t.Fatal("nobody offers the answer")
 	}
 	midway := api.Status{Now: 2_000_000, Link: link, Script: run.Run.Script, Checks: []api.Check{{Name: "all", State: "failed", At: 2_000_000}}}
 	b.m.Moments = []api.Moment{{At: midway.Now, Text: api.Text{En: "It is late."}}}
 	b.status(midway)
-	if html := b.html(); !strings.Contains(html, "It is late.") || !strings.Contains(html, ">Show a right answer beside it</button>") {
+	if html := b.html(); !strings.Contains(html, "It is late.") || !strings.Contains(html, ">Show the worked answer beside it</button>") {
 		t.Error("nobody offers the answer at the moment at which the check fails")
 	}
 	b.status(broken)
@@ -94,7 +94,7 @@ func TestAnswerBeside(t *testing.T) {
 			shown = s
 		}
 	}
-	if want := (ShowBoth{"own/broadcast?program=answer&nodes=7&seed=3&do=1s+cut+n/0+n/1", "your code", "a right answer", "Show only the present run"}); shown != want {
+	if want := (ShowBoth{"own/broadcast?program=answer&nodes=7&seed=3&do=1s+cut+n/0+n/1", "your code", "the worked answer", "Show only the present run"}); shown != want {
 		t.Errorf("shown is %+v, want %+v", shown, want)
 	}
 	if b.m.Status.Link != link {
@@ -103,7 +103,7 @@ func TestAnswerBeside(t *testing.T) {
 	broken.Link = shown.Link
 	b.send(ToggleBoth{})
 	b.status(broken)
-	if strings.Contains(b.html(), "Show a right answer") {
+	if strings.Contains(b.html(), "Show the worked answer") {
 		t.Error("beside the answer itself it is offered once more")
 	}
 }

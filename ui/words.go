@@ -173,9 +173,9 @@ var (
 	wShowBoth     = api.Text{En: "Show both", Zh: "并排显示两次运行"}
 	wShowOne      = api.Text{En: "Show only the present run", Zh: "只显示这次运行"}
 	wOpenBefore   = api.Text{En: "Open the run before", Zh: "打开上一次运行"}
-	wShowAnswer   = api.Text{En: "Show a right answer beside it", Zh: "并排看参考答案"}
+	wShowAnswer   = api.Text{En: "Show the worked answer beside it", Zh: "并排看参考答案"}
 	wYourCode     = api.Text{En: "your code", Zh: "你的代码"}
-	wAnswer       = api.Text{En: "a right answer", Zh: "参考答案"}
+	wAnswer       = api.Text{En: "the worked answer", Zh: "参考答案"}
 	wUnbroken     = api.Text{En: "Nothing has broken it so far.", Zh: "到现在为止一直成立。"}
 	wAtTheEnd     = api.Text{En: "It is decided when the run ends.", Zh: "运行结束时才有结论。"}
 	wNotSeen      = api.Text{En: "It has not happened yet.", Zh: "还没有出现过。"}

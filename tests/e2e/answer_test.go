@@ -13,7 +13,7 @@ import (
 
 // TestAnswerBeside: a student's broadcast goes well, until the page has found a run in which
 // it loses a message. The page opens that one at the lost packet, one click beside that
-// sentence shows what a right answer does in the same run, and the student's code stays
+// sentence shows what the worked answer does in the same run, and the student's code stays
 // where it was: in the editor, and in the link.
 func TestAnswerBeside(t *testing.T) {
 	t.Parallel()
@@ -48,7 +48,7 @@ func TestAnswerBeside(t *testing.T) {
 	}
 	tab.Wait(fmt.Sprint("grapevine.both.beside?.stage.picture?.now === ", step.At))
 	titles := tab.Script(`document.querySelector("#both-now").textContent + " | " + document.querySelector("#both-before").textContent`)
-	if want := "your code | a right answer"; titles != want {
+	if want := "your code | the worked answer"; titles != want {
 		t.Errorf("the titles are %q, want %q", titles, want)
 	}
 	if other := tab.Script("grapevine.both.beside.link"); !strings.Contains(other, "program=answer") || !strings.Contains(other, "cut+") || strings.Contains(other, "send+n") {
