@@ -37,8 +37,6 @@ const (
 	timerAsk sim.Timer = iota
 	timerLast
 	timerGivesUp
-
-	timerTopology sim.Timer = 1 << 30
 )
 
 // starts is when clients begin: the nodes have had a moment for themselves.
@@ -50,12 +48,8 @@ func (r *clients) Start(ctx *sim.Ctx) {
 		c.now.left = true
 		r.end(ctx, c, unknown)
 	}
-	if p := &r.w.plan; ctx.Member() == 0 && ctx.Epoch() == 0 && p.programs == nil && p.links != nil {
-		if clientDelay(p.link) > 0 {
-			r.tellNeighbours(ctx)
-		} else {
-			ctx.After(0, timerTopology) // sent now, it would arrive before the nodes' code has begun
-		}
+	if p := &r.w.plan; ctx.Member() == 0 && ctx.Epoch() == 0 && p.programs == nil && p.links != nil && clientDelay(p.link) > 0 {
+		r.tellNeighbours(ctx) // without a delay it would arrive before the nodes' code has begun
 	}
 	ctx.After(max(starts-ctx.Now(), 0)+sim.Time(ctx.Member())*r.w.plan.every, timerAsk)
 }
@@ -88,8 +82,6 @@ func (r *clients) neighbours() []byte {
 func (r *clients) Wake(ctx *sim.Ctx, t sim.Timer) {
 	c := &r.each[ctx.Member()]
 	switch {
-	case t == timerTopology:
-		r.tellNeighbours(ctx)
 	case t >= timerProbe:
 		r.w.sendProbes(ctx, t)
 	case t <= timerLast && r.w.starting() >= 0:
@@ -105,7 +97,7 @@ func (r *clients) Wake(ctx *sim.Ctx, t sim.Timer) {
 			ctx.After(r.w.plan.calm, timerLast)
 		}
 	case t == timerLast:
-		if r.busy > 0 || c.now != nil || r.putsOff() {
+		if r.busy > 0 || c.now != nil || r.putsOff(ctx) {
 			ctx.After(sim.Second, timerLast)
 			return
 		}

@@ -72,6 +72,7 @@ func (w *world) onceAsked(check lab.Check, end sim.Time) lab.Check {
 }
 
 // unheard names the nodes that a verdict on the end says nothing about; empty: there are none.
+// It is the run's headline then, so it gives the verdict too.
 func (w *world) unheard() lab.Text {
 	var names []string
 	for node, heard := range w.clients.heard {
@@ -82,7 +83,7 @@ func (w *world) unheard() lab.Text {
 	if names == nil {
 		return lab.Text{}
 	}
-	return lab.Text{En: "not counted, because down or timed out at the end: " + strings.Join(names, ", "), Zh: "最后已停机或超时，因而不算的节点：" + strings.Join(names, "、")}
+	return lab.Text{En: "the check holds, but does not count who was down or timed out at the end: " + strings.Join(names, ", "), Zh: "检验成立，但最后已停机或超时的节点不算在内：" + strings.Join(names, "、")}
 }
 
 // checkServed is the claim that nodes do what they are asked for: who refuses all requests
@@ -173,7 +174,7 @@ func (w *world) spreadMetrics() []lab.Metric {
 		return float64(took[(len(took)*percent+99)/100-1])
 	}
 	return []lab.Metric{
-		{Name: "t_half", Label: lab.Text{En: "half of the messages were everywhere within", Zh: "半数消息传遍所有节点用时"}, Value: share(50), Unit: "us"},
+		{Name: "t_half", Label: lab.Text{En: "of the messages that came everywhere, half did so within", Zh: "传遍所有节点的消息中，半数用时不超过"}, Value: share(50), Unit: "us"},
 		{Name: "t_worst", Label: lab.Text{En: "the slowest message that came everywhere", Zh: "传遍所有节点最慢的一条"}, Value: share(100), Unit: "us"},
 	}
 }

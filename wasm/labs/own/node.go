@@ -63,9 +63,11 @@ func (r *nodes) begin(ctx *sim.Ctx) {
 	r.lives[l.member] = l
 	names := r.w.ids[r.w.nodeID(0):r.w.nodeID(r.w.plan.nodes)]
 	l.code = r.w.realm.Begin(r.w.code, l, names[l.member], names)
-	// The message of the run's beginning is gone. This one does not travel, so that none comes before it.
-	if p := &r.w.plan; p.links != nil && ctx.Now() > clientDelay(p.link) {
-		ctx.Note(noteNeighbours, 0)
+	// The message of the run's beginning is gone, or was not sent. This one does not travel, so that none comes before it.
+	if p := &r.w.plan; p.links != nil && (ctx.Now() > clientDelay(p.link) || clientDelay(p.link) == 0) {
+		if ctx.Now() > 0 {
+			ctx.Note(noteNeighbours, 0)
+		}
 		l.code.Receive(r.w.idOf(0), maelstrom.With(r.w.clients.neighbours(), "msg_id", firstProbe-1))
 	}
 	l.ctx = nil

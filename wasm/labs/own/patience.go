@@ -16,7 +16,7 @@ import (
 const patience = 10 * sim.Second
 
 // putsOff reports whether c/0 waits another second before it asks.
-func (r *clients) putsOff() bool {
+func (r *clients) putsOff(ctx *sim.Ctx) bool {
 	w := r.w
 	if !w.plan.converges {
 		return false
@@ -29,6 +29,9 @@ func (r *clients) putsOff() bool {
 	r.gaveUp = r.waited >= patience && w.hinderedSince(w.net.Now())
 	if r.gaveUp || !w.hinderedSince(w.net.Now()-quiet) {
 		return false
+	}
+	if r.waited == 0 {
+		ctx.Note(noteWaits, 0)
 	}
 	r.waited += sim.Second
 	return true
@@ -47,6 +50,27 @@ func (w *world) hinderedSince(then sim.Time) bool {
 		}
 	}
 	return false
+}
+
+// hindrance is one such fault, of those from an instant until another; nil if there was none.
+func (w *world) hindrance(past *lab.Past, from, until sim.Time) lab.Causes {
+	verbs := []string{"cut", "lose", "slow"}
+	for node := w.nodeID(0); int(node) < w.net.Nodes(); node++ {
+		found := past.Stopped(node, from, until)
+		for other := range sim.NodeID(w.net.Nodes()) {
+			found = lab.Or(found, past.Rules(node, other, from, until, verbs...), past.Rules(other, node, from, until, verbs...))
+		}
+		if found != nil {
+			return found
+		}
+	}
+	return nil
+}
+
+// whyWaits is why c/0 does not ask yet, at an instant. It looks once a second.
+func (w *world) whyWaits(past *lab.Past, at sim.Time) lab.Causes {
+	return lab.At(0, "c/0 does not ask the nodes during a fault or just after it", "故障期间和故障刚结束时，c/0 不去问各个节点").
+		Because(w.hindrance(past, at-w.plan.calm-sim.Second, at))
 }
 
 // sentBetween counts a message among nodes. While c/0 waits, a timer would make any number of them.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
 )
 
 // gossips tells its neighbours all that it has, again and again.
@@ -26,6 +27,7 @@ func TestRightAfterFaults(t *testing.T) {
 		"and a budget":     {lab: broadcastLab, code: gossips, settings: "budget 8", script: during(2000, "cut n/1", 14000, "heal")},
 		"a restart":        {lab: broadcastLab, code: gossips, script: during(1000, "crash n/1", 2000, "restart n/1")},
 		"a late restart":   {lab: broadcastLab, code: gossips, script: during(1000, "crash n/1", 9000, "restart n/1")},
+		"a cut at once":    {lab: broadcastLab, settings: "delay 0s", script: during(0, "cut n/1", 1000, "heal")},
 		"no service":       {lab: counterLab, script: during(1900, "cut n/1 seq-kv", 7000, "heal")},
 		"a counter's node": {lab: counterLab, script: during(1000, "crash n/1", 1500, "restart n/1")},
 		"many compete":     {lab: logLab, settings: "delay 100ms clients 8 ops 30"},
@@ -67,9 +69,10 @@ func TestWords(t *testing.T) {
 	}{
 		"texts":          {verdict{lab: broadcastLab, code: with(gossips, "messages: [...seen]", "messages: [...seen].map(String)"), want: `the text "`}, "all", ""},
 		"no handler":     {verdict{lab: broadcastLab, code: with(program("broadcast.draft"), `send(n, { type: "broadcast"`, `send(n, { type: "gosip"`), want: `no on("gosip"`}, "all", ""},
-		"not asked":      {verdict{lab: broadcastLab, code: gossips, script: []lab.Action{{Do: "crash n/4"}}, want: "at the end: n/4"}, "all", ""},
+		"not asked":      {verdict{lab: broadcastLab, code: gossips, script: []lab.Action{{Do: "crash n/4"}}, want: "holds, but does not count who was down or timed out at the end: n/4"}, "all", ""},
 		"a value":        {verdict{lab: broadcastLab, code: with(gossips, "messages:", "value: 1, messages:"), want: "leave out value"}, "no-mistake", ""},
 		"late by pause":  {verdict{lab: broadcastLab, code: gossips, settings: "max-latency 2s", script: during(1000, "pause n/1", 4000, "resume n/1"), want: "n/1 is paused"}, maxLatency, ""},
+		"none can tell":  {verdict{lab: counterLab, code: program("counter.draft"), script: []lab.Action{{At: 4 * sim.Second, Do: "pause seq-kv/0"}}, want: "seq-kv/0 is paused"}, "sum", "have been made"},
 		"never asks":     {verdict{lab: counterLab, code: counts + `on("read", () => ({ type: "read_ok", value: last }))`, want: "were added"}, "sum", "older value"},
 		"a key to sync":  {verdict{lab: counterLab, code: counts + `on("read", () => kv({ type: "write", key: "sync", value: now() }).then(() => ({ type: "read_ok", value: 1 })))`, want: "says 1,"}, "sum", "to be lost"},
 		"no pairs":       {verdict{lab: logLab, code: with(program("log.answer"), "[from + i, msg]", "msg"), want: "a list of [offset, message]"}, "offsets", ""},
@@ -95,6 +98,30 @@ func TestWords(t *testing.T) {
 		if !strings.Contains(said, c.want) || c.never != "" && strings.Contains(said, c.never) {
 			t.Errorf("%s: expected %q, and not %q, in:\n%s", name, c.want, c.never, said)
 		}
+	}
+}
+
+// For up to ten seconds nothing moves: the caption says why, and "Why not yet?" names the fault.
+func TestWaitingIsTold(t *testing.T) {
+	for do, want := range map[string]string{"crash n/4": "n/4 crashes", "cut n/1 n/2": "is cut", "lose n/1 50%": "50"} {
+		p, _, _ := lab.Open(lab.Run{Lab: &broadcastLab.Lab, Seed: 1, Script: []lab.Action{{At: sim.Second, Do: do}}})
+		p.Advance(9*sim.Second, 1<<20)
+		if all := p.Moments(); !strings.Contains(all[len(all)-1].Text.En, "c/0 waits") {
+			t.Errorf("%s: the latest moment is %q", do, all[len(all)-1].Text.En)
+		}
+		past := p.Recall(p.Now())
+		for !past.Advance(1 << 20) {
+		}
+		if all := past.WhyCheck(0).Clauses(); !strings.Contains(all[len(all)-1].Text.En, want) {
+			t.Errorf("%s: expected %q in %q", do, want, all[len(all)-1].Text.En)
+		}
+	}
+}
+
+func TestInspectOfService(t *testing.T) {
+	w := play(t, lab.Run{Lab: &counterLab.Lab, Seed: 1}).World
+	if facts := w.Inspect(sim.NodeID(w.Net.Nodes() - 1)); len(facts) != 1 || facts[0].Label.En != `"sum"` || facts[0].Value.En != "56" {
+		t.Errorf("%+v, expected the sum 56", facts)
 	}
 }
 

@@ -1,6 +1,7 @@
 package own
 
 import (
+	"encoding/json"
 	"strings"
 
 	"grapevine/protocols/field"
@@ -20,12 +21,14 @@ const (
 	noteMistake // text
 	noteProgram
 	noteNeighbours
+	noteWaits
 )
 
 var moments = []lab.Moment{
 	{Note: noteAsks},
 	{Note: noteMistake, Slower: 2},
 	{Note: noteSilence},
+	{Note: noteWaits},
 	{Kind: sim.KindDrop, Words: lab.Text{En: "A message from {peer} to {node} is lost.", Zh: "从 {peer} 发往 {node} 的一条消息丢了。"}},
 	{Note: noteProgram, Every: true, Words: lab.Text{En: "{node} begins anew, with other code.", Zh: "{node} 换上另一份代码，重新开始。"}},
 }
@@ -143,6 +146,8 @@ func (w *world) say(e *sim.Event) lab.Text {
 		return lab.Text{En: "begins anew, with other code", Zh: "换上另一份代码，重新开始"}
 	case noteNeighbours:
 		return lab.Text{En: "is told again who its neighbours are", Zh: "再次得知自己的邻居是谁"}
+	case noteWaits:
+		return lab.Say("waits for the fault to end, for %v at most, before it asks the nodes what they have", "先等故障结束（最多等 %v），再去问各个节点有什么", patience)
 	case noteHears:
 		return lab.Say("hears of #%d", "得知 #%d", e.Value)
 	}
@@ -175,11 +180,16 @@ func (w *world) trace(number int) lab.Trace {
 }
 
 func (w *world) inspect(node sim.NodeID) []lab.Fact {
+	var facts []lab.Fact
+	if i := int(node) - w.plan.clients - w.plan.nodes; i >= 0 {
+		w.services[i].machine.Each(func(key string, value json.RawMessage) {
+			facts = append(facts, lab.Fact{Label: lab.Plain(key), Value: lab.Plain(string(value))})
+		})
+	}
 	l := w.life(node)
 	if l == nil {
-		return nil
+		return facts
 	}
-	var facts []lab.Fact
 	for _, row := range l.state() {
 		f := lab.Fact{Label: lab.Plain(row.Name), Value: lab.Say("%d in all", "共 %d 项", row.Size)}
 		if len(row.Cells) == 1 && row.Size == 1 {

@@ -232,6 +232,8 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		return lab.At(0, "code that begins anew does not know them", "重新开始的代码不知道邻居是谁").Because(past.Told(past.Last(e, func(begun *sim.Event) bool {
 			return begun.Node == e.Node && (begun.Kind == sim.KindCrash || begun.Kind == sim.KindNote && begun.Code == noteProgram)
 		})))
+	case note && e.Code == noteWaits:
+		return w.whyWaits(past, e.At)
 	case note && e.Code == noteAsks:
 		return lab.At(0, "the clients make one request after the other", "客户端一个接一个地发请求").Because(past.Setting("every"))
 	case note && (e.Code == noteAnswer || e.Code == noteRefused || e.Code == noteSilence):
