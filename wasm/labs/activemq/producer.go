@@ -134,7 +134,7 @@ const maxMessages = 2_000_000
 
 func (p *producer) Order(h *sim.Host, _ []string) {
 	if p.IsOpen() && len(p.w.All) < maxMessages {
-		p.w.Made[p.member]-- // it is not one of those that are planned
+		p.w.Unplanned(p.member)
 		p.send(h)
 		p.Flush(h)
 	}

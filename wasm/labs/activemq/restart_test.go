@@ -33,3 +33,15 @@ func TestAnAnswerEndsWithItsConnection(t *testing.T) {
 		t.Errorf("%q, expected %q", got, want)
 	}
 }
+
+func TestInspectCountsWhatWasOrdered(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Patterns, Seed: 1, Script: []lab.Action{{At: 6 * sim.Second, Do: "send producer/0 message"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(sim.Forever, 1<<20) != sim.Finished {
+	}
+	if sent := p.World.Inspect(0)[1]; sent.Value.En != "11" {
+		t.Errorf("%s: %s, expected 11", sent.Label.En, sent.Value.En)
+	}
+}

@@ -18,6 +18,7 @@ type History struct {
 	All     []Message // by number
 	Made    []int     // messages of each producer, over its lives
 	Waiting []int     // those of them that are not settled
+	Ordered []int     // its messages beside those: see Unplanned
 	Groups  []string
 	ReadsOf []int    // of each group, repetitions included
 	Changed sim.Time // when the last of all this happened
@@ -77,7 +78,7 @@ type trail struct {
 
 // New makes the History of a run with so many producers.
 func New(producers int, word, lane lab.Text) History {
-	return History{Word: word, Lane: lane, Made: make([]int, producers), Waiting: make([]int, producers), last: map[trail]int32{}}
+	return History{Word: word, Lane: lane, Made: make([]int, producers), Waiting: make([]int, producers), Ordered: make([]int, producers), last: map[trail]int32{}}
 }
 
 // Group is the number of a group: of those who share messages among them.
@@ -99,6 +100,12 @@ func (h *History) Begin(now sim.Time, producer, key, topic int) int {
 	h.Waiting[producer]++
 	h.All = append(h.All, Message{Producer: int32(producer), Key: int32(key), Topic: uint8(topic), Offset: -1, Sent: now})
 	return len(h.All) - 1
+}
+
+// Unplanned has a producer's next message, which a visitor has ordered, count in Ordered and not in Made.
+func (h *History) Unplanned(producer int) {
+	h.Made[producer]--
+	h.Ordered[producer]++
 }
 
 // Settle writes down what the producer was told of a message, once.

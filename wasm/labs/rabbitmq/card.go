@@ -75,14 +75,14 @@ func (w *world) brokerRows(member int, b *rabbitmq.Broker, up bool) (rows []lab.
 		q := &states[i]
 		row := lab.Row{Label: lab.Plain(q.Name), Form: lab.Strip, Room: messages.Shown, Sample: w.sample()}
 		if w.plan.brokers > 1 {
-			if row.Label = roleIn(q, member); up && !b.Serves() {
+			if row.Label = roleIn(q, member, up); up && !b.Serves() {
 				row.Label = lab.Text{En: "serves nobody", Zh: "不提供服务"} // and may not know yet what it has become
 			}
 			if len(states) > 1 {
 				row.Label = lab.Text{En: q.Name + ": " + row.Label.En, Zh: q.Name + "：" + row.Label.Zh}
 			}
 		}
-		row.Cells, row.More = w.heldCells(b, "/", q.Name, w.plan.brokers > 1 && q.Leader != member)
+		row.Cells, row.More = w.heldCells(b, "/", q.Name, q.Kind == "classic" && q.Leader != member)
 		rows = append(rows, row)
 	}
 	if len(states) == 0 { // nobody has declared any yet
@@ -113,9 +113,9 @@ func (w *world) place(queue string) int {
 }
 
 // roleIn says what a node has of a queue.
-func roleIn(q *rabbitmq.QueueState, member int) lab.Text {
+func roleIn(q *rabbitmq.QueueState, member int, up bool) lab.Text {
 	switch {
-	case q.Kind != "classic" && q.Leader == member:
+	case q.Kind != "classic" && q.Leader == member && (q.Serves || !up): // else it has yet to be elected
 		return lab.Text{En: "leader", Zh: "主副本"}
 	case q.Kind != "classic":
 		return lab.Text{En: "follower", Zh: "次级副本"}
@@ -175,7 +175,9 @@ func (w *world) consumerRows(c *consumer, up bool) []lab.Row {
 			break
 		}
 		cell := signUnacked.Cell
-		cell.Text = w.name(d.number)
+		if cell.Text = w.name(d.number); !up { // gone with its memory
+			cell.Look = lab.Crossed
+		}
 		row.Cells = append(row.Cells, cell)
 	}
 	row.Room = 6
@@ -201,12 +203,16 @@ func (w *world) inspect(node sim.NodeID) (facts []lab.Fact) {
 	switch {
 	case p != nil:
 		session(&p.client)
-		add("messages published", "已发布的消息", w.Made[p.member])
+		add("messages published", "已发布的消息", w.Made[p.member]+w.Ordered[p.member])
 		add("not confirmed yet", "尚未确认的消息", w.Waiting[p.member])
 	case s != nil && s.broker != nil:
 		w.eachQueue(s.broker, func(vhost string, q *rabbitmq.QueueState) {
-			facts = append(facts, lab.Fact{Label: w.in(vhost, lab.Plain(q.Name)),
-				Value: lab.Say("%d ready, %d unacknowledged, consumers: %d", "%d 条就绪，%d 条未确认，消费者 %d 个", q.Ready, q.Unacked, q.Consumers)})
+			has := lab.Say("%d ready, %d unacknowledged, consumers: %d", "%d 条就绪，%d 条未确认，消费者 %d 个", q.Ready, q.Unacked, q.Consumers)
+			if q.Leader != s.member { // only that one knows these figures
+				_, copies := s.broker.Front(vhost, q.Name, 0)
+				has = lab.Say("led by broker/%d; copies here: %d", "由 broker/%d 负责；这里存有 %d 条", q.Leader, copies)
+			}
+			facts = append(facts, lab.Fact{Label: w.in(vhost, lab.Plain(q.Name)), Value: has})
 		})
 		for _, vhost := range w.plan.vhosts {
 			for _, x := range s.broker.Exchanges(vhost) {

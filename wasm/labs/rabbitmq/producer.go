@@ -222,7 +222,7 @@ func (p *producer) Order(h *sim.Host, args []string) {
 		return
 	}
 	if len(p.w.All) < maxMessages && p.publishes() {
-		p.w.Made[p.member]-- // it is not one of those that are planned
+		p.w.Unplanned(p.member)
 		p.send(h, to)
 		p.flush(h)
 	}

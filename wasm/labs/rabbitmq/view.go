@@ -174,6 +174,9 @@ func (w *world) say(e *sim.Event) lab.Text {
 		}
 		return lab.Say("has all that %s has: it is synchronised", "有了 %s 的全部消息：已同步", queue)
 	case noteEmptied:
+		if n == 1 {
+			return lab.Text{En: "throws away a message that it had: a mirror begins with what its master says", Zh: "丢掉自己原有的 1 条消息：镜像一切以主队列为准"}
+		}
 		return text("throws away the %d messages that it had: a mirror begins with what its master says", "丢掉自己原有的 %d 条消息：镜像一切以主队列为准")
 	case noteAgain:
 		return lab.Text{En: "gives up what it has, and begins anew with the others", Zh: "放弃自己的数据，重新加入其他节点"}
