@@ -4,8 +4,8 @@ import "grapevine/protocols/amqp"
 
 // Nodes that are apart: a partition is over, they reach one another again, and each side
 // goes on by itself (Ignore). What is declared stays divided, and so do mirrored queues. A
-// quorum queue has one leader all the same, and with Guests that one serves the channels of
-// both sides. No change tells the other side who it is, so the leader does.
+// quorum queue has one leader all the same, and that one serves the channels of both sides.
+// No change tells the other side who it is, so the leader does.
 
 // quorumLeads says to a node that is apart that the sender leads a quorum queue.
 type quorumLeads struct {
@@ -58,7 +58,7 @@ func (b *Broker) hearLeads(now int64, l *link, m *quorumLeads) {
 func (b *Broker) loseApart(now int64, node int) {
 	b.eachQuorum(func(m *quorum) {
 		if m.told &^= only(node); m.leads {
-			m.queue.process.leaveAll(now, func(r ref) bool { return r.node == node })
+			m.queue.process.leaveNode(now, node)
 		}
 	})
 }

@@ -154,11 +154,16 @@ func (b *Broker) heard(now int64, l *link, m *hello) {
 	}
 	p.says = *m
 	if !l.greeted {
-		l.greeted = true
+		l.greeted, l.greetedAt = true, now
 		b.eachQuorum(func(m *quorum) {
 			m.node.Reached(now, node)
 			m.settle(now)
 		})
+		for _, number := range sorted(b.queues) {
+			if q := b.queues[number]; q.leader == node && b.running.has(node) {
+				b.follow(q) // this node has joined before it reached the master
+			}
+		}
 	}
 	switch b.standing {
 	case joining:

@@ -132,7 +132,7 @@ func (b *Broker) Receive(now int64, id Conn, bytes []byte) {
 func (b *Broker) Closed(now int64, id Conn) {
 	if l := b.links[id]; l != nil {
 		b.now = now
-		l.end(now)
+		l.closed(now)
 		b.settle(now)
 		return
 	}

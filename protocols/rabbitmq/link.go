@@ -25,7 +25,10 @@ type link struct {
 	behind    bool // so much waits to be sent that publishers are not read from
 	pulse     machine.Pulse
 	greeted   bool // it has said hello
+	greetedAt int64
+	used      bool // it has said more than that
 	apart     bool // it leads to the other side of a partition: see apart.go
+	weighed   bool // it has carried this side's figures for Autoheal
 }
 
 // redialMicros is how long a node waits before it tries another one again.
@@ -150,6 +153,16 @@ func (l *link) receive(now int64, b []byte) {
 	}
 }
 
+// stillbornMicros is how soon after its hello a link ends that its dialler had given up: the
+// transport brings both, once the node is back.
+const stillbornMicros = 100_000
+
+// closed ends a link whose connection has ended. A stillborn one counts as never greeted.
+func (l *link) closed(now int64) {
+	l.greeted = l.greeted && (l.used || now >= l.greetedAt+stillbornMicros)
+	l.end(now)
+}
+
 // end gives a link up: its node counts as down.
 func (l *link) end(now int64) {
 	b := l.broker
@@ -171,7 +184,10 @@ func (l *link) end(now int64) {
 		if l.apart {
 			b.loseApart(now, l.node)
 		}
-		b.lost(now, l.node)
+		// A try from before the node had joined says nothing of it: checkLinks gives it time.
+		if l.greeted || b.standing != running || !b.running.has(l.node) {
+			b.lost(now, l.node)
+		}
 	}
 }
 

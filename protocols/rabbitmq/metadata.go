@@ -248,6 +248,7 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		l.end(now)
 		return
 	}
+	l.used = true
 	if c, ok := m.(counting); ok && c.since() > b.version {
 		l.again[m.ID().Method()] = nil
 		b.early = append(b.early, early{l.node, m, msg})

@@ -102,7 +102,7 @@ func (b *Broker) followAll() {
 func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 	switch m := m.(type) {
 	case *follow:
-		if q := b.led(m.Queue); q != nil {
+		if q := b.led(m.Queue); q != nil && slices.Contains(q.mirrors, l.node) { // it may have left since
 			b.accompany(now, l, q, unpackIDs(m.IDs))
 		}
 	case *keep:

@@ -38,15 +38,24 @@ func (b *Broker) checkPartition(now int64, node int) {
 		return
 	}
 	b.tell(Event{Kind: Partitioned, Node: node})
-	if b.config.Partitions == Ignore && b.config.Guests {
+	if b.config.Partitions == Ignore {
 		b.meetApart(b.linkTo(node))
 	}
 	if b.config.Partitions != Autoheal {
 		return
 	}
 	if b.senior == b.self && int(says.Senior) == node {
-		b.linkTo(node).say(b.side())
+		b.weighIn(b.linkTo(node))
 	}
+	if b.senior != b.self && nodeSet(says.Running).has(b.senior) {
+		b.restart() // whom it takes for its senior is with the others: it is alone, and nobody speaks for it
+	}
+}
+
+// weighIn tells the other side's senior node the figures of this one.
+func (b *Broker) weighIn(l *link) {
+	l.weighed = true
+	l.say(b.side())
 }
 
 // side is what decides who begins anew.
@@ -85,8 +94,14 @@ func (*giveUp) Arguments(func(string, any)) {}
 // compare takes the other side's figures. The side that wins says so: both have
 // figures of different instants, and only one may decide.
 func (b *Broker) compare(now int64, l *link, theirs *side) {
-	if b.standing != running || b.running.has(l.node) || b.self > l.node {
-		return // the lower one decides
+	if b.standing != running || b.running.has(l.node) {
+		return
+	}
+	if b.self > l.node { // the lower one decides
+		if !l.weighed { // this one was not the senior yet when they met
+			b.weighIn(l)
+		}
+		return
 	}
 	if mine := b.side(); mine.beats(theirs) {
 		l.say(&giveUp{})

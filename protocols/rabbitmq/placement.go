@@ -85,7 +85,7 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 		}
 		b.addMirrors(now, q)
 		if q.leader == b.self && q.process.leading {
-			q.process.leaveAll(now, func(r ref) bool { return r.node == node })
+			q.process.leaveNode(now, node)
 		}
 		b.notePlace(now, q)
 	}
@@ -101,6 +101,9 @@ func (m *nodeUp) apply(b *Broker, now int64) {
 	node := int(m.Node)
 	if node >= len(b.nodes) {
 		return
+	}
+	if l, as := b.linkTo(node), standing(b.nodes[node].says.Standing); l != nil && (as == stopped || as == paused) && !b.running.has(node) {
+		l.end(now) // it leads to the node's former life: later its end would be taken for that of this one
 	}
 	b.present |= only(node)
 	if b.setRunning(now, b.running|only(node)); node == b.self {

@@ -399,6 +399,12 @@ func (p *process) lead(now int64) {
 	}
 }
 
+// leaveNode ends all that the channels of a node had here, and gives it to other consumers.
+func (p *process) leaveNode(now int64, node int) {
+	p.leaveAll(now, func(r ref) bool { return r.node == node })
+	p.dispatch(now)
+}
+
 // leaveAll ends all that channels had here.
 func (p *process) leaveAll(now int64, which func(ref) bool) {
 	var back []*entry

@@ -178,6 +178,7 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 	switch e.Kind {
 	case rabbitmq.Running:
 		if w.plan.brokers > 1 {
+			w.regrouped = h.Now()
 			h.Note(noteRuns, 0)
 		}
 		w.lose(h, s.member, noteLostDown)
@@ -197,6 +198,9 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 			h.Note(noteLacks, int64(w.queue(e.Queue)))
 		} else {
 			h.Note(noteLeads, int64(w.queue(e.Queue)))
+		}
+		if w.plan.brokers > 1 {
+			w.regrouped = h.Now()
 		}
 		w.push.Add(messages.Leads, h.Self(), sim.Nobody, 0, w.queue(e.Queue))
 		w.lose(h, s.member, noteLostMirror)

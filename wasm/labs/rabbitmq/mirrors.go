@@ -30,6 +30,24 @@ var Mirrors = lab.Lab{
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Time("tick") > shortTick }},
 		// What had waited for a lost mirror was never confirmed, if another node missed that before the senior one did.
 		{Version: 7, Touches: losesJunior},
+		// After a partition a quorum queue served one side only, autoheal could stop halfway, and a run ended while brokers began anew.
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			parted := lab.Physics(v).Loss > 0 || lab.Mentions("cut")(v, script) || lab.Mentions("pause")(v, script)
+			if v.Choice("partitions") == "ignore" {
+				return parted && v.Choice("queue") == "quorum"
+			}
+			return parted && !slices.Equal(script, splits)
+		}},
+		// Or before a quorum queue had its leader again.
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("queue") == "quorum" && v.Int("brokers") == 2 && lab.Mentions("restart")(v, script)
+		}},
+		// What the consumers of a lost broker had was not given to others until something else happened.
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			return slices.ContainsFunc(script, func(a lab.Action) bool {
+				return a.At >= v.Time("from") && strings.Contains(a.Do, "broker/1") && !strings.HasPrefix(a.Do, "restart")
+			})
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -15,6 +15,7 @@ type server struct {
 	member int
 	broker *rabbitmq.Broker // nil: its disk cannot be used, or it is about to begin anew
 	next   *rabbitmq.Broker // see heir
+	stops  bool             // it was told to shut down
 }
 
 // timerAgain has a broker begin anew that has asked for it.
@@ -141,6 +142,7 @@ func (s *server) Order(h *sim.Host, args []string) {
 	}
 	switch args[0] {
 	case orderStop:
+		s.stops = true
 		h.Note(noteStops, 0)
 		s.broker.Shutdown(int64(h.Now()))
 	case orderSync:

@@ -59,22 +59,23 @@ type world struct {
 	outside   *lab.World // this one, if programs outside take part
 
 	messages.History
-	push     messages.Push
-	became   []became // of each message, beside what the History says
-	queues   []string // all that there ever were, by their numbers
-	troubles []string // why brokers have closed channels, each reason once
-	lit      []rabbitmq.Step
-	litHost  string // where those are
-	hurries  []hurry
-	hurried  int      // the first urgent message that waited while others were begun; -1: none
-	orders   []int    // how many messages each has
-	told     []string // the messages of transactions, for notes
-	served   []bool   // consumers that ever got a message
-	twice    int      // the first message that was worked on again; -1: none
-	sharing  messages.Sharing
-	apartAt  sim.Time // since when nobody has served; sim.Forever: somebody does
-	apart    sim.Time // for how long, at most
-	everUp   bool     // somebody has served
+	push      messages.Push
+	became    []became // of each message, beside what the History says
+	queues    []string // all that there ever were, by their numbers
+	troubles  []string // why brokers have closed channels, each reason once
+	lit       []rabbitmq.Step
+	litHost   string // where those are
+	hurries   []hurry
+	hurried   int      // the first urgent message that waited while others were begun; -1: none
+	orders    []int    // how many messages each has
+	told      []string // the messages of transactions, for notes
+	served    []bool   // consumers that ever got a message
+	twice     int      // the first message that was worked on again; -1: none
+	sharing   messages.Sharing
+	apartAt   sim.Time // since when nobody has served; sim.Forever: somebody does
+	apart     sim.Time // for how long, at most
+	everUp    bool     // somebody has served
+	regrouped sim.Time // when a broker last joined a cluster, or took a queue over
 
 	rounds                  map[copyIn]int // how often each could not be worked on; only looked up
 	mostRefused, mostRounds int            // the message that consumers have refused most often, and how often
@@ -215,7 +216,7 @@ func (w *world) over() bool {
 		})
 	})
 	w.eachConsumer(func(_ int, c *consumer) { done = done && len(c.jobs)+len(c.inbox) == 0 && !w.returns(c) })
-	return done && !w.awaitsPromotion() && !w.awaitsConsumer() && !w.underWay()
+	return done && !w.awaitsPromotion() && !w.regroups() && !w.awaitsTakers() && !w.awaitsConsumer() && !w.underWay()
 }
 
 // hasEnded says that the story is told, or that its time is up. Programs outside set no time.
@@ -230,6 +231,53 @@ func (w *world) awaitsPromotion() bool {
 	for i := range w.plan.brokers {
 		for j := range i {
 			if a, b := w.broker(i), w.broker(j); !lab.Reaches(w.net, a, b) && !lab.Severed(w.net, a, b, before, before) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// regroups says whether the brokers, which all reach one another, have yet to serve again: with
+// a leader for each quorum queue, and as one cluster, unless they ignore partitions.
+func (w *world) regroups() (some bool) {
+	for i := range w.plan.brokers {
+		s := w.servers.Member(i)
+		if s == nil || s.stops || w.plan.brokers == 1 {
+			return false
+		}
+		for j := range i {
+			if !lab.Reaches(w.net, w.broker(i), w.broker(j)) {
+				return false
+			}
+		}
+		some = some || s.broker == nil || !s.broker.Serves() || w.plan.cluster.Partitions != rabbitmq.Ignore && len(s.broker.Runs()) < w.plan.brokers
+	}
+	return some || w.elects()
+}
+
+// elects says whether a quorum queue has no leader.
+func (w *world) elects() bool {
+	var all, led []string
+	w.eachBroker(func(member int, b *rabbitmq.Broker) {
+		w.eachQueue(b, func(_ string, q *rabbitmq.QueueState) {
+			if q.Kind == "quorum" {
+				all = append(all, q.Name)
+			}
+			if q.Leader == member && q.Serves {
+				led = append(led, q.Name)
+			}
+		})
+	})
+	return slices.ContainsFunc(all, func(name string) bool { return !slices.Contains(led, name) })
+}
+
+// awaitsTakers says whether messages wait, and the cluster has changed so lately that consumers
+// may have yet to find their queue.
+func (w *world) awaitsTakers() bool {
+	if w.net.Now() < w.regrouped+quiet {
+		for number := range w.All {
+			if w.fateSoFar(number) == inQueue {
 				return true
 			}
 		}

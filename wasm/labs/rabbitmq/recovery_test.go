@@ -1,0 +1,96 @@
+package rabbitmq
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// opened is a run whose script is written "2s cut broker/1; 5s heal".
+func opened(t *testing.T, l *lab.Lab, settings, script string) *lab.Play {
+	t.Helper()
+	run := lab.Run{Lab: l, Seed: 1, Scripted: true, Settings: lab.Settings(strings.Fields(strings.ReplaceAll(settings, "=", " "))...)}
+	for line := range strings.SplitSeq(script, "; ") {
+		when, do, _ := strings.Cut(line, " ")
+		at, err := time.ParseDuration(when)
+		if err != nil {
+			t.Fatal(err)
+		}
+		run.Script = append(run.Script, lab.Action{At: sim.Time(at.Microseconds()), Do: do})
+	}
+	p, _, err := lab.Open(run)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+// When all faults are undone, every message is worked on, and then the run ends.
+func TestTheClusterRecovers(t *testing.T) {
+	for _, c := range []struct{ name, settings, script string }{
+		{"autoheal, the larger side loses", "queue=single partitions=autoheal", "560ms cut broker/1; 3560ms heal"},
+		{"a quorum queue serves both sides", "queue=quorum", "2290ms cut broker/1; 4490ms heal"},
+		{"what a lost node's consumer had goes to others", "queue=quorum tick=6s", "6040ms cut broker/2; 13040ms heal"},
+		{"brokers are still beginning anew", "queue=single partitions=pause-minority brokers=2", "5910ms pause broker/1; 8110ms resume broker/1"},
+		{"they have yet to elect a leader", "queue=quorum partitions=autoheal", "5170ms send broker/1 stop; 5370ms pause broker/2; 5670ms crash broker/1; 6670ms restart broker/1; 7570ms resume broker/2"},
+		{"a link to a node's former life ends", "partitions=pause-minority", "1090ms send broker/1 stop; 1590ms crash broker/1; 1890ms restart broker/1"},
+		{"a link ends that never stood", "partitions=pause-minority", "1980ms cut broker/0; 5670ms cut broker/1; 5970ms heal broker/1; 8980ms heal broker/0"},
+		{"a link comes that its dialler has given up", "brokers=5 from=0s", "5590ms crash broker/2; 5890ms crash broker/3; 6890ms restart broker/3; 7790ms restart broker/2"},
+		{"a mirror asks to follow, and is gone", "brokers=5", "370ms send broker/4 stop; 870ms crash broker/4; 1170ms restart broker/4"},
+		{"autoheal, one node was left out unawares", "partitions=autoheal from=0s work=800ms", "3180ms send broker/1 stop; 3680ms crash broker/1; 5390ms crash broker/2; 5880ms restart broker/1; 6390ms restart broker/2"},
+		{"an election takes long", "queue=quorum partitions=pause-minority brokers=2 prefetch=0", "5800ms send broker/0 stop; 6300ms crash broker/0; 9300ms restart broker/0"},
+	} {
+		p := opened(t, &Mirrors, c.settings, c.script)
+		playTo(p, sim.Forever)
+		if kept := p.Checks()[0].Detail.En; p.Now() >= p.World.End || kept != "16 of 16 messages were worked on" {
+			t.Errorf("%s: at %v of at most %v, %s", c.name, p.Now(), p.World.End, kept)
+		}
+	}
+}
+
+// facts are what Inspect says of a node at an instant.
+func facts(p *lab.Play, at sim.Time, name string) (text string) {
+	playTo(p, at)
+	node, _ := p.World.Net.Named(name)
+	for _, f := range p.World.Inspect(node) {
+		text += f.Label.En + ": " + f.Value.En + "; "
+	}
+	return text
+}
+
+func TestInspectCountsWhatWasOrdered(t *testing.T) {
+	p := opened(t, &Exchanges, "", "8s send producer/0 publish orders drink.hot")
+	if got := facts(p, sim.Forever, "producer/0"); !strings.Contains(got, "messages published: 13;") {
+		t.Errorf("%s, expected 13 published", got)
+	}
+}
+
+func TestInspectCountsAMirrorsCopies(t *testing.T) {
+	p := opened(t, &Mirrors, "", "9s heal")
+	if got, want := facts(p, 4*sim.Second, "broker/1"), "orders: led by broker/0; copies here: 16; "; got != want {
+		t.Errorf("%s, expected %s", got, want)
+	}
+}
+
+// A follower shows a message that is back in its queue as its leader does.
+func TestFollowersShowWhatIsBack(t *testing.T) {
+	p := opened(t, &Mirrors, "queue=quorum consumers=1", "4800ms crash consumer/0")
+	playTo(p, sim.Forever)
+	node, _ := p.World.Net.Named("broker/2")
+	if cell := p.World.Card(node).Rows[0].Cells[0]; cell.Look != signAgain.Cell.Look {
+		t.Errorf("%s looks like %v, expected %v", cell.Text.En, cell.Look, signAgain.Cell.Look)
+	}
+}
+
+// Who led before its crash is no leader until it is elected again.
+func TestALeaderIsElected(t *testing.T) {
+	p := opened(t, &Mirrors, "queue=quorum brokers=2", "1s crash broker/0; 1100ms crash broker/1; 2s restart broker/0; 2s restart broker/1")
+	playTo(p, 2100*sim.Millisecond)
+	node, _ := p.World.Net.Named("broker/0")
+	if label := p.World.Card(node).Rows[0].Label.En; label != "follower" {
+		t.Errorf("broker/0 is shown as %q before the election", label)
+	}
+}
