@@ -340,6 +340,9 @@ func (w *world) same(l *log.Log, partition int32) {
 // With unclean elections anything may be lost; but what is left is the same
 // everywhere: who had something else has cut it off.
 func TestUncleanReplicasAgree(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds to meet a loss")
+	}
 	s := quick
 	s.UncleanElection = true
 	lost := 0
@@ -400,6 +403,9 @@ func TestNothingSyncedIsLost(t *testing.T) {
 
 // With acks=1 some are lost: the leader answers before others have them.
 func TestLeaderOnlyLoses(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds to meet a loss")
+	}
 	lost := 0
 	for seed := uint64(0); lost == 0 && seed < 10*uint64(*seeds); seed++ {
 		w := newWorld(t, seed, quick, 1, "1")
