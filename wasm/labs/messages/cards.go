@@ -88,9 +88,9 @@ func CrossedRow(label lab.Text, numbers []int) lab.Row {
 }
 
 // WorkCell is the message with this body that a consumer has been at work on for
-// some time, filled as far as it has come.
+// some time, filled as far as it has come. In a pause that time can pass what the work needs.
 func (h *History) WorkCell(value []byte, group int, worked, needs sim.Time) lab.Cell {
-	cell := lab.Cell{Text: lab.Plain("?"), Color: lab.Orange, Look: lab.Lit, Value: int64(worked), Max: int64(max(needs, sim.Microsecond))}
+	cell := lab.Cell{Text: lab.Plain("?"), Color: lab.Orange, Look: lab.Lit, Value: int64(min(worked, needs)), Max: int64(max(needs, sim.Microsecond))}
 	if number, ok := h.Number(value); ok {
 		cell.Text = Cell(number, "", lab.Usual).Text
 		if h.All[number].ReadBy[group] > 0 {
