@@ -32,6 +32,10 @@ var ActiveMQ = lab.Lab{
 		}},
 		// Messages counted as confirmed though no receipt was asked for.
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return !v.Bool("receipts") }},
+		// A client that had given up a silent broker did not close its stream. Short heart-beats lead to that without a fault.
+		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Time("heartbeat") > 0 && v.Time("heartbeat") < lab.Physics(v).Jitter+2*lab.Physics(v).Delay
+		}},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{

@@ -45,3 +45,20 @@ func TestInspectCountsWhatWasOrdered(t *testing.T) {
 		t.Errorf("%s: %s, expected 11", sent.Label.En, sent.Value.En)
 	}
 }
+
+// Who has given up a silent broker finds it again, though it has nothing more to send there.
+func TestAClientThatGaveUpDialsAgain(t *testing.T) {
+	const ms = sim.Millisecond
+	for _, script := range [][]lab.Action{
+		{{At: 1200 * ms, Do: "pause consumer/0"}, {At: 1300 * ms, Do: "crash broker/0"}, {At: 2000 * ms, Do: "restart broker/0"}, {At: 5000 * ms, Do: "resume consumer/0"}},
+		{{At: 1000 * ms, Do: "pause broker/0"}, {At: 3000 * ms, Do: "resume broker/0"}, {At: 3300 * ms, Do: "crash broker/0"}, {At: 4000 * ms, Do: "restart broker/0"}},
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &ActiveMQ, Seed: 1, Settings: lab.Settings("consumers", "1"), Script: script})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if said := verdict(p).En; p.Now() >= p.World.End || p.Checks()[0].State == lab.Failed {
+			t.Errorf("%v: %q at %v; expected that all is worked on before the limit", script, said, p.Now())
+		}
+	}
+}

@@ -101,15 +101,6 @@ func (m *mailer) connect(h *sim.Host) {
 	m.Dial(h, found[0], stomp.ClientConfig{Host: "queue", HeartBeat: stomp.HeartBeat{SendMillis: heartBeatMillis, WantMillis: heartBeatMillis}})
 }
 
-// Tick also closes a connection to a queue that was given up for its silence, if TCP has nothing
-// more to send there: else it would never find out that the other end is gone.
-func (m *mailer) Tick(h *sim.Host) {
-	m.Client.Tick(h)
-	if m.Conn != nil && m.Machine.State() == stomp.Ended && m.Conn.Stream.Unacknowledged() == 0 {
-		m.Conn.Close()
-	}
-}
-
 // follow writes into the trail when a connection opens or ends.
 func (m *mailer) follow(h *sim.Host, e *stomp.Event) {
 	if e.Kind == stomp.Connected || e.Kind == stomp.Over {

@@ -56,10 +56,13 @@ func (c *Client) Flush(h *sim.Host) {
 // IsOpen says whether the broker has greeted.
 func (c *Client) IsOpen() bool { return c.Conn != nil && c.Machine.State() == stomp.Open }
 
-// Data reads what has arrived.
+// Data reads what has arrived. On a broker that speaks after the machine has ended, it hangs up.
 func (c *Client) Data(h *sim.Host, s *sim.Stream) {
 	if c.Conn == nil || c.Conn.Stream != s {
 		return
+	}
+	if c.Machine.State() == stomp.Ended {
+		c.Conn.Close()
 	}
 	c.Conn.Read(h)
 	c.Flush(h)
@@ -82,13 +85,18 @@ func (c *Client) Closed(h *sim.Host, s *sim.Stream) {
 	h.After(redialAfter, TimerDial)
 }
 
-// Tick tells the machine the time, when the node was woken by driver.TimerMachine.
+// Tick tells the machine the time, when the node was woken by driver.TimerMachine. It closes
+// the connection to a broker that was given up for its silence, if TCP has nothing more to
+// send there: else it would never find out that the other end is gone.
 func (c *Client) Tick(h *sim.Host) {
 	c.timer.Fired(h)
 	if c.Conn != nil {
 		c.Machine.Tick(int64(h.Now()))
 	}
 	c.Flush(h)
+	if c.Conn != nil && c.Machine.State() == stomp.Ended && c.Conn.Stream.Unacknowledged() == 0 {
+		c.Conn.Close()
+	}
 }
 
 // Kinds are the kinds of packets that frames make, by their command; "" is that of a
