@@ -57,7 +57,9 @@ func (p *producer) heard(h *sim.Host, e *stomp.Event) {
 		if p.w.plan.insists {
 			p.owed = p.w.Unsettled(p.member)
 		} else {
-			p.w.Forget(h.Now(), p.member)
+			for _, number := range p.w.Unsettled(p.member) {
+				p.w.Settle(h.Now(), number, messages.Failed, -1, -1)
+			}
 		}
 	}
 }

@@ -62,3 +62,18 @@ func TestAClientThatGaveUpDialsAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestTheFateOfWhatGotNoReceipt(t *testing.T) {
+	for node, want := range map[string]string{"producer/0": "forgotten by its producer in a crash", "broker/0": "given up by its producer"} {
+		p, _, err := lab.Open(lab.Run{Lab: &ActiveMQ, Seed: 1, Script: []lab.Action{
+			{At: 250 * sim.Millisecond, Do: "cut producer/0"}, {At: 400 * sim.Millisecond, Do: "crash " + node},
+			{At: 500 * sim.Millisecond, Do: "heal"}, {At: 600 * sim.Millisecond, Do: "restart " + node}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		verdict(p)
+		if got := p.World.Trace(0).Fate.En; got != want {
+			t.Errorf("%s crashes: #0 is %q, expected %q", node, got, want)
+		}
+	}
+}

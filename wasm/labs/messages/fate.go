@@ -19,6 +19,8 @@ func (h *History) Became(number int) lab.Text {
 		return lab.Text{En: "worked on", Zh: "已处理"}
 	case m.Done > 0:
 		return lab.Text{En: "worked on by some, and not by others", Zh: "有的消费者处理了，还有的没有"}
+	case m.Forgotten:
+		return lab.Text{En: "forgotten by its producer in a crash", Zh: "生产者崩溃，把它忘了"}
 	case m.Fate == Failed:
 		return lab.Text{En: "given up by its producer", Zh: "生产者已放弃"}
 	case m.Fate == Acked:

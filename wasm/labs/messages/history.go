@@ -47,6 +47,7 @@ type Message struct {
 	Topic         uint8 // or queue
 	Fate          Fate
 	Again         bool             // a group has read it more than once
+	Forgotten     bool             // it is Failed because its producer has crashed
 	Offset        int64            // as acknowledged; -1: nobody knows
 	Sent, Settled sim.Time         // by the producer
 	Done          sim.Time         // when somebody had worked on it first; 0: nobody has
@@ -145,7 +146,8 @@ func (h *History) Missing(m *Message) (n int) {
 // whether it was written.
 func (h *History) Forget(now sim.Time, producer int) {
 	for i := len(h.All) - 1; i >= 0 && h.Waiting[producer] > 0; i-- {
-		if int(h.All[i].Producer) == producer {
+		if m := &h.All[i]; m.Fate == Waiting && int(m.Producer) == producer {
+			m.Forgotten = true
 			h.Settle(now, i, Failed, -1, -1)
 		}
 	}
