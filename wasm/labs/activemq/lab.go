@@ -36,6 +36,7 @@ var ActiveMQ = lab.Lab{
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Time("heartbeat") > 0 && v.Time("heartbeat") < lab.Physics(v).Jitter+2*lab.Physics(v).Delay
 		}},
+		{Version: 4, Touches: partsFromBroker},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{
@@ -163,4 +164,9 @@ func messagesParam(normal int64) lab.Param {
 func everyParam(normal sim.Time) lab.Param {
 	return lab.SpanParam("every", normal, 60*sim.Second, lab.Text{En: "Pause", Zh: "间隔"},
 		lab.Text{En: "How long a producer waits from one message to the next.", Zh: "生产者发出一条消息后隔多久再发下一条。"})
+}
+
+// partsFromBroker is the Touches of the versions since which a client resets the connection to a broker that stays silent.
+func partsFromBroker(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions("cut")(v, script) || lab.Mentions("crash broker")(v, script) || lab.Mentions("pause broker")(v, script)
 }

@@ -16,6 +16,7 @@ var Patterns = lab.Lab{
 		{Version: 3, Touches: lab.EndedEarly},
 		// What waited for the queue's consumers counted against the topic.
 		{Version: 3, Touches: lab.Mentions("consumer")},
+		{Version: 3, Touches: partsFromBroker},
 	},
 	Title: lab.Text{En: "Queue and topic: one taker, or a copy for each", Zh: "队列与主题：一人处理，还是人手一份"},
 	Claim: lab.Text{

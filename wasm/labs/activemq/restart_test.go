@@ -52,6 +52,7 @@ func TestAClientThatGaveUpDialsAgain(t *testing.T) {
 	for _, script := range [][]lab.Action{
 		{{At: 1200 * ms, Do: "pause consumer/0"}, {At: 1300 * ms, Do: "crash broker/0"}, {At: 2000 * ms, Do: "restart broker/0"}, {At: 5000 * ms, Do: "resume consumer/0"}},
 		{{At: 1000 * ms, Do: "pause broker/0"}, {At: 3000 * ms, Do: "resume broker/0"}, {At: 3300 * ms, Do: "crash broker/0"}, {At: 4000 * ms, Do: "restart broker/0"}},
+		{{At: 1476 * ms, Do: "cut broker/0"}, {At: 2520 * ms, Do: "heal broker/0"}, {At: 3092 * ms, Do: "crash broker/0"}, {At: 3792 * ms, Do: "restart broker/0"}},
 	} {
 		p, _, err := lab.Open(lab.Run{Lab: &ActiveMQ, Seed: 1, Settings: lab.Settings("consumers", "1"), Script: script})
 		if err != nil {

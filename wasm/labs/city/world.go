@@ -188,7 +188,7 @@ func misended(v lab.Values, script []lab.Action) bool {
 }
 
 // stranded reports whether a node may have lost the queue, or have known of no shop, in a way
-// from which it did not find back in version 1. One crash is too little for that.
+// from which it did not find back in version 1. One crash is too little for that, but for the queue's.
 func stranded(v lab.Values, script []lab.Action) bool {
 	gone := 0
 	for _, a := range script {
@@ -196,7 +196,7 @@ func stranded(v lab.Values, script []lab.Action) bool {
 		switch {
 		case verb == "pause", verb == "cut", verb == "lose", verb == "slow":
 			return true
-		case verb == "crash" && (places == names[roleShop] || strings.Contains(places, "-")):
+		case verb == "crash" && (places == names[roleShop] || strings.HasPrefix(places, names[roleQueue]) || strings.Contains(places, "-")):
 			return true
 		case verb == "crash", strings.HasSuffix(places, orderLeave):
 			gone++

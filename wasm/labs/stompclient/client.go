@@ -21,6 +21,9 @@ const (
 // redialAfter is how long a program waits before it dials again.
 const redialAfter = 500 * sim.Millisecond
 
+// linger is how long it waits for the broker to close a connection that is over.
+const linger = 10 * sim.Second
+
 // Client is a program's connection to its broker.
 type Client struct {
 	sim.Idle
@@ -29,12 +32,13 @@ type Client struct {
 	Marks   driver.Marks
 	Hears   func(h *sim.Host, e *stomp.Event)
 
-	timer driver.Timer
+	timer   driver.Timer
+	resetAt sim.Time // of a connection that is over; 0: it is not
 }
 
 // Dial connects to a broker.
 func (c *Client) Dial(h *sim.Host, broker sim.NodeID, config stomp.ClientConfig) {
-	c.Machine = stomp.NewClient(int64(h.Now()), config)
+	c.Machine, c.resetAt = stomp.NewClient(int64(h.Now()), config), 0
 	c.Conn = &driver.Conn{Machine: c.Machine, Stream: h.Dial(broker, Port), Marks: c.Marks, Drain: c.drain}
 	c.Flush(h)
 }
@@ -85,18 +89,34 @@ func (c *Client) Closed(h *sim.Host, s *sim.Stream) {
 	h.After(redialAfter, TimerDial)
 }
 
-// Tick tells the machine the time, when the node was woken by driver.TimerMachine. It closes
-// the connection to a broker that was given up for its silence, if TCP has nothing more to
-// send there: else it would never find out that the other end is gone.
+// Tick tells the machine the time, when the node was woken by driver.TimerMachine.
 func (c *Client) Tick(h *sim.Host) {
 	c.timer.Fired(h)
 	if c.Conn != nil {
 		c.Machine.Tick(int64(h.Now()))
 	}
 	c.Flush(h)
-	if c.Conn != nil && c.Machine.State() == stomp.Ended && c.Conn.Stream.Unacknowledged() == 0 {
+	if c.Conn != nil && c.Machine.State() == stomp.Ended {
+		c.hangUp(h)
+	}
+}
+
+// hangUp ends the connection to a broker that was given up for its silence. What TCP sends finds
+// out whether the other end is gone; a broker may also die after it has acknowledged all.
+func (c *Client) hangUp(h *sim.Host) {
+	if c.resetAt == 0 {
+		c.resetAt = h.Now() + linger
+	}
+	s := c.Conn.Stream
+	if h.Now() >= c.resetAt {
+		s.Abort()
+		c.Closed(h, s)
+		return
+	}
+	if s.Unacknowledged() == 0 {
 		c.Conn.Close()
 	}
+	c.timer.Set(h, int64(c.resetAt))
 }
 
 // Kinds are the kinds of packets that frames make, by their command; "" is that of a
