@@ -68,7 +68,8 @@ const (
 type peer struct {
 	link   *link  // nil: there is none
 	number uint64 // of the latest connection that it dialled
-	since  int64  // when it was seen to run, or to have a connection, last
+	since  int64  // when it joined those that run
+	joined uint64 // the version of what is declared at that time
 	says   hello  // the last one it said
 }
 
@@ -153,8 +154,13 @@ func (b *Broker) heard(now int64, l *link, m *hello) {
 		p.link, p.number = l, m.Link
 	}
 	p.says = *m
+	if b.hasLeftOut(node) {
+		l.greeted = true // so that its end counts
+		l.end(now)
+		return
+	}
 	if !l.greeted {
-		l.greeted, l.greetedAt = true, now
+		l.greeted = true
 		b.eachQuorum(func(m *quorum) {
 			m.node.Reached(now, node)
 			m.settle(now)
@@ -180,6 +186,16 @@ func (b *Broker) heard(now int64, l *link, m *hello) {
 	case running:
 		b.checkPartition(now, node)
 	}
+}
+
+// hasLeftOut says whether a node that counts as running with this one has gone on without it. A
+// hello from before both had joined says nothing of that; nor one of a node that lacks its own
+// senior, and is still being taught.
+func (b *Broker) hasLeftOut(node int) bool {
+	p := &b.nodes[node]
+	with := nodeSet(p.says.Running)
+	return b.standing == running && !b.leaving && b.running.has(node) && standing(p.says.Standing) == running &&
+		!with.has(b.self) && with.has(int(p.says.Senior)) && p.says.Version >= max(p.joined, b.nodes[b.self].joined)
 }
 
 // wakeUp finds out whether a node can begin to run, and with whom.
@@ -247,7 +263,7 @@ func (b *Broker) knowsMost(here nodeSet) bool {
 
 // begin starts to serve clients.
 func (b *Broker) begin(now int64) {
-	b.standing = running
+	b.standing, b.nodes[b.self].joined = running, b.version
 	b.tell(Event{Kind: Running, Node: b.self})
 	b.announce()
 	b.followAll()
@@ -279,7 +295,7 @@ func (b *Broker) noteMembers(now int64) {
 }
 
 func (b *Broker) setRunning(now int64, s nodeSet) {
-	(s &^ b.running).each(func(node int) { b.nodes[node].since = now })
+	(s &^ b.running).each(func(node int) { b.nodes[node].since, b.nodes[node].joined = now, b.version })
 	b.running = s
 	b.wake = min(b.wake, now+b.config.TickMicros)
 }
@@ -310,8 +326,9 @@ func (b *Broker) lost(now int64, node int) {
 	b.without(now, node)
 	b.unacknowledged(now, node)
 	if b.senior != b.self {
-		if node > b.self && !wasSenior {
+		if node > b.self && !wasSenior && b.present.has(node) {
 			// The senior node may still reach it. Who cannot reach one another cannot both stay.
+			// Once it is gone for all, to ask for that again could hit its next life.
 			b.change(now, &nodeGone{Node: uint8(node)}, nil)
 		}
 		return

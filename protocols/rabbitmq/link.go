@@ -25,7 +25,6 @@ type link struct {
 	behind    bool // so much waits to be sent that publishers are not read from
 	pulse     machine.Pulse
 	greeted   bool // it has said hello
-	greetedAt int64
 	used      bool // it has said more than that
 	apart     bool // it leads to the other side of a partition: see apart.go
 	weighed   bool // it has carried this side's figures for Autoheal
@@ -153,15 +152,16 @@ func (l *link) receive(now int64, b []byte) {
 	}
 }
 
-// stillbornMicros is how soon after its hello a link ends that its dialler had given up: the
-// transport brings both, once the node is back.
-const stillbornMicros = 100_000
-
-// closed ends a link whose connection has ended. A stillborn one counts as never greeted.
+// closed ends a link whose connection has ended. One that has brought nothing but hellos may be
+// an old try that its dialler has given up. So it counts as never greeted while its node has
+// time to be reached: if that has really left, its next hello or its silence will tell.
 func (l *link) closed(now int64) {
-	l.greeted = l.greeted && (l.used || now >= l.greetedAt+stillbornMicros)
+	l.greeted = l.greeted && (l.used || now >= l.broker.awaitedUntil(l.node))
 	l.end(now)
 }
+
+// awaitedUntil is how long a node that has joined is given to say so itself.
+func (b *Broker) awaitedUntil(node int) int64 { return b.nodes[node].since + b.config.TickMicros }
 
 // end gives a link up: its node counts as down.
 func (l *link) end(now int64) {
@@ -223,12 +223,17 @@ func (b *Broker) checkLinks(now int64) {
 		}
 		b.wake = min(b.wake, l.pulse.Deadline())
 	}
-	// Of some it was only heard that they run.
-	(b.running &^ b.reached()).each(func(node int) {
-		if until := b.nodes[node].since + b.config.TickMicros; now >= until {
-			b.lost(now, node)
-		} else {
+	// Of some it was only heard that they run: they have not said so, or it is their next life that answers.
+	(b.running &^ only(b.self)).each(func(node int) {
+		l, as := b.linkTo(node), standing(b.nodes[node].says.Standing)
+		switch until := b.awaitedUntil(node); {
+		case l != nil && as != waking && as != joining:
+		case now < until:
 			b.wake = min(b.wake, until)
+		case l != nil:
+			l.end(now)
+		default:
+			b.lost(now, node)
 		}
 	})
 }

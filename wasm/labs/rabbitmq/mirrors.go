@@ -38,7 +38,11 @@ var Mirrors = lab.Lab{
 			}
 			return parted && !slices.Equal(script, splits)
 		}},
-		// Or before a quorum queue had its leader again.
+		// A link from before a broker's restart could throw it out again, where packets overtake one another.
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Int("brokers") > 2 && lab.Physics(v).Jitter > 0 && lab.Mentions("restart")(v, script)
+		}},
+		// A run ended before a quorum queue had its leader again.
 		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("queue") == "quorum" && v.Int("brokers") == 2 && lab.Mentions("restart")(v, script)
 		}},

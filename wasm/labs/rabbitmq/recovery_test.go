@@ -41,6 +41,10 @@ func TestTheClusterRecovers(t *testing.T) {
 		{"a link comes that its dialler has given up", "brokers=5 from=0s", "5590ms crash broker/2; 5890ms crash broker/3; 6890ms restart broker/3; 7790ms restart broker/2"},
 		{"a mirror asks to follow, and is gone", "brokers=5", "370ms send broker/4 stop; 870ms crash broker/4; 1170ms restart broker/4"},
 		{"autoheal, one node was left out unawares", "partitions=autoheal from=0s work=800ms", "3180ms send broker/1 stop; 3680ms crash broker/1; 5390ms crash broker/2; 5880ms restart broker/1; 6390ms restart broker/2"},
+		{"a node is left out just after its hello", "partitions=autoheal loss=3%", "2860ms crash broker/2; 4760ms pause broker/1; 5860ms restart broker/2; 11760ms resume broker/1"},
+		{"a node crashes just after it has joined", "partitions=autoheal brokers=4", "4560ms crash broker/1; 4860ms restart broker/1; 5360ms crash broker/0; 5400ms crash broker/1; 6400ms restart broker/1; 8360ms restart broker/0"},
+		{"a new senior node leaves one out", "partitions=pause-minority brokers=5", "2460ms cut broker/1 broker/4; 3940ms crash broker/0; 6140ms restart broker/0; 6660ms crash broker/0; 9460ms heal; 9660ms restart broker/0"},
+		{"a node is back as soon as it is gone", "queue=single tick=6s", "3300ms crash broker/2; 3770ms crash broker/1; 4070ms restart broker/1; 6300ms restart broker/2"},
 		{"an election takes long", "queue=quorum partitions=pause-minority brokers=2 prefetch=0", "5800ms send broker/0 stop; 6300ms crash broker/0; 9300ms restart broker/0"},
 	} {
 		p := opened(t, &Mirrors, c.settings, c.script)
