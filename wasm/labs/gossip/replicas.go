@@ -189,8 +189,8 @@ func (r *replicas) Wake(ctx *sim.Ctx, t sim.Timer) {
 		r.write(ctx, c.writes[t-timerWrite].key, "")
 		return
 	}
-	if member == c.joiner && ctx.Now() == c.join {
-		r.began = c.join
+	if member == c.joiner {
+		r.began = max(r.began, c.join) // it wakes no sooner, but later if it was paused
 	}
 	ctx.After(c.period, timerExchange)
 	var partners [maxFanout]int

@@ -143,3 +143,12 @@ func TestCatchingUpCountsFromTheRestart(t *testing.T) {
 		t.Errorf("%s is %v, and the run ends at %v", m.Name, sim.Time(m.Value), p.Now())
 	}
 }
+
+// A newcomer that is paused when its time comes has not been catching up since the last write.
+func TestCatchingUpCountsFromTheJoining(t *testing.T) {
+	script := []lab.Action{{At: 8900 * sim.Millisecond, Do: "pause gossiper/11"}, {At: 9100 * sim.Millisecond, Do: "resume gossiper/11"}}
+	p, _ := ended(t, lab.Run{Lab: &AntiEntropy, Seed: 1, Settings: lab.Settings("keys", "5"), Script: script}, "all-equal")
+	if m := p.World.Metrics()[3]; m.Name != "t_last" || sim.Time(m.Value) != p.Now()-9*sim.Second {
+		t.Errorf("%s is %v, and the run ends at %v", m.Name, sim.Time(m.Value), p.Now())
+	}
+}
