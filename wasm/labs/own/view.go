@@ -170,7 +170,7 @@ func (w *world) trace(number int) lab.Trace {
 	trace := lab.Trace{Fate: [...]lab.Text{
 		open:     {En: "on its way", Zh: "还在途中"},
 		answered: {En: "answered", Zh: "已应答"},
-		refused:  {En: "refused, and not done", Zh: "被拒绝，没有办成"},
+		refused:  {En: "refused: its client is told that it was not done", Zh: "被拒绝：客户端得知没有办成"},
 		unknown:  {En: "its client cannot know whether it was done", Zh: "客户端无法知道办成没有"},
 	}[w.ops[number-1].fate]}
 	if w.plan.links != nil {

@@ -110,7 +110,26 @@ func (t *logs) why(w *world, past *lab.Past, check string) lab.Causes {
 
 func (t *register) why(w *world, past *lab.Past, _ string) lab.Causes {
 	o := t.wrong.clue.shownBy
-	return lab.All(w.whyRequest(past, o), lab.Or(w.forgotten(past, o), w.untold(past, o)))
+	return lab.All(w.whyRequest(past, o), lab.Or(w.forgotten(past, o), w.untold(past, o)), w.doubled(past, o))
+}
+
+// doubled is the last change of a request's key that a service had got twice when it answered for that request.
+func (w *world) doubled(past *lab.Past, o *op) lab.Causes {
+	key, steps := []byte(strconv.Itoa(o.asked.(access).Key)), w.before(past, w.answerTo(past, o))
+	i := slices.IndexFunc(steps, func(step *sim.Event) bool { return step.Node >= w.nodeID(w.plan.nodes) })
+	if i < 0 {
+		return nil
+	}
+	answers := steps[i]
+	e := past.Last(answers, func(e *sim.Event) bool {
+		return e.Kind == sim.KindCopy && e.Peer == answers.Node && sim.Time(e.Value) <= answers.At &&
+			bytes.Equal(w.part(e, "key"), key) && string(w.part(e, "type")) != `"read"`
+	})
+	if e == nil {
+		return nil
+	}
+	return lab.At(e.At, "%s cannot tell a copy from a new request, and the network sends it this twice: %s", "%s 分不清副本和新请求，而网络把这条消息给它发了两次：%s", w.net.Name(e.Peer), w.gist(e)).
+		Because(past.WhyEvent(e))
 }
 
 func (t *transactions) why(w *world, past *lab.Past, _ string) lab.Causes {

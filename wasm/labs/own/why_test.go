@@ -123,3 +123,18 @@ func TestWhyOfWhatACrashTook(t *testing.T) {
 		}
 	}
 }
+
+// The copy of a cas finds the value that the original has set, and its error may come back first.
+func TestWhyOfADoubledRequest(t *testing.T) {
+	p := play(t, lab.Run{Lab: &registerLab.Lab, Seed: 1, Settings: lab.Settings("program", "answer", "duplicate", "20%", "jitter", "30ms")})
+	past := p.Recall(sim.Forever)
+	for !past.Advance(1 << 20) {
+	}
+	var said []string
+	for _, clause := range past.WhyCheck(0).Clauses() {
+		said = append(said, clause.Text.En)
+	}
+	if got := strings.Join(said, "\n"); !strings.Contains(got, "twice: cas, key 2, from 4, to 1") || !strings.Contains(got, "“Duplication” is set to") {
+		t.Error(got)
+	}
+}
