@@ -46,6 +46,9 @@ func TestBackupOrders(t *testing.T) {
 // m rumours sent for each node (section 1.4); with anti-entropy behind them nobody is
 // left, for each k.
 func TestNobodyIsMissed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("its mean takes many runs")
+	}
 	for k := 1; k <= 3; k++ {
 		var left, expected []float64
 		for seed := range uint64(40) {

@@ -143,6 +143,9 @@ func TestPaperTables(t *testing.T) {
 // all push (the paper's figure, section 1.4). Pull gets worse, and hunting
 // makes good for some of it.
 func TestConnectionLimit(t *testing.T) {
+	if testing.Short() {
+		t.Skip("its mean takes many runs")
+	}
 	exponent := func(settings ...string) float64 {
 		var residue, traffic []float64
 		for seed := uint64(1); seed <= 15; seed++ {

@@ -236,6 +236,9 @@ func TestWriteOrders(t *testing.T) {
 // recurrences: from the number of nodes measured in one cycle to the next, the
 // whole course over many runs.
 func TestTheory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("its mean takes many runs")
+	}
 	for _, mode := range []string{"push", "pull", "push-pull"} {
 		measured, expected := 0.0, 0.0
 		for seed := range uint64(25) {
