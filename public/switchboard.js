@@ -29,7 +29,10 @@ export class Switchboard {
     this.engine = null;
     /** @type {{program: string, commands: Uint8Array[]} | null} the change under way, and what its engine is to do */
     this.change = null;
-    /** @type {{timer: ReturnType<typeof setTimeout>, commands: Uint8Array[]} | null} an Open that has no answer yet, and what came after it */
+    /**
+     * The latest Open that has no answer yet, and what came after it. Earlier ones may be answered first: `opens` counts them all.
+     * @type {{timer: ReturnType<typeof setTimeout>, commands: Uint8Array[], opens: number} | null}
+     */
     this.unanswered = null;
   }
 
@@ -54,6 +57,7 @@ export class Switchboard {
   post(command) {
     const { verb, run } = decode(command);
     if (verb === "open") {
+      const earlier = this.unanswered?.opens ?? 0;
       this.#forget();
       const program = programOf(run.lab);
       if (program !== this.engine?.program) {
@@ -61,22 +65,22 @@ export class Switchboard {
         return;
       }
       if (this.change) this.#done(undefined); // the visitor has thought better of it
-      if (program === visitorsCode) this.#expectAnswer(program);
+      if (program === visitorsCode) this.#expectAnswer(program, earlier + 1);
     }
     this.unanswered?.commands.push(command.slice()); // the engine takes the buffer
     if (this.change) this.change.commands.push(command);
     else this.engine?.post(command);
   }
 
-  /** @param {string} program whose engine is started anew if the present one does not answer */
-  #expectAnswer(program) {
+  /** @param {string} program whose engine is started anew if the present one does not answer @param {number} opens */
+  #expectAnswer(program, opens) {
     /** @type {Uint8Array[]} */
     const commands = [];
     const timer = setTimeout(() => {
       this.#forget();
       this.#changeTo(program, commands);
     }, patience);
-    this.unanswered = { timer, commands };
+    this.unanswered = { timer, commands, opens };
   }
 
   #forget() {
@@ -86,7 +90,7 @@ export class Switchboard {
 
   /** @param {Uint8Array} frame */
   #hear = (frame) => {
-    if (this.unanswered && ["opened", "problem"].includes(frameName(frame))) this.#forget();
+    if (this.unanswered && ["opened", "problem"].includes(frameName(frame)) && --this.unanswered.opens === 0) this.#forget();
     this.events.onframe(frame);
   };
 

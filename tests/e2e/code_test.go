@@ -84,17 +84,24 @@ func TestOwnCode(t *testing.T) {
 }
 
 // TestMendedCodeRunsAfterEndlessCode: code that keeps the engine from hearing anything does
-// not keep the student from running the next.
+// not keep the student from running the next, also if that comes before the engine has answered.
 func TestMendedCodeRunsAfterEndlessCode(t *testing.T) {
 	t.Parallel()
 	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#own/echo")
 	opened(tab, "own/echo")
 	tab.Click("#tab-code")
-	// One call that takes years, and that no limit can stop midway.
-	write(tab, `/^(a+)+(?=b)/.test("a".repeat(80));`)
+	const (
+		endless = `/^(a+)+(?=b)/.test("a".repeat(80));` // one call that takes years, and that no limit can stop midway
+		mended  = `on("echo", (body) => ({ type: "echo_ok", echo: body.echo }));`
+	)
+	write(tab, endless)
 	tab.Wait(`location.hash.includes("send+n+program+")`)
-	write(tab, `on("echo", (body) => ({ type: "echo_ok", echo: body.echo }));`)
+	write(tab, mended)
 	tab.Wait(`document.querySelector("#editor .said").textContent.includes("every check holds")`)
+
+	tab.Script(fmt.Sprintf(`addEventListener("hashchange", () => (location.hash = %q), { once: true }), (location.hash = %q)`,
+		withCode("own/echo", mended)+"&seed=3", withCode("own/echo", endless)+"&seed=2"))
+	tab.Wait(`location.hash.includes("seed=3&v=") && document.querySelector("#editor .said").textContent.includes("every check holds")`)
 }
 
 // TestLessonLeadsToCode: the focus goes along, so that Tab leads on to the editor's controls.
