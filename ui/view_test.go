@@ -76,8 +76,12 @@ func TestWords(t *testing.T) {
 		}
 		code.Write(text)
 	}
+	used := map[string]int{}
+	for _, word := range regexp.MustCompile(`\w+`).FindAllString(code.String(), -1) {
+		used[word]++
+	}
 	for name := range file.Scope.Objects {
-		if used := regexp.MustCompile(`\b`+name+`\b`).FindAllString(code.String(), 2); len(used) < 2 {
+		if used[name] < 2 {
 			t.Errorf("nothing says %s: delete it", name)
 		}
 	}

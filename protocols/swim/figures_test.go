@@ -10,6 +10,9 @@ import (
 // A crashed member is first probed after e/(e-1) = 1.58 periods on average, however
 // many members there are.
 func TestFirstDetection(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it plays thousands of runs")
+	}
 	for _, random := range []bool{false, true} {
 		for _, n := range []int{20, 60, 160} {
 			const seeds = 400

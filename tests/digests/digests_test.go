@@ -21,7 +21,7 @@ func TestNodeAgrees(t *testing.T) {
 		t.Fatal(err)
 	}
 	if testing.Short() {
-		runs = everyThird(runs)
+		runs = everySixth(runs)
 	}
 	var inNode []string
 	var nodeErr error
@@ -47,8 +47,8 @@ func TestNodeAgrees(t *testing.T) {
 	}
 }
 
-func everyThird(runs []string) (some []string) {
-	for i := 0; i < len(runs); i += 3 {
+func everySixth(runs []string) (some []string) {
+	for i := 0; i < len(runs); i += 6 {
 		some = append(some, runs[i])
 	}
 	return some

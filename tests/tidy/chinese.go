@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path"
 	"strings"
+	"unicode/utf8"
 )
 
 // glossary is one Chinese word for each thing, and the words that must not stand
@@ -51,6 +52,9 @@ var glossary = []struct{ english, say, avoid, except string }{
 func checkChinese(t *tree) []finding {
 	return t.eachLine(func(name, line string) string {
 		if within(path.Dir(name), "tests") || strings.HasSuffix(name, "_test.go") || strings.HasSuffix(name, ".test.js") {
+			return ""
+		}
+		if utf8.RuneCountInString(line) == len(line) { // most lines, and none of them is Chinese
 			return ""
 		}
 		for _, g := range glossary {

@@ -27,7 +27,7 @@ func TestRandomParameters(t *testing.T) {
 		luck := rand.New(rand.NewSource(1))
 		built, runs := 0, randomRuns
 		if testing.Short() {
-			runs /= 8
+			runs = 2
 		}
 		for range runs {
 			if playAnyHow(t, luck, randomRun(luck, l)) {

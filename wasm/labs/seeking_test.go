@@ -83,8 +83,8 @@ const (
 func TestEveryInstantComesBack(t *testing.T) {
 	eachLab(t, func(t *testing.T, l *lab.Lab) {
 		for i, preset := range presets(l) {
-			if testing.Short() && i%4 != 0 {
-				continue
+			if testing.Short() && i > 0 {
+				break
 			}
 			run := runOf(l, preset)
 			run.Once = true

@@ -10,6 +10,9 @@ import (
 // The run before may have been of a million nodes: it could not be played to its end
 // beside this one, and figures from its middle would pass for its result.
 func TestOnlySmallRunsAreCompared(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds")
+	}
 	for _, c := range []struct{ run, other, refusal string }{
 		{"gossip/rumor?n=20", "gossip/rumor?n=30", ""},
 		{"gossip/rumor?n=20", "gossip/rumor?n=2001", "2000 nodes"},

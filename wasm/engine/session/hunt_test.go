@@ -25,6 +25,9 @@ func TestHuntDoesNotDependOnWhenItIsAskedFor(t *testing.T) {
 
 // No answer is right if the nodes are asked what they have before the network is whole again.
 func TestHuntLeavesTimeToRecover(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds")
+	}
 	s, latest := visit(t, "own/broadcast?program=answer&nodes=2&clients=2&ops=3&every=9s")
 	s.Command(api.Command{Verb: api.AskHunt, Do: "all"})
 	rest(s)

@@ -13,6 +13,9 @@ import (
 // do send, for every way in which the labs can be set. more are settings that
 // the kinds do not depend on, but that decide which of them one run needs.
 func TestKindsAreThoseThatFly(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds")
+	}
 	check := func(l *lab.Lab, settings string, more ...string) {
 		sent := make([]bool, len(l.Kinds))
 		var said []uint8

@@ -28,6 +28,9 @@ func play(t *testing.T, seed uint64, script []lab.Action, watch func(*lab.Play),
 // The presets show what they promise, whatever the seed: the setting that is offered
 // as a remedy keeps every claim.
 func TestPresetsWithManySeeds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it plays hundreds of runs")
+	}
 	for _, preset := range Membership.Presets {
 		if preset.ID == "thousand" {
 			continue

@@ -44,11 +44,10 @@ func (g *group) run(until sim.Time) {
 // The paper's figures: 10,000 nodes, 5 neighbours, 30 known beside them. After one
 // message that floods, each node gets each message once.
 func TestTreeOfTenThousand(t *testing.T) {
-	seeds := uint64(5)
 	if testing.Short() {
-		seeds = 1
+		t.Skip("it plays 10,000 nodes")
 	}
-	for seed := range seeds {
+	for seed := range uint64(5) {
 		g := open(t, seed, nil, "n", "10000", "messages", "3", "crash", "0%")
 		g.run(20 * sim.Second)
 		for number, b := range g.messages[1:] {
@@ -63,12 +62,11 @@ func TestTreeOfTenThousand(t *testing.T) {
 // However many of 10,000 nodes die at once, up to 70 %, two periods later a message
 // reaches all that live.
 func TestManyDie(t *testing.T) {
-	seeds, shares := uint64(3), []string{"30%", "50%", "70%"}
 	if testing.Short() {
-		seeds, shares = 1, shares[2:]
+		t.Skip("it plays 10,000 nodes")
 	}
-	for _, share := range shares {
-		for seed := range seeds {
+	for _, share := range []string{"30%", "50%", "70%"} {
+		for seed := range uint64(3) {
 			// Messages 3, 5 and 7 come at once, and one and two periods after the crash.
 			g := open(t, seed, nil, "n", "10000", "messages", "7", "interval", "10s", "crash", share)
 			g.run(80 * sim.Second)
