@@ -20,7 +20,7 @@ type Call struct {
 	// What the lab knows; each may be nil.
 	Work   lab.Causes // why the server takes its time
 	Queued lab.Causes // why the request, if it has come, is not taken up
-	Kept   lab.Causes // the same where it is known to have come: no fault is blamed then
+	Kept   lab.Causes // the same where it is known to have come, or not to have left: no fault is blamed then
 	Unread lab.Causes // why the answer, if it has come, is not taken
 }
 

@@ -31,7 +31,7 @@ func (w *calls) attempt(past *lab.Past, place int, before *sim.Event, until sim.
 		c.Done = c.First(func(e *sim.Event) bool { return e.ID >= c.Began.ID && answers(e) })
 	}
 	came, closed := c.Sent+p.link.Delay+p.link.Jitter, past.Last(before, lab.Noted(c.Client, noteClosed))
-	switch ahead, forgotten, anew := w.behind(past, place, c.Sent), w.forgotten(past, c, closed), w.dialledAnew(past, c.Client, c.Sent); {
+	switch ahead, forgotten, anew := w.behind(past, place, c.Sent), w.forgotten(past, c, closed, c.Sent), w.dialledAnew(past, c.Client, c.Sent); {
 	case closed != nil && closed.At <= until && closed.At+redialAfter > c.Sent:
 		c.Queued = past.Event(closed)
 	case forgotten != nil && ahead != nil:
@@ -40,6 +40,9 @@ func (w *calls) attempt(past *lab.Past, place int, before *sim.Event, until sim.
 		c.Queued = lab.All(anew, ahead, past.Between(c.Client, c.Server, c.Sent, until))
 	case until > came && until <= came+p.stub:
 		c.Queued = stubWorks(past, place)
+	}
+	if c.Began == nil && w.behind(past, place, until) != nil { // it has not left its client
+		c.Kept = lab.Or(w.forgotten(past, c, closed, until), c.Queued)
 	}
 	return c
 }
@@ -77,13 +80,13 @@ func (w *calls) behind(past *lab.Past, place int, at sim.Time) lab.Causes {
 		lab.At(0, "HTTP/1.1 sends the next request only when the last has its reply", "HTTP/1.1 要等上一个请求有了应答，才发下一个").Because(past.Setting("transport")))
 }
 
-// forgotten is why HTTP/1.1 sends nothing on a connection that its server has lost in a crash,
+// forgotten is why HTTP/1.1 sends nothing at an instant on a connection that its server has lost in a crash,
 // if a reply is still due there; nil if there was no crash since the client's last one ended.
-func (w *calls) forgotten(past *lab.Past, c *orders.Call, closed *sim.Event) lab.Causes {
-	crash := past.LastCrash(c.Server, c.Sent)
+func (w *calls) forgotten(past *lab.Past, c *orders.Call, closed *sim.Event, at sim.Time) lab.Causes {
+	crash := past.LastCrash(c.Server, at)
 	if w.plan.transport != rpc.OverHTTP1 || crash == nil || crash[0].At < w.history[0].begun ||
-		closed != nil && closed.At >= crash[0].At || past.Crashes(c.Client, crash[0].At, c.Sent) != nil ||
-		past.Last(nil, lab.During(crash[0].At, c.Sent, lab.Noted(c.Client, noteHangsUp))) != nil {
+		closed != nil && closed.At >= crash[0].At || past.Crashes(c.Client, crash[0].At, at) != nil ||
+		past.Last(nil, lab.During(crash[0].At, at, lab.Noted(c.Client, noteHangsUp))) != nil {
 		return nil
 	}
 	return lab.All(lab.At(0, "the reply to an earlier request will never come", "之前一个请求的应答永远不会来了").Because(crash),
