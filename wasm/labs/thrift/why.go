@@ -1,6 +1,7 @@
 package thrift
 
 import (
+	"grapevine/protocols/thrift"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
@@ -35,10 +36,23 @@ func (w *world) busy(past *lab.Past, c *orders.Call) lab.Causes {
 	last := past.Last(c.Began, func(e *sim.Event) bool {
 		return worked(e) && e.At <= min(c.Sent+w.plan.link.Delay, c.Until) && w.ordered(c.Client, e)
 	})
-	if last == nil || last.Code != noteStarts || past.Crashes(c.Server, last.At, c.Until) != nil {
+	if last == nil || last.Code != noteStarts {
 		return nil
 	}
+	if crashed := past.Crashes(c.Server, last.At, c.Until); crashed != nil {
+		return w.blocked(past, c, last, crashed[:1])
+	}
 	return lab.At(last.At, "the connection's one thread is still at %s", "这条连接只有一个线程，它还在处理 %s", orders.Name(orders.Noted(last))).Because(w.work(past, orders.Noted(last)))
+}
+
+// blocked is why a call does not leave a client that keeps its HTTP connection, when the
+// server has begun an earlier one and crashed; nil where that is not so.
+func (w *world) blocked(past *lab.Past, c *orders.Call, begun *sim.Event, crash lab.Causes) lab.Causes {
+	if w.plan.transport != thrift.HTTP || w.plan.rate || c.Began != nil || past.Crashes(c.Client, begun.At, c.Until) != nil {
+		return nil
+	}
+	return lab.All(lab.At(0, "the answer to %s will never come", "%s 的应答永远不会来了", orders.Name(orders.Noted(begun))).Because(crash),
+		lab.At(0, "over HTTP the client sends nothing until then, and it keeps the connection", "走 HTTP 时，客户端等到它之前什么也不发，也不换连接").Because(past.Setting("after")))
 }
 
 // ordered reports whether a server's note is about an order of this client.
