@@ -64,7 +64,7 @@ func unfit(i, call *dubbo.Invocation) (dubbo.Status, string) {
 	}
 	for _, field := range [...]string{"id", "count"} {
 		if kind := order.Get(field).Kind; kind != hessian.NullKind && kind != hessian.IntKind && kind != hessian.LongKind {
-			return dubbo.ServiceError, "the order's " + field + " is a " + kind.String() + ", expected an int or a long"
+			return dubbo.ServiceError, "the order's " + field + " has to be an int or a long, and is: " + kind.String()
 		}
 	}
 	if count := int64(order.Get("count").Bits); count < 0 || count > maxCount {
