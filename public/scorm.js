@@ -48,6 +48,9 @@ function find(name) {
   return {};
 }
 
+/** How a window has come to its page. @param {Window} at @returns {Partial<PerformanceNavigationTiming>} */
+const visitOf = (at) => at.performance.getEntriesByType("navigation")[0] ?? {};
+
 /** What 1.2 is told of a mark. @param {Mark} mark @param {number} seconds */
 const oldFields = ({ done, score, passed }, seconds) => ({
   // One word for two things: it tells of passing only where there is a score to pass with.
@@ -88,10 +91,16 @@ export async function findPlatform(version) {
     }
   };
   const statusName = isNew ? "cmi.completion_status" : "cmi.core.lesson_status";
+  // Back and Forward may bring the platform's page out of the cache, with the answers that it had
+  // at first. To go on from those would erase the later ones, and the mark.
+  const { type, transferSize } = visitOf(around);
+  if (around !== window && type === "back_forward" && transferSize === 0) {
+    around.location.reload();
+    return null;
+  }
   if (call("Initialize", "") !== "true") {
     // A page that was reloaded comes to an object that its first visit has closed.
-    const [visit] = performance.getEntriesByType("navigation");
-    if (around !== window && /** @type {PerformanceNavigationTiming} */ (visit)?.type === "reload") {
+    if (around !== window && visitOf(window).type === "reload") {
       around.location.reload();
       return null;
     }

@@ -41,6 +41,20 @@ test("a mark stays where the platform has dropped the answers to it", async () =
   }
 });
 
+test("a platform's page that Back or Forward has taken from the cache is fetched anew, and told nothing", async () => {
+  for (const [type, transferSize, expected] of [["back_forward", 0, "reload"], ["back_forward", 900, "begin"], ["navigate", 0, "begin"], ["reload", 0, "begin"]]) {
+    const /** @type {string[]} */ done = [];
+    const around = {
+      API: { LMSInitialize: () => (done.push("begin"), "true") },
+      performance: { getEntriesByType: () => [{ type, transferSize }] },
+      location: { reload: () => done.push("reload") },
+    };
+    Object.assign(globalThis, { API: undefined, window: globalThis, parent: around });
+    await findPlatform("1.2");
+    assert.deepEqual(done, [expected], `${type}, ${transferSize} bytes`);
+  }
+});
+
 test("answers are listed where the platform does not count them", async () => {
   const /** @type {Record<string, string>} */ held = {};
   (await platformWith(held)).report("01", { done: false }, { question: 2, number: 1, text: "", choice: "", right: true });
