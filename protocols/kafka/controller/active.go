@@ -94,7 +94,8 @@ func (a *active) handle(token uint64, request kmsg.Request) {
 		return // none that Handles names
 	}
 	if !a.propose() {
-		return // the quorum has failed or resigned: settle sees to the rest
+		a.n.reply(token, notHere(request)) // the quorum has failed or resigned
+		return
 	}
 	a.waiting = append(a.waiting, waiting{a.proposed, token, request, response})
 }
