@@ -158,25 +158,29 @@ func (b *Broker) mirrored(number uint64, l *link) *queue {
 	return nil
 }
 
-// accompany takes a mirror in.
+// accompany takes a mirror in. One that follows again has been sent more than it could tell of.
+// It must not throw that away: a publisher may have its confirm before the copy is there again.
 func (b *Broker) accompany(now int64, l *link, q *queue, has []uint64) {
 	p := q.process
 	wasSynced := q.synced.has(l.node)
-	var common []uint64
-	var missing []*entry
-	for _, e := range p.entries() {
-		if _, found := slices.BinarySearch(has, e.id); found && wasSynced {
+	sentAll := p.followers[l.node] != nil && p.followers[l.node].missing == 0
+	var common, counts []uint64
+	all := p.entries()
+	for _, e := range all {
+		_, found := slices.BinarySearch(has, e.id)
+		if found && wasSynced {
 			common = append(common, e.id)
-		} else {
-			missing = append(missing, e)
+		}
+		if found && wasSynced || sentAll {
+			counts = append(counts, e.id)
 		}
 	}
-	l.say(&keep{follow{q.number, b.version, packIDs(common)}})
+	l.say(&keep{follow{q.number, b.version, packIDs(counts)}})
 	for _, id := range common {
 		b.safe(q, id, l.node)
 	}
-	p.followers[l.node] = &follower{p.lastID, len(missing)}
-	if wasSynced || len(missing) == 0 || q.policy.SyncAutomatically || q.isStream() {
+	p.followers[l.node] = &follower{p.lastID, len(all) - len(common)}
+	if wasSynced || len(counts) == len(all) || q.policy.SyncAutomatically || q.isStream() {
 		b.complete(q, l.node)
 	}
 }

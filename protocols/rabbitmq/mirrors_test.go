@@ -1,0 +1,67 @@
+package rabbitmq
+
+import (
+	"bytes"
+	"slices"
+	"testing"
+
+	"grapevine/protocols/amqp"
+)
+
+// mirroredCluster has three nodes, of which 0 is the senior one. When that is lost, mirrors
+// follow their masters again.
+func mirroredCluster(t *testing.T) *world {
+	w := newWorld(t, Config{Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
+	w.draw = func(n int) int { return n - 1 } // a crash loses nothing, and the others hear of it
+	w.run(1_000_000)
+	return w
+}
+
+// A message crosses a mirror's follow, and is confirmed. The master dies in the midst of its answer.
+func TestMirrorThatFollowsAgainKeepsWhatIsConfirmed(t *testing.T) {
+	w := mirroredCluster(t)
+	c := w.client(1)
+	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c.ask(&amqp.ConfirmSelect{})
+	w.run(100_000)
+	w.crash(0)
+	w.run(delayMicros * 3 / 2) // the briefing is on its way
+	c.publish("q", "precious")
+	w.cuts[[2]int{1, 2}] = true
+	w.run(100_000)
+	if all := c.hear(); len(all) != 1 || all[0].ID() != (&amqp.BasicAck{}).ID() {
+		t.Fatalf("the publisher heard %v, expected a confirm", all)
+	}
+
+	mirror := w.nodes[2].broker
+	l := mirror.linkTo(1)
+	arrives, _, _ := bytes.Cut(slices.Concat(w.nodes[2].pipes[l.id].back.waiting...), []byte("precious"))
+	mirror.Receive(w.agenda.Now, l.id, arrives)
+	w.drain(w.nodes[2])
+	w.crash(1)
+	w.run(5_000_000)
+	if got := w.client(2).ask(&amqp.BasicGet{Queue: "q"}); got.ID() != (&amqp.BasicGetOk{}).ID() {
+		t.Errorf("the new master says %v, expected the message", got.ID())
+	}
+}
+
+// What a mirror lacked crosses its follow, before anybody knows that it is synchronised.
+func TestMirrorThatFollowsAgainStaysWhole(t *testing.T) {
+	w := mirroredCluster(t)
+	w.crash(2)
+	w.run(100_000)
+	c := w.client(1)
+	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c.publish("q", "old")
+	w.start(2)
+	w.run(1_000_000)
+	w.crash(0)
+	w.run(delayMicros * 3 / 2)
+	w.nodes[1].broker.Synchronise(w.agenda.Now, "/", "q")
+	w.drain(w.nodes[1])
+	w.run(100_000)
+	mirror := w.nodes[2].broker
+	if synced, has := mirror.Queues("/")[0].Synced, len(mirror.Queue("/", "q")); !slices.Contains(synced, 2) || has != 1 {
+		t.Errorf("synchronised are %v, and mirror 2 has %d messages; expected that it is, and has the one", synced, has)
+	}
+}

@@ -1,0 +1,28 @@
+package rabbitmq
+
+import (
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// When a broker joins, the other mirrors follow again. They have not been away, and throw nothing away.
+func TestMirrorsKeepWhatCrossesTheirFollow(t *testing.T) {
+	p := opened(t, &Mirrors, "delay=100ms every=500ms producers=3", "2400ms crash broker/0; 6s restart broker/0")
+	playTo(p, sim.Forever)
+	for _, m := range p.Moments() {
+		if strings.Contains(m.Text.En, "throws away") && !strings.HasPrefix(m.Text.En, "broker/0") {
+			t.Errorf("at %v: %s", m.At, m.Text.En)
+		}
+	}
+	if (lab.Run{Lab: &Mirrors, Version: 6, Settings: p.Values.Settings(false)}).Repeats() {
+		t.Error("a link of version 6 gets no notice")
+	}
+	for _, own := range []lab.Run{{}, {Settings: atOnce}, {Settings: twoHalves, Script: splits}} {
+		if own.Lab, own.Version = &Mirrors, 6; !own.Repeats() {
+			t.Errorf("%v gets a notice, and is the run that it was", own.Settings)
+		}
+	}
+}
