@@ -10,7 +10,7 @@ import (
 
 // When a broker joins, the other mirrors follow again. They have not been away, and throw nothing away.
 func TestMirrorsKeepWhatCrossesTheirFollow(t *testing.T) {
-	p := opened(t, &Mirrors, "delay=100ms every=500ms producers=3", "2400ms crash broker/0; 6s restart broker/0")
+	p := opened(t, &Mirrors, "messages=40", "2400ms crash broker/0; 6s restart broker/0")
 	playTo(p, sim.Forever)
 	for _, m := range p.Moments() {
 		if strings.Contains(m.Text.En, "throws away") && !strings.HasPrefix(m.Text.En, "broker/0") {
