@@ -8,6 +8,7 @@ import (
 	"grapevine/protocols/machine"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
@@ -25,7 +26,7 @@ type customer struct {
 	turn   int
 	extra  int // orders that a visitor wants
 	last   []int
-	since  sim.Time // it has looked for a shop in vain; 0: it does not
+	since  sim.Time // when it began to look for a shop in vain; 0: it knows one
 	timer  driver.Timer
 }
 
@@ -158,8 +159,7 @@ func (c *customer) calling() bool {
 	net := c.w.net
 	return slices.ContainsFunc(c.calls, func(conn *callConn) bool {
 		shop := conn.Stream.Peer()
-		return conn.Stream.Unacknowledged() > pingBytes && lab.Reaches(net, sim.NodeID(c.member), shop) &&
-			!slices.ContainsFunc(net.FaultsOf(shop, conn.dialed, net.Now()), func(a sim.Action) bool { return a.Verb() == "crash" })
+		return conn.Stream.Unacknowledged() > pingBytes && lab.Reaches(net, sim.NodeID(c.member), shop) && !messages.CrashedSince(net, shop, conn.dialed)
 	})
 }
 

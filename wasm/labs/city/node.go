@@ -44,7 +44,7 @@ func (n *node) join(h *sim.Host) {
 	n.askForList(h)
 }
 
-// askForList has the agent ask those two whom they know.
+// askForList has the agent ask the queue and the first shop for their lists of members.
 func (n *node) askForList(h *sim.Host) {
 	seeds := []swim.Addr{addrOf(n.w.queue()), addrOf(n.w.shop(0))}
 	n.agent.Join(int64(h.Now()), slices.DeleteFunc(seeds, func(a swim.Addr) bool { return a == addrOf(h.Self()) })...)

@@ -188,7 +188,7 @@ func misended(v lab.Values, script []lab.Action) bool {
 }
 
 // stranded reports whether a node may have lost the queue, or have known of no shop, in a way
-// from which it did not find back in version 1. One crash is too little for that, but for the queue's.
+// from which it did not find back in version 1. A single crash cannot do that, unless it is the queue's.
 func stranded(v lab.Values, script []lab.Action) bool {
 	gone := 0
 	for _, a := range script {

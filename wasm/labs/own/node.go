@@ -63,7 +63,8 @@ func (r *nodes) begin(ctx *sim.Ctx) {
 	r.lives[l.member] = l
 	names := r.w.ids[r.w.nodeID(0):r.w.nodeID(r.w.plan.nodes)]
 	l.code = r.w.realm.Begin(r.w.code, l, names[l.member], names)
-	// The message of the run's beginning is gone, or was not sent. This one does not travel, so that none comes before it.
+	// Code that begins late has missed c/0's topology, and without a delay c/0 sends none. It is handed
+	// over here, not sent, so that no other message comes first.
 	if p := &r.w.plan; p.links != nil && (ctx.Now() > clientDelay(p.link) || clientDelay(p.link) == 0) {
 		if ctx.Now() > 0 {
 			ctx.Note(noteNeighbours, 0)

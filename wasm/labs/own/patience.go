@@ -21,7 +21,7 @@ func (r *clients) putsOff(ctx *sim.Ctx) bool {
 	if !w.plan.converges {
 		return false
 	}
-	// A fault that has ended a while ago is no reason to begin waiting. Who waits grants the whole calm.
+	// It begins to wait only for a fault within the last half of the calm. Once it waits, a whole calm has to pass without one.
 	quiet := w.plan.calm
 	if r.waited == 0 {
 		quiet /= 2
@@ -73,7 +73,8 @@ func (w *world) whyWaits(past *lab.Past, at sim.Time) lab.Causes {
 		Because(w.hindrance(past, at-w.plan.calm-sim.Second, at))
 }
 
-// sentBetween counts a message among nodes. While c/0 waits, a timer would make any number of them.
+// sentBetween counts a message among nodes, until c/0 begins to wait: from then on, a node's timer
+// would use up any budget.
 func (w *world) sentBetween() {
 	if w.clients.waited == 0 {
 		w.between++
@@ -83,7 +84,7 @@ func (w *world) sentBetween() {
 // ends has, for the faults that c/0 waits for, what ends them.
 var ends = map[string]string{"cut": "heal", "lose": "heal", "slow": "heal", "pause": "resume", "crash": "restart"}
 
-// outlasts is the Touches of that waiting: a fault is not over before it can make a difference.
+// outlasts is the Touches of the versions since which c/0 waits: a script has a fault that may last until it first looks.
 func outlasts(calm sim.Time) func(lab.Values, []lab.Action) bool {
 	return func(v lab.Values, script []lab.Action) bool {
 		clients := v.Int("clients")

@@ -29,7 +29,7 @@ type group struct {
 	changed          sim.Time     // when somebody last changed its mind
 	cutAt            sim.Time     // when the network was last seen to be cut
 	compared, agrees bool         // agreed was asked since anything changed; what it said
-	searched         bool         // so was willFindOut
+	searched         bool         // willFindOut was asked since anything changed
 	misled           []sim.NodeID // whom it found
 	tally            memberTally
 	programs
