@@ -56,7 +56,7 @@ type followUpKind uint8
 const (
 	followUpNode    followUpKind = iota // id is the controller's
 	followUpForward                     // for a client
-	followUpOwn                         // id is Broker.own's turn: see lifecycle.go
+	followUpOwn                         // id is Broker.own's turn: see own.go
 	followUpFetch                       // for a fetcher
 	followUpMarkers                     // id is of the transaction
 	followUpVerify                      // for a Produce

@@ -175,8 +175,7 @@ func (w *cluster) workCells(r *consumerNode) []lab.Cell {
 	if !r.busy {
 		return nil
 	}
-	needs := w.plan.work(r.member)
-	return []lab.Cell{w.history.WorkCell(r.value, r.group, min(w.net.Now()-r.began, needs), needs)} // a pause makes it last longer
+	return []lab.Cell{w.history.WorkCell(r.value, r.group, w.net.Now()-r.began, w.plan.work(r.member))}
 }
 
 // membership says what a consumer is in its group.

@@ -108,7 +108,7 @@ func (w *cluster) skippedRow(b *brokerNode) lab.Row {
 	return messages.CrossedRow(lab.Text{En: "committed, never done", Zh: "提交了却没处理"}, skipped)
 }
 
-// neverDone says whether a record is one of those.
+// neverDone says whether a record's offset is committed, though nobody has worked on it or does now.
 func (w *cluster) neverDone(b *brokerNode, o *messages.Message) bool {
 	topic := w.plan.topics[o.Topic]
 	return o.Fate == messages.Acked && o.ReadBy[0] == 0 && o.Offset >= 0 &&

@@ -88,8 +88,8 @@ func (s *producerNode) transacted(h *sim.Host, e client.ProducerEvent) {
 // txnRecords are the records of a producer's open transaction.
 type txnRecords struct {
 	records    []int
-	committing bool // it has asked for that
-	aborting   bool // or for this
+	committing bool // it has asked to commit them
+	aborting   bool // it has asked to abort
 }
 
 // forgetTransaction ends the transaction that a producer's last life left open:
