@@ -21,6 +21,12 @@ func Reaches(net *sim.Network, a, b sim.NodeID) bool {
 	return !Severed(net, a, b, net.Now(), net.Now())
 }
 
+// CrashedSince says whether a node has been down at any instant from one until now: what it had
+// then in its memory alone is gone.
+func CrashedSince(net *sim.Network, node sim.NodeID, at sim.Time) bool {
+	return slices.ContainsFunc(net.FaultsOf(node, at, net.Now()), func(f sim.Action) bool { return f.Verb() == "crash" })
+}
+
 // UnderWay says whether a node has a stream to a peer that it reaches, and on which it has
 // something to deliver, as has tells. h is nil before the node has begun.
 func UnderWay(net *sim.Network, node sim.NodeID, h *sim.Host, has func(*sim.Stream) bool) (some bool) {

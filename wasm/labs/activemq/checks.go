@@ -18,7 +18,7 @@ func (w *world) isLost(number int) bool {
 
 // isBuried says whether a message lies in the dead letter queue, which a broker without a store forgets.
 func (w *world) isBuried(b *became) bool {
-	return b.buried > 0 && (w.plan.store || !messages.CrashedSince(w.net, w.broker(), b.buried))
+	return b.buried > 0 && (w.plan.store || !lab.CrashedSince(w.net, w.broker(), b.buried))
 }
 
 // lost are the numbers of all such messages.

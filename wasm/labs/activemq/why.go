@@ -387,6 +387,6 @@ func (w *world) whyAnswered(past *lab.Past) lab.Causes {
 	}
 	return lab.At(last.At, "the answer of %s to #%d is not in its queue", "%s 对 #%d 的应答不在队列里", w.net.Name(last.Node), number).
 		Because(w.push.Hindered(past, last.Node, w.broker(), last.At, past.Now()),
-			lab.If(messages.CrashedSince(w.net, w.broker(), last.At), lab.If(!w.plan.persistent, past.Setting("persistent")), lab.If(!w.plan.store, past.Setting("store"))),
+			lab.If(lab.CrashedSince(w.net, w.broker(), last.At), lab.If(!w.plan.persistent, past.Setting("persistent")), lab.If(!w.plan.store, past.Setting("store"))),
 			lab.If(w.stuck > 0, past.Event(past.Last(nil, lab.Noted(w.broker(), noteWaits)))))
 }

@@ -8,7 +8,6 @@ import (
 	"grapevine/protocols/machine"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/lab"
-	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
@@ -159,7 +158,7 @@ func (c *customer) calling() bool {
 	net := c.w.net
 	return slices.ContainsFunc(c.calls, func(conn *callConn) bool {
 		shop := conn.Stream.Peer()
-		return conn.Stream.Unacknowledged() > pingBytes && lab.Reaches(net, sim.NodeID(c.member), shop) && !messages.CrashedSince(net, shop, conn.dialed)
+		return conn.Stream.Unacknowledged() > pingBytes && lab.Reaches(net, sim.NodeID(c.member), shop) && !lab.CrashedSince(net, shop, conn.dialed)
 	})
 }
 

@@ -270,7 +270,7 @@ func (w *world) end(now sim.Time, place int, code grpc.Code) {
 
 // crashed says whether a call's server has been down since it was sent.
 func (w *world) crashed(c *callRecord) bool {
-	return slices.ContainsFunc(w.net.FaultsOf(w.server(c.server), c.sent, w.net.Now()), func(f sim.Action) bool { return f.Verb() == "crash" })
+	return lab.CrashedSince(w.net, w.server(c.server), c.sent)
 }
 
 // rule writes down how a call ended at its server.

@@ -95,7 +95,7 @@ func (w *cluster) awaitsTimeout() bool {
 		return false
 	}
 	for i := range w.plan.brokers {
-		if messages.CrashedSince(w.net, w.brokerID(i), w.net.Now()-kafkaPatience-w.plan.idle) {
+		if lab.CrashedSince(w.net, w.brokerID(i), w.net.Now()-kafkaPatience-w.plan.idle) {
 			return slices.ContainsFunc(w.history.All, func(m messages.Message) bool {
 				return m.Fate == messages.Acked && w.history.Missing(&m) > 0 && w.removed(&m) == lab.Text{}
 			})

@@ -211,15 +211,10 @@ func (w *calls) trace(number int) lab.Trace {
 		return lab.Trace{}
 	}
 	o := &w.history[number-1]
-	if !o.over && o.executed <= 1 && hasCrashed(w.net, sim.NodeID(o.caller), o.begun) {
+	if !o.over && o.executed <= 1 && lab.CrashedSince(w.net, sim.NodeID(o.caller), o.begun) {
 		return lab.Trace{Fate: lab.Text{En: "its caller has crashed, and waits for it no longer", Zh: "调用者崩溃了，不再等它"}}
 	}
 	return lab.Trace{Fate: o.became()}
-}
-
-// hasCrashed reports whether a node has been down at any time since an instant.
-func hasCrashed(net *sim.Network, node sim.NodeID, since sim.Time) bool {
-	return slices.ContainsFunc(net.FaultsOf(node, since, net.Now()), func(a sim.Action) bool { return a.Verb() == "crash" })
 }
 
 func (o *outcome) became() lab.Text {

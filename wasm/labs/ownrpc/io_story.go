@@ -15,9 +15,9 @@ func (w *ioWorld) trace(number int) lab.Trace {
 	}
 	fate := ioFates[r.fate]
 	switch {
-	case r.ended == 0 && hasCrashed(w.net, r.client.node, r.asked):
+	case r.ended == 0 && lab.CrashedSince(w.net, r.client.node, r.asked):
 		fate = lab.Text{En: "its client has crashed", Zh: "它的客户端崩溃了"}
-	case (r.fate == ioIsThere || r.fate == ioIsRead) && hasCrashed(w.net, sim.NodeID(w.count+r.server), r.came):
+	case (r.fate == ioIsThere || r.fate == ioIsRead) && lab.CrashedSince(w.net, sim.NodeID(w.count+r.server), r.came):
 		fate = lab.Text{En: "its server has crashed", Zh: "它的服务器崩溃了"}
 	}
 	return lab.Trace{Fate: fate, Tell: func(e *sim.Event) lab.Text { return w.tell(number, e) }}

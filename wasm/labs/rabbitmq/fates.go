@@ -144,7 +144,7 @@ func (w *world) fateSoFar(number int) fate {
 // isForgotten says whether a dead letter has gone with the memory of a broker that has no mirror.
 func (w *world) isForgotten(b *became) bool {
 	taken := b.dropped || b.read&^b.queues != 0 // a visitor has had the dead letters deleted, or consumed
-	return !w.plan.persistent && w.plan.brokers == 1 && !taken && messages.CrashedSince(w.net, w.broker(0), b.dead)
+	return !w.plan.persistent && w.plan.brokers == 1 && !taken && lab.CrashedSince(w.net, w.broker(0), b.dead)
 }
 
 // count is how many messages have a fate.
