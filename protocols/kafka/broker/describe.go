@@ -60,7 +60,7 @@ func (b *Broker) handleDescribeConfigs(k *call, r *kmsg.DescribeConfigsRequest) 
 		keys := meta.AllKeys(kind)
 		for j := range keys {
 			key := &keys[j]
-			if asked.ConfigNames == nil || slices.Contains(asked.ConfigNames, key.Name) {
+			if len(asked.ConfigNames) == 0 || slices.Contains(asked.ConfigNames, key.Name) {
 				if c, ok := b.describeConfig(r, kind, topic, asked.ResourceName, key); ok {
 					o.Configs = append(o.Configs, c)
 				}

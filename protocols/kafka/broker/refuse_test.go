@@ -151,3 +151,21 @@ func TestSettingsAsKafkaTakesThem(t *testing.T) {
 		t.Errorf("%v, %v", kerr.ErrorForCode(o.ErrorCode), o.ErrorMessage)
 	}
 }
+
+// Kafka takes an empty list of names for null: all are described.
+func TestNoNamesAskForAllSettings(t *testing.T) {
+	c := start(t, kafkatest.Config{Brokers: 1, Settings: quick})
+	create(t, c, 1, "t", 1, 1)
+	described := func(names []string) int {
+		r := kmsg.NewPtrDescribeConfigsRequest()
+		r.Resources = []kmsg.DescribeConfigsRequestResource{{ResourceType: kmsg.ConfigResourceTypeTopic, ResourceName: "t", ConfigNames: names}}
+		answer, err := c.Ask(0, r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return len(answer.(*kmsg.DescribeConfigsResponse).Resources[0].Configs)
+	}
+	if got, all := described([]string{}), described(nil); got != all || all == 0 {
+		t.Errorf("%d settings are described, expected all %d", got, all)
+	}
+}
