@@ -101,6 +101,8 @@ func (b *Broker) send(now int64, q *queue, c *command) {
 	switch {
 	case q.isQuorum():
 		b.keepForLeader(q, c) // likewise
+	case b.config.Guests && b.running.has(q.leader):
+		b.awaitLink(q, c)
 	case c.op == publish:
 		if c.seq != 0 {
 			b.notify(c.from, &notice{kind: refused, queue: q, seq: c.seq})

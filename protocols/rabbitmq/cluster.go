@@ -71,6 +71,7 @@ type peer struct {
 	since  int64  // when it joined those that run
 	joined uint64 // the version of what is declared at that time
 	says   hello  // the last one it said
+	unsent []unsentCommand
 }
 
 // hello is said when a connection stands, and again when it has changed.
@@ -161,6 +162,7 @@ func (b *Broker) heard(now int64, l *link, m *hello) {
 	}
 	if !l.greeted {
 		l.greeted = true
+		l.sendUnsent()
 		b.eachQuorum(func(m *quorum) {
 			m.node.Reached(now, node)
 			m.settle(now)
@@ -296,6 +298,7 @@ func (b *Broker) noteMembers(now int64) {
 
 func (b *Broker) setRunning(now int64, s nodeSet) {
 	(s &^ b.running).each(func(node int) { b.nodes[node].since, b.nodes[node].joined = now, b.version })
+	(b.running &^ s).each(func(node int) { b.nodes[node].unsent = nil })
 	b.running = s
 	b.wake = min(b.wake, now+b.config.TickMicros)
 }

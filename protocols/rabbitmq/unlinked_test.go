@@ -1,0 +1,60 @@
+package rabbitmq
+
+import (
+	"testing"
+
+	"grapevine/protocols/amqp"
+)
+
+// rejoined is a cluster whose node 1 has just joined again, and has yet to reach node 2. That
+// has the master of the queue q.
+func rejoined(t *testing.T) *world {
+	w := newWorld(t, Config{Guests: true, Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
+	w.run(1_000_000)
+	w.client(2).ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	w.crash(1)
+	w.run(3_000_000)
+	w.start(1)
+	w.cut(1, 2, true)
+	w.run(20_000)
+	if b := w.nodes[1].broker; b.standing != running || b.linkTo(2) != nil {
+		t.Fatal("expected node 1 to run, without a link to node 2")
+	}
+	return w
+}
+
+// A client that is quick to come back to a node finds the queues of all others.
+func TestCommandsWaitForTheLink(t *testing.T) {
+	w := rejoined(t)
+	c := w.client(1)
+	c.publish("q", "one")
+	c.publish("q", "two")
+	c.say(1, &amqp.QueueDeclare{Queue: "q", Passive: true})
+	w.heal()
+	w.run(1_000_000)
+	wantMessages(t, c, 2)
+}
+
+// If the master is lost before it was reached, the next one answers.
+func TestCommandsWaitNoLongerThanTheirNode(t *testing.T) {
+	w := rejoined(t)
+	c := w.client(1)
+	c.say(1, &amqp.QueueDeclare{Queue: "q", Passive: true})
+	w.crash(2)
+	w.run(5_000_000)
+	wantMessages(t, c, 0)
+	if left := w.nodes[1].broker.nodes[2].unsent; len(left) > 0 {
+		t.Errorf("%d commands still wait", len(left))
+	}
+}
+
+func wantMessages(t *testing.T, c *client, want uint32) {
+	t.Helper()
+	all := c.hear()
+	if len(all) != 1 {
+		t.Fatalf("the client heard %v, expected one answer", all)
+	}
+	if ok, _ := all[0].Method.(*amqp.QueueDeclareOk); ok == nil || ok.Messages != want {
+		t.Errorf("the client heard %+v, expected a queue with %d messages", all[0].Method, want)
+	}
+}
