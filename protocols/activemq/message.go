@@ -140,7 +140,9 @@ func (c *conn) frame(e *entry, s *subscription) *stomp.Frame {
 			f.Add(name, value)
 		}
 	}
-	add("subscription", s.name)
+	if s.hasName {
+		f.Add("subscription", s.name)
+	}
 	f.Add("destination", c.say(e.to))
 	f.Add("message-id", e.id)
 	if e.isEnd {

@@ -11,7 +11,8 @@ import (
 // subscription is one SUBSCRIBE of a client.
 type subscription struct {
 	conn     *conn
-	name     string // the client's; "": it has none, which 1.0 allows
+	name     string // the client's
+	hasName  bool   // 1.0 allows a subscription without one
 	to       []destination
 	mode     stomp.AckMode
 	selector *selector
@@ -68,7 +69,7 @@ func (b *Broker) onSubscribe(now int64, c *conn, f *stomp.Frame) (int64, error) 
 	case len(c.subs) >= b.config.Limits.MaxSubscriptions:
 		return 0, refuseWith("A connection has %d subscriptions at most", len(c.subs))
 	}
-	s := &subscription{conn: c, name: name, mode: stomp.AckAuto}
+	s := &subscription{conn: c, name: name, hasName: hasName, mode: stomp.AckAuto}
 	var err error
 	if s.to, err = c.parseDestinations(to); err != nil {
 		return 0, err
