@@ -218,7 +218,25 @@ func (w *world) unsubscribed(past *lab.Past, id sim.NodeID, readers []sim.NodeID
 	if w.plan.deaf {
 		return past.Setting("subscribe")
 	}
-	return lab.Or(w.apart(past, id, readers, at, at), w.apart(past, id, readers, 0, at), early(past))
+	return lab.Or(w.apart(past, id, readers, at, at), w.unaware(past, id, readers[0], at), w.apart(past, id, readers, 0, at), early(past))
+}
+
+// unaware is why a receiver that only listens has not dialled a node since that restarted; nil if
+// it has sent anything since the crash, or had heard nothing before it.
+func (w *world) unaware(past *lab.Past, id, reader sim.NodeID, at sim.Time) lab.Causes {
+	if w.proxies != nil {
+		id = w.proxyID()
+	}
+	born := messages.Started(past, reader, at)
+	crash := past.Last(nil, lab.During(born, at, lab.OfKind(id, sim.KindCrash)))
+	packet := func(kind sim.Kind, from, until sim.Time) bool {
+		return past.Last(nil, lab.During(from, until, func(e *sim.Event) bool { return e.Kind == kind && e.Node == reader && e.Peer == id })) != nil
+	}
+	if crash == nil || !packet(sim.KindDeliver, born, crash.At) || packet(sim.KindSend, crash.At, at) {
+		return nil
+	}
+	return lab.At(crash.At, "%s still listens to its old connection to %s, and does not connect again", "%s 还守着与 %s 的旧连接，没有重新连接", w.net.Name(reader), w.net.Name(id)).
+		Because(past.Told(crash), lab.At(0, "a machine that fails closes no connections, and this socket sends no heartbeats to find that out", "机器崩溃时不会关闭连接，而这个套接字不发心跳，也就发现不了"))
 }
 
 func early(past *lab.Past) lab.Causes {
@@ -286,7 +304,7 @@ func (w *world) nameless(past *lab.Past, e *sim.Event, number int) lab.Causes {
 		return past.Event(stray)
 	}
 	dealer := w.receiverID(number % w.plan.receivers)
-	return lab.At(e.At, "%s is not connected", "%s 没有连上", w.net.Name(dealer)).Because(lab.Or(past.Between(e.Node, dealer, 0, e.At), early(past)))
+	return lab.At(e.At, "%s is not connected", "%s 没有连上", w.net.Name(dealer)).Because(lab.Or(w.unaware(past, e.Node, dealer, e.At), past.Between(e.Node, dealer, 0, e.At), early(past)))
 }
 
 // dropped is what a noteDrops says beside the message's number: for whom it was, and why it went.
