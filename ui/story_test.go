@@ -156,3 +156,20 @@ func TestANumberLeadsToItsStory(t *testing.T) {
 		t.Error("a cell of a card takes the panel away from the node's buttons")
 	}
 }
+
+// On a phone the story begins out of sight, below the node's buttons.
+func TestACellsFateStandsAboveTheButtons(t *testing.T) {
+	b := newBrowser(t)
+	b.send(Picked{"node", 3}, Picked{"message", 2})
+	above := func() string {
+		before, _, _ := strings.Cut(viewNode(&b.m).HTML(), `class="actions"`)
+		return before
+	}
+	if !strings.Contains(above(), ">What became of #2</button>") {
+		t.Errorf("nothing leads to the story, or the buttons will move when it comes: %s", above())
+	}
+	b.send(api.Inspection{Message: &api.MessageReport{Number: 2, Fate: api.Text{En: "lost"}}})
+	if !strings.Contains(above(), ">lost<") {
+		t.Errorf("the fate is not there: %s", above())
+	}
+}

@@ -133,7 +133,7 @@ func viewNode(m *Model) *Node {
 		health, said = view.Health, m.say(view.State)
 	}
 	section.add(el("p.state", el("span.health", attr("data-health", health), attr("title", said), said), askWhy(m, api.Question{About: api.AboutNode, Number: uint64(m.Node)}, wWhy)),
-		viewWhy(m, api.AboutNode, uint64(m.Node)))
+		viewWhy(m, api.AboutNode, uint64(m.Node)), viewFate(m))
 	section.add(el("div.actions", Attr{"role", "group"}, attr("aria-label", m.say(wActions)), m.actions("node"), viewFill(m)), viewPair(m))
 	if m.Message >= 0 {
 		section.add(viewMessage(m))

@@ -49,6 +49,19 @@ func viewMessage(m *Model) *Node {
 	return section
 }
 
+// viewFate is the story in a line, which leads to the whole: on a phone that begins out of
+// sight, below the picked node's buttons.
+func viewFate(m *Model) *Node {
+	if m.Message < 0 {
+		return nil
+	}
+	line := el("p.gist.phone", Attr{"key", "gist"}, button("number", Trace{m.Message}, m.say(wWhatBecame, m.Message)))
+	if m.Story != nil && m.say(m.Story.Fate) != "" {
+		line.add(" · ", el("strong", m.say(m.Story.Fate)))
+	}
+	return line
+}
+
 // happened is an event in its lab's words, or else by its kind.
 func (m *Model) happened(e *api.EventReport) string {
 	return cmp.Or(m.say(e.Text), eventName(m.Lang, e.Kind))
