@@ -159,6 +159,15 @@ test("on a low stage the members of a role keep apart, and their names", () => {
   }
 });
 
+test("on a low stage no role's name lies on a node", () => {
+  const roles = [{ name: "producer", first: 0, count: 2 }, { name: "broker", first: 2, count: 3 }, { name: "consumer", first: 5, count: 1 }];
+  for (const h of [50, 60, 80, 135]) {
+    const { x, y, r, captions } = arrange({ ...scene(6, "columns"), roles }, 375, h, 1, 1);
+    for (const name of captions) assert.ok(x.every((_, i) => Math.abs(x[i] - name.x) > 60 || y[i] - r >= name.y + 6), `${name.text} on a stage ${h} high`);
+    if (h === 135) assert.equal(captions.length, 3);
+  }
+});
+
 test("every node can be reached with the arrow keys", () => {
   for (const [n, layout] of /** @type {[number, string][]} */ ([[8, "ring"], [40, "ring"], [200, "ring"], [31, "tree"], [12, "columns"], [2000, "ring"]])) {
     const plan = arrange(scene(n, layout), 1280, 720, 1, 1);

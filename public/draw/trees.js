@@ -197,5 +197,8 @@ export function columnsPlan(scene, w, h, scale) {
     const middle = (index + 0.5) * band;
     captions.push(tall ? { text: role.name, x: w / 2, y: index * band + 16 * scale } : { text: role.name, x: middle, y: 20 * scale });
   });
-  return { x, y, r: nodeRadius(n, spacing, scale), spacing, lx, ly, captions, grid: null, cards: null };
+  const r = nodeRadius(n, spacing, scale);
+  // On a low stage the columns reach up to where their names would stand.
+  const clear = tall || Math.min(...y) - r >= 26 * scale;
+  return { x, y, r, spacing, lx, ly, captions: clear ? captions : [], grid: null, cards: null };
 }
