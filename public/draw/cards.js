@@ -5,7 +5,7 @@
 
 import { cardsPlan } from "./cardplan.js";
 import { messageOf } from "./cells.js";
-import { laneOf, lanesOnScreen } from "./laneplan.js";
+import { lanesOnScreen, onStage } from "./laneplan.js";
 import { DOWN, PAUSED, STATE_MASK } from "./frames.js";
 import { nodeName, roleOf, words } from "./names.js";
 import { bareHeightOfRow, drawRow, heightOfRow, leanHeightOfRow, leastGap, rowGap, shareHeight, sizesAt, widthOfRow } from "./rows.js";
@@ -112,7 +112,7 @@ export class Cards {
     const c = this.ruler;
     let grown = false;
     useFont(c, titleFont(theme));
-    const names = nodes.map((node) => widthOf(c, shortName(scene, node)));
+    const names = nodes.map((node) => widthOf(c, onStage(scene, nodeName(scene, node))));
     const font = `${sizesAt(scale).font}px ${theme.font}`;
     for (const [at, node] of nodes.entries()) {
       useFont(c, font);
@@ -264,7 +264,7 @@ export class Cards {
     c.fillStyle = theme.ink;
     useFont(c, titleFont(theme));
     const left = side + beforeName * s;
-    const free = w - left - writeIn(c, shortName(scene, node), left, middle, w - left - 4 * s) - 16 * s;
+    const free = w - left - writeIn(c, onStage(scene, nodeName(scene, node)), left, middle, w - left - 4 * s) - 16 * s;
     useFont(c, `${sizesAt(s).font}px ${theme.font}`);
     c.textAlign = "right";
     c.fillStyle = theme.muted;
@@ -273,12 +273,6 @@ export class Cards {
     const room = bits & (DOWN | PAUSED) ? widthOf(c, text) <= free : form && form.title <= w - 2 * pad * s;
     if (room) write(c, text, w - side, middle);
   }
-}
-
-/** A node's name, without that of its lane, which stands above it. @param {import("./frames.js").Scene} scene @param {number} node */
-function shortName(scene, node) {
-  const name = nodeName(scene, node);
-  return scene.layout === "lanes" ? name.slice(laneOf(name).length + 1) : name;
 }
 
 /** @param {import("./theme.js").Theme} theme */

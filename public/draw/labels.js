@@ -2,6 +2,7 @@
 // find room they are shortened to numbers, and when not all numbers do, only
 // every second, fifth, tenth is shown: a scale to count by.
 
+import { onStage } from "./laneplan.js";
 import { shortRole } from "./names.js";
 
 /** @typedef {{text: string, x: number, y: number, align: CanvasTextAlign, w: number}} Label */
@@ -21,7 +22,7 @@ const maxTurned = 100; // nodes
 export function placeLabels(c, scene, plan, size, width) {
   if (!plan.lx) return [];
   const turns = scene.layout === "radial" && scene.nodes <= maxTurned ? around : [0];
-  const whole = place(c, scene, plan, size, width, 1, [0], (role, member) => `${role}/${member}`);
+  const whole = place(c, scene, plan, size, width, 1, [0], (role, member) => onStage(scene, `${role}/${member}`));
   if (whole?.every((label) => turns.length === 1 || isClear(label, plan, size))) return whole;
   for (const step of [1, 2, 5, 10, 20, 50, 100]) {
     const short = place(c, scene, plan, size, width, step, turns, (role, member) => shortRole(scene, role) + member);

@@ -9,7 +9,10 @@ import { level, share } from "./cardplan.js";
 /** @typedef {import("./cardplan.js").Size} Size */
 
 /** @param {string} role */
-export const laneOf = (role) => role.slice(0, Math.max(0, role.indexOf("-")));
+const laneOf = (role) => role.slice(0, Math.max(0, role.indexOf("-")));
+
+/** A name as the stage has it: a lane's own part stands above the lane. @param {Scene} scene @param {string} name */
+export const onStage = (scene, name) => (scene.layout === "lanes" ? name.slice(laneOf(name).length + 1) : name);
 
 /**
  * The roles of each lane, by index.
@@ -91,10 +94,21 @@ export function lanesPlan(scene, wanted, w, h, scale, abreast = 1) {
     }
   }
   if (smallest < 30 * scale || Math.min(...widths) < 60 * scale) {
-    return { x, y, r: Math.max(3, Math.min(8 * scale, smallest / 2)), spacing: smallest, lx: null, ly: null, captions, grid: null, cards: null };
+    const names = abreast === 1 && smallest >= 22 * scale ? nameSides(scene) : { lx: null, ly: null };
+    return { x, y, r: Math.max(3, Math.min(8 * scale, smallest / 2)), spacing: smallest, ...names, captions, grid: null, cards: null };
   }
   const lines = { tall: false, bands: lanes.map(({ roles }) => roles), lines: lanes.map(() => 1), zoom: 1, gap: between };
   return { x, y, r: 0, spacing: 1000, lx: null, ly: null, captions, grid: null, cards: { w: cw, h: ch, ways: [], zoom: 1, stageW: w, stageH: h, lines } };
+}
+
+/** Where the dots' names stand: below a single one, and to the left of those that stand above one another. @param {Scene} scene */
+function nameSides({ nodes, roles }) {
+  const [lx, ly] = [new Float32Array(nodes), new Float32Array(nodes)];
+  for (const { first, count } of roles) {
+    if (count > 1) lx.fill(-1, first, first + count);
+    else ly[first] = 1;
+  }
+  return { lx, ly };
 }
 
 /**

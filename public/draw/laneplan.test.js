@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { placeLabels } from "./labels.js";
 import { lanesOnScreen, lanesPlan } from "./laneplan.js";
 
 const names = ["red-producer", "red-broker", "red-consumer", "blue-push", "blue-pull"];
@@ -56,4 +57,12 @@ test("above a phone's open panel, names and dots keep apart and on the stage", (
       for (const b of boxes.slice(0, i)) assert.ok(a[2] <= b[0] || b[2] <= a[0] || a[3] <= b[1] || b[3] <= a[1], `${a} is on ${b}, on a stage ${h} high`);
     }
   }
+});
+
+test("on a small phone the dots have the names that their cards would have", () => {
+  const lanes = { ...scene, nodes: 16, roles: four };
+  const plan = lanesOnScreen(lanes, four.map(() => ({ w: 150, whole: 110, h: 60 })), 375, 350, 1);
+  assert.equal(plan.cards, null);
+  const names = placeLabels(/** @type {any} */ ({ measureText: (/** @type {string} */ text) => ({ width: 7 * text.length }) }), lanes, plan, 13, 375);
+  assert.deepEqual(names.slice(4, 8).map(({ text }) => text), ["producer/0", "broker/0", "consumer/0", "consumer/1"]);
 });
