@@ -46,6 +46,7 @@ count() { grep -c "^$1 " "$results" || true; }
 
 run_tests() {
   [[ $# == 0 || $* == quick ]] || fail "test takes nothing or the word quick, got \"$*\""
+  readonly extent=${1:-full}
   need_go
   need_npm_packages
   mkdir -p "$out/test"
@@ -55,14 +56,16 @@ run_tests() {
   export GOFLAGS
   # Payloads are overwritten once they are delivered: a node that keeps one is found out.
   local how=(-tags simdebug -timeout=30m)
-  [[ ${1:-} != quick ]] || how=(-short)
+  ! is_quick || how=(-short)
   in_background "linters and tests in virtual time" virtual_time_tests "${how[@]}"
   check "JavaScript tests" js_tests
-  check "engine" build_engine
-  check "engine for Node" build_engine_wasm
+  if ! is_quick; then
+    check "engine" build_engine
+    check "engine for Node" build_engine_wasm
+  fi
   check "Go tests" other_go_tests "${how[@]}"
   check "generated messages" generated_tests
-  if [[ ${1:-} != quick ]]; then
+  if ! is_quick; then
     interop_tests
     check "edge" edge_tests
     check "site" build_for_browsers
@@ -73,6 +76,8 @@ run_tests() {
   end_background
   sum_up
 }
+
+is_quick() { [[ $extent == quick ]]; }
 
 # The packages whose tests compute and never wait, so that they pass however slowly they run.
 # The longest comes first, and the others run beside it.
@@ -121,7 +126,7 @@ lint() {
   check "JavaScript lint" node_modules/.bin/eslint --max-warnings=0 --cache --cache-location "$out/test/" .
   check "vet for the browser" env GOOS=js GOARCH=wasm go vet ./...
   check "vet" go vet ./...
-  check "staticcheck" staticcheck_all
+  is_quick || check "staticcheck" staticcheck_all
 }
 
 # staticcheck_all reads all Go code, as it is built natively and for the browser.

@@ -11,17 +11,17 @@ const root = "../.."
 
 // TestNodeAgrees plays every run natively and in Node.
 func TestNodeAgrees(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it needs both engines, and they take minutes to compile")
+	}
 	for _, built := range []string{"build/engine", "build/engine.wasm"} {
 		if _, err := os.Stat(root + "/" + built); err != nil {
-			t.Fatalf("%s is missing: run this through ./build.sh test quick, which makes it first", built)
+			t.Fatalf("%s is missing: run this through ./build.sh test, which makes it first", built)
 		}
 	}
 	runs, err := Runs(root)
 	if err != nil {
 		t.Fatal(err)
-	}
-	if testing.Short() {
-		runs = everySixth(runs)
 	}
 	var inNode []string
 	var nodeErr error
@@ -45,11 +45,4 @@ func TestNodeAgrees(t *testing.T) {
 		}
 		seen[native] = link
 	}
-}
-
-func everySixth(runs []string) (some []string) {
-	for i := 0; i < len(runs); i += 6 {
-		some = append(some, runs[i])
-	}
-	return some
 }

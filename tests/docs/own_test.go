@@ -12,6 +12,9 @@ import (
 
 // The program that docs/own.md begins with passes its task.
 func TestOwnProgram(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it runs Python")
+	}
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("no python3 here: the program in docs/own.md is not run")
 	}

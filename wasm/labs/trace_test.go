@@ -41,6 +41,9 @@ func TestTraces(t *testing.T) {
 // TestTellings: whatever happens in a lab whose messages are followed from event to event,
 // each sentence comes in both languages, of the whole and of what one node had to do with it.
 func TestTellings(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds")
+	}
 	told := 0
 	for _, l := range All {
 		for i, preset := range append([]lab.Preset{{}}, l.Presets...) {

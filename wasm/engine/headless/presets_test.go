@@ -12,6 +12,9 @@ import (
 
 // Every link that the page offers opens whole: in the page, and on the command line.
 func TestEveryOfferedLinkOpens(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds")
+	}
 	frame, err := api.UnmarshalFrame(session.Catalogue(labs.All))
 	if err != nil {
 		t.Fatal(err)

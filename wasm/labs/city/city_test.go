@@ -35,6 +35,9 @@ func failed(p *lab.Play) string {
 
 // The presets show what they promise, whatever the seed, and their remedies help.
 func TestPresetsWithManySeeds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it plays hundreds of runs")
+	}
 	presets := append([]lab.Preset{{ID: "the story itself", Script: shopDies}}, Shop.Presets...)
 	for _, preset := range presets {
 		for seed := uint64(1); seed <= 20; seed++ {
