@@ -41,6 +41,7 @@ addStyle(`
   #editor > .said[data-wrong] { color: var(--c-pink); }
   @media (max-width: 45rem) {
     [data-panel="code"] #side { display: flex; width: auto; height: 60dvh; border-left: 0; }
+    [data-panel="code"] body > #caption { max-height: 4.25rem; } /* the editor tells the verdict too */
     #editor .actions { flex-wrap: nowrap; overflow-x: auto; } /* the code needs the room */
     #editor .actions button { flex: none; }
   }
