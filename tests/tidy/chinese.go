@@ -54,7 +54,7 @@ func checkChinese(t *tree) []finding {
 		if within(path.Dir(name), "tests") || strings.HasSuffix(name, "_test.go") || strings.HasSuffix(name, ".test.js") {
 			return ""
 		}
-		if utf8.RuneCountInString(line) == len(line) { // most lines, and none of them is Chinese
+		if utf8.RuneCountInString(line) == len(line) { // ASCII only, as most lines are
 			return ""
 		}
 		for _, g := range glossary {

@@ -84,7 +84,8 @@ func (w *world) sentBetween() {
 // ends has, for the faults that c/0 waits for, what ends them.
 var ends = map[string]string{"cut": "heal", "lose": "heal", "slow": "heal", "pause": "resume", "crash": "restart"}
 
-// outlasts is the Touches of the versions since which c/0 waits: a script has a fault that may last until it first looks.
+// outlasts is the Touches of the correction that made c/0 wait: it reports whether a script has a
+// fault that may still last when c/0 first looks.
 func outlasts(calm sim.Time) func(lab.Values, []lab.Action) bool {
 	return func(v lab.Values, script []lab.Action) bool {
 		clients := v.Int("clients")
