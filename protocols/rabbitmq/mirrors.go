@@ -158,12 +158,14 @@ func (b *Broker) mirrored(number uint64, l *link) *queue {
 	return nil
 }
 
-// accompany takes a mirror in. One that follows again has been sent more than it could tell of.
-// It must not throw that away: a publisher may have its confirm before the copy is there again.
+// wasSent says whether a mirror has been sent an entry; f is nil before it follows.
+func (f *follower) wasSent(e *entry) bool { return f != nil && (f.missing == 0 || e.id > f.upTo) }
+
+// accompany takes a mirror in. One that follows again keeps all that it was sent, which may be more
+// than it could tell of: a publisher may have its confirm before the copy is there again.
 func (b *Broker) accompany(now int64, l *link, q *queue, has []uint64) {
 	p := q.process
-	wasSynced := q.synced.has(l.node)
-	sentAll := p.followers[l.node] != nil && p.followers[l.node].missing == 0
+	f, wasSynced := p.followers[l.node], q.synced.has(l.node)
 	var common, counts []uint64
 	all := p.entries()
 	for _, e := range all {
@@ -171,7 +173,7 @@ func (b *Broker) accompany(now int64, l *link, q *queue, has []uint64) {
 		if found && wasSynced {
 			common = append(common, e.id)
 		}
-		if found && wasSynced || sentAll {
+		if found && wasSynced || f.wasSent(e) {
 			counts = append(counts, e.id)
 		}
 	}
@@ -179,7 +181,9 @@ func (b *Broker) accompany(now int64, l *link, q *queue, has []uint64) {
 	for _, id := range common {
 		b.safe(q, id, l.node)
 	}
-	p.followers[l.node] = &follower{p.lastID, len(all) - len(common)}
+	if f == nil || f.missing == 0 { // otherwise it lacks the same as before
+		p.followers[l.node] = &follower{p.lastID, len(all) - len(common)}
+	}
 	if wasSynced || len(counts) == len(all) || q.policy.SyncAutomatically || q.isStream() {
 		b.complete(q, l.node)
 	}

@@ -65,3 +65,28 @@ func TestMirrorThatFollowsAgainStaysWhole(t *testing.T) {
 		t.Errorf("synchronised are %v, and mirror 2 has %d messages; expected that it is, and has the one", synced, has)
 	}
 }
+
+// A mirror that lacks an old message keeps the newer one when another node joins. It is
+// synchronised when the old one is gone.
+func TestLateMirrorKeepsWhatIsNew(t *testing.T) {
+	w := mirroredCluster(t)
+	c := w.client(0)
+	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	for node, body := range []string{"old", "new"} {
+		c.publish("q", body)
+		w.run(100_000)
+		w.crash(node + 1)
+		w.run(100_000)
+		w.start(node + 1)
+		w.run(1_000_000)
+	}
+	mirror := w.nodes[1].broker
+	if synced, has := mirror.Queues("/")[0].Synced, len(mirror.Queue("/", "q")); slices.Contains(synced, 1) || has != 1 {
+		t.Errorf("synchronised are %v, and mirror 1 has %d messages; expected that it is not, and has the new one", synced, has)
+	}
+	c.ask(&amqp.BasicGet{Queue: "q", NoAck: true})
+	w.run(100_000)
+	if synced := mirror.Queues("/")[0].Synced; !slices.Contains(synced, 1) || slices.Contains(synced, 2) {
+		t.Errorf("synchronised are %v, expected mirror 1 and not 2", synced)
+	}
+}

@@ -52,7 +52,7 @@ var Mirrors = lab.Lab{
 				return a.At >= v.Time("from") && strings.Contains(a.Do, "broker/1") && !strings.HasPrefix(a.Do, "restart")
 			})
 		}},
-		// A mirror that followed again threw away what had just come.
+		// A mirror that followed again threw away what had just come, or all that it had if it was not synchronised.
 		{Version: 7, Touches: followsAgain},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
