@@ -57,9 +57,10 @@ func (t *txn) addPartitions() {
 		}
 		req.Topics[at].Partitions = append(req.Topics[at].Partitions, g.partition)
 	}
+	before := t.unsure
 	t.unsure = true
 	t.request(t.coordinator, req, func(r kmsg.Response) error {
-		t.unsure = false
+		t.unsure = before // an earlier try may have come, whatever this one is told
 		for _, topic := range r.(*kmsg.AddPartitionsToTxnResponse).Topics {
 			for _, partition := range topic.Partitions {
 				if err := errorOf(partition.ErrorCode); err != nil {
@@ -97,9 +98,10 @@ func (t *txn) addOffsets(o *groupOffsets) {
 	req.TransactionalID = t.p.config.TransactionalID
 	req.ProducerID, req.ProducerEpoch = t.p.identity.id, t.p.identity.epoch
 	req.Group = o.group.Group
+	before := t.unsure
 	t.unsure = true
 	t.request(t.coordinator, req, func(r kmsg.Response) error {
-		t.unsure = false
+		t.unsure = before
 		return errorOf(r.(*kmsg.AddOffsetsToTxnResponse).ErrorCode)
 	}, func(kmsg.Response) { t.touched, o.added = true, true })
 }

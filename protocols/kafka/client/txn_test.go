@@ -1,0 +1,44 @@
+package client
+
+import (
+	"testing"
+
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kmsg"
+)
+
+// The first AddPartitionsToTxn gets no answer, and the second an error. The coordinator may have
+// begun the transaction, so it has to hear of the abort.
+func TestAbortAfterAnUnansweredAdd(t *testing.T) {
+	const add, end = 24, 26
+	s := newSender(t, ProducerConfig{Acks: AcksAll, TransactionalID: "x"})
+	s.transactionsOf()
+	agree := s.answers[add]
+	s.answers[add] = func(a *asked) kmsg.Response {
+		if s.requests[add] == 1 {
+			s.end(a.node)
+			return nil
+		}
+		resp := agree(a).(*kmsg.AddPartitionsToTxnResponse)
+		resp.Topics[0].Partitions[0].ErrorCode = kerr.CoordinatorLoadInProgress.Code
+		return resp
+	}
+	able := func() bool { return s.p.Transaction() == "able" }
+	call := func(f func(int64) error) {
+		s.do(func(now int64) {
+			if err := f(now); err != nil {
+				t.Fatal(err)
+			}
+		})
+	}
+	s.take()
+	s.until("initialized", able)
+	call(s.p.Begin)
+	s.send(0, 1)
+	s.until("asked again", func() bool { return s.requests[add] == 2 })
+	call(s.p.Abort)
+	s.until("aborted", able)
+	if s.requests[end] != 1 {
+		t.Errorf("EndTxn came %d times, expected once", s.requests[end])
+	}
+}
