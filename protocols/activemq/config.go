@@ -1,6 +1,10 @@
 package activemq
 
-import "grapevine/protocols/stomp"
+import (
+	"cmp"
+
+	"grapevine/protocols/stomp"
+)
 
 // Config says what a broker is like. Fields left zero get ActiveMQ's defaults.
 type Config struct {
@@ -33,28 +37,21 @@ type Limits struct {
 	MaxTransactions  int // of one connection, at a time: 1,000
 }
 
-func orElse[T comparable](value *T, other T) {
-	var zero T
-	if *value == zero {
-		*value = other
-	}
-}
-
 func (c *Config) fill() {
-	orElse(&c.Name, "localhost")
+	c.Name = cmp.Or(c.Name, "localhost")
 	if c.Wall == nil {
 		c.Wall = func(now int64) int64 { return now / 1000 }
 	}
-	orElse(&c.MemoryBytes, 64<<20)
-	orElse(&c.QueuePrefetch, 1000)
-	orElse(&c.TopicPrefetch, 32766)
-	orElse(&c.DurablePrefetch, 100)
+	c.MemoryBytes = cmp.Or(c.MemoryBytes, 64<<20)
+	c.QueuePrefetch = cmp.Or(c.QueuePrefetch, 1000)
+	c.TopicPrefetch = cmp.Or(c.TopicPrefetch, 32766)
+	c.DurablePrefetch = cmp.Or(c.DurablePrefetch, 100)
 	l := &c.Limits
-	orElse(&l.Frame.MaxBodyBytes, 100<<20)
-	orElse(&l.MaxOutputBytes, 256<<10)
-	orElse(&l.MaxInputBytes, 256<<10+l.Frame.MaxBodyBytes)
-	orElse(&l.MaxConns, 10000)
-	orElse(&l.MaxDestinations, 10000)
-	orElse(&l.MaxSubscriptions, 1000)
-	orElse(&l.MaxTransactions, 1000)
+	l.Frame.MaxBodyBytes = cmp.Or(l.Frame.MaxBodyBytes, 100<<20)
+	l.MaxOutputBytes = cmp.Or(l.MaxOutputBytes, 256<<10)
+	l.MaxInputBytes = cmp.Or(l.MaxInputBytes, 256<<10+l.Frame.MaxBodyBytes)
+	l.MaxConns = cmp.Or(l.MaxConns, 10000)
+	l.MaxDestinations = cmp.Or(l.MaxDestinations, 10000)
+	l.MaxSubscriptions = cmp.Or(l.MaxSubscriptions, 1000)
+	l.MaxTransactions = cmp.Or(l.MaxTransactions, 1000)
 }

@@ -1,6 +1,7 @@
 package amqp
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -80,10 +81,10 @@ const handshakeMicros = 10_000_000
 
 // NewClient begins a connection: the protocol's header waits in Output.
 func NewClient(now int64, config ClientConfig) *Client {
-	orElse(&config.User, "guest")
-	orElse(&config.Password, "guest")
-	orElse(&config.VirtualHost, "/")
-	orElse(&config.MaxMessageBytes, 128<<20)
+	config.User = cmp.Or(config.User, "guest")
+	config.Password = cmp.Or(config.Password, "guest")
+	config.VirtualHost = cmp.Or(config.VirtualHost, "/")
+	config.MaxMessageBytes = cmp.Or(config.MaxMessageBytes, 128<<20)
 	c := &Client{config: config, pulse: machine.Pulse{LostMicros: handshakeMicros}}
 	for i := range c.channels {
 		c.channels[i].MaxBody = config.MaxMessageBytes
@@ -92,13 +93,6 @@ func NewClient(now int64, config ClientConfig) *Client {
 	c.out.items = append(c.out.items, Header...)
 	c.pulse.Begin(now)
 	return c
-}
-
-func orElse[T comparable](value *T, other T) {
-	var zero T
-	if *value == zero {
-		*value = other
-	}
 }
 
 // State tells where the client is.

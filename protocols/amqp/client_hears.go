@@ -1,6 +1,7 @@
 package amqp
 
 import (
+	"cmp"
 	"strings"
 
 	"grapevine/protocols/machine"
@@ -136,7 +137,7 @@ const defaultFrameMax = 128 << 10
 func (c *Client) tune(now int64, offer *ConnectionTune) {
 	answer := ConnectionTuneOk{*offer}
 	answer.ChannelMax = 1
-	if orElse(&answer.FrameMax, defaultFrameMax); answer.FrameMax < MinFrameMax {
+	if answer.FrameMax = cmp.Or(answer.FrameMax, defaultFrameMax); answer.FrameMax < MinFrameMax {
 		c.fail(now, Errorf(NotAllowed, "the broker offers a frame-max of %d, expected %d at least", answer.FrameMax, MinFrameMax))
 		return
 	}

@@ -1,5 +1,7 @@
 package rabbitmq
 
+import "cmp"
+
 // Config says what a broker is like. Fields left zero get RabbitMQ's defaults.
 type Config struct {
 	Name string // of the node: "rabbit@mq1"
@@ -61,34 +63,27 @@ type Limits struct {
 	MaxBindings   int // of one exchange: 100,000
 }
 
-func orElse[T comparable](value *T, other T) {
-	var zero T
-	if *value == zero {
-		*value = other
-	}
-}
-
 func (c *Config) fill() {
-	orElse(&c.Name, "rabbit@localhost")
+	c.Name = cmp.Or(c.Name, "rabbit@localhost")
 	if c.Wall == nil {
 		c.Wall = func(now int64) int64 { return now / 1000 }
 	}
 	if c.VirtualHosts == nil {
 		c.VirtualHosts = []string{"/"}
 	}
-	orElse(&c.User, "guest")
-	orElse(&c.Password, "guest")
-	orElse(&c.HeartbeatSeconds, 60)
-	orElse(&c.MemoryBytes, 400_000_000)
-	orElse(&c.TickMicros, 60_000_000)
+	c.User = cmp.Or(c.User, "guest")
+	c.Password = cmp.Or(c.Password, "guest")
+	c.HeartbeatSeconds = cmp.Or(c.HeartbeatSeconds, 60)
+	c.MemoryBytes = cmp.Or(c.MemoryBytes, 400_000_000)
+	c.TickMicros = cmp.Or(c.TickMicros, 60_000_000)
 	l := &c.Limits
-	orElse(&l.FrameMax, 131072)
-	orElse(&l.ChannelMax, 2047)
-	orElse(&l.MaxMessageBytes, 128<<20)
-	orElse(&l.MaxOutputBytes, 256<<10)
-	orElse(&l.MaxInputBytes, 512<<10)
-	orElse(&l.MaxConns, 10_000)
-	orElse(&l.MaxConsumers, 10_000)
-	orElse(&l.MaxQueues, 10_000)
-	orElse(&l.MaxBindings, 100_000)
+	l.FrameMax = cmp.Or(l.FrameMax, 131072)
+	l.ChannelMax = cmp.Or(l.ChannelMax, 2047)
+	l.MaxMessageBytes = cmp.Or(l.MaxMessageBytes, 128<<20)
+	l.MaxOutputBytes = cmp.Or(l.MaxOutputBytes, 256<<10)
+	l.MaxInputBytes = cmp.Or(l.MaxInputBytes, 512<<10)
+	l.MaxConns = cmp.Or(l.MaxConns, 10_000)
+	l.MaxConsumers = cmp.Or(l.MaxConsumers, 10_000)
+	l.MaxQueues = cmp.Or(l.MaxQueues, 10_000)
+	l.MaxBindings = cmp.Or(l.MaxBindings, 100_000)
 }

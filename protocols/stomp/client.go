@@ -1,6 +1,7 @@
 package stomp
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strconv"
@@ -67,14 +68,8 @@ const farewell = "disconnect"
 func NewClient(now int64, config ClientConfig) *Client {
 	c := &Client{config: config, in: Reader{Limits: config.Limits}}
 	f := Frame{Command: "CONNECT"}
-	orElse := func(s, other string) string {
-		if s == "" {
-			return other
-		}
-		return s
-	}
-	f.Add("accept-version", orElse(config.Accept, "1.0,1.1,1.2"))
-	f.Add("host", orElse(config.Host, "/"))
+	f.Add("accept-version", cmp.Or(config.Accept, "1.0,1.1,1.2"))
+	f.Add("host", cmp.Or(config.Host, "/"))
 	for _, h := range [...]Header{{"login", config.Login}, {"passcode", config.Passcode}, {"client-id", config.ClientID}} {
 		if h.Value != "" {
 			f.Headers = append(f.Headers, h)

@@ -1,5 +1,7 @@
 package group
 
+import "cmp"
+
 // Config is what a Coordinator needs to know. Zero fields mean the default in brackets.
 type Config struct {
 	Rand func() uint64              // luck for member ids: required
@@ -33,25 +35,19 @@ func (c Config) withDefaults() Config {
 	if c.InitialDelayMicros < 0 {
 		c.InitialDelayMicros = 0
 	} else {
-		orElse(&c.InitialDelayMicros, 3_000_000)
+		c.InitialDelayMicros = cmp.Or(c.InitialDelayMicros, 3_000_000)
 	}
-	orElse(&c.Partitions, 50)
-	orElse(&c.MinSessionMicros, 6_000_000)
-	orElse(&c.MaxSessionMicros, 30*60_000_000)
-	orElse(&c.OffsetRetainMicros, 7*24*3600_000_000)
-	orElse(&c.ExpiryIntervalMicros, 10*60_000_000)
-	orElse(&c.MaxGroups, 10_000)
-	orElse(&c.MaxMembers, 10_000)
-	orElse(&c.MaxOffsets, 100_000)
-	orElse(&c.MaxMemberBytes, 256<<10)
-	orElse(&c.MaxMetadataBytes, 4096)
-	orElse(&c.MaxIDBytes, 1024)
-	orElse(&c.MaxProtocols, 32)
+	c.Partitions = cmp.Or(c.Partitions, 50)
+	c.MinSessionMicros = cmp.Or(c.MinSessionMicros, 6_000_000)
+	c.MaxSessionMicros = cmp.Or(c.MaxSessionMicros, 30*60_000_000)
+	c.OffsetRetainMicros = cmp.Or(c.OffsetRetainMicros, 7*24*3600_000_000)
+	c.ExpiryIntervalMicros = cmp.Or(c.ExpiryIntervalMicros, 10*60_000_000)
+	c.MaxGroups = cmp.Or(c.MaxGroups, 10_000)
+	c.MaxMembers = cmp.Or(c.MaxMembers, 10_000)
+	c.MaxOffsets = cmp.Or(c.MaxOffsets, 100_000)
+	c.MaxMemberBytes = cmp.Or(c.MaxMemberBytes, 256<<10)
+	c.MaxMetadataBytes = cmp.Or(c.MaxMetadataBytes, 4096)
+	c.MaxIDBytes = cmp.Or(c.MaxIDBytes, 1024)
+	c.MaxProtocols = cmp.Or(c.MaxProtocols, 32)
 	return c
-}
-
-func orElse[T int | int32 | int64](v *T, otherwise T) {
-	if *v == 0 {
-		*v = otherwise
-	}
 }

@@ -1,5 +1,7 @@
 package txn
 
+import "cmp"
+
 // Config is what a Coordinator needs to know. Zero fields mean the default in brackets.
 type Config struct {
 	Wall func(now int64) (ms int64) // what is written as time: required; it must not go back
@@ -25,20 +27,14 @@ func (c Config) withDefaults() Config {
 	if c.Exists == nil {
 		c.Exists = func(string, int32) bool { return true }
 	}
-	orElse(&c.Partitions, 50)
-	orElse(&c.OffsetsPartitions, 50)
-	orElse(&c.MaxTimeoutMicros, 15*60_000_000)
-	orElse(&c.RetainMicros, 7*24*3600_000_000)
-	orElse(&c.RetryMicros, 100_000)
-	orElse(&c.MaxTransactions, 100_000)
-	orElse(&c.MaxPartitions, 10_000)
-	orElse(&c.MaxIDBytes, 1024)
-	orElse(&c.MaxWaiting, 100_000)
+	c.Partitions = cmp.Or(c.Partitions, 50)
+	c.OffsetsPartitions = cmp.Or(c.OffsetsPartitions, 50)
+	c.MaxTimeoutMicros = cmp.Or(c.MaxTimeoutMicros, 15*60_000_000)
+	c.RetainMicros = cmp.Or(c.RetainMicros, 7*24*3600_000_000)
+	c.RetryMicros = cmp.Or(c.RetryMicros, 100_000)
+	c.MaxTransactions = cmp.Or(c.MaxTransactions, 100_000)
+	c.MaxPartitions = cmp.Or(c.MaxPartitions, 10_000)
+	c.MaxIDBytes = cmp.Or(c.MaxIDBytes, 1024)
+	c.MaxWaiting = cmp.Or(c.MaxWaiting, 100_000)
 	return c
-}
-
-func orElse[T int | int32 | int64](v *T, otherwise T) {
-	if *v == 0 {
-		*v = otherwise
-	}
 }

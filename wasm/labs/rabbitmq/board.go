@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"cmp"
 	"slices"
 
 	"grapevine/protocols/rabbitmq"
@@ -52,7 +53,7 @@ func (d *drawing) add(places map[string]int, name string, box lab.Box) {
 
 func (d *drawing) addExchange(name, kind string) {
 	if _, there := d.exchanges[name]; !there {
-		d.add(d.exchanges, name, lab.Box{Name: orElse(name, "(AMQP default)"), Kind: lab.Plain(kind)})
+		d.add(d.exchanges, name, lab.Box{Name: cmp.Or(name, "(AMQP default)"), Kind: lab.Plain(kind)})
 	}
 }
 

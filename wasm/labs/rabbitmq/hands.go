@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -54,17 +55,10 @@ var byHand = []handed{
 		func(args [3]string) amqp.Method { return &amqp.QueueDelete{Queue: args[0]} }},
 	{"declare-exchange", []lab.Field{fieldExchange(exchangeName), fieldType}, lab.Text{En: "Declare an exchange", Zh: "声明交换器"},
 		func(args [3]string) amqp.Method {
-			return &amqp.ExchangeDeclare{Exchange: args[0], Type: orElse(args[1], "direct"), Durable: true}
+			return &amqp.ExchangeDeclare{Exchange: args[0], Type: cmp.Or(args[1], "direct"), Durable: true}
 		}},
 	{"delete-exchange", []lab.Field{fieldExchange(exchangeName)}, lab.Text{En: "Delete an exchange", Zh: "删除交换器"},
 		func(args [3]string) amqp.Method { return &amqp.ExchangeDelete{Exchange: args[0]} }},
-}
-
-func orElse(text, other string) string {
-	if text == "" {
-		return other
-	}
-	return text
 }
 
 // orderPublish has a producer publish one message, to an exchange and with a key of
@@ -86,7 +80,7 @@ func handButtons(exchange, key string) []lab.Button {
 	}
 	all := []lab.Button{
 		button("producer", "send {a} "+orderPublish, lab.Text{En: "Publish to an exchange", Zh: "发布到交换器"},
-			fieldExchange(orElse(exchange, defaultExchange)), fieldKey(key)),
+			fieldExchange(cmp.Or(exchange, defaultExchange)), fieldKey(key)),
 		button("consumer", "send {a} "+orderConsume, lab.Text{En: "Consume another queue", Zh: "改为消费另一个队列"}, fieldQueue),
 	}
 	for _, h := range byHand {
