@@ -17,6 +17,8 @@
 //   - broker: a node of the cluster, which joins all of these
 //   - client: the producer and the consumer
 //   - dissect: every byte of a request, a response or a batch by its name
+//   - timers: the heap of deadlines that these machines share
+//   - table: a server without a log, for producers to compare a broker with
 //   - kafkatest: a cluster in memory, for tests
 //
 // Left out, here and there, and each package's own doc says more:

@@ -4,11 +4,7 @@ import "encoding/binary"
 
 // Snappy and LZ4 are two spellings of one idea (LZ77): copy what was there
 // before, from at most 64 KiB back, and write the rest as it is. Here is the
-// idea; snappy.go and lz4.go spell it.
-//
-// Why not a library: the one for Snappy finds other matches in its assembly
-// than in its Go, so that equal runs would have other bytes, and another
-// digest, in a browser than natively.
+// idea; snappy.go and lz4.go spell it, and zstd_write.go codes it further.
 
 // match is some bytes as they are, and behind them a copy of earlier ones. The
 // last one of a text has length 0: nothing to copy.

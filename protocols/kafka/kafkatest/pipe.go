@@ -13,7 +13,6 @@ import (
 type pipe struct {
 	number int
 	ends   [2]pipeEnd
-	closed bool
 }
 
 type pipeEnd struct {
@@ -128,7 +127,6 @@ func (c *Cluster) deliver(a arrival) {
 	}
 	c.hand(p, a.from, what)
 	if p.ends[0].gone && p.ends[1].gone {
-		p.closed = true
 		c.pipes = slices.DeleteFunc(c.pipes, func(o *pipe) bool { return o == p })
 	}
 }
