@@ -70,7 +70,7 @@ const newFields = ({ done, score, passed }, seconds) => ({
     "cmi.score.min": 0,
     "cmi.score.max": 100,
     "cmi.score.raw": Math.round(score * 100),
-    "cmi.score.scaled": Number(score.toFixed(4)),
+    "cmi.score.scaled": score,
   }),
 });
 

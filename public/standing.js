@@ -53,6 +53,8 @@ export function judge(answers, right, { graded, played, pass }) {
   if (right === "") return { done: played };
   const done = countAnswers(answers) >= right.length;
   if (!graded || !countAnswers(answers)) return { done }; // to have looked in is no 0 in the gradebook
-  const score = [...right].filter((choice, i) => answers[i] === choice).length / right.length;
+  const share = [...right].filter((choice, i) => answers[i] === choice).length / right.length;
+  // Rounded before it is judged: a platform refuses a "failed" whose score reaches its pass mark.
+  const score = Number(share.toFixed(4));
   return { done, score, passed: done && !isNaN(pass) ? score >= pass : undefined };
 }

@@ -47,3 +47,9 @@ test("the mark is the share of right answers, once all are given", () => {
   assert.deepEqual(judge("22", "21", { ...graded, graded: false }), { done: true });
   assert.deepEqual(judge("", "", { ...graded, played: true }), { done: true });
 });
+
+test("the score that is reported is the one that passes or fails", () => {
+  const graded = { graded: true, played: false };
+  assert.deepEqual(judge("212", "211", { ...graded, pass: 0.6667 }), { done: true, score: 0.6667, passed: true });
+  assert.deepEqual(judge("212", "211", { ...graded, pass: 0.67 }), { done: true, score: 0.6667, passed: false });
+});

@@ -72,7 +72,7 @@ export function speaker(records, run, title) {
       const raw = Math.round(score * 100);
       return state(
         passed ? "passed" : "failed",
-        { success: passed, score: { scaled: Number(score.toFixed(4)), raw, min: 0, max: 100 }, duration: duration() },
+        { success: passed, score: { scaled: score, raw, min: 0, max: 100 }, duration: duration() },
         {
           categories: ["cmi5", "moveon"],
           extensions: records?.masteryScore === undefined ? {} : { [`${cmi5}/extensions/masteryscore`]: records.masteryScore },
