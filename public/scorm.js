@@ -32,14 +32,14 @@ async function findSoon(name) {
 }
 
 /**
- * The object, and the page around this one that has it, if it is not the one that opened this.
- * @param {string} name @returns {{ api?: any, around?: Window }}
+ * The object and the page that has it. That is also `around`, unless it has opened this one's window.
+ * @param {string} name @returns {{ api?: any, holder?: Window, around?: Window }}
  */
 function find(name) {
   for (const first of [window, window.opener ?? window.top?.opener]) {
     for (let at = first; at; at = at.parent === at ? null : at.parent) {
       try {
-        if (at[name]) return { api: at[name], around: first === window ? at : undefined };
+        if (at[name]) return { api: at[name], holder: at, around: first === window ? at : undefined };
       } catch {
         // A window of another origin: the platform's may be further up.
       }
@@ -80,7 +80,7 @@ const newFields = ({ done, score, passed }, seconds) => ({
  */
 export async function findPlatform(version) {
   const isNew = version === "2004";
-  const { api, around = window } = version ? await findSoon(isNew ? "API_1484_11" : "API") : {};
+  const { api, holder = window, around = window } = version ? await findSoon(isNew ? "API_1484_11" : "API") : {};
   if (!api) return null;
   /** @param {string} name @param {(string | number)[]} values */
   const call = (name, ...values) => {
@@ -93,8 +93,10 @@ export async function findPlatform(version) {
   const statusName = isNew ? "cmi.completion_status" : "cmi.core.lesson_status";
   // Back and Forward may bring the platform's page out of the cache, with the answers that it had
   // at first. To go on from those would erase the later ones, and the mark.
-  const { type, transferSize } = visitOf(around);
-  if (around !== window && type === "back_forward" && transferSize === 0) {
+  const { type, transferSize } = visitOf(holder);
+  const stale = type === "back_forward" && transferSize === 0;
+  // An opener is left alone: loaded anew, it may have no object, or one without the answers yet.
+  if (stale && around !== window) {
     around.location.reload();
     return null;
   }
@@ -113,7 +115,7 @@ export async function findPlatform(version) {
   const before = call("GetValue", "cmi.suspend_data");
   // Some platforms drop the answers of a lesson that is done, and keep its mark.
   const dropped = !before && ["completed", "passed", "failed"].includes(call("GetValue", statusName));
-  const looks = dropped || ["browse", "review"].includes(call("GetValue", isNew ? "cmi.mode" : "cmi.core.lesson_mode"));
+  const looks = stale || dropped || ["browse", "review"].includes(call("GetValue", isNew ? "cmi.mode" : "cmi.core.lesson_mode"));
   // Many platforms send in the background, and say "true" to a commit that cannot arrive. One that
   // has opened the lesson without a network, as apps for phones do, needs none.
   const needsNetwork = globalThis.navigator?.onLine;

@@ -55,6 +55,19 @@ test("a platform's page that Back or Forward has taken from the cache is fetched
   }
 });
 
+test("a window that a page from the cache has opened changes no mark by looking", async (t) => {
+  const /** @type {Record<string, string>} */ told = {};
+  const API = { LMSInitialize: () => "true", LMSGetValue: () => "", LMSSetValue: (/** @type {string} */ name, /** @type {string} */ value) => (told[name] = value) };
+  const opener = { API, performance: { getEntriesByType: () => [{ type: "back_forward", transferSize: 0 }] } };
+  Object.assign(globalThis, { API: undefined, window: globalThis, parent: globalThis, opener });
+  t.after(() => Object.assign(globalThis, { opener: undefined }));
+  const platform = await findPlatform("1.2");
+  platform?.report("", { done: false });
+  assert.deepEqual({ ...told }, {});
+  platform?.report("2", { done: false });
+  assert.equal(told["cmi.suspend_data"], "2");
+});
+
 test("answers are listed where the platform does not count them", async () => {
   const /** @type {Record<string, string>} */ held = {};
   (await platformWith(held)).report("01", { done: false }, { question: 2, number: 1, text: "", choice: "", right: true });
