@@ -99,10 +99,10 @@ func (b *Broker) send(now int64, q *queue, c *command) {
 		return
 	}
 	switch {
-	case q.isQuorum():
-		b.keepForLeader(q, c) // likewise
 	case b.config.Guests && b.running.has(q.leader):
 		b.awaitLink(q, c)
+	case q.isQuorum():
+		b.keepForLeader(q, c) // its leader is gone: who leads next is told to all
 	case c.op == publish:
 		if c.seq != 0 {
 			b.notify(c.from, &notice{kind: refused, queue: q, seq: c.seq})

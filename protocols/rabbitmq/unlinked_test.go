@@ -8,10 +8,10 @@ import (
 
 // rejoined is a cluster whose node 1 has just joined again, and has yet to reach node 2. That
 // has the master of the queue q.
-func rejoined(t *testing.T) *world {
+func rejoined(t *testing.T, declared ...amqp.Entry) *world {
 	w := newWorld(t, Config{Guests: true, Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
 	w.run(1_000_000)
-	w.client(2).ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	w.client(2).ask(&amqp.QueueDeclare{Queue: "q", Durable: true, Declared: declared})
 	w.crash(1)
 	w.run(3_000_000)
 	w.start(1)
@@ -33,6 +33,21 @@ func TestCommandsWaitForTheLink(t *testing.T) {
 	w.heal()
 	w.run(1_000_000)
 	wantMessages(t, c, 2)
+}
+
+// So it does with a quorum queue, whose leader stays the same: no election has anything sent again.
+func TestCommandsWaitForTheLinkToALeader(t *testing.T) {
+	alone := amqp.Entry{Name: "x-quorum-initial-group-size", Value: int64(1)} // so node 2 leads
+	w := rejoined(t, amqp.Entry{Name: "x-queue-type", Value: "quorum"}, alone)
+	c := w.client(1)
+	c.say(1, &amqp.QueueDeclare{Queue: "q", Passive: true})
+	w.client(1).publish("q", "one")
+	w.heal()
+	w.run(1_000_000)
+	wantMessages(t, c, 0)
+	if got := w.consume(0); got != "one" {
+		t.Errorf("the queue has %q, expected \"one\"", got)
+	}
 }
 
 // If the master is lost before it was reached, the next one answers.
