@@ -45,6 +45,11 @@ addStyle(`
     #editor .actions { flex-wrap: nowrap; overflow-x: auto; } /* the code needs the room */
     #editor .actions button { flex: none; }
   }
+  /* What a phone's keyboard leaves, where it shrinks the page: that is all for the code. */
+  @media (max-width: 30rem) and (max-height: 32rem) {
+    [data-panel="code"] :is(#notices, body > #caption, #transport, .sheet-head) { display: none; }
+    [data-panel="code"] #side { height: 100dvh; }
+  }
 `);
 
 export class Editor {

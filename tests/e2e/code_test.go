@@ -121,6 +121,18 @@ func TestLessonLeadsToCode(t *testing.T) {
 	}
 }
 
+// TestCodeAboveKeyboard: where a phone's keyboard shrinks the page, the code is still in sight.
+func TestCodeAboveKeyboard(t *testing.T) {
+	t.Parallel()
+	tab := chromium(t).OpenView(browser.Serve(t)+"#own/echo?t=0s", browser.View{Width: 375, Height: 380, Phone: true})
+	tab.Wait(`document.querySelector("#tab-code")`)
+	tab.Click("#tab-code")
+	tab.Wait(`document.querySelector("#editor .code")`)
+	if high := browser.Eval[int](tab, `document.querySelector("#editor .code").clientHeight`); high < 100 {
+		t.Errorf("the code has %d pixels, expected at least 100", high)
+	}
+}
+
 // TestOwnCodeIsKept: what a student has typed is there after a reload, also where a preset
 // has taken its place in the run; code that comes by a link goes first, and takes nothing away.
 func TestOwnCodeIsKept(t *testing.T) {
