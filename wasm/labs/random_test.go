@@ -34,7 +34,7 @@ func TestRandomParameters(t *testing.T) {
 				built++
 			}
 		}
-		if built < runs/4 {
+		if built < max(runs/4, 1) {
 			t.Errorf("only %d of %d random runs could be built", built, runs)
 		}
 	})
