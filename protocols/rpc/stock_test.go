@@ -9,14 +9,19 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"grapevine/protocols/rpc"
 )
 
 // A stock HTTP client is understood by our server's transport, and answered so
-// that it understands.
-func TestStockHTTPClient(t *testing.T) {
+// that it understands, all on one connection. Time is virtual: on a busy
+// machine, net/http drops a connection whose write it sees end 50 ms late.
+func TestStockHTTPClient(t *testing.T) { synctest.Test(t, testStockHTTPClient) }
+
+func testStockHTTPClient(t *testing.T) {
 	theirs, ours := net.Pipe()
+	defer theirs.Close()
 	go func() {
 		server := rpc.NewServerTransport(rpc.OverHTTP1, rpc.TransportLimits{})
 		for server.Err() == nil {
@@ -58,8 +63,9 @@ func TestStockHTTPClient(t *testing.T) {
 	}
 	response, err := client.Get("http://rpc/rpc")
 	if err != nil || response.StatusCode != 405 {
-		t.Errorf("GET: %v, %v", response, err)
+		t.Fatalf("GET: %v, %v", response, err)
 	}
+	response.Body.Close()
 }
 
 // Our client's transport is understood by a stock HTTP server, and the other
