@@ -60,5 +60,9 @@ func (p *Play) Doubts() (doubts []Text) {
 			doubts = append(doubts, Say(kind.en, kind.zh, script[i].At.String(), script[i].Text))
 		}
 	}
+	if a := p.World.Net.IdleRestart(); a != nil {
+		doubts = append(doubts, Say("“%v %s” does nothing: only what has crashed is restarted. Write “crash%s” before it.",
+			"“%v %s”不起作用：只有崩溃了的节点才会重启。请在它前面写上“crash%s”。", a.At.String(), a.Text, strings.TrimPrefix(a.Text, "restart")))
+	}
 	return doubts
 }

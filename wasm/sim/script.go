@@ -173,6 +173,21 @@ func (n *Network) Insert(text string) (Action, error) {
 // not change them.
 func (n *Network) Script() []Action { return n.script }
 
+// IdleRestart is the script's first restart of nodes that no action before it has crashed; nil: there
+// is none. Its writer may expect them to be rebooted, and it does nothing.
+func (n *Network) IdleRestart() *Action {
+	var crashed []Span
+	for i, a := range n.script {
+		switch verb := a.Verb(); {
+		case verb == "crash":
+			crashed = append(crashed, a.nodes)
+		case verb == "restart" && !slices.ContainsFunc(crashed, func(s Span) bool { return s.Has(a.nodes.First) || a.nodes.Has(s.First) }):
+			return &n.script[i]
+		}
+	}
+	return nil
+}
+
 // carryOut makes an action happen.
 func (n *Network) carryOut(a Action) { a.kind.carryOut(n, &a) }
 

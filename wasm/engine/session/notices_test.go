@@ -19,9 +19,11 @@ func TestNoticesSpeakBothLanguages(t *testing.T) {
 		"test/ring?do=1s+heal;9000h+heal":     {En: "does not happen: 1 in the script, the first is “9000h0m0s heal”", Zh: "之后的操作不会发生：脚本里有 1 个"},
 		"test/ring?do=1s+lose+node+node+5%25": {En: "“1s lose node node 5%” counts once", Zh: "运行结果可能不同"},
 		"test/ring?do=1s+cut+node":            {En: "“1s cut node” touches no packet", Zh: "不影响任何数据包"},
-		"test/ring?do=0s+send+n+program+XY89": {En: "The program was left out: ", Zh: "这段程序已忽略："},
-		"test/ring?t=9000h":                   {En: "The link leads to 9000h0m0s, and the run ends at ", Zh: "现在显示的是结尾"},
-		"test/rung":                           {En: "There is no lab", Zh: "这里没有名为"},
+		"test/ring?do=1s+restart+node/1":      {En: "“1s restart node/1” does nothing: only what has crashed is restarted. Write “crash node/1”", Zh: "不起作用"},
+		"test/ring?do=1s+crash+node/1;2s+restart+node;3s+restart+node/0": {En: "“3s restart node/0” does nothing", Zh: "不起作用"},
+		"test/ring?do=0s+send+n+program+XY89":                            {En: "The program was left out: ", Zh: "这段程序已忽略："},
+		"test/ring?t=9000h":                                              {En: "The link leads to 9000h0m0s, and the run ends at ", Zh: "现在显示的是结尾"},
+		"test/rung":                                                      {En: "There is no lab", Zh: "这里没有名为"},
 	} {
 		p := newPage(t)
 		p.session.OpenLink(link)
