@@ -117,6 +117,7 @@ var Mirrors = lab.Lab{
 	File: definitionsFile,
 	Orders: append([]lab.Button{buttonMore,
 		{Role: "broker", Form: "send {a} " + orderStop, Label: lab.Text{En: "Shut down in order", Zh: "有序关机"}},
+		{Role: "broker", Form: "send {a} " + orderStart, Label: lab.Text{En: "Start after a shutdown", Zh: "关机后再启动"}},
 		{Role: "broker", Form: "send {a} " + orderSync, Label: lab.Text{En: "Synchronise its mirrors", Zh: "同步它的镜像"}},
 	}, handButtons("", "orders")...),
 	Script: func(lab.Values, uint64) []lab.Action {

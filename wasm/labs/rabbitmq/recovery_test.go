@@ -45,6 +45,9 @@ func TestTheClusterRecovers(t *testing.T) {
 		{"a node crashes just after it has joined", "partitions=autoheal brokers=4", "4560ms crash broker/1; 4860ms restart broker/1; 5360ms crash broker/0; 5400ms crash broker/1; 6400ms restart broker/1; 8360ms restart broker/0"},
 		{"a new senior node leaves one out", "partitions=pause-minority brokers=5", "2460ms cut broker/1 broker/4; 3940ms crash broker/0; 6140ms restart broker/0; 6660ms crash broker/0; 9460ms heal; 9660ms restart broker/0"},
 		{"a node is back as soon as it is gone", "queue=single tick=6s", "3300ms crash broker/2; 3770ms crash broker/1; 4070ms restart broker/1; 6300ms restart broker/2"},
+		{"one after the other is shut down and started", "sync=automatic", "1s send broker/0 stop; 2s send broker/0 start; 4s send broker/1 stop; 5s send broker/1 start; 7s send broker/2 stop; 8s send broker/2 start"},
+		{"the queue's only node is shut down and started", "queue=single", "2s send broker/0 stop; 4s send broker/0 start"},
+		{"it is to start while it is still stopping", "queue=single", "2s send broker/0 stop; 2s send broker/0 start"},
 		{"an election takes long", "queue=quorum partitions=pause-minority brokers=2 prefetch=0", "5800ms send broker/0 stop; 6300ms crash broker/0; 9300ms restart broker/0"},
 	} {
 		p := opened(t, &Mirrors, c.settings, c.script)

@@ -16,6 +16,8 @@ type server struct {
 	broker *rabbitmq.Broker // nil: its disk cannot be used, or it is about to begin anew
 	next   *rabbitmq.Broker // see heir
 	stops  bool             // it was told to shut down
+	ended  bool             // and has
+	starts bool             // it was told to start again
 }
 
 // timerAgain has a broker begin anew that has asked for it.
@@ -92,6 +94,12 @@ func (s *server) settle(h *sim.Host) {
 		case rabbitmq.Restart:
 			s.again(h)
 			return
+		case rabbitmq.Stopped:
+			s.happened(h, &e)
+			if s.ended = true; s.starts {
+				s.startAgain(h)
+				return
+			}
 		case rabbitmq.Partitioned:
 			s.w.tellApart()
 			s.happened(h, &e)
@@ -106,6 +114,18 @@ func (s *server) settle(h *sim.Host) {
 func (s *server) again(h *sim.Host) {
 	h.Note(noteAgain, 0)
 	s.w.lose(h, s.member, noteSurrendered)
+	s.replace(h)
+}
+
+// startAgain replaces a broker that has stopped in order.
+func (s *server) startAgain(h *sim.Host) {
+	h.Note(noteStarts, 0)
+	s.stops, s.ended, s.starts = false, false, false
+	s.replace(h)
+}
+
+// replace forgets the broker and its connections, and has another one begin after a while.
+func (s *server) replace(h *sim.Host) {
 	s.broker = nil
 	h.Unlisten(amqpPort)
 	h.Unlisten(nodePort)
@@ -117,14 +137,16 @@ func (s *server) again(h *sim.Host) {
 	h.After(againAfter, timerAgain)
 }
 
-// orderStop has a broker end in order, and orderSync has it bring its mirrors up to date.
+// orderStop has a broker end in order, orderStart has it begin again after that, and orderSync has it
+// bring its mirrors up to date.
 const (
-	orderStop = "stop"
-	orderSync = "sync"
+	orderStop  = "stop"
+	orderStart = "start"
+	orderSync  = "sync"
 )
 
 func (*server) Accepts(args []string) error {
-	if len(args) == 1 && (args[0] == orderStop || args[0] == orderSync) {
+	if len(args) == 1 && (args[0] == orderStop || args[0] == orderStart || args[0] == orderSync) {
 		return nil
 	}
 	if len(args) > 1 && args[0] == orderImport {
@@ -133,7 +155,7 @@ func (*server) Accepts(args []string) error {
 		}
 		return nil
 	}
-	return errOrder("brokers", "代理", orderStop, orderSync, orderImport+" DEFINITIONS")
+	return errOrder("brokers", "代理", orderStop, orderStart, orderSync, orderImport+" DEFINITIONS")
 }
 
 func (s *server) Order(h *sim.Host, args []string) {
@@ -142,9 +164,13 @@ func (s *server) Order(h *sim.Host, args []string) {
 	}
 	switch args[0] {
 	case orderStop:
-		s.stops = true
+		s.stops, s.starts = true, false
 		h.Note(noteStops, 0)
 		s.broker.Shutdown(int64(h.Now()))
+	case orderStart:
+		if s.starts = s.stops; s.ended {
+			s.startAgain(h)
+		}
 	case orderSync:
 		for _, q := range s.broker.Queues("/") {
 			s.broker.Synchronise(int64(h.Now()), "/", q.Name)

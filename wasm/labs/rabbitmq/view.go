@@ -48,6 +48,7 @@ const (
 	noteRollsBack
 	noteSafe     // how long it took
 	noteConsumes // above the queue, the virtual host
+	noteStarts   // broker
 )
 
 var moments = []lab.Moment{
@@ -82,7 +83,8 @@ var mirrorMoments = []lab.Moment{
 	{Note: noteEmptied, Every: true, Slower: 2},
 	{Note: notePauses, Every: true, Slower: 2},
 	{Note: noteMeets, Slower: 2},
-	{Note: noteStopped},
+	{Note: noteStopped, Every: true},
+	{Note: noteStarts, Every: true},
 	{Kind: sim.KindStart, Every: true, Crashed: true, Slower: 2, Words: lab.Text{En: "{node} is back.", Zh: "{node} 恢复运行。"}},
 }
 
@@ -158,6 +160,8 @@ func (w *world) say(e *sim.Event) lab.Text {
 		return lab.Text{En: "is to stop, and hands over what it can", Zh: "准备停止，能交接的先交接"}
 	case noteStopped:
 		return lab.Text{En: "has stopped in order", Zh: "已经有序停止"}
+	case noteStarts:
+		return lab.Text{En: "starts again, with what its disk has", Zh: "重新启动，从磁盘恢复数据"}
 	case notePauses:
 		return lab.Text{En: "reaches no majority, and stops serving", Zh: "连不上多数节点，暂停服务"}
 	case noteMisses:

@@ -206,6 +206,9 @@ func (w *world) whyForgotten(past *lab.Past, number int, until sim.Time) lab.Cau
 	if give := w.push.Step(messages.Gives, number, kept.Queue, until); give != nil && w.plan.noAck {
 		return w.push.Unworked(past, number, messages.Queue{ID: kept.Queue, Broker: give.Node, Consumers: w.queueOf(number, kept.Queue).Consumers})
 	}
+	if start := past.First(nil, lab.During(kept.At, until, lab.Noted(kept.Node, noteStarts))); start != nil && crash == nil && !w.plan.persistent {
+		return lab.All(w.inMemory(past, kept), past.Event(start))
+	}
 	if crash == nil || w.plan.persistent && w.plan.confirms && w.All[number].Fate == messages.Acked || w.argument("x-queue-type") != nil && w.plan.brokers > 1 {
 		return nil
 	}

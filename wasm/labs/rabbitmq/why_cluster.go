@@ -28,9 +28,23 @@ func (w *world) unheard(past *lab.Past, hearer, speaker sim.NodeID, at sim.Time)
 	return lab.Or(w.stops(past, speaker, at), past.Between(hearer, speaker, at, at), past.Between(hearer, speaker, from, at))
 }
 
+// started is when a broker last started, until an instant: with its node, or after a shutdown.
+func started(past *lab.Past, broker sim.NodeID, at sim.Time) sim.Time {
+	born := messages.Started(past, broker, at)
+	if e := past.Last(nil, lab.During(born, at, lab.Noted(broker, noteStarts))); e != nil {
+		return e.At
+	}
+	return born
+}
+
+// away is why a broker is down or shut down at an instant; nil if it is neither.
+func (w *world) away(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes {
+	return lab.Or(past.Stopped(broker, at, at), w.stops(past, broker, at))
+}
+
 // stops is why a broker is shutting down at an instant, as it was told to; nil if it is not.
 func (w *world) stops(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes {
-	born := messages.Started(past, broker, at)
+	born := started(past, broker, at)
 	return past.Event(past.Last(nil, lab.During(born, at, lab.Noted(broker, noteStops))))
 }
 
@@ -44,7 +58,7 @@ func (w *world) alone(past *lab.Past, broker sim.NodeID, at sim.Time) (causes la
 
 // shut is why a broker that runs serves nobody at an instant; nil if it does, or does not run.
 func (w *world) shut(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes {
-	born := messages.Started(past, broker, at)
+	born := started(past, broker, at)
 	last := past.Last(nil, lab.During(born, at, lab.Noted(broker, noteRuns, notePauses, noteStops, noteAgain, noteBroken)))
 	switch {
 	case past.Stopped(broker, at, at) != nil:
@@ -106,6 +120,8 @@ func (w *world) whyClusterNote(past *lab.Past, e *sim.Event) lab.Causes {
 				lab.At(e.At, "both sides have gone on, and only one may keep what it has", "两边都继续运行过，却只有一边能保留自己的数据").Because(past.Setting("partitions")))
 		}
 		return past.Event(past.Last(e, lab.Noted(e.Node, notePauses)))
+	case noteStarts:
+		return w.stops(past, e.Node, e.At-1)
 	case noteStopped:
 		return w.stops(past, e.Node, e.At)
 	case noteLeads, noteLacks:
@@ -115,9 +131,9 @@ func (w *world) whyClusterNote(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteSynced:
 		return lab.At(e.At, "its master has no message that it lacks", "主队列里的消息，它一条都不缺了")
 	case noteEmptied:
-		born := messages.Started(past, e.Node, e.At)
+		born := started(past, e.Node, e.At)
 		return lab.At(e.At, "it has been away, and comes back as a new mirror", "它离开过，回来后算作新的镜像").
-			OnlyBecause(lab.Or(past.Event(past.Last(e, lab.Noted(e.Node, noteAgain))), past.Stopped(e.Node, born-1, born-1)))
+			OnlyBecause(lab.Or(past.Event(past.Last(e, lab.Noted(e.Node, noteAgain))), w.away(past, e.Node, born-1)))
 	}
 	return nil
 }
@@ -141,8 +157,8 @@ func (w *world) whyLost(past *lab.Past, e *sim.Event, number int) lab.Causes {
 	}
 	promoted := past.Last(e, lab.Noted(e.Node, noteLeads, noteLacks))
 	manual := lab.If(!w.plan.cluster.Policy.SyncAutomatically, lab.At(0, "older messages are not copied to it", "旧消息不会复制给它").Because(past.Setting("sync")))
-	if back := messages.Started(past, e.Node, e.At); back > kept.At {
-		return lab.All(lab.At(back, "%s comes back as an empty mirror, after #%d has come", "%s 重启后是一个空的镜像，而 #%d 在那之前就来了", name, number).Because(past.Stopped(e.Node, back-1, back-1)),
+	if back := started(past, e.Node, e.At); back > kept.At {
+		return lab.All(lab.At(back, "%s comes back as an empty mirror, after #%d has come", "%s 重启后是一个空的镜像，而 #%d 在那之前就来了", name, number).Because(w.away(past, e.Node, back-1)),
 			manual, past.Event(promoted))
 	}
 	if link := &w.plan.link; promoted != nil && promoted.Code == noteLacks && !lab.Severed(w.net, kept.Node, e.Node, kept.At, kept.At+link.Delay+link.Jitter) {
