@@ -166,7 +166,7 @@ func (b *Broker) settle(now int64) {
 			c.serve(now)
 		case b.proposed.len() > 0:
 			m := b.proposed.next()
-			if m.dirty = false; b.queues[m.queue.number] == m.queue {
+			if m.dirty = false; b.queues[m.queue.number] == m.queue && m.queue.quorum == m {
 				m.settle(now)
 			}
 		case b.marked.len() > 0:

@@ -381,6 +381,7 @@ func (b *Broker) Shutdown(now int64) {
 
 func (b *Broker) end(now int64) {
 	b.stop(now, stopped)
+	b.eachQuorum(func(m *quorum) { m.leave(now) })
 	b.journal.last = true
 }
 

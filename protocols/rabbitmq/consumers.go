@@ -78,7 +78,7 @@ func (p *process) dispatch(now int64) {
 	}
 	for p.count > 0 && len(p.consumers) > 0 {
 		c, at := p.next()
-		if c == nil {
+		if c == nil || p.isStalled() {
 			return
 		}
 		e := p.head()
@@ -127,7 +127,7 @@ func (p *process) get(now int64, c *command) {
 	p.used = now
 	p.limit(now)
 	e := p.head()
-	if e == nil {
+	if e == nil || p.isStalled() {
 		p.say(c.from, notice{kind: answer})
 		return
 	}

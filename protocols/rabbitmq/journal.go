@@ -212,6 +212,7 @@ func (b *Broker) synced(now int64) {
 		case c.queue.quorum != nil:
 			c.queue.quorum.node.Stored(now, c.id)
 			c.queue.quorum.settle(now)
+		case c.queue.isQuorum(): // its member has left
 		case b.unheard != nil:
 			b.unheard.safely = append(b.unheard.safely, c)
 		case c.seq != 0:

@@ -310,7 +310,7 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		b.hearNotice(m, nil)
 	case *quorumLeads:
 		b.hearLeads(now, l, m)
-	case *quorumHere, *quorumSaid:
+	case *quorumHere, *quorumGone, *quorumSaid:
 		b.hearQuorum(now, l, m)
 	default:
 		b.hearMirrored(now, l, m, msg)

@@ -30,6 +30,7 @@ type quorum struct {
 	dirty   bool               // among Broker.proposed
 	told    nodeSet            // the nodes that are apart, and have heard that it leads
 	proof   uint64             // the entry after which they hear it
+	stalled uint64             // the entry after which it delivers again; 0: it does
 	unheard Event              // of a member that does not lead
 }
 
@@ -124,7 +125,7 @@ func (q *queue) chooseMembers(nodes int) {
 // joinQuorum makes this node's member of a quorum queue.
 func (b *Broker) joinQuorum(now int64, q *queue) {
 	members := q.quorumMembers()
-	if q.quorum != nil || !slices.Contains(members, b.self) || b.standing == waking {
+	if q.quorum != nil || !slices.Contains(members, b.self) || b.standing == waking || b.standing == stopped {
 		return
 	}
 	if q.kept == nil {
@@ -142,6 +143,18 @@ func (b *Broker) joinQuorum(now int64, q *queue) {
 	}
 	m.follow(now)
 	m.settle(now)
+}
+
+// leave ends the member with its node: it counts for no majority, and another one is to lead.
+func (m *quorum) leave(now int64) {
+	q := m.queue
+	m.follow(now)
+	q.quorum, q.kept = nil, &m.node.Saved
+	for _, node := range q.quorumMembers() {
+		if l := m.broker.linkTo(node); l != nil {
+			l.say(&quorumGone{q.number})
+		}
+	}
 }
 
 // eachQuorum visits this node's members.
@@ -196,7 +209,7 @@ func (m *quorum) follow(now int64) {
 	for _, index := range sorted(m.arrives) {
 		b.release(m.arrives[index].entry)
 	}
-	m.leads, m.told, m.proof = false, 0, 0
+	m.leads, m.told, m.proof, m.stalled = false, 0, 0, 0
 	clear(m.arrives)
 	b.processes = slices.DeleteFunc(b.processes, func(p *process) bool { return p.queue == q })
 	q.process = newProcess(now, q, m)
@@ -219,6 +232,10 @@ func (m *quorum) decided(now int64, e *raft.Event) {
 		}
 		if m.leads && e.Index >= m.proof {
 			m.tellApart()
+		}
+		if e.Index == m.stalled {
+			m.stalled = 0
+			m.queue.process.dispatch(now)
 		}
 		return
 	}

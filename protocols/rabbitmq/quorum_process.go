@@ -8,6 +8,19 @@ import (
 
 // What the process of a quorum queue does in ways of its own.
 
+// isStalled says that a quorum queue gives nothing out: its leader has been without a majority, and
+// may be deposed. It goes on when one more entry of its log is decided.
+func (p *process) isStalled() bool {
+	m := p.queue.quorum
+	if m == nil {
+		return false
+	}
+	if m.stalled == 0 && !m.node.ReachesMajority() {
+		m.stalled = m.proposeBytes(nil)
+	}
+	return m.stalled != 0
+}
+
 // comesBack gives a message that comes back its place: before all others, in the
 // order in which they came. One that a consumer has refused goes to the end, unless
 // there is a limit for that, beyond which it is a dead letter.

@@ -15,6 +15,12 @@ type quorumHere struct{ Queue uint64 }
 func (*quorumHere) ID() amqp.ID                       { return ownClass | 90 }
 func (m *quorumHere) Arguments(see func(string, any)) { see("queue", &m.Queue) }
 
+// quorumGone says that a member has ended, though its node can still be reached.
+type quorumGone struct{ Queue uint64 }
+
+func (*quorumGone) ID() amqp.ID                       { return ownClass | 93 }
+func (m *quorumGone) Arguments(see func(string, any)) { see("queue", &m.Queue) }
+
 // quorumSaid is a raft.Message.
 type quorumSaid struct {
 	Queue                          uint64
@@ -48,6 +54,11 @@ func (b *Broker) hearQuorum(now int64, l *link, m amqp.Method) {
 	case *quorumHere:
 		if q := b.queues[m.Queue]; q != nil && q.quorum != nil {
 			q.quorum.node.Reached(now, l.node)
+			q.quorum.settle(now)
+		}
+	case *quorumGone:
+		if q := b.queues[m.Queue]; q != nil && q.quorum != nil {
+			q.quorum.node.Lost(now, l.node)
 			q.quorum.settle(now)
 		}
 	case *quorumSaid:

@@ -21,7 +21,7 @@ var recordTypes = numbered(
 	of[hello]("node.hello"), of[join]("node.join"), of[teaching]("node.teaching"), of[taught]("node.taught"), of[side]("node.side"), of[giveUp]("node.give-up"),
 	of[propose]("change.propose"), of[apply]("change.apply"), of[applied]("change.applied"), of[agreed]("change.agreed"),
 	of[follow]("mirror.follow"), of[keep]("mirror.keep"), of[held]("mirror.held"), of[whole]("mirror.whole"), of[quorumHere]("quorum.here"), of[quorumSaid]("quorum.said"),
-	of[quorumLeads]("quorum.leads"),
+	of[quorumLeads]("quorum.leads"), of[quorumGone]("quorum.gone"),
 )
 
 type recordType struct {

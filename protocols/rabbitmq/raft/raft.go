@@ -229,6 +229,17 @@ func (n *Node) Lost(now int64, member int) {
 	}
 }
 
+// ReachesMajority says whether enough members can be reached for anything to be decided.
+func (n *Node) ReachesMajority() bool {
+	count := 0
+	for _, member := range n.members {
+		if member == n.self || n.reached[member] {
+			count++
+		}
+	}
+	return count >= n.majority()
+}
+
 // follow makes the member a follower; leader -1: of nobody yet.
 func (n *Node) follow(term uint64, leader int) {
 	if term > n.Term {

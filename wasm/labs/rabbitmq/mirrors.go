@@ -36,7 +36,7 @@ var Mirrors = lab.Lab{
 			if v.Choice("partitions") == "ignore" {
 				return parted && v.Choice("queue") == "quorum"
 			}
-			return parted && !slices.Equal(script, splits)
+			return parted && (!slices.Equal(script, splits) || v.Choice("queue") == "quorum" && v.Choice("partitions") == "autoheal")
 		}},
 		// A link from before a broker's restart could throw it out again, where packets overtake one another.
 		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -45,6 +45,12 @@ var Mirrors = lab.Lab{
 		// A run ended before a quorum queue had its leader again.
 		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("queue") == "quorum" && v.Int("brokers") == 2 && lab.Mentions("restart")(v, script)
+		}},
+		// A broker that was shut down went on as a quorum queue's member, and a leader without a majority delivered.
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			crashes := slices.DeleteFunc(slices.Clone(script), func(a lab.Action) bool { return !strings.HasPrefix(a.Do, "crash broker") })
+			several := len(crashes) > 1 || len(crashes) == 1 && (v.Int("brokers") == 2 || strings.Contains(crashes[0].Do, "-"))
+			return v.Choice("queue") == "quorum" && (several || lab.Mentions(orderStop)(v, script))
 		}},
 		// What the consumers of a lost broker had was not given to others until something else happened.
 		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {

@@ -47,6 +47,8 @@ func TestTheClusterRecovers(t *testing.T) {
 		{"a node is back as soon as it is gone", "queue=single tick=6s", "3300ms crash broker/2; 3770ms crash broker/1; 4070ms restart broker/1; 6300ms restart broker/2"},
 		{"one after the other is shut down and started", "sync=automatic", "1s send broker/0 stop; 2s send broker/0 start; 4s send broker/1 stop; 5s send broker/1 start; 7s send broker/2 stop; 8s send broker/2 start"},
 		{"the queue's only node is shut down and started", "queue=single", "2s send broker/0 stop; 4s send broker/0 start"},
+		{"a quorum queue's leader is shut down", "queue=quorum", "2s send broker/0 stop"},
+		{"and started, and then the next one", "queue=quorum", "2s send broker/0 stop; 3s send broker/0 start; 5s send broker/1 stop"},
 		{"it is to start while it is still stopping", "queue=single", "2s send broker/0 stop; 2s send broker/0 start"},
 		{"an election takes long", "queue=quorum partitions=pause-minority brokers=2 prefetch=0", "5800ms send broker/0 stop; 6300ms crash broker/0; 9300ms restart broker/0"},
 	} {
@@ -54,6 +56,30 @@ func TestTheClusterRecovers(t *testing.T) {
 		playTo(p, sim.Forever)
 		if kept := p.Checks()[0].Detail.En; p.Now() >= p.World.End || kept != "16 of 16 messages were worked on" {
 			t.Errorf("%s: at %v of at most %v, %s", c.name, p.Now(), p.World.End, kept)
+		}
+	}
+}
+
+// A quorum queue's leader that is left alone confirms and delivers nothing, until another is back.
+func TestAMinorityDoesNotServe(t *testing.T) {
+	for script, want := range map[string]string{
+		"1s send broker/1 stop; 1.5s send broker/2 stop":                         "0 of 16 messages were worked on, 4 lie in a queue",
+		"1s crash broker/1; 1.5s crash broker/2":                                 "0 of 16 messages were worked on, 4 lie in a queue",
+		"1s send broker/1 stop; 1.5s send broker/2 stop; 8s send broker/2 start": "16 of 16 messages were worked on",
+		"4s crash broker/1; 4s crash broker/2; 20s restart broker/1":             "16 of 16 messages were worked on",
+	} {
+		p := opened(t, &Mirrors, "queue=quorum", script)
+		playTo(p, sim.Forever)
+		if kept := p.Checks()[0].Detail.En; kept != want {
+			t.Errorf("%s: %s", script, kept)
+		}
+		past := p.Recall(p.Now())
+		for !past.Advance(1 << 20) {
+		}
+		for _, number := range []int{0, 6} { // one is in the queue, and one is not yet
+			if why := past.WhyMessage(number).Clauses()[0].Text.En; strings.Contains(why, "without a majority") != strings.HasPrefix(want, "0 of") {
+				t.Errorf("%s: #%d, because %s", script, number, why)
+			}
 		}
 	}
 }

@@ -154,6 +154,9 @@ func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 	if w.fate(number) == vanished && w.argument("x-overflow") == "reject-publish" && !lab.Severed(w.net, producer, master, m.Sent, now) {
 		return lab.All(full(past, m.Sent), unconfirmed(past, m.Sent))
 	}
+	if causes := w.withoutMajority(past, w.queues[0]); causes != nil && w.plan.confirms {
+		return causes
+	}
 	causes := w.push.Unreached(past, number, producer, master, m.Sent, now)
 	return lab.All(causes, lab.If(m.Fate == messages.Acked && !w.plan.confirms && lab.Severed(w.net, producer, master, m.Sent, now), unconfirmed(past, m.Sent)))
 }
@@ -174,7 +177,7 @@ func (w *world) whyUnworked(past *lab.Past, number int) lab.Causes {
 			continue
 		}
 		q := w.queueOf(number, id)
-		return lab.Or(w.push.Unworked(past, number, q), lab.If(!w.copies(), w.whyForgotten(past, number, past.Now())),
+		return lab.Or(w.withoutMajority(past, w.queues[id]), w.push.Unworked(past, number, q), lab.If(!w.copies(), w.whyForgotten(past, number, past.Now())),
 			lab.At(0, "its queue is out of service", "它所在的队列现在不可用").OnlyBecause(past.StoppedNow(q.Broker), w.shut(past, q.Broker, past.Now())))
 	}
 	return nil

@@ -1,6 +1,8 @@
 package rabbitmq
 
 import (
+	"slices"
+
 	"grapevine/protocols/rabbitmq"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
@@ -91,6 +93,31 @@ func (w *world) masterless(past *lab.Past, client sim.NodeID, at sim.Time) lab.C
 // copies says whether other brokers than its master have what a queue has.
 func (w *world) copies() bool {
 	return w.plan.brokers > 1 && (w.plan.cluster.Policy.Mirrors != 0 || w.argument("x-queue-type") != nil)
+}
+
+// withoutMajority is why no member of a quorum queue hears most of the others now; nil if one does,
+// or if the queue is none.
+func (w *world) withoutMajority(past *lab.Past, name string) lab.Causes {
+	var causes lab.Causes
+	serves := false
+	w.eachBroker(func(self int, b *rabbitmq.Broker) {
+		w.eachQueue(b, func(_ string, q *rabbitmq.QueueState) {
+			members := append([]int{q.Leader}, q.Mirrors...)
+			if q.Name != name || q.Kind != "quorum" || !b.Serves() || !slices.Contains(members, self) {
+				return
+			}
+			var missed lab.Causes
+			heard := 0
+			for _, other := range members {
+				why := w.unheard(past, w.broker(self), w.broker(other), past.Now())
+				if missed = lab.All(missed, why); why == nil {
+					heard++
+				}
+			}
+			causes, serves = missed, serves || 2*heard > len(members)
+		})
+	})
+	return lab.If(!serves, lab.At(0, "a quorum queue confirms and delivers nothing without a majority of its members", "没有多数成员，仲裁队列既不确认也不投递消息").OnlyBecause(causes))
 }
 
 // uncopied is what keeps a master from having a message copied, as it must before it confirms.
