@@ -3,6 +3,7 @@ package lab
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"grapevine/wasm/sim"
@@ -14,6 +15,22 @@ type Standing struct {
 	State  CheckState
 	Detail Text     // what was found then; by a check that counts, until now
 	At     sim.Time // when it was decided
+
+	first int // the message that Detail named first then; -1: none
+}
+
+// MovedOn reports whether Detail has come to name another message first than when the check
+// failed: the worst of many, for instance. The causes of that one lie after At.
+func (s *Standing) MovedOn() bool { return s.State == Failed && firstNamed(s.Detail.En) != s.first }
+
+// firstNamed is the number of the first message that a text names; -1 if it names none.
+func firstNamed(text string) int {
+	for _, rest := range strings.Split(text, "#")[1:] {
+		if number, err := strconv.Atoi(strings.TrimSuffix(rest, strings.TrimLeft(rest, "0123456789"))); err == nil {
+			return number
+		}
+	}
+	return -1
 }
 
 // Found is what speaks against the check: Detail once it has failed, and before that what
@@ -175,6 +192,7 @@ func (p *Play) decide(s *Standing, held bool) {
 	if s.Check.Detail != nil {
 		s.Detail = s.Check.Detail()
 	}
+	s.first = firstNamed(s.Detail.En)
 }
 
 // forgetChecksAfter makes undecided again what was decided after an instant, or at

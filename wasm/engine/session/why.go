@@ -67,7 +67,7 @@ func (i *inquiry) begin(p *lab.Play) {
 		a.Subject = text(lab.Say("#%d: %s", "#%d：%s", q.Number, p.World.Trace(int(q.Number)).Fate))
 	case api.AboutCheck:
 		s := &p.Checks()[q.Number]
-		if s.State == lab.Failed {
+		if s.State == lab.Failed && !s.MovedOn() {
 			until = s.At
 		}
 		found := s.Found()

@@ -50,6 +50,19 @@ func TestWhy(t *testing.T) {
 	}
 }
 
+// A verdict that names the worst of many is not answered by the first of them.
+func TestWhyOfTheWorst(t *testing.T) {
+	s, latest := visit(t, "rpc/transport?transport=http1&seed=1")
+	s.Command(api.Command{Verb: api.Seek, At: 1_000_000})
+	rest(s)
+	s.Command(api.Command{Verb: api.Why, Question: &api.Question{About: api.AboutCheck}})
+	rest(s)
+	a := latest["answer"].(api.Answer)
+	if !strings.Contains(a.Subject.En, "#6 waited longest, 543 ms") || !strings.Contains(a.Clauses[0].Text.En, "#6 takes 543 ms longer") {
+		t.Errorf("%q is answered by %q, expected #6 and 543 ms in both", a.Subject.En, a.Clauses[0].Text.En)
+	}
+}
+
 // A story has what no producer hears of: the logs before the acknowledgement, a second write, a
 // crash where nobody acknowledges.
 func TestStoryWithoutAnAcknowledgement(t *testing.T) {
