@@ -86,7 +86,7 @@ func (m *Model) order(place string, words []string) string {
 		for _, b := range lab.Deeds {
 			form := strings.Fields(b.Form)
 			given := len(form) - len(b.Fields) - 2 // words after "send {a}" that nobody fills in
-			if given < 1 || form[0] != "send" || b.Role != "" && b.Role != role ||
+			if given < 1 || form[0] != "send" || b.Role != "" && b.Role != role && form[1] != place ||
 				len(words) < given || len(words) > len(form)-2 || !slices.Equal(form[2:2+given], words[:given]) {
 				continue
 			}

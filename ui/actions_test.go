@@ -16,6 +16,7 @@ func TestActionsInChinese(t *testing.T) {
 		{On: "node", Form: "send {a} leave", Role: "server", Label: api.Text{Zh: "注销"}},
 		{On: "node", Form: "send {a} leave", Role: "shop", Label: api.Text{Zh: "关门"}},
 		{On: "node", Form: "send {a} declare-queue {queue}", Fields: []api.Field{{Name: "queue"}}, Label: api.Text{Zh: "声明队列…"}},
+		{On: "node", Form: "send p/0 purge", Role: "broker", Label: api.Text{Zh: "清空队列"}},
 	}
 	for do, want := range map[string]string{
 		"crash node/36-39":             "node/36-39 崩溃",
@@ -28,6 +29,7 @@ func TestActionsInChinese(t *testing.T) {
 		"lose a/0 a/1 10%":             "a/0 与 a/1 之间的包丢失 10%",
 		"send shop/1 leave":            "shop/1：关门",
 		"send p/0 declare-queue a%20b": "p/0：声明队列 a b",
+		"send p/0 purge":               "p/0：清空队列",
 		"send shop/1 leave later":      "shop/1：收到命令“leave later”",
 		"send n program AAAA":          "n：换用新代码",
 	} {

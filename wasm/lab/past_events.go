@@ -52,7 +52,7 @@ func (p *Past) Told(e *sim.Event) Causes {
 		return doneTo(e.Kind.String(), node, e.At)
 	case sim.KindRule, sim.KindOrder:
 		if a := p.Action(e); a != nil {
-			return done(a, "")
+			return p.done(a, "")
 		}
 	case sim.KindLost:
 		return At(e.At, "%s loses %d bytes that were not safe on its disk yet", "%s 丢掉了 %d 字节还没落盘的数据", node, e.Size)

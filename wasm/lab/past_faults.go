@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"net/url"
 	"slices"
 	"sort"
 	"strings"
@@ -65,7 +66,7 @@ func (p *Past) suffered(node sim.NodeID, from, until sim.Time, verbs ...string) 
 	}
 	for _, a := range net.FaultsOf(node, from, until) {
 		if slices.Contains(verbs, a.Verb()) {
-			causes = All(causes, done(&a, net.Name(node)))
+			causes = All(causes, p.done(&a, net.Name(node)))
 		}
 	}
 	return causes
@@ -133,7 +134,7 @@ func (p *Past) chance(verb string, sender, receiver sim.NodeID, from, until sim.
 func (p *Past) Rules(sender, receiver sim.NodeID, from, until sim.Time, verbs ...string) (causes Causes) {
 	for _, a := range p.play.World.Net.FaultsBetween(sender, receiver, from, until) {
 		if slices.Contains(verbs, a.Verb()) {
-			causes = All(causes, done(&a, ""))
+			causes = All(causes, p.done(&a, ""))
 		}
 	}
 	return causes
@@ -190,7 +191,7 @@ func doneTo(verb, node string, at sim.Time) Causes {
 }
 
 // done puts an action into words; those at nodes, as one of them sees it.
-func done(a *sim.Action, node string) Causes {
+func (p *Past) done(a *sim.Action, node string) Causes {
 	args := a.Args()
 	amount := func() (last string) {
 		args, last = args[:len(args)-1], args[len(args)-1]
@@ -220,7 +221,32 @@ func done(a *sim.Action, node string) Causes {
 	if len(words) > mostWords || len(a.Text) > 20*mostWords {
 		words = append(words[:3], "…")
 	}
-	return At(a.At, "the script says “%s”", "执行了操作“%s”", strings.Join(words, " "))
+	said := Plain(strings.Join(words, " "))
+	if order := p.play.Lab.orderInChinese(words); order != "" {
+		said.Zh = order
+	}
+	return At(a.At, "the script says “%s”", "执行了操作“%s”", said)
+}
+
+// orderInChinese is an order as the page lists it (ui/actions.go): by the name of its button,
+// with the values that were given; "" if the lab has no such button.
+func (l *Lab) orderInChinese(words []string) string {
+	for _, b := range l.Orders {
+		form := strings.Fields(b.Form)
+		fixed := len(form) - len(b.Fields)
+		if form[0] != "send" || words[0] != "send" || len(words) < fixed || len(words) > len(form) || !slices.Equal(form[2:fixed], words[2:fixed]) {
+			continue
+		}
+		if role, _, _ := strings.Cut(words[1], "/"); b.Role != "" && b.Role != role && form[1] != words[1] {
+			continue
+		}
+		values := strings.Join(words[fixed:], " ")
+		if plain, err := url.PathUnescape(values); err == nil {
+			values = plain
+		}
+		return strings.TrimSpace(words[1] + "：" + strings.TrimSuffix(b.Label.Zh, "…") + " " + values)
+	}
+	return ""
 }
 
 // places puts "A", "A B" or "A to B" into words.

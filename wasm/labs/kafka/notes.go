@@ -184,15 +184,15 @@ func (w *cluster) say(e *sim.Event) lab.Text {
 	case noteWatermark:
 		return lab.Say("moves the high watermark of partition %s to %d", "把分区 %s 的高水位移到 %d", where(), offset)
 	case noteInSync:
-		return lab.Say("has partition %s with %d in-sync replicas", "分区 %s 有 %d 个同步副本", where(), offset)
+		return lab.Say("has partition %s with %d in-sync replicas", "记下分区 %s 有 %d 个同步副本", where(), offset)
 	case noteTruncated:
 		return lab.Say("cuts its log of partition %s off at %d", "把分区 %s 的日志截断到 %d", where(), offset)
 	case noteStarted:
-		return lab.Say("begins its log of partition %s at %d now", "分区 %s 的日志现在从 %d 开始", where(), offset)
+		return lab.Say("begins its log of partition %s at %d now", "把分区 %s 的日志起点移到 %d", where(), offset)
 	case noteRefused:
 		return lab.Say("refuses records for partition %s: %d in sync, %d required", "拒收分区 %s 的记录：同步副本只有 %d 个，要求 %d 个", where(), offset, w.minInsync())
 	case noteRepeated:
-		return lab.Say("has this in partition %s already, up to offset %d: writes nothing, and acknowledges again", "分区 %s 里已经有了（到偏移量 %d）：不再写，只重新确认", where(), offset)
+		return lab.Say("has this in partition %s already, up to offset %d: writes nothing, and acknowledges again", "发现分区 %s 里已经有了（到偏移量 %d）：不再写，只重新确认", where(), offset)
 	case noteCommits:
 		return lab.Say("marks the transaction in partition %s as committed, at offset %d", "在分区 %s 的偏移量 %d 处写下标记：事务已提交", where(), offset)
 	case noteAborts:
@@ -202,7 +202,7 @@ func (w *cluster) say(e *sim.Event) lab.Text {
 	case noteUnfenced:
 		return lab.Say("is registered, and may lead", "已注册，可以成为主副本")
 	case noteRebalanced:
-		return lab.Say("begins generation %d of the group %s", "消费者组 %[2]s 进入第 %[1]d 代", offset, w.history.Groups[min(number, len(w.history.Groups)-1)])
+		return lab.Say("begins generation %d of the group %s", "让消费者组 %[2]s 进入第 %[1]d 代", offset, w.history.Groups[min(number, len(w.history.Groups)-1)])
 	}
 	return lab.Text{}
 }
