@@ -19,7 +19,7 @@ func (h *History) Sending() []lab.Metric {
 func (h *History) Reading() []lab.Metric {
 	return []lab.Metric{
 		{Name: "failed", Label: lab.Text{En: "given up by their producer", Zh: "被生产者放弃"}, Value: float64(h.Failed)},
-		{Name: "read", Label: h.text("{message}s worked on", "处理的{message}"), Value: float64(h.Reads)},
+		{Name: "read", Label: h.text("times a {message} was worked on", "处理{message}的次数"), Value: float64(h.Reads)},
 		{Name: "again", Label: lab.Text{En: "worked on again", Zh: "再次处理"}, Value: float64(h.Again)},
 	}
 }

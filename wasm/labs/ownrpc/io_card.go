@@ -222,7 +222,7 @@ func (w *ioWorld) gauges(s *ioServer, t *ioTally) []lab.Row {
 	rows := []lab.Row{
 		gauge(lab.Text{En: "memory", Zh: "内存"}, strconv.FormatInt(s.memory>>20, 10)+" MB", alarm(t.refused), s.memory, w.plan.memory),
 		gauge(lab.Text{En: "answers/s", Zh: "每秒应答"}, strconv.Itoa(t.last.count), lab.Blue, int64(t.last.count), w.mostAnswers()),
-		gauge(lab.Text{En: "slowest 1%", Zh: "最慢 1%"}, ioSpan(slow), alarm(t.late), int64(slow), int64(w.plan.limit)),
+		gauge(lab.Text{En: "slowest now", Zh: "此刻最慢"}, ioSpan(slow), alarm(t.late), int64(slow), int64(w.plan.limit)),
 	}
 	return append(rows, gauge(lab.Text{En: "refused", Zh: "被拒的连接"}, strconv.Itoa(t.refused), "", 0, 0))
 }
