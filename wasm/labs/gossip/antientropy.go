@@ -37,7 +37,7 @@ var AntiEntropy = lab.Lab{
 		fanoutParam(1, maxFanout), clockParam(),
 		periodParam(sim.Second),
 	}, linkParams(250*sim.Millisecond, 250*sim.Millisecond, 0)...),
-	Moments: []lab.Moment{{Note: noteWrite}, {Note: noteSettled}, {Note: noteCurrent}},
+	Moments: replicaMoments,
 	Presets: []lab.Preset{
 		{ID: "full", Label: lab.Text{En: "Send everything", Zh: "发送全部数据"}, About: "all-equal", Measures: []string{"bytes"}, Settings: []lab.Setting{{Name: "compare", Value: "full"}}},
 		{ID: "repair", Label: lab.Text{En: "Regular repair, a checksum first", Zh: "定期修复，先比校验和"},

@@ -38,7 +38,7 @@ var Exchange = lab.Lab{
 		fanoutParam(1, maxFanout),
 		periodParam(sim.Second),
 	}, linkParams(300*sim.Millisecond, 100*sim.Millisecond, 0)...),
-	Moments: []lab.Moment{{Note: noteWrite}, {Note: noteSettled}, {Note: noteCurrent}},
+	Moments: replicaMoments,
 	Presets: []lab.Preset{
 		{ID: "push", Label: lab.Text{En: "Push", Zh: "推"}, About: "all-equal", Measures: []string{"traffic"}, Settings: []lab.Setting{{Name: "mode", Value: "push"}}},
 		{ID: "pull", Label: lab.Text{En: "Pull", Zh: "拉"}, About: "all-equal", Measures: []string{"traffic"}, Settings: []lab.Setting{{Name: "mode", Value: "pull"}}},
