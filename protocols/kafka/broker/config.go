@@ -136,6 +136,9 @@ func (c *Config) static() []meta.Setting {
 	if s.CleanupPolicy != "" {
 		settings = append(settings, meta.Setting{Name: "log.cleanup.policy", Value: s.CleanupPolicy})
 	}
+	if s.GroupInitialDelayMicros < 0 {
+		settings = append(settings, meta.Setting{Name: "group.initial.rebalance.delay.ms", Value: "0"})
+	}
 	if s.FlushEach {
 		add("log.flush.interval.messages", 1)
 	}

@@ -119,6 +119,20 @@ func TestLogAppendTime(t *testing.T) {
 	}
 }
 
+// To wait for no more members is 0 in Kafka's words, and not its default.
+func TestNoInitialDelayIsDescribed(t *testing.T) {
+	c := start(t, kafkatest.Config{Brokers: 1, Settings: quick})
+	r := kmsg.NewPtrDescribeConfigsRequest()
+	r.Resources = []kmsg.DescribeConfigsRequestResource{{ResourceType: kmsg.ConfigResourceTypeBroker, ResourceName: "0", ConfigNames: []string{"group.initial.rebalance.delay.ms"}}}
+	answer, err := c.Ask(0, r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := *answer.(*kmsg.DescribeConfigsResponse).Resources[0].Configs[0].Value; got != "0" {
+		t.Errorf("described as %s, expected 0", got)
+	}
+}
+
 // Values are taken as Apache Kafka takes them, and described as it does; what
 // cannot be done here is refused with the reason.
 func TestSettingsAsKafkaTakesThem(t *testing.T) {
