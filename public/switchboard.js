@@ -29,10 +29,8 @@ export class Switchboard {
     this.engine = null;
     /** @type {{program: string, commands: Uint8Array[]} | null} the change under way, and what its engine is to do */
     this.change = null;
-    /**
-     * The latest Open that has no answer yet, and what came after it. Earlier ones may be answered first: `opens` counts them all.
-     * @type {{timer: ReturnType<typeof setTimeout>, commands: Uint8Array[], opens: number} | null}
-     */
+    this.opens = 0; // that the present engine has yet to answer; each begins with one
+    /** @type {{timer: ReturnType<typeof setTimeout>, commands: Uint8Array[]} | null} the latest of them, and what came after it */
     this.unanswered = null;
   }
 
@@ -42,6 +40,7 @@ export class Switchboard {
    */
   async start(link, ready) {
     this.engine = await startEngine({ ...this.events, onframe: this.#hear, program: programOf(link), link, ready });
+    this.opens = 1;
   }
 
   /** Tells the present engine that its last picture is on the screen. */
@@ -57,7 +56,6 @@ export class Switchboard {
   post(command) {
     const { verb, run } = decode(command);
     if (verb === "open") {
-      const earlier = this.unanswered?.opens ?? 0;
       this.#forget();
       const program = programOf(run.lab);
       if (program !== this.engine?.program) {
@@ -65,22 +63,23 @@ export class Switchboard {
         return;
       }
       if (this.change) this.#done(undefined); // the visitor has thought better of it
-      if (program === visitorsCode) this.#expectAnswer(program, earlier + 1);
+      this.opens++;
+      if (program === visitorsCode) this.#expectAnswer(program);
     }
     this.unanswered?.commands.push(command.slice()); // the engine takes the buffer
     if (this.change) this.change.commands.push(command);
     else this.engine?.post(command);
   }
 
-  /** @param {string} program whose engine is started anew if the present one does not answer @param {number} opens */
-  #expectAnswer(program, opens) {
+  /** @param {string} program whose engine is started anew if the present one does not answer */
+  #expectAnswer(program) {
     /** @type {Uint8Array[]} */
     const commands = [];
     const timer = setTimeout(() => {
       this.#forget();
       this.#changeTo(program, commands);
     }, patience);
-    this.unanswered = { timer, commands, opens };
+    this.unanswered = { timer, commands };
   }
 
   #forget() {
@@ -90,7 +89,7 @@ export class Switchboard {
 
   /** @param {Uint8Array} frame */
   #hear = (frame) => {
-    if (this.unanswered && ["opened", "problem"].includes(frameName(frame)) && --this.unanswered.opens === 0) this.#forget();
+    if (this.opens > 0 && ["opened", "problem"].includes(frameName(frame)) && --this.opens === 0) this.#forget();
     this.events.onframe(frame);
   };
 
@@ -118,6 +117,7 @@ export class Switchboard {
       }
       this.engine?.end();
       this.engine = engine;
+      this.opens = 1;
       for (const command of change.commands) engine.post(command);
       this.#done(undefined);
     } catch (error) {
