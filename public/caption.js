@@ -56,10 +56,12 @@ export class Caption {
 
   /** A verdict names a message, "#12": that leads to the last moment which told of it. @param {string} text @param {import("./moments.js").Moment[]} moments */
   linked(text, moments) {
-    return text.split(/(#\d+)/).map((part) => {
-      const moment = part.startsWith("#") && moments.filter((moment) => say(moment.text).match(/#\d+/g)?.includes(part)).pop();
+    // A line may break on either side of a button: brackets and stops are held to it.
+    return text.split(/([(（]*#\d+[).,:;）。，：；、]*)/).map((part) => {
+      const [before, name, after] = part.split(/(#\d+)/);
+      const moment = name && moments.filter((moment) => say(moment.text).match(/#\d+/g)?.includes(name)).pop();
       if (!moment) return part;
-      return Object.assign(button("number", () => this.seek(moment.at), part), { title: say(visit) });
+      return make("span", "unbroken", before, Object.assign(button("number", () => this.seek(moment.at), name), { title: say(visit) }), after);
     });
   }
 }

@@ -98,7 +98,7 @@ func TestVerdictIsTheHeadline(t *testing.T) {
 		want   []string
 	}{
 		{[]api.Check{kept, led}, []string{"<strong>40 of 40 are there.</strong>", "crash a node"}},
-		{[]api.Check{led, lost}, []string{"<strong>3 of 80 records are lost, the first is <button class=\"number\"", ">#32</button>.</strong>", "should have held: Acknowledged records stay."}},
+		{[]api.Check{led, lost}, []string{"<strong>3 of 80 records are lost, the first is <span class=\"unbroken\"><button class=\"number\"", ">#32</button>.</span></strong>", "should have held: Acknowledged records stay."}},
 	} {
 		b.status(api.Status{Now: 9_000_000, Finished: true, Checks: c.checks})
 		for _, want := range c.want {

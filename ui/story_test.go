@@ -135,11 +135,11 @@ func TestEveryNumberLeadsToItsStory(t *testing.T) {
 	text := el("p", linked(English, "drink.# takes #12, #13 and #"))
 	var numbers []string
 	for _, n := range text.Children {
-		if n.Tag == "button" {
+		if strings.Contains(n.HTML(), "<button") {
 			numbers = append(numbers, plainText(n))
 		}
 	}
-	if got := strings.Join(numbers, " "); got != "#12 #13" || plainText(text) != "drink.# takes #12, #13 and #" {
+	if got := strings.Join(numbers, " "); got != "#12, #13" || plainText(text) != "drink.# takes #12, #13 and #" {
 		t.Errorf("got %s", text.HTML())
 	}
 }
@@ -171,5 +171,18 @@ func TestACellsFateStandsAboveTheButtons(t *testing.T) {
 	b.send(api.Inspection{Message: &api.MessageReport{Number: 2, Fate: api.Text{En: "lost"}}})
 	if !strings.Contains(above(), ">lost<") {
 		t.Errorf("the fate is not there: %s", above())
+	}
+}
+
+// A line does not break between a number and its brackets.
+func TestNumbersKeepTheirBrackets(t *testing.T) {
+	var held []string
+	for _, n := range linked(Chinese, "3 条（#9 #13 #17）。第一条") {
+		if n.Tag == "span" {
+			held = append(held, plainText(n))
+		}
+	}
+	if got := strings.Join(held, " "); got != "（#9 #17）。" {
+		t.Errorf("held together are %q", got)
 	}
 }

@@ -77,9 +77,15 @@ func linked(lang Lang, text string) []*Node {
 		}
 		end := len(text) - len(strings.TrimLeft(text[at+1:], "0123456789"))
 		if number, err := strconv.Atoi(text[at+1 : end]); err == nil {
-			nodes = append(nodes, &Node{Text: text[plain:at]},
-				button("number", Trace{number}, attr("title", say(lang, wTrace)), text[at:end]))
-			plain = end
+			// A line may break on either side of a button: brackets and stops are held to it.
+			from := plain + len(strings.TrimRight(text[plain:at], "(（"))
+			to := len(text) - len(strings.TrimLeft(text[end:], ").,:;）。，：；、"))
+			name := button("number", Trace{number}, attr("title", say(lang, wTrace)), text[at:end])
+			if from < at || to > end {
+				name = el("span.unbroken", text[from:at], name, text[end:to])
+			}
+			nodes = append(nodes, &Node{Text: text[plain:from]}, name)
+			plain = to
 		}
 	}
 	return append(nodes, &Node{Text: text[plain:]})
