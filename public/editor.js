@@ -12,6 +12,7 @@ import { addStyle, button, download, make, write } from "./element.js";
 import { hunt } from "./hunt.js";
 import { forMaelstrom } from "./maelstrom.js";
 import { reference } from "./reference.js";
+import { lineIn, Said } from "./said.js";
 import { typing } from "./typing.js";
 
 const maxBytes = 64 << 10;
@@ -65,9 +66,8 @@ export class Editor {
     this.drafts = new Drafts(this.lab);
     this.fresh = true; // nothing of this lab has stood here yet
     this.showing = false; // the page changes the text, not the visitor
-    this.verdict = say(words.running); // what the run has said of its code so far
-    this.said = make("p", "said quiet");
-    this.said.setAttribute("role", "status");
+    this.verdict = words.running; // what the run has said of its code so far
+    this.said = new Said();
     this.yours = action("other", words.yours, () => this.bringBack());
     this.yours.hidden = true;
     const code = make("div", "code");
@@ -102,7 +102,9 @@ export class Editor {
       action("", words.hand, () => this.hand()),
     ];
     const { toggle, text } = reference(code);
-    place.replaceChildren(make("div", "actions", ...actions, toggle, this.yours), this.said, code, text);
+    place.replaceChildren(make("div", "actions", ...actions, toggle, this.yours), this.said.element, code, text);
+    // On a phone the words about a mistake take the room in which its line stood.
+    new ResizeObserver(() => this.said.wrong && this.view.dispatch({ scrollIntoView: true })).observe(code);
     this.ask();
   }
 
@@ -170,10 +172,11 @@ export class Editor {
     this.link = link;
     this.status = null;
     if (!about.file?.endsWith(".js")) return; // a lab without code: what stands here waits for the way back
-    const wrong = (notices ?? []).map(say).find(lineIn);
+    const wrong = (notices ?? []).find(lineIn);
     if (wrong) {
       this.runs = ""; // the nodes have some other code
-      this.tell(wrong.slice(wrong.search(/line \d+ of|代码第/)) + say(words.draft), lineIn(wrong));
+      const told = (/** @type {"en" | "zh"} */ lang) => wrong[lang].slice(wrong[lang].search(/line \d+ of|代码第/)) + words.draft[lang];
+      this.tell({ en: told("en"), zh: told("zh") }, lineIn(wrong));
       return;
     }
     // Code of the visitor's stays, also where a preset or an answer takes its place in the run.
@@ -193,19 +196,18 @@ export class Editor {
     if (this.source !== this.runs) return;
     const failed = checks.filter(({ state }) => state === "failed");
     const worst = failed.find(({ name }) => name === "no-mistake") ?? failed[0];
-    const verdict = say(worst?.detail ?? (finished ? words.held : words.running));
-    if (verdict === this.verdict) return;
+    const verdict = worst?.detail ?? (finished ? words.held : words.running);
+    if (verdict.en === this.verdict.en) return;
     const line = lineIn(verdict);
     const known = line === lineIn(this.verdict); // more nodes have met it
     this.verdict = verdict;
     this.tell(verdict, worst && (known ? 0 : line ?? 0));
-    if (finished && !worst) this.propose(words.hunt, hunt);
+    if (finished && !worst) this.said.propose(words.hunt, hunt);
   }
 
-  /** @param {import("./draw/frames.js").Text | string} text @param {number} [line] what is wrong there */
+  /** @param {import("./draw/frames.js").Text} text @param {number} [line] what is wrong there */
   tell(text, line) {
-    this.said.textContent = typeof text === "string" ? text : say(text);
-    this.said.toggleAttribute("data-wrong", line !== undefined);
+    this.said.tell(text, line !== undefined);
     this.yours.hidden = !this.drafts.beside(this.source);
     if (line && line <= this.view.state.doc.lines) this.view.dispatch({ selection: { anchor: this.view.state.doc.line(line).from }, scrollIntoView: true });
   }
@@ -215,29 +217,24 @@ export class Editor {
     this.showing = true;
     if (source !== this.source) this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert: source } });
     this.showing = false;
-    this.verdict = say(words.running);
+    this.verdict = words.running;
     this.tell(words.running);
   }
 
   /** The nodes run other code than the visitor's, which stands here. */
   offer() {
     this.tell(words.other);
-    this.propose(words.show, () => {
+    this.said.propose(words.show, () => {
       this.mine = false;
       this.show(this.runs);
       this.tell(words.back);
     });
   }
 
-  /** Puts what to do next behind what is told. @param {import("./draw/frames.js").Text} text @param {() => void} act */
-  propose(text, act) {
-    this.said.append(" ", button("number", act, say(text)));
-  }
-
   async run() {
     this.mine = true;
     this.runs = this.source;
-    this.verdict = say(words.running);
+    this.verdict = words.running;
     const packed = await pack(this.runs);
     if (this.source === this.drafts.text) this.drafts.write(this.source, packed, false);
     const link = withProgram(location.hash.slice(1), packed);
@@ -253,7 +250,7 @@ export class Editor {
     const link = page + location.hash.replace(/&t=[^&]*/, "");
     const taken = await navigator.clipboard?.writeText(link).then(() => true, () => false);
     const copied = link.length > safeLink ? words.copiedLong : words.copied;
-    this.tell(taken ? copied : link); // a frame may have no right to copy: then the link is there to be marked
+    this.tell(taken ? copied : { en: link, zh: link }); // a frame may have no right to copy: then the link is there to be marked
   }
 
   choose() {
@@ -282,9 +279,3 @@ const save = (name, text) => download(name, new Blob([text], { type: "text/javas
 
 /** @param {string} link */
 const labOf = (link) => link.split("?")[0];
-
-/** The line that a sentence about code names. @param {string} text */
-function lineIn(text) {
-  const found = /\bline (\d+)|第 (\d+) 行/.exec(text);
-  return found ? Number(found[1] ?? found[2]) : undefined;
-}

@@ -133,6 +133,32 @@ func TestCodeAboveKeyboard(t *testing.T) {
 	}
 }
 
+// TestLongVerdictLeavesTheStage: on a phone a verdict of nine lines and a sheet do not take all the room.
+func TestLongVerdictLeavesTheStage(t *testing.T) {
+	t.Parallel()
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#own/register", browser.View{Width: 375, Height: 667, Phone: true})
+	live.Attach(t, tab).Finish()
+	for _, panel := range []string{"inspect", "measures"} {
+		tab.Click("#tab-" + panel)
+		tab.Wait(`document.documentElement.dataset.panel === "` + panel + `"`)
+		if high := browser.Eval[int](tab, `document.querySelector("#stage").clientHeight`); high < 60 {
+			t.Errorf("above %s the stage has %d pixels, expected at least 60", panel, high)
+		}
+	}
+}
+
+// TestEditorFollowsLanguage: what it has said of the code is said anew, though the run is over.
+func TestEditorFollowsLanguage(t *testing.T) {
+	t.Parallel()
+	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#own/echo")
+	opened(tab, "own/echo")
+	tab.Click("#tab-code")
+	write(tab, `on("echo", (body) => ({ type: "echo_ok", echo: body.echo }));`)
+	tab.Wait(`document.querySelector("#editor .said").textContent.includes("every check holds")`)
+	tab.Click("#head [lang=zh]")
+	tab.Wait(`/^[^a-z]+$/.test(document.querySelector("#editor .said").textContent)`)
+}
+
 // TestOwnCodeIsKept: what a student has typed is there after a reload, also where a preset
 // has taken its place in the run; code that comes by a link goes first, and takes nothing away.
 func TestOwnCodeIsKept(t *testing.T) {
