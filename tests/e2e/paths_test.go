@@ -34,7 +34,8 @@ func TestPaths(t *testing.T) {
 			}, 50))`)
 			for step := 1; step <= steps; step++ {
 				if step < steps {
-					tab.Click(".lesson fieldset li:nth-child(2) button")
+					// Not at a point: the lesson scrolls when a step is done.
+					tab.ClickOn(`document.querySelector(".lesson fieldset li:nth-child(2) button")`)
 				}
 				// The link to the run has the focus then; a step without a question is clicked.
 				tab.Wait(`!document.querySelector(".lesson fieldset") && document.querySelector(".lesson .try")`)

@@ -43,11 +43,11 @@ func (c *replicasConfig) kinds() []uint8 {
 	return []uint8{kindPush, kindReply}
 }
 
-// orderWrite lets a visitor write at a node.
 // A caption stands for some seconds, in which the next write may come.
 var replicaMoments = []lab.Moment{{Note: noteWrite}, {Note: noteSettled},
 	{Note: noteCurrent, Words: lab.Text{En: "{node} catches up: it lacks nothing until another node writes.", Zh: "{node} 追上了：在别的节点再写入之前，它的数据全部最新。"}}}
 
+// orderWrite lets a visitor write at a node.
 var orderWrite = lab.Button{Form: "send {a} write", Label: lab.Text{En: "write a new value of k1", Zh: "给 k1 写一个新值"}}
 
 // maxInspected is how many keys the inspector lists. Of more, it lists those
