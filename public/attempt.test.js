@@ -241,3 +241,14 @@ test("a tab does not make the browser forget what another could not hand in", as
   await visit(await launch());
   assert.equal(await store.standing(), "2");
 });
+
+test("a statement that the store forbids does not hold up the mark", async () => {
+  for (const [forbidden, expected] of [["answered", "initialized completed passed"], ["completed", "initialized answered answered passed"]]) {
+    const store = course();
+    store.forbids = (verb) => verb === forbidden;
+    const attempt = await visit(await launch());
+    await answer(attempt, 1, 2);
+    await answer(attempt, 2, 1);
+    assert.equal(store.verbs(), expected);
+  }
+});

@@ -10,6 +10,8 @@
 import { readStanding, withAnswer, writeStanding } from "./standing.js";
 
 const late = "late ";
+/** What a store says to a statement that is against its rules, or that it has already. */
+const refusals = [400, 403, 409];
 const wanted = ["endpoint", "fetch", "actor", "registration", "activityId"];
 
 /** @typedef {Exclude<Awaited<ReturnType<typeof openRecords>>, null>} Records */
@@ -86,11 +88,12 @@ export async function openRecords(query) {
   async function post(statements) {
     if (statements.length === 0) return [];
     const response = await ask("statements", {}, { method: "POST", body: JSON.stringify(statements) }).catch(() => null);
-    if (response?.status !== 409) return response?.ok ? [] : statements;
-    // It has one of them already, whose receipt was lost, and refuses all for that.
-    if (statements.length === 1) return [];
-    const left = await post(statements.slice(0, 1));
-    return left.length > 0 ? statements : post(statements.slice(1));
+    if (!response || !refusals.includes(response.status)) return response?.ok ? [] : statements;
+    if (statements.length === 1) return response.status === 409 ? [] : statements; // it has that one, whose receipt was lost
+    // It refuses all for the sake of one, which must not hold up the mark.
+    const left = [];
+    for (const statement of statements) left.push(...(await post([statement])));
+    return left;
   }
 
   const /** @type {object[]} */ unsent = [];

@@ -13,6 +13,8 @@ export function course() {
     /** What becomes of statements, before they are taken and after: false loses them, or the answer. */
     before: async () => true,
     after: async () => true,
+    /** Whether a statement is against its rules. @type {(verb: string) => boolean} */
+    forbids: () => false,
     reads: true,
     /** Its status when it does not read. */
     refusal: 503,
@@ -36,9 +38,10 @@ export function course() {
       return bare(204);
     }
     if (!method) return Response.json({ statements: store.statements }); // it knows no filters
-    const /** @type {{id: string}[]} */ all = JSON.parse(String(body));
+    const /** @type {any[]} */ all = JSON.parse(String(body));
     if (!(await store.before())) return bare(503);
     if (all.some(({ id }) => store.statements.some((had) => had.id === id))) return bare(409);
+    if (all.some(({ verb }) => store.forbids(verb.display.en))) return bare(403);
     store.statements.push(...all);
     return bare((await store.after()) ? 200 : 504);
   }
@@ -55,7 +58,7 @@ export function course() {
       postMessage() {}
     },
   };
-  for (const [name, value] of Object.entries(globals)) Object.defineProperty(globalThis, name, { value, configurable: true });
+  for (const [name, value] of Object.entries(globals)) Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });
   return store;
 }
 
