@@ -20,6 +20,16 @@ import { store, stored } from "./storage.js";
  * @property {boolean} graded @property {number} pass the score to pass with, NaN for none
  */
 
+/** After so long, a record store is said not to take the answers; it may still do so. */
+const patienceMillis = 10_000;
+
+/** What comes of it, or false if that takes too long. @param {Promise<boolean>} work @returns {Promise<boolean>} */
+const inTime = (work) =>
+  new Promise((resolve, reject) => {
+    const slow = setTimeout(resolve, patienceMillis, false);
+    work.then(resolve, reject).finally(() => clearTimeout(slow));
+  });
+
 /** A channel to this site's other windows; Firefox allows none where it blocks cookies. @param {string} name */
 function channel(name) {
   try {
@@ -54,13 +64,16 @@ export class Attempt {
     const own = readStanding(stored(this.storedAs)).answers; // what could not be handed in the last time
     this.standing.answers = lesson.graded ? joinAnswers(this.standing.answers, own) : joinAnswers(own, this.standing.answers);
     this.reports = 0;
-    this.arrived = platform?.saved; // the last standing that a platform's server surely has
-    this.cutOff = false; // from that server, when it was last asked
+    this.cutOff = false; // from a platform's server, when it was last asked
+    this.warned = false; // on leaving, that the store lacks something
+    this.closed = false;
     this.heard = { completed: false, passed: false };
     this.played = this.standing.done;
     // A platform keeps what it is told last. So a window that has the same lesson open, and in
     // which less was answered, must not tell it of less when it closes.
     this.others = channel(`${location.pathname} ${this.storedAs}`);
+    // They hear only news: they may have begun another attempt.
+    this.shared = platform?.looks ? platform.saved : undefined;
   }
 
   /** To be called before anything is reported: stores want to hear first of all that somebody has come. */
@@ -107,12 +120,24 @@ export class Attempt {
     return this.report();
   }
 
-  /** Hands in how it stands. @param {Answer} [answer] the latest */
+  /** Hands in how it stands, and says whether the course has taken it. @param {Answer} [answer] the latest */
   async report(answer) {
     const { platform, records, standing } = this;
-    if (records && !records.counts) return;
+    if (records && !records.counts) return true;
+    if (this.closed && !answer) return true; // the run plays on while the course's page loads
+    if (platform?.doubts(writeStanding({ ...standing, done: standing.done || this.#mark().done }))) return true;
     const number = ++this.reports;
     const isLatest = () => number === this.reports; // an earlier one that is slow must not undo it
+    const handingIn = this.#handIn(isLatest, answer);
+    if (!records) return handingIn;
+    const taken = await inTime(handingIn);
+    if (!taken && isLatest()) this.events.onreport(false);
+    return taken;
+  }
+
+  /** @param {() => boolean} isLatest @param {Answer} [answer] */
+  async #handIn(isLatest, answer) {
+    const { platform, records, standing } = this;
     this.#keep();
     const told = answer && this.#tell(this.statements.answered(answer));
     // The mark is made of the answers on all devices, and only one of them tells it.
@@ -122,24 +147,29 @@ export class Attempt {
     if (isLatest()) this.#keep();
     // The store learns last how it stands: what it has not heard of is told again in the next visit.
     const taken = [!platform || platform.report(now, mark, answer), (await this.#tell(...said)) && isLatest() && isCurrent && (!records || (await records.save(now)))];
-    if (!isLatest()) return;
-    this.others?.postMessage(now); // not sooner, or they would tell the same mark
-    if (!platform && !records) return;
-    if (!taken.every(Boolean) || !platform || now === this.arrived) return this.#settle(taken.every(Boolean));
+    const isTaken = taken.every(Boolean);
+    if (!isLatest()) return isTaken;
+    if (now !== this.shared) this.others?.postMessage((this.shared = now)); // not sooner, or they would tell the same mark
+    if (!platform && !records) return true;
+    if (!isTaken || !platform || platform.has(now)) {
+      this.#settle(isTaken);
+      return isTaken;
+    }
     // It is believed meanwhile: some close the window at once, and what stays kept would go into the next attempt.
     this.#settle(!this.cutOff);
-    await platform.probe((reached) => {
+    await platform.probe(now, (reached) => {
       if (!isLatest()) return;
       this.cutOff = !reached;
-      if (reached) this.arrived = now;
       this.#settle(reached);
     });
+    return !this.cutOff;
   }
 
-  /** @param {boolean} taken whether the course has the answers, so that this browser can forget them */
+  /** Has this browser keep the answers unless the course has them. @param {boolean} taken whether it has taken the latest report */
   #settle(taken) {
     this.events.onreport(taken);
-    if (!taken) store(this.storedAs, this.#toKeep());
+    if (taken) this.warned = false;
+    if (!taken && !this.platform?.has(writeStanding(this.standing))) store(this.storedAs, this.#toKeep());
     else if (this.#toKeep() === this.standing.answers) store(this.storedAs, "");
   }
 
@@ -179,13 +209,29 @@ export class Attempt {
     return { mark, said: [...(heard.completed ? [] : [statements.completed()]), ...(mark.score === undefined || heard.passed ? [] : [statements.judged(mark)])] };
   }
 
-  /** The window closes. */
-  close() {
+  /**
+   * Ends the session before the learner returns to the course, whose page shows what the store has by then.
+   * Where the store lacks something, it says false once and ends nothing, so that the notice is seen.
+   */
+  async leave() {
+    if (!(await this.report()) && !this.warned) {
+      this.warned = true;
+      return false;
+    }
+    await inTime(this.close());
+    return true;
+  }
+
+  /** The window closes. Says whether the store has heard of it. */
+  async close() {
+    if (this.closed) return true;
+    this.closed = true;
     // A report may still be waiting for the store. No receipt for the mark will come, so it is not saved as done.
     if (this.records?.counts) this.records.saveNow(this.standing.answers, this.lesson.graded);
     const due = this.records?.counts ? this.#judge().said : [];
-    this.#tell(...due, this.statements.terminated());
+    const told = this.#tell(...due, this.statements.terminated());
     this.platform?.close(writeStanding(this.standing));
+    return told;
   }
 
   /** Says whether the record store, if there is one, has taken them. @param {object[]} said */

@@ -83,7 +83,8 @@ test("on a second device the first answer still counts, and in practice the last
   }
 });
 
-test("the first answer still counts where the second device is left at once", async () => {
+test("the first answer still counts where the second device is left at once", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
   for (const graded of [true, false]) {
     const store = course();
     const [phone, laptop] = [await visit(await launch(), graded), await visit(await launch(), graded)];
@@ -126,7 +127,8 @@ test("who leaves right after the last answer has the mark", async () => {
   assert.equal(store.verbs(), "initialized answered answered completed passed terminated");
 });
 
-test("who leaves while the store is slow finds the answers on another device, and has one mark", async () => {
+test("who leaves while the store is slow finds the answers on another device, and has one mark", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
   const store = course();
   const attempt = await visit(await launch());
   await new Promise((saving) => {
@@ -142,7 +144,8 @@ test("who leaves while the store is slow finds the answers on another device, an
   assert.deepEqual([store.verbs(), await store.standing()], ["initialized answered answered completed passed terminated initialized", "21 done"]);
 });
 
-test("a mark that was lost on leaving is told in the next visit", async () => {
+test("a mark that was lost on leaving is told in the next visit", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
   const store = course();
   const attempt = await visit(await launch());
   await answer(attempt, 1, 2);
@@ -231,7 +234,8 @@ test("answers are handed in where the browser allows no channel to other windows
   assert.equal(await store.standing(), "2");
 });
 
-test("a tab does not make the browser forget what another could not hand in", async () => {
+test("a tab does not make the browser forget what another could not hand in", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
   const store = course();
   const [slow, other] = [await visit(await launch()), await visit(await launch())];
   store.after = never;
@@ -240,6 +244,38 @@ test("a tab does not make the browser forget what another could not hand in", as
   store.after = async () => true;
   await visit(await launch());
   assert.equal(await store.standing(), "2");
+});
+
+test("the way back to the course waits until the store has the mark and the session's end", async () => {
+  const store = course();
+  const attempt = await visit(await launch());
+  store.before = () => new Promise((taken) => setImmediate(taken, true));
+  answer(attempt, 1, 2);
+  answer(attempt, 2, 1);
+  assert.ok(await attempt.leave());
+  const expected = ["initialized answered answered completed passed terminated", "21 done"];
+  assert.deepEqual([store.verbs(), await store.standing()], expected);
+  store.reads = false;
+  await attempt.finish();
+  await attempt.close();
+  assert.deepEqual([store.verbs(), localStorage.getItem(attempt.storedAs) ?? ""], [expected[0], ""]);
+});
+
+test("a store that fails or is silent keeps the learner from leaving once, with a notice", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  for (const failure of [async () => false, never]) {
+    const store = course();
+    const attempt = await visit(await launch());
+    const onreport = t.mock.method(attempt.events, "onreport");
+    store.before = failure;
+    answer(attempt, 1, 2);
+    for (const expected of [false, true]) {
+      const leaving = attempt.leave();
+      for (let waits = 0; waits < 2; waits++) await new Promise(setImmediate).then(() => t.mock.timers.tick(10_000));
+      assert.equal(await leaving, expected);
+    }
+    assert.deepEqual([onreport.mock.calls.at(-1)?.arguments, localStorage.getItem(attempt.storedAs)], [[false], "2"]);
+  }
 });
 
 test("a statement that the store forbids does not hold up the mark", async () => {

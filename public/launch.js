@@ -31,8 +31,12 @@ const words = {
     zh: "没有连接到教学平台，成绩不会上报。其余一切照常，答案保存在这个浏览器里。",
   },
   lost: {
-    en: "The learning platform does not take your answers just now. This browser keeps them and hands them in when you open the lesson from the course again.",
-    zh: "教学平台暂时不接收答案。答案已保存在这个浏览器里，从课程中重新打开本课时会自动提交。",
+    en: "The learning platform does not take your answers just now. This browser keeps them and hands them in when you reload the course's page and open the lesson from there again.",
+    zh: "教学平台暂时不接收答案。答案已保存在这个浏览器里，重新载入课程页面并从中再次打开本课时会自动提交。",
+  },
+  outdated: {
+    en: "The course's page may be out of date. If answers are missing here, or this should be a new attempt, reload that page and open the lesson from there again.",
+    zh: "课程页面可能不是最新的。如果这里缺少已提交的答案，或者本应重新作答，请重新载入课程页面，再从中打开本课。",
   },
   fetch: {
     en: "The lesson could not be fetched. Check the connection, then reload.",
@@ -69,6 +73,7 @@ async function launch() {
   if (records?.language) root.lang = records.language;
   if (records?.counts === false) marks = "practice";
   if (expected && !platform && !records) notify(query.has("fetch") ? "lost" : "alone");
+  if (platform?.doubts(platform.saved)) notify("outdated");
 
   const [lab] = run.split("?");
   const named = query.get("lesson");
@@ -98,9 +103,14 @@ async function launch() {
   // Out of the browser's memory comes a page whose session is over.
   addEventListener("pageshow", ({ persisted }) => persisted && (platform ? platform.reopen() : location.reload()));
   if (records?.returnURL) {
-    part("leave").hidden = false;
-    part("leave").textContent = say(words.leave);
-    part("leave").onclick = () => location.assign(records.returnURL);
+    const leave = /** @type {HTMLButtonElement} */ (part("leave"));
+    leave.hidden = false;
+    leave.textContent = say(words.leave);
+    leave.onclick = async () => {
+      leave.disabled = true;
+      if (await attempt.leave()) location.assign(records.returnURL);
+      leave.disabled = false;
+    };
   }
 }
 

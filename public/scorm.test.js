@@ -4,6 +4,8 @@ import { Attempt } from "./attempt.js";
 import { findPlatform } from "./scorm.js";
 import { answer, course, never } from "./testdata/course.js";
 
+test.beforeEach(() => void course());
+
 /** A platform of SCORM 1.2 that holds these values. @param {Record<string, string>} held @param {string | null} none its word for any other */
 async function platformWith(held, none = "") {
   const API = {
@@ -13,7 +15,7 @@ async function platformWith(held, none = "") {
     LMSGetValue: (/** @type {string} */ name) => held[name] ?? none,
     LMSSetValue: (/** @type {string} */ name, /** @type {string} */ value) => ((held[name] = value), "true"),
   };
-  Object.assign(globalThis, { API, window: globalThis, parent: globalThis });
+  Object.assign(globalThis, { API, window: globalThis, parent: globalThis, document: { documentElement: {} } });
   const platform = await findPlatform("1.2");
   assert.ok(platform);
   return platform;
@@ -46,6 +48,7 @@ test("a platform's page that Back or Forward has taken from the cache is fetched
     const /** @type {string[]} */ done = [];
     const around = {
       API: { LMSInitialize: () => (done.push("begin"), "true") },
+      document: {},
       performance: { getEntriesByType: () => [{ type, transferSize }] },
       location: { reload: () => done.push("reload") },
     };
@@ -58,7 +61,7 @@ test("a platform's page that Back or Forward has taken from the cache is fetched
 test("a window that a page from the cache has opened changes no mark by looking", async (t) => {
   const /** @type {Record<string, string>} */ told = {};
   const API = { LMSInitialize: () => "true", LMSGetValue: () => "", LMSSetValue: (/** @type {string} */ name, /** @type {string} */ value) => (told[name] = value) };
-  const opener = { API, performance: { getEntriesByType: () => [{ type: "back_forward", transferSize: 0 }] } };
+  const opener = { API, document: {}, performance: { getEntriesByType: () => [{ type: "back_forward", transferSize: 0 }] } };
   Object.assign(globalThis, { API: undefined, window: globalThis, parent: globalThis, opener });
   t.after(() => Object.assign(globalThis, { opener: undefined }));
   const platform = await findPlatform("1.2");
