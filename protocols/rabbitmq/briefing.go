@@ -1,5 +1,7 @@
 package rabbitmq
 
+import "slices"
+
 // briefing is all that is declared, as another node tells it. It counts when it is
 // whole.
 type briefing struct {
@@ -36,6 +38,7 @@ func (b *Broker) learned(now int64, from *link) {
 	for _, number := range sorted(b.queues) {
 		b.govern(b.queues[number])
 	}
+	leaders := map[*queue]int{}
 	known := map[uint64]bool{}
 	for _, c := range l.changes {
 		if m, ok := c.(*queueMade); ok {
@@ -47,6 +50,10 @@ func (b *Broker) learned(now int64, from *link) {
 	for _, number := range sorted(b.queues) {
 		if !known[number] {
 			(&queueGone{number}).apply(b, now)
+		} else if q := b.queues[number]; b.running.has(q.leader) || !b.present.has(q.leader) || !l.running.has(q.leader) {
+			leaders[q] = q.leader
+		} else {
+			leaders[q] = nobody // this node alone has missed it, and sent it nothing since
 		}
 	}
 	for _, c := range l.changes {
@@ -57,18 +64,40 @@ func (b *Broker) learned(now int64, from *link) {
 		c.apply(b, now)
 	}
 	b.version = l.version
-	if b.unheard != nil && b.unheard.from == nobody {
-		b.known(b.unheard)
-	}
+	b.heardByAll()
 	if b.disk != nil {
 		b.beginFile(now)
 	}
-	b.senior, b.present = l.from.node, l.running
+	b.senior, b.present, b.orphaned = l.from.node, l.running, false
 	b.setRunning(now, l.running)
 	if b.standing == running {
 		b.announce()
 		b.proposeAgain(now)
 		b.followAll()
 		b.sendAllKept(now)
+		for _, number := range sorted(b.queues) {
+			if q := b.queues[number]; q != nil && !q.isQuorum() { // a new leader says so again
+				was, ok := leaders[q]
+				b.catchUpWith(now, q, ok && was != q.leader)
+			}
+		}
+	}
+}
+
+// catchUpWith does for a queue what the changes would have done that only a briefing has told of.
+func (b *Broker) catchUpWith(now int64, q *queue, moved bool) {
+	for node := range b.nodes {
+		if q.leader != b.self || node == b.self {
+			continue
+		}
+		if !slices.Contains(q.mirrors, node) {
+			b.unfollowed(q, node)
+		}
+		if !b.running.has(node) {
+			q.process.leaveNode(now, node)
+		}
+	}
+	if moved {
+		b.moved(now, q, false)
 	}
 }

@@ -50,6 +50,7 @@ func TestTwoBriefingsAtOnce(t *testing.T) {
 	}
 	w.cuts[[2]int{0, 2}], w.cuts[[2]int{1, 2}] = true, true
 	w.run(10_000)
+	w.nodes[1].broker.linkTo(2).used = true // as by a member of a quorum queue: so the briefing does not wait
 	w.crash(0)
 	w.run(10_000)
 

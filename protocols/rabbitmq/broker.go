@@ -60,6 +60,9 @@ func New(now int64, config Config, disk Disk) (*Broker, error) {
 			proposals: map[uint64]proposal{}, orders: map[uint64]*ordered{},
 		},
 	}
+	if config.Partitions != PauseMinority { // there it begins with most of all, so the rest cannot be running
+		b.listensUntil = now + redialMicros + min(config.TickMicros, listenMicros)
+	}
 	b.before = only(len(b.nodes)) - 1
 	if len(b.nodes) > 1 {
 		b.lastConn = Conn(now) << 16 // others may remember connections of former lives
@@ -77,7 +80,9 @@ func New(now int64, config Config, disk Disk) (*Broker, error) {
 		b.running, b.present, b.senior = only(b.self), only(b.self), b.self
 		b.begin(now)
 	}
-	b.dial(now)
+	if b.dial(now); b.standing == waking {
+		b.wakeUp(now) // it may be the one that has stopped last
+	}
 	return b, nil
 }
 
@@ -130,6 +135,9 @@ func (b *Broker) Tick(now int64) {
 		b.wake = machine.Never
 		b.checkLinks(now)
 		b.checkConns(now)
+		if b.standing == waking {
+			b.wakeUp(now)
+		}
 	}
 	if now >= b.due {
 		b.due = machine.Never

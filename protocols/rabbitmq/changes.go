@@ -109,7 +109,7 @@ func (m *queueMade) apply(b *Broker, now int64) {
 		q.mirrors = append(q.mirrors, int(node))
 	}
 	if isNew && q.isQuorum() && m.Mirrors == "" {
-		q.chooseMembers(len(b.nodes))
+		q.mirrors = b.otherMembers(q.leader, &q.settings)
 		q.unled = b.config.Guests && b.standing == running && len(q.mirrors) > 0
 	}
 	b.settleIn(now, q)

@@ -14,12 +14,13 @@ type channel struct {
 	closing bool // channel.close was sent: nothing counts but its answer
 	in      amqp.Assembler
 
-	lastQueue string                    // declared here: "" means it
-	queues    []*queue                  // that know of the channel
-	answered  func(*notice) *amqp.Error // waits for the answer to asked
-	asked     command
-	askedOf   *queue
-	method    amqp.ID // that was said last
+	lastQueue  string                    // declared here: "" means it
+	queues     []*queue                  // that know of the channel
+	answered   func(*notice) *amqp.Error // waits for the answer to asked
+	asked      command
+	askedOf    *queue
+	redeclares *amqp.QueueDeclare // whose queue has gone before it answered
+	method     amqp.ID            // that was said last
 
 	tag       uint64        // of the latest delivery
 	unacked   line[unacked] // by tag
@@ -86,7 +87,7 @@ func (ch *channel) send(now int64, q *queue, c *command) {
 
 // send gives a command to a queue, at whatever node it is.
 func (b *Broker) send(now int64, q *queue, c *command) {
-	if q.leader == b.self && q.process.leading {
+	if q.leader == b.self && q.process.leading && !q.comesAgain(c, b.version) {
 		q.process.do(now, c)
 		return
 	}
@@ -94,20 +95,17 @@ func (b *Broker) send(now int64, q *queue, c *command) {
 		b.keepForLeader(q, c) // nobody leads the quorum queue now: who does next is told to all
 		return
 	}
-	if l := b.linkTo(q.leader); l != nil && b.reachesLeader(q) {
-		l.passOn(q, c)
-		return
-	}
 	switch {
-	case b.config.Guests && b.running.has(q.leader):
-		b.awaitLink(q, c)
+	case b.reachesLeader(q):
+		b.wayTo(q.leader).passOn(q, c)
 	case q.isQuorum():
 		b.keepForLeader(q, c) // its leader is gone: who leads next is told to all
 	case c.op == publish:
 		if c.seq != 0 {
 			b.notify(c.from, &notice{kind: refused, queue: q, seq: c.seq})
 		}
-	case c.op == consume || c.op == get || c.op == look || c.op == purge:
+	case b.present.has(q.leader): // only this node misses it yet: channels ask again when all do
+	case c.op == consume || c.op == get || c.op == look || c.op == purge || c.op == end:
 		b.notify(c.from, &notice{kind: answer, err: amqp.Errorf(amqp.NotFound, "the node with queue '%s' in vhost '%s' is down", q.name, q.vhost.name)})
 	}
 }
@@ -255,6 +253,7 @@ func (ch *channel) leave(now int64) {
 		ch.conn.broker.send(now, q, &command{op: leave, from: ch.ref()})
 	}
 	ch.conn.unsend(ch)
+	ch.redeclares = nil
 	ch.queues, ch.consumers, ch.cancelled, ch.late, ch.reply, ch.tx = nil, nil, nil, late{}, reply{}, transaction{}
 	ch.unacked, ch.pending, ch.settledNow = line[unacked]{}, line[pendingConfirm]{}, 0
 }
@@ -266,7 +265,7 @@ func (b *Broker) notify(to ref, n *notice) (taken bool) {
 		return true
 	}
 	if to.node != b.self {
-		if l := b.linkTo(to.node); l != nil {
+		if l := b.wayTo(to.node); l != nil {
 			l.tellChannel(to, n)
 		}
 		return true
@@ -282,7 +281,9 @@ func (b *Broker) notify(to ref, n *notice) (taken bool) {
 	case replied:
 		ch.hearReply(n)
 	case answer:
-		if then := ch.answered; then != nil {
+		if n.msg != nil && n.queue != nil && (ch.answered == nil || ch.asked.op != get || ch.askedOf != n.queue) {
+			ch.send(b.now, n.queue, &command{op: requeue, ids: []uint64{n.id}}) // a move had it asked twice
+		} else if then := ch.answered; then != nil {
 			ch.answered = nil
 			c.waiting--
 			if n.err != nil && ch.asked.op != end && (b.config.Guests || ch.asked.op == consume) {
@@ -347,6 +348,9 @@ func (ch *channel) moved(now int64, q *queue, gone bool) {
 		case s.queue != q:
 		case lives && !s.endsAtFailover:
 			again := s.asked
+			if b.config.Guests {
+				again.op = reconsume // an answer would be taken for that to the client's next question
+			}
 			ch.send(now, q, &again)
 		default:
 			delete(ch.consumers, tag)
@@ -358,10 +362,16 @@ func (ch *channel) moved(now int64, q *queue, gone bool) {
 	}
 	if ch.answered != nil && ch.askedOf == q {
 		again := ch.asked
-		if gone {
-			b.notify(ch.ref(), &notice{kind: answer, err: noQueue(q.vhost, q.name)})
-		} else {
+		switch {
+		case !gone:
 			ch.send(now, q, &again)
+		case again.declares != nil:
+			ch.answered = nil
+			ch.conn.waiting--
+			ch.note() // no change is proposed in the midst of another
+			ch.redeclares = again.declares
+		default:
+			b.notify(ch.ref(), &notice{kind: answer, err: noQueue(q.vhost, q.name)})
 		}
 	}
 }

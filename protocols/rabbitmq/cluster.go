@@ -10,7 +10,8 @@ import (
 //
 // Nodes that run know the same exchanges, queues and bindings. A node that starts
 // asks them for these. If none of them runs, the one begins that knows most, and it
-// waits for all with whom it ran when it stopped: one of them may know more.
+// waits for all with whom it ran when it stopped: one of them may know more. For the
+// others it waits a few seconds, in which those that run reach it.
 //
 // Whoever cannot be reached counts as down. If it was only the network, both sides
 // have gone on by themselves: partition.go has what is done then.
@@ -18,26 +19,28 @@ import (
 // cluster is what a broker knows of the other nodes, and of what it has agreed on with
 // them.
 type cluster struct {
-	self      int // this node
-	standing  standing
-	leaving   bool // Shutdown has begun
-	life      uint64
-	nodes     []peer
-	links     map[Conn]*link
-	redialAt  int64
-	senior    int     // the node that puts changes in order; while joining: the one that was asked
-	heirOf    int     // the senior node before this one, and 1, if it has left in order: until it is gone it may tell more
-	running   nodeSet // the nodes that belong together now
-	present   nodeSet // the same, by the changes that were made so far
-	before    nodeSet // those that did when the node stopped
-	version   uint64  // of what is declared: how many changes there were
-	tokens    uint64
-	proposals map[uint64]proposal
-	orders    map[uint64]*ordered // by version
-	unheard   *ordered            // the last of them by which nodes are gone
-	briefing  *briefing
-	early     []early
-	held      []confirmation // entries whose masters are to be told that they are here
+	self         int // this node
+	standing     standing
+	leaving      bool // Shutdown has begun
+	life         uint64
+	nodes        []peer
+	links        map[Conn]*link
+	redialAt     int64
+	listensUntil int64   // so long a node that starts gives all others to reach it, before it begins without them
+	senior       int     // the node that puts changes in order; while joining: the one that was asked
+	heirOf       int     // the senior node before this one, and 1, if it has left in order: until it is gone it may tell more
+	orphaned     bool    // it has lost the senior node, and the next one has not taught it yet
+	running      nodeSet // the nodes that belong together now
+	present      nodeSet // the same, by the changes that were made so far
+	before       nodeSet // those that did when the node stopped
+	version      uint64  // of what is declared: how many changes there were
+	tokens       uint64
+	proposals    map[uint64]proposal
+	orders       map[uint64]*ordered // by version
+	unheard      *ordered            // the last of them by which nodes are gone
+	briefing     *briefing
+	early        []early
+	held         []confirmation // entries whose masters are to be told that they are here
 }
 
 // nodeSet has a bit for each node.
@@ -71,7 +74,7 @@ type peer struct {
 	since  int64  // when it joined those that run
 	joined uint64 // the version of what is declared at that time
 	says   hello  // the last one it said
-	unsent []unsentCommand
+	unsent *link  // what waits for the link: see unlinked.go
 }
 
 // hello is said when a connection stands, and again when it has changed.
@@ -112,6 +115,11 @@ func (b *Broker) hello(l *link) *hello {
 func (b *Broker) announce() {
 	for node := range b.nodes {
 		if l := b.nodes[node].link; l != nil {
+			l.say(b.hello(l))
+		}
+	}
+	for _, id := range sorted(b.links) {
+		if l := b.links[id]; l.node < 0 || b.nodes[l.node].link != l { // who has not said its name yet has had a hello, too
 			l.say(b.hello(l))
 		}
 	}
@@ -160,24 +168,18 @@ func (b *Broker) heard(now int64, l *link, m *hello) {
 		l.end(now)
 		return
 	}
+	l.sendUnsent()
 	if !l.greeted {
 		l.greeted = true
-		l.sendUnsent()
 		b.eachQuorum(func(m *quorum) {
 			m.node.Reached(now, node)
 			m.settle(now)
 		})
-		for _, number := range sorted(b.queues) {
-			if q := b.queues[number]; q.leader == node && b.running.has(node) {
-				b.follow(q) // this node has joined before it reached the master
-			}
-		}
 	}
 	switch b.standing {
 	case joining:
 		if node == b.senior { // it is not the one to ask any more
-			b.standing = waking
-			b.wakeUp(now)
+			b.wakeAgain(now)
 		}
 	case waking:
 		b.wakeUp(now)
@@ -186,6 +188,7 @@ func (b *Broker) heard(now int64, l *link, m *hello) {
 			b.restart()
 		}
 	case running:
+		b.checkKnown()
 		b.checkPartition(now, node)
 	}
 }
@@ -199,6 +202,17 @@ func (b *Broker) hasLeftOut(node int) bool {
 	return b.standing == running && !b.leaving && b.running.has(node) && standing(p.says.Standing) == running &&
 		!with.has(b.self) && with.has(int(p.says.Senior)) && p.says.Version >= max(p.joined, b.nodes[b.self].joined)
 }
+
+// checkKnown begins anew if the senior node was lost before the next one had heard that this one had joined.
+func (b *Broker) checkKnown() {
+	says := &b.nodes[b.senior].says
+	if b.orphaned && standing(says.Standing) == running && int(says.Senior) == b.senior && !nodeSet(says.Running).has(b.self) {
+		b.restart()
+	}
+}
+
+// listenMicros is how long a node that starts takes silence for slowness, at most.
+const listenMicros = 5_000_000
 
 // wakeUp finds out whether a node can begin to run, and with whom.
 func (b *Broker) wakeUp(now int64) {
@@ -214,7 +228,8 @@ func (b *Broker) wakeUp(now int64) {
 			// It is asked that orders the changes, when it is reached.
 			senior := int(says.Senior)
 			if senior == b.self {
-				continue // it has not noticed yet that this one had stopped
+				waits |= only(node) // it has not noticed yet that this one had stopped
+				continue
 			}
 			if l := b.linkTo(senior); l != nil {
 				b.standing, b.senior = joining, senior
@@ -226,7 +241,11 @@ func (b *Broker) wakeUp(now int64) {
 			waits |= nodeSet(says.Running)
 		}
 	}
-	if waits&^here == 0 && b.knowsMost(here) {
+	switch {
+	case waits&^here != 0 || b.isMinority(here) || !b.knowsMost(here):
+	case b.reached().size() < len(b.nodes) && now < b.listensUntil:
+		b.wake = min(b.wake, b.listensUntil)
+	default:
 		b.senior, b.present = b.self, only(b.self)
 		b.setRunning(now, only(b.self))
 		b.begin(now)
@@ -235,6 +254,14 @@ func (b *Broker) wakeUp(now int64) {
 				b.make(now, &nodeGone{Node: uint8(node), joins: here.has(node)}, b.version+1) // until it joins
 			}
 		}
+	}
+}
+
+// wakeAgain gives up joining.
+func (b *Broker) wakeAgain(now int64) {
+	b.standing = waking
+	if b.wakeUp(now); b.standing == waking {
+		b.announce() // who has heard that it joins does not count on it
 	}
 }
 
@@ -308,13 +335,13 @@ func (b *Broker) lost(now int64, node int) {
 	b.nodes[node].says = hello{}
 	switch {
 	case b.standing == joining:
-		b.standing = waking
-		b.wakeUp(now)
+		b.wakeAgain(now)
 		return
 	case b.standing != running:
 		return
 	}
 	if !b.running.has(node) {
+		b.unacknowledged(now, node) // it has left in order, and may not have heard all
 		if b.heirOf == node+1 {
 			b.takeOver(now)
 		}
@@ -329,6 +356,10 @@ func (b *Broker) lost(now int64, node int) {
 	b.without(now, node)
 	b.unacknowledged(now, node)
 	if b.senior != b.self {
+		if wasSenior {
+			b.orphaned = true
+			b.checkKnown()
+		}
 		if node > b.self && !wasSenior && b.present.has(node) {
 			// The senior node may still reach it. Who cannot reach one another cannot both stay.
 			// Once it is gone for all, to ask for that again could hit its next life.
@@ -347,11 +378,10 @@ func (b *Broker) lost(now int64, node int) {
 // takeOver is what a node does that is the senior one now: some may have heard of the
 // last changes of the one before, and others not.
 func (b *Broker) takeOver(now int64) {
-	b.heirOf = 0
+	b.heirOf, b.orphaned = 0, false
+	b.heardByAll()
 	(b.running &^ only(b.self)).each(func(other int) {
-		if l := b.linkTo(other); l != nil {
-			b.teach(l)
-		}
+		b.teach(b.wayTo(other))
 	})
 	b.proposeAgain(now)
 }

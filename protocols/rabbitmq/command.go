@@ -21,13 +21,14 @@ const (
 	requeue        // ids: they go back
 	consume        // answered
 	cancel
-	get    // answered, with a message if there is one
-	look   // answered by how many messages and consumers there are
-	purge  // answered by how many messages there were
-	resume // the channel wants more messages
-	leave  // the channel is closed
-	pause  // the channel has more than it wants now
-	end    // as cancel; answered, after the last message for the consumer
+	get       // answered, with a message if there is one
+	look      // answered by how many messages and consumers there are
+	purge     // answered by how many messages there were
+	resume    // the channel wants more messages
+	leave     // the channel is closed
+	pause     // the channel has more than it wants now
+	end       // as cancel; answered, after the last message for the consumer
+	reconsume // as consume, at a new master; not answered
 )
 
 // command is what a channel says to a queue's process.
@@ -41,6 +42,7 @@ type command struct {
 	noAck, alone bool
 	prefetch     int
 	priority     int64
+	declares     *amqp.QueueDeclare // of look: what is declared anew if the queue goes before it answers
 }
 
 // noticeKind is what a process tells.

@@ -39,8 +39,8 @@ type Config struct {
 	// what was on its way to it. A message does not expire behind one of a higher priority. What is
 	// sent to a new quorum queue waits for its first leader, and what nobody wants confirmed for
 	// later ones, too. A connection's end is answered when its exclusive queues are gone at all
-	// nodes. A stream confirms nothing without most of its copies. What is meant for a node that
-	// runs waits until the link to it stands. And a silent client is given up after three times
+	// nodes. A stream confirms nothing without most of its copies. A consumer moves to a new
+	// master without an answer. And a silent client is given up after three times
 	// its heartbeat, not two: RabbitMQ looks once in that time, and twice in vain.
 	Guests bool
 }

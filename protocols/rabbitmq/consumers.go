@@ -10,15 +10,13 @@ import (
 
 // consume adds a consumer. One that wants a queue for itself gets that of classic
 // queues; the others take it, and pass over the wish.
-func (p *process) consume(c *command) {
+func (p *process) consume(c *command) *amqp.Error {
 	alone := c.alone && !p.queue.isQuorum() && !p.queue.isStream()
 	if alone && p.queue.settings.singleActive {
-		p.say(c.from, notice{kind: answer, err: amqp.Errorf(amqp.AccessRefused, "queue '%s' in vhost '%s' has a single active consumer, and so no exclusive one", p.queue.name, p.queue.vhost.name)})
-		return
+		return amqp.Errorf(amqp.AccessRefused, "queue '%s' in vhost '%s' has a single active consumer, and so no exclusive one", p.queue.name, p.queue.vhost.name)
 	}
 	if len(p.consumers) > 0 && (alone || p.consumers[0].alone) {
-		p.say(c.from, notice{kind: answer, err: amqp.Errorf(amqp.AccessRefused, "queue '%s' in vhost '%s' in exclusive use", p.queue.name, p.queue.vhost.name)})
-		return
+		return amqp.Errorf(amqp.AccessRefused, "queue '%s' in vhost '%s' in exclusive use", p.queue.name, p.queue.vhost.name)
 	}
 	n := &consumer{at: c.from, tag: c.tag, noAck: c.noAck, alone: alone, prefetch: c.prefetch, priority: c.priority}
 	if p.queue.isStream() {
@@ -28,7 +26,7 @@ func (p *process) consume(c *command) {
 	if p.queue.settings.singleActive && p.active == nil {
 		p.active = n
 	}
-	p.say(c.from, notice{kind: answer})
+	return nil
 }
 
 // queueUp puts a consumer behind all others of its priority.

@@ -36,7 +36,7 @@ func noneDeclared() *amqp.Error {
 
 // isOut says whether a queue is at a node that is down, and at no other.
 func (b *Broker) isOut(q *queue) bool {
-	return b.config.Guests && !q.isQuorum() && !b.running.has(q.leader)
+	return b.config.Guests && !q.isQuorum() && !b.present.has(q.leader)
 }
 
 func (b *Broker) out(q *queue) *amqp.Error {
@@ -257,12 +257,19 @@ func (ch *channel) bindQueue(now int64, m *amqp.QueueBind, gone bool, answer amq
 }
 
 func (ch *channel) declareQueue(now int64, m *amqp.QueueDeclare) *amqp.Error {
-	v := ch.conn.vhost
 	m.Queue = oneLine(m.Queue)
 	if isReplyTo(m.Queue) {
 		return ch.declareReplyTo(m)
 	}
-	q := v.queues[m.Queue]
+	asked := *m
+	return ch.declareAs(now, m.Queue, &asked)
+}
+
+// declareAs answers for the queue of a name, which may be made up, or makes one. So it does if the
+// queue was made, and is gone again with its node.
+func (ch *channel) declareAs(now int64, name string, m *amqp.QueueDeclare) *amqp.Error {
+	v := ch.conn.vhost
+	q := v.queues[name]
 	if q == nil && !m.Passive {
 		return ch.makeQueue(now, m)
 	}
@@ -281,7 +288,7 @@ func (ch *channel) declareQueue(now int64, m *amqp.QueueDeclare) *amqp.Error {
 	if m.NoWait {
 		return nil
 	}
-	ch.ask(now, q, command{op: look}, func(n *notice) *amqp.Error {
+	ch.ask(now, q, command{op: look, declares: m}, func(n *notice) *amqp.Error {
 		ch.conn.say(ch.number, &amqp.QueueDeclareOk{Queue: q.name, Messages: uint32(n.messages), Consumers: uint32(n.consumers)})
 		return nil
 	})
@@ -304,13 +311,16 @@ func (ch *channel) makeQueue(now int64, m *amqp.QueueDeclare) *amqp.Error {
 		return amqp.Errorf(amqp.PreconditionFailed, "there are %d queues, and no more are allowed", len(v.queues))
 	}
 	made := &queueMade{VHost: v.name, Leader: uint8(b.place(s.place, m.Exclusive)), QueueDeclare: *m}
+	if !b.canForm(made) {
+		return amqp.Errorf(amqp.InternalError, "Cannot declare a queue '%s' in vhost '%s': most nodes of a quorum queue have to run, and this one reaches too few", m.Queue, v.name)
+	}
 	if made.Queue == "" {
 		made.Queue = b.madeUp("gen")
 	}
 	if m.Exclusive {
 		made.Owner, made.OwnerNode = uint64(ch.conn.id), uint8(b.self)
 	}
-	ch.change(now, made, func() *amqp.Error { return ch.declareQueue(now, &made.QueueDeclare) })
+	ch.change(now, made, func() *amqp.Error { return ch.declareAs(b.now, made.Queue, m) })
 	return nil
 }
 

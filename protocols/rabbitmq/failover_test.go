@@ -35,3 +35,19 @@ func TestCancelOnFailover(t *testing.T) {
 		t.Errorf("the client has heard %v, expected %v", got, want)
 	}
 }
+
+// A channel whose consumer moves to a new master gets the right answer to what it has asked meanwhile.
+func TestAnswerOutlastsFailover(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
+	w.run(1_000_000)
+	w.client(0).ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c := w.client(2)
+	c.ask(&amqp.BasicConsume{Queue: "q"})
+	w.crash(0)
+	c.say(1, &amqp.QueueDeclare{Queue: "q", Passive: true})
+	w.run(5_000_000)
+	got, _ := c.hear()[0].Method.(*amqp.QueueDeclareOk)
+	if got == nil || got.Consumers != 1 {
+		t.Errorf("the client heard %+v, expected a queue with its consumer", got)
+	}
+}

@@ -26,6 +26,7 @@ type link struct {
 	pulse     machine.Pulse
 	greeted   bool // it has said hello
 	used      bool // it has said more than that
+	joined    bool // its node was taken in by it
 	apart     bool // it leads to the other side of a partition: see apart.go
 	weighed   bool // it has carried this side's figures for Autoheal
 }
@@ -113,6 +114,9 @@ func (l *link) catchUp() {
 }
 
 func (l *link) said() {
+	if l.id == 0 {
+		return // it has no connection: see wayTo
+	}
 	l.pulse.Sent(l.broker.now)
 	if !l.behind && l.out.len() >= creditBytes {
 		l.behind = true

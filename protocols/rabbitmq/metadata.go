@@ -23,9 +23,10 @@ type proposal struct {
 
 // ordered is a change that the others are to make.
 type ordered struct {
-	waits nodeSet // for whose word that it is done
-	from  int
-	token uint64
+	waits  nodeSet // for whose word that it is done
+	from   int
+	token  uint64
+	brings nodeSet // the node that joins by it
 	// What is to be written down of it, and who waits for that: nothing that counts on it
 	// is safe before.
 	kept   []byte
@@ -99,7 +100,7 @@ func (b *Broker) change(now int64, c change, then func()) {
 func (b *Broker) proposeTo(now int64, token uint64) {
 	if b.senior == b.self {
 		b.order(now, b.self, token, b.proposals[token].change)
-	} else if l := b.linkTo(b.senior); l != nil {
+	} else if l := b.wayTo(b.senior); l != nil {
 		l.say(&propose{token, amqp.EncodeMethod(b.proposals[token].change)})
 	}
 }
@@ -135,8 +136,21 @@ func (b *Broker) make(now int64, c change, version uint64) {
 // order makes a change here, and has the others make it.
 func (b *Broker) order(now int64, from int, token uint64, c change) {
 	o := &ordered{from: from, token: token}
+	if m, ok := c.(*queueMade); ok {
+		numbered := *m // the proposal stays without a number: with one, a second time would move the queue
+		if !m.Exclusive && !b.running.has(int(m.Leader)) {
+			numbered.Leader = uint8(b.self) // the node that was chosen is gone since
+		}
+		if c = &numbered; !b.canForm(&numbered) {
+			b.reply(o) // who has asked finds no queue, and why
+			return
+		}
+	}
 	gone, isGone := c.(*nodeGone)
-	if isGone && !b.present.has(int(gone.Node)) {
+	if up, ok := c.(*nodeUp); ok {
+		o.brings = only(int(up.Node))
+	}
+	if isGone && (!b.present.has(int(gone.Node)) || b.isNewsTo(from, int(gone.Node))) {
 		b.reply(o) // somebody else was faster
 		return
 	}
@@ -151,13 +165,18 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 	}
 	m := apply{b.version, amqp.EncodeMethod(c)}
 	(b.running &^ only(b.self)).each(func(node int) {
-		if l := b.linkTo(node); l != nil {
-			o.waits |= only(node)
-			l.say(&m)
-		}
+		o.waits |= only(node)
+		b.wayTo(node).say(&m)
 	})
 	b.orders[m.Version] = o
 	b.checkOrder(now, m.Version)
+}
+
+// isNewsTo says whether a node has yet to hear that another has joined: it speaks of a former life.
+func (b *Broker) isNewsTo(node, joined int) bool {
+	return slices.ContainsFunc(sorted(b.orders), func(version uint64) bool {
+		return b.orders[version].brings.has(joined) && b.orders[version].waits.has(node)
+	})
 }
 
 // checkOrder tells who has proposed a change that all have made it.
@@ -191,14 +210,19 @@ func (b *Broker) obeyChange(now int64, l *link, m *apply, c change) {
 	switch {
 	case !isGone:
 	case int(gone.Node) != l.node:
-		if b.unheard != nil && b.unheard.from == nobody {
-			b.known(b.unheard)
-		}
+		b.heardByAll()
 	case b.senior == b.self:
 		b.present |= only(l.node)
 		b.order(now, b.self, 0, gone)
 	default:
 		b.unheard = &ordered{from: nobody}
+	}
+}
+
+// heardByAll ends the wait for the next senior node.
+func (b *Broker) heardByAll() {
+	if b.unheard != nil && b.unheard.from == nobody {
+		b.known(b.unheard)
 	}
 }
 
@@ -249,7 +273,8 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		return
 	}
 	l.used = true
-	if c, ok := m.(counting); ok && c.since() > b.version {
+	l.sendUnsent()
+	if c, ok := m.(counting); ok && (c.since() > b.version || b.standing == joining) { // what it knows till then is of its former life
 		l.again[m.ID().Method()] = nil
 		b.early = append(b.early, early{l.node, m, msg})
 		return
@@ -260,6 +285,10 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 			l.say(b.hello(l)) // by which it sees whom to ask
 			return
 		}
+		if b.present.has(l.node) && !l.joined {
+			b.order(now, b.self, 0, &nodeGone{Node: uint8(l.node)}) // nobody has missed its former life
+		}
+		l.joined = true
 		b.teach(l)
 		b.order(now, b.self, 0, &nodeUp{uint8(l.node)})
 	case *teaching:
@@ -297,9 +326,9 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 			}
 		}
 	case *wirePublish:
-		b.obey(now, l, m.Queue, m.command(l.node, msg))
+		b.obey(now, l, m.Queue, m.Version, m.command(l.node, msg))
 	case *wireCommand:
-		b.obey(now, l, m.Queue, m.command(l.node))
+		b.obey(now, l, m.Queue, m.Version, m.command(l.node))
 	case *wireDeliver:
 		b.hearDelivery(m, msg)
 	case *wireConfirmed:

@@ -13,7 +13,8 @@ import (
 //
 // A mirror that comes later begins empty and is sent what is new. It is
 // synchronised when the master has nothing left that is older, or when somebody
-// has asked for that to be sent, too.
+// has asked for that to be sent, too. When another mirror is promoted, it keeps
+// what both have from the old master.
 
 // follower is a mirror, as its master sees it.
 type follower struct {
@@ -47,6 +48,9 @@ func (m *follow) Arguments(see func(string, any)) {
 type keep struct{ follow }
 
 func (*keep) ID() amqp.ID { return ownClass | 71 }
+
+// since is nothing: were it to wait for a change, the entries behind it would come first, and be thrown away.
+func (*keep) since() uint64 { return 0 }
 
 // held says that a mirror has entries, as safely as they are to be.
 type held struct{ follow }
@@ -83,7 +87,7 @@ func (b *Broker) follow(q *queue) {
 	if b.standing != running || q.isQuorum() || !slices.Contains(q.mirrors, b.self) {
 		return
 	}
-	if l := b.linkTo(q.leader); l != nil {
+	if l := b.wayTo(q.leader); l != nil {
 		var ids []uint64
 		for _, e := range q.process.entries() {
 			ids = append(ids, e.id)
@@ -108,6 +112,7 @@ func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Messa
 	case *keep:
 		if q := b.mirrored(m.Queue, l); q != nil {
 			b.throwAway(now, q, unpackIDs(m.IDs))
+			q.process.follows = true
 		}
 	case *entryStored:
 		if q := b.mirrored(m.Queue, l); q != nil {
@@ -136,7 +141,7 @@ func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Messa
 	case *whole:
 		if b.mirrored(m.Queue, l) != nil {
 			l.say(m)
-		} else if q := b.led(m.Queue); q != nil {
+		} else if q := b.led(m.Queue); q != nil && q.process.followers[l.node] != nil { // or it is a former master's
 			b.change(now, &mirrorSynced{m.Queue, uint8(l.node)}, nil)
 		}
 	}
@@ -161,31 +166,32 @@ func (b *Broker) mirrored(number uint64, l *link) *queue {
 // wasSent says whether a mirror has been sent an entry; f is nil before it follows.
 func (f *follower) wasSent(e *entry) bool { return f != nil && (f.missing == 0 || e.id > f.upTo) }
 
-// accompany takes a mirror in. One that follows again keeps all that it was sent, which may be more
-// than it could tell of: a publisher may have its confirm before the copy is there again.
+// accompany takes a mirror in. It keeps what it has from the same master as this one had it, and all
+// that it was sent, which may be more than it could tell of: a publisher may have its confirm
+// before the copy is there again.
 func (b *Broker) accompany(now int64, l *link, q *queue, has []uint64) {
 	p := q.process
-	f, wasSynced := p.followers[l.node], q.synced.has(l.node)
-	var common, counts []uint64
+	f := p.followers[l.node]
+	var counts []uint64
 	all := p.entries()
-	for _, e := range all {
+	older := len(all) // than the first that counts
+	for i, e := range all {
 		_, found := slices.BinarySearch(has, e.id)
-		if found && wasSynced {
-			common = append(common, e.id)
-		}
-		if found && wasSynced || f.wasSent(e) {
-			counts = append(counts, e.id)
+		if found && p.fellows.has(l.node) && e.id <= p.inherited || f.wasSent(e) {
+			counts, older = append(counts, e.id), min(older, i)
 		}
 	}
 	l.say(&keep{follow{q.number, b.version, packIDs(counts)}})
-	for _, id := range common {
-		b.safe(q, id, l.node)
-	}
 	if f == nil || f.missing == 0 { // otherwise it lacks the same as before
-		p.followers[l.node] = &follower{p.lastID, len(all) - len(common)}
+		f = &follower{p.lastID, len(all)}
+		p.followers[l.node] = f
 	}
-	if wasSynced || len(counts) == len(all) || q.policy.SyncAutomatically || q.isStream() {
+	switch {
+	case q.synced.has(l.node) || older == 0 || q.policy.SyncAutomatically || q.isStream():
 		b.complete(q, l.node)
+	case older < f.missing: // what is newer than its oldest it is to have without a gap
+		l.sayEntries(q, all[older:f.missing])
+		f.upTo, f.missing = all[older-1].id, older
 	}
 }
 
@@ -196,14 +202,16 @@ func (b *Broker) complete(q *queue, node int) {
 	if f == nil || l == nil {
 		return
 	}
-	for _, e := range p.entries() {
-		if e.id <= f.upTo {
-			r := stored(q, e)
-			l.sayMessage(&r, &e.msg.Message)
-		}
-	}
+	l.sayEntries(q, slices.DeleteFunc(p.entries(), func(e *entry) bool { return e.id > f.upTo }))
 	f.upTo, f.missing = 0, 0
 	l.say(&whole{q.number})
+}
+
+func (l *link) sayEntries(q *queue, entries []*entry) {
+	for _, e := range entries {
+		r := stored(q, e)
+		l.sayMessage(&r, &e.msg.Message)
+	}
 }
 
 // Synchronise sends all mirrors of a queue what they lack, as rabbitmqctl
@@ -279,6 +287,7 @@ func (b *Broker) tellHeld() {
 func (b *Broker) unfollowed(q *queue, node int) {
 	p := q.process
 	p.followers[node] = nil
+	p.fellows &^= only(node)
 	for _, id := range sorted(p.unconfirmed) {
 		u := p.unconfirmed[id]
 		if !u.waits.has(node) {

@@ -90,3 +90,43 @@ func TestLateMirrorKeepsWhatIsNew(t *testing.T) {
 		t.Errorf("synchronised are %v, expected mirror 1 and not 2", synced)
 	}
 }
+
+// The dying master's last message reaches only the mirror that is not promoted. The new master
+// gives its id to another message before that mirror's follow has come.
+func TestIDIsGivenTwice(t *testing.T) {
+	w := mirroredCluster(t)
+	c, d := w.client(0), w.client(1)
+	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	w.run(100_000)
+	w.cuts[[2]int{0, 1}] = true
+	c.publish("q", "stale")
+	w.run(100_000)
+	w.crash(0)
+	for w.nodes[1].broker.Queues("/")[0].Leader != 1 {
+		w.run(delayMicros / 2)
+	}
+	d.publish("q", "precious")
+	w.run(1_000_000)
+	if has := w.nodes[2].broker.Queue("/", "q"); len(has) != 1 || string(has[0].Body) != "precious" {
+		t.Errorf("the mirror has %+v, expected what the new master has", has)
+	}
+}
+
+// A mirror that lacks an old message keeps the newer one when another mirror is promoted.
+func TestLateMirrorOutlastsItsMaster(t *testing.T) {
+	w := mirroredCluster(t)
+	c := w.client(0)
+	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c.publish("q", "old")
+	w.crash(2)
+	w.run(100_000)
+	w.start(2)
+	w.run(1_000_000)
+	c.publish("q", "new")
+	w.run(100_000)
+	w.crash(0)
+	w.run(100_000)
+	if has := w.nodes[2].broker.Queue("/", "q"); len(has) != 1 || string(has[0].Body) != "new" {
+		t.Errorf("the mirror has %+v, expected the new message", has)
+	}
+}

@@ -60,12 +60,18 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 		return
 	}
 	b.present &^= only(node) // first, or the end of its link would have this change ordered again, within itself
-	if l := b.nodes[node].link; l != nil && !m.Orderly && b.running.has(node) {
+	l, as := b.nodes[node].link, standing(b.nodes[node].says.Standing)
+	missed := l != nil && !m.Orderly && b.running.has(node)
+	startsAnew := missed && l.greeted && (as == waking || as == joining)
+	if missed && !startsAnew {
 		l.end(now) // others cannot reach it: then it is gone for all
 	}
 	wasSenior := b.senior == node
 	if b.without(now, node); wasSenior && b.senior == b.self {
 		b.heirOf = node + 1
+	}
+	if startsAnew {
+		l.say(b.hello(l)) // should the link lead to the life that is gone after all, that ends it
 	}
 	for _, number := range sorted(b.queues) {
 		q := b.queues[number]
@@ -84,10 +90,13 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 			}
 		}
 		b.addMirrors(now, q)
-		if q.leader == b.self && q.process.leading {
+		if q.process != nil && q.process.leading { // a briefing may have named a quorum queue's former leader
 			q.process.leaveNode(now, node)
 		}
 		b.notePlace(now, q)
+	}
+	if !m.Orderly {
+		b.unacknowledged(now, node)
 	}
 }
 
@@ -112,18 +121,31 @@ func (m *nodeUp) apply(b *Broker, now int64) {
 	b.tell(Event{Kind: NodeUp, Node: node})
 	for _, number := range sorted(b.queues) {
 		q := b.queues[number]
+		if q.leader == node {
+			b.follow(q) // its mirrors have waited for it
+		}
 		b.addMirrors(now, q)
 		b.notePlace(now, q)
 	}
 }
 
+// places are the nodes that may get a master or a mirror. What a node has found out by itself
+// must not count, or it would choose otherwise than the rest: but for the senior one, which has
+// taught them whom it misses.
+func (b *Broker) places() nodeSet {
+	if b.senior == b.self {
+		return b.present & b.running
+	}
+	return b.present
+}
+
 // succeed finds a new master for a queue.
 func (b *Broker) succeed(now int64, q *queue, gone *nodeGone) {
 	old := q.leader
-	next := slices.IndexFunc(q.mirrors, func(node int) bool { return q.synced.has(node) && b.running.has(node) })
+	next := slices.IndexFunc(q.mirrors, func(node int) bool { return q.synced.has(node) && b.places().has(node) })
 	unsynced := next < 0
 	if unsynced && !gone.joins && (gone.Orderly && q.policy.PromoteAlways || !gone.Orderly && !q.policy.PromoteOnlySynced) {
-		next = slices.IndexFunc(q.mirrors, func(node int) bool { return b.running.has(node) })
+		next = slices.IndexFunc(q.mirrors, func(node int) bool { return b.places().has(node) })
 	}
 	if next >= 0 {
 		q.leader = q.mirrors[next]
@@ -133,6 +155,9 @@ func (b *Broker) succeed(now int64, q *queue, gone *nodeGone) {
 		}
 		q.synced = q.synced&^only(old) | only(q.leader)
 		b.tell(Event{Kind: Promoted, Queue: q.name, Node: q.leader, Again: unsynced})
+		if q.process != nil && q.leader != b.self && !q.process.follows {
+			b.throwAway(now, q, nil) // it is from a former life, and no master has looked at it
+		}
 		b.settleIn(now, q)
 		if b.config.Guests && q.leader == b.self {
 			for _, e := range q.process.entries() {
@@ -145,7 +170,7 @@ func (b *Broker) succeed(now int64, q *queue, gone *nodeGone) {
 
 // addMirrors gives a queue as many mirrors as its policy wants. They begin empty.
 func (b *Broker) addMirrors(now int64, q *queue) {
-	if q.exclusive || !b.running.has(q.leader) || q.isQuorum() {
+	if q.exclusive || !b.places().has(q.leader) || q.isQuorum() {
 		return
 	}
 	want := b.mirrorsWanted(q)
@@ -154,7 +179,7 @@ func (b *Broker) addMirrors(now int64, q *queue) {
 		if len(q.mirrors) >= want {
 			return
 		}
-		if node != q.leader && b.running.has(node) && !slices.Contains(q.mirrors, node) && b.mayMirror(q, node) {
+		if node != q.leader && b.places().has(node) && !slices.Contains(q.mirrors, node) && b.mayMirror(q, node) {
 			q.mirrors = append(q.mirrors, node)
 			q.synced &^= only(node)
 			b.settleIn(now, q)
@@ -189,6 +214,7 @@ func (b *Broker) settleIn(now int64, q *queue) {
 		q.process.lead(now)
 		b.soon(q.process.deadline())
 	} else if has {
+		q.process.resign(now)
 		b.follow(q)
 	}
 }

@@ -33,6 +33,11 @@ type process struct {
 	followers   []*follower // mirrors that are sent everything, by node
 	unconfirmed map[uint64]unconfirmed
 	leading     bool // it is the master
+	follows     bool // a master has told it what counts of that which it has
+	// Of a promoted one: up to this id its entries are the former master's, whom these mirrors
+	// have followed as well. Later ids it gives out itself, and they may have them for other messages.
+	inherited uint64
+	fellows   nodeSet
 
 	notice notice // is used again and again
 }
@@ -122,6 +127,8 @@ func (p *process) do(now int64, c *command) {
 	case acknowledge, reject, requeue:
 		p.settle(now, c)
 	case consume:
+		p.say(c.from, notice{kind: answer, err: p.consume(c)})
+	case reconsume:
 		p.consume(c)
 	case cancel, end:
 		if c.op == end {
@@ -396,6 +403,19 @@ func (p *process) lead(now int64) {
 	if !p.leading {
 		p.leading, p.used = true, now
 		p.unconfirmed, p.followers = map[uint64]unconfirmed{}, make([]*follower, p.host.size())
+		if p.inherited, p.fellows = p.lastID, 0; p.follows {
+			for _, node := range p.queue.mirrors {
+				p.fellows |= only(node)
+			}
+		}
+	}
+}
+
+// resign makes a master a mirror: it is taught that its promotion has not happened.
+func (p *process) resign(now int64) {
+	if p.leading {
+		p.leading, p.consumers, p.active, p.followers, p.unconfirmed = false, nil, nil, nil, nil
+		p.leaveAll(now, func(ref) bool { return true })
 	}
 }
 

@@ -123,6 +123,11 @@ func (ch *channel) report() {
 		ch.conn.say(ch.number, &amqp.BasicCancel{ConsumerTag: tag, NoWait: true})
 	}
 	ch.cancelled = nil
+	if m := ch.redeclares; m != nil {
+		now := ch.conn.broker.now
+		ch.redeclares = nil
+		ch.check(now, ch.declareQueue(now, m))
+	}
 	if ch.mode == transactional {
 		ch.committed()
 	} else if ch.settledNow > 0 {

@@ -29,6 +29,7 @@ type quorum struct {
 	bytes   int64              // of the log
 	dirty   bool               // among Broker.proposed
 	told    nodeSet            // the nodes that are apart, and have heard that it leads
+	known   uint64             // the version of what is declared from which on channels know that it leads
 	proof   uint64             // the entry after which they hear it
 	unheard Event              // of a member that does not lead
 }
@@ -53,9 +54,23 @@ func (m *queueLed) Arguments(see func(string, any)) {
 }
 func (m *queueLed) durable(*Broker) bool { return true }
 func (m *queueLed) apply(b *Broker, now int64) {
-	if q := b.queues[m.Queue]; q != nil {
-		b.ledBy(now, q, int(m.Node), nil)
+	q := b.queues[m.Queue]
+	if q == nil {
+		return
 	}
+	here := q.quorum
+	leads := here != nil && here.leads
+	if leads && int(m.Node) == b.self {
+		here.known = b.version
+		q.process.leaveAll(now, func(r ref) bool { return b.running.has(r.node) }) // it may be told twice
+	}
+	b.ledBy(now, q, int(m.Node), nil)
+}
+
+// comesAgain says whether a command to a quorum queue's leader is from before its channel knew of
+// that one. The channel begins anew when it does, and must not have anything twice then.
+func (q *queue) comesAgain(c *command, version uint64) bool {
+	return q.quorum != nil && c.op != publish && version < q.quorum.known
 }
 
 // ledBy has channels turn to a quorum queue's new leader; across is the link to one that is apart.
@@ -115,10 +130,28 @@ func (q *queue) quorumMembers() []int {
 // defaultGroupSize is how many members a quorum queue has, if there are so many nodes.
 const defaultGroupSize = 3
 
-func (q *queue) chooseMembers(nodes int) {
-	for i := 1; i < min(int(q.settings.groupSize), nodes); i++ {
-		q.mirrors = append(q.mirrors, (q.leader+i)%nodes)
+// otherMembers are those of a new quorum queue besides the first.
+func (b *Broker) otherMembers(first int, s *settings) (others []int) {
+	for i := 1; i < min(int(s.groupSize), len(b.nodes)); i++ {
+		others = append(others, (first+i)%len(b.nodes))
 	}
+	return others
+}
+
+// canForm says whether a queue can be made. A quorum queue needs most of its members: on the small
+// side of a partition the others would never hear of it, and it would never have a leader.
+func (b *Broker) canForm(m *queueMade) bool {
+	s, _ := readSettings(m.Declared)
+	if s.kind != "quorum" {
+		return true
+	}
+	others, here := b.otherMembers(int(m.Leader), &s), 1
+	for _, node := range others {
+		if b.running.has(node) {
+			here++
+		}
+	}
+	return 2*here > 1+len(others)
 }
 
 // joinQuorum makes this node's member of a quorum queue.
@@ -160,7 +193,7 @@ func (m *quorum) settle(now int64) {
 		switch e.Kind {
 		case raft.Send:
 			if l := b.linkTo(e.To); l != nil {
-				l.say(m.wire(e.Message))
+				l.say(m.wire(l, e.Message))
 			}
 		case raft.Store:
 			from = min(from, e.Index)
@@ -246,7 +279,7 @@ func (m *quorum) decided(now int64, e *raft.Event) {
 // lead makes the member's process that of the queue. What others had comes back, and
 // dead letters that have not arrived are sent again.
 func (m *quorum) lead(now int64) {
-	m.leads = true
+	m.leads, m.known = true, math.MaxUint64
 	p := m.queue.process
 	p.leading, p.used = true, now
 	m.broker.processes = append(m.broker.processes, p)

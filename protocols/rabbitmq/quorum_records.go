@@ -38,8 +38,22 @@ func (m *quorumSaid) Arguments(see func(string, any)) {
 	see("snapshot", &m.Snapshot)
 }
 
-func (m *quorum) wire(s *raft.Message) *quorumSaid {
-	return &quorumSaid{m.queue.number, uint8(s.Kind), s.OK, s.Preliminary, s.Term, s.Index, s.EntryTerm, s.Commit, packEntries(s.Entries), amqp.LongString(s.Snapshot)}
+// named is a queue's number with a hash of its name above. Both sides of a partition give out the
+// same numbers, and members of two queues must not take one another for their own.
+func (q *queue) named() uint64 {
+	hash := uint32(2166136261) // FNV-1a
+	for _, c := range []byte(q.name) {
+		hash = (hash ^ uint32(c)) * 16777619
+	}
+	return q.number | uint64(hash)<<32
+}
+
+func (m *quorum) wire(l *link, s *raft.Message) *quorumSaid {
+	number := m.queue.number
+	if b := m.broker; standing(b.nodes[l.node].says.Standing) == running && !b.running.has(l.node) {
+		number = m.queue.named()
+	}
+	return &quorumSaid{number, uint8(s.Kind), s.OK, s.Preliminary, s.Term, s.Index, s.EntryTerm, s.Commit, packEntries(s.Entries), amqp.LongString(s.Snapshot)}
 }
 
 // hearQuorum takes what members of a quorum queue say.
@@ -51,7 +65,7 @@ func (b *Broker) hearQuorum(now int64, l *link, m amqp.Method) {
 			q.quorum.settle(now)
 		}
 	case *quorumSaid:
-		if q := b.queues[m.Queue]; q != nil && q.quorum != nil {
+		if q := b.queues[uint64(uint32(m.Queue))]; q != nil && q.quorum != nil && (m.Queue == q.number || m.Queue == q.named()) {
 			said := raft.Message{Kind: raft.MessageKind(m.Kind), Term: m.Term, Index: m.Index, EntryTerm: m.EntryTerm, Commit: m.Commit,
 				Entries: unpackEntries(m.Entries), Snapshot: []byte(m.Snapshot), OK: m.OK, Preliminary: m.Preliminary}
 			q.quorum.node.Receive(now, l.node, &said)

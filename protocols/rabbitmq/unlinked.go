@@ -1,29 +1,33 @@
 package rabbitmq
 
-import "slices"
-
 // A node runs once the senior one has taken it in, and its links to the others may stand only
-// later. RabbitMQ's nodes have theirs before they take clients. So with Guests, what is meant for
-// such a node waits as if it were on its way: until the link stands, or the node counts as down.
+// later. RabbitMQ's nodes have theirs before they take clients. So whatever is meant for such a
+// node waits as if it were on its way: until the link stands, or the node counts as down.
 
-// unsentCommand is one that waits for the link to its queue's master.
-type unsentCommand struct {
-	queue *queue
-	command
+// wayTo takes what is said to a node: its link, or one without a connection if it runs and was
+// not reached yet. nil: it is down.
+func (b *Broker) wayTo(node int) *link {
+	if l := b.linkTo(node); l != nil && l.isProven() || node == b.self || !b.running.has(node) {
+		return l
+	}
+	p := &b.nodes[node]
+	if p.unsent == nil {
+		p.unsent = &link{broker: b, node: node}
+	}
+	return p.unsent
 }
 
-// awaitLink keeps a command for the master of a queue, whose node runs and was not reached yet.
-func (b *Broker) awaitLink(q *queue, c *command) {
-	u := unsentCommand{q, *c}
-	u.ids = slices.Clone(c.ids)
-	b.nodes[q.leader].unsent = append(b.nodes[q.leader].unsent, u)
+// isProven says whether a link is known to lead to a node that runs, and not to its former life.
+func (l *link) isProven() bool {
+	return l.used || standing(l.broker.nodes[l.node].says.Standing) == running
 }
 
 // sendUnsent passes on what has waited for a link.
 func (l *link) sendUnsent() {
 	p := &l.broker.nodes[l.node]
-	for i := range p.unsent {
-		l.passOn(p.unsent[i].queue, &p.unsent[i].command)
+	if p.unsent != nil && l.isProven() {
+		p.unsent.sayGathered()
+		l.sayRecord(p.unsent.out.all())
+		p.unsent = nil
 	}
-	p.unsent = nil
 }

@@ -9,7 +9,7 @@ import (
 // rejoined is a cluster whose node 1 has just joined again, and has yet to reach node 2. That
 // has the master of the queue q.
 func rejoined(t *testing.T, declared ...amqp.Entry) *world {
-	w := newWorld(t, Config{Guests: true, Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
+	w := newWorld(t, Config{Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
 	w.run(1_000_000)
 	w.client(2).ask(&amqp.QueueDeclare{Queue: "q", Durable: true, Declared: declared})
 	w.crash(1)
@@ -58,8 +58,8 @@ func TestCommandsWaitNoLongerThanTheirNode(t *testing.T) {
 	w.crash(2)
 	w.run(5_000_000)
 	wantMessages(t, c, 0)
-	if left := w.nodes[1].broker.nodes[2].unsent; len(left) > 0 {
-		t.Errorf("%d commands still wait", len(left))
+	if w.nodes[1].broker.nodes[2].unsent != nil {
+		t.Error("commands still wait")
 	}
 }
 
@@ -71,5 +71,18 @@ func wantMessages(t *testing.T, c *client, want uint32) {
 	}
 	if ok, _ := all[0].Method.(*amqp.QueueDeclareOk); ok == nil || ok.Messages != want {
 		t.Errorf("the client heard %+v, expected a queue with %d messages", all[0].Method, want)
+	}
+}
+
+// An answer by direct reply-to reaches who has asked at the other end of the missing link.
+func TestReplyWaitsForTheLink(t *testing.T) {
+	w := rejoined(t)
+	asker := w.client(1)
+	asker.ask(&amqp.BasicConsume{Queue: replyTo, NoAck: true})
+	w.client(2).publish(asker.life.conns[asker.conn].channel(1).reply.address, "answer")
+	w.heal()
+	w.run(1_000_000)
+	if all := asker.hear(); len(all) != 1 || string(all[0].message.Body) != "answer" {
+		t.Errorf("the asker heard %v, expected the answer", all)
 	}
 }

@@ -11,13 +11,15 @@ import (
 // world is a cluster in virtual time, with what is between its nodes. Clients have
 // no way to go: they sit on their node.
 type world struct {
-	t      testing.TB
-	agenda prototest.Agenda
-	config Config
-	nodes  []*node
-	cuts   map[[2]int]bool
-	draw   func(n int) int
-	delay  int64 // from one node to another
+	t       testing.TB
+	agenda  prototest.Agenda
+	config  Config
+	nodes   []*node
+	cuts    map[[2]int]bool
+	draw    func(n int) int
+	delay   int64            // from one node to another
+	further map[[2]int]int64 // what two nodes, the lower one first, add to that
+	watch   func(node int, e Event)
 }
 
 type node struct {
@@ -42,7 +44,7 @@ type pipe struct {
 const delayMicros = 500
 
 func newWorld(t testing.TB, config Config, n int) *world {
-	w := &world{t: t, config: config, delay: delayMicros, cuts: map[[2]int]bool{}, draw: func(int) int { return 0 }}
+	w := &world{t: t, config: config, delay: delayMicros, cuts: map[[2]int]bool{}, further: map[[2]int]int64{}, draw: func(int) int { return 0 }}
 	for i := range n {
 		w.config.Nodes = append(w.config.Nodes, fmt.Sprintf("rabbit@mq%d", i+1))
 		w.nodes = append(w.nodes, &node{number: i, disk: prototest.Disk{SyncMicros: 300}})
@@ -69,14 +71,17 @@ func (w *world) start(i int) {
 }
 
 // crash ends a node at once. The others hear of it, or find out by its silence.
-func (w *world) crash(i int) {
+func (w *world) crash(i int) { w.end(i, false) }
+
+// end is crash; with hangsUp the others surely hear of it.
+func (w *world) end(i int, hangsUp bool) {
 	n := w.nodes[i]
 	if n.broker == nil {
 		return
 	}
 	n.broker = nil
 	n.disk.Crash(w.agenda.Now, func(unsynced int) int { return w.draw(unsynced + 1) })
-	tells := w.draw(4) > 0
+	tells := w.draw(4) > 0 || hangsUp
 	for _, id := range sorted(n.pipes) {
 		if p := n.pipes[id]; tells {
 			w.send(p, nil)
@@ -119,8 +124,11 @@ func (w *world) send(p *pipe, b []byte) {
 		p.waiting = append(p.waiting, b)
 		return
 	}
-	w.agenda.After(w.delay, func() {
+	w.agenda.After(w.delay+w.further[[2]int{min(p.from.number, p.to.number), max(p.from.number, p.to.number)}], func() {
 		back := p.back
+		if back != nil && b != nil && back.from.broker != nil && back.from.pipes[back.conn] != back {
+			w.send(back, nil) // its next life knows no such connection
+		}
 		if back == nil || back.over || back.from.broker == nil || back.from.pipes[back.conn] != back {
 			return
 		}
@@ -184,6 +192,9 @@ func (w *world) drain(n *node) {
 		return
 	}
 	for e, ok := n.broker.Poll(); ok; e, ok = n.broker.Poll() {
+		if w.watch != nil {
+			w.watch(n.number, e)
+		}
 		switch e.Kind {
 		case Dial:
 			w.dial(n, e)
@@ -200,7 +211,7 @@ func (w *world) drain(n *node) {
 		}
 	}
 	if n.again {
-		w.crash(n.number)
+		w.end(n.number, true)
 		w.agenda.After(100_000, func() { w.start(n.number) })
 		return
 	}

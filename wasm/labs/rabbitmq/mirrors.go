@@ -54,6 +54,9 @@ var Mirrors = lab.Lab{
 		}},
 		// A mirror that followed again threw away what had just come, or all that it had if it was not synchronised.
 		{Version: 7, Touches: followsAgain},
+		// Brokers that came back could fall apart, begin alone or not at all; what was said before a link stood
+		// was dropped; a mirror did not follow a master that came back.
+		{Version: 7, Touches: troublesBrokers},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
@@ -98,18 +101,17 @@ var Mirrors = lab.Lab{
 	Moments: mirrorMoments,
 	Presets: []lab.Preset{
 		{ID: "empty", Label: lab.Text{En: "The only mirror came late, and the master dies", Zh: "唯一的镜像来得晚，主队列却崩溃了"}, Fails: "kept", Remedy: "sync=automatic",
-			Settings: lab.Settings("brokers", "2", "from", "10s"), Script: lateMirror("crash broker/0")},
+			Settings: oneLate, Script: lateMirror("crash broker/0")},
 		{ID: "in-order", Label: lab.Text{En: "The same, but the master is shut down in order: the queue waits", Zh: "同样的情况，但有序关机：队列等着，不丢消息"},
-			Settings: lab.Settings("brokers", "2", "from", "10s"), Script: lateMirror("send broker/0 stop")},
+			Settings: oneLate, Script: lateMirror("send broker/0 stop")},
 		{ID: "again", Label: lab.Text{En: "After a promotion, a message comes again that was done", Zh: "提升之后，处理完的消息又来一次"}, Fails: "once",
 			Settings: atOnce},
 		{ID: "two", Label: lab.Text{En: "Two nodes: one crashes, and both are out", Zh: "两个节点：崩溃一个，两个都停"}, Fails: "serves", Remedy: "brokers=3",
-			Settings: lab.Settings("brokers", "2", "partitions", "pause-minority", "messages", "8"),
-			Script:   []lab.Action{{At: 2 * sim.Second, Do: "crash broker/1"}, {At: 9 * sim.Second, Do: "restart broker/1"}}},
+			Settings: twoPaused, Script: oneOfTwo},
 		{ID: "split", Label: lab.Text{En: "Two halves, two masters, and one is thrown away", Zh: "两边各有主队列，事后扔掉一边"}, Fails: "kept", Remedy: "partitions=pause-minority",
 			Settings: twoHalves, Script: splits},
 		{ID: "split-quorum", Label: lab.Text{En: "The same network, a quorum queue", Zh: "同样的网络，换成仲裁队列"},
-			Settings: lab.Settings("queue", "quorum", "partitions", "pause-minority", "producers", "3", "from", "14s", "messages", "12", "every", "500ms"), Script: splits},
+			Settings: quorumHalves, Script: splits},
 		{ID: "single", Label: lab.Text{En: "Without mirrors: the queue is out with its node", Zh: "没有镜像：节点崩溃，队列就不可用"},
 			Settings: lab.Settings("queue", "single")},
 	},
@@ -173,21 +175,38 @@ func losesJunior(v lab.Values, script []lab.Action) bool {
 	}))
 }
 
-// followsAgain says whether a message may cross a mirror's second follow. In the lab's own runs none does.
-func followsAgain(v lab.Values, script []lab.Action) bool {
-	is := func(settings []lab.Setting, actions []lab.Action) bool {
-		set := v.Settings(false)
-		return len(set) == len(settings) && slices.Equal(script, actions) &&
-			!slices.ContainsFunc(set, func(s lab.Setting) bool { return !slices.Contains(settings, s) })
-	}
-	return v.Choice("queue") == "mirrored" && v.Int("brokers") > 2 && !is(nil, nil) && !is(atOnce, nil) && !is(twoHalves, splits)
+// isRun says whether a run has just these settings and actions.
+func isRun(v lab.Values, script []lab.Action, settings []lab.Setting, actions []lab.Action) bool {
+	set := v.Settings(false)
+	return len(set) == len(settings) && slices.Equal(script, actions) &&
+		!slices.ContainsFunc(set, func(s lab.Setting) bool { return !slices.Contains(settings, s) })
 }
 
-// The settings of the presets "again" and "split".
+// followsAgain says whether a message may cross a mirror's second follow. In the lab's own runs none does.
+func followsAgain(v lab.Values, script []lab.Action) bool {
+	return v.Choice("queue") == "mirrored" && v.Int("brokers") > 2 && !isRun(v, script, nil, nil) && !isRun(v, script, atOnce, nil)
+}
+
+// troublesBrokers says whether brokers may meet at other instants than in those of the lab's own runs that were right.
+func troublesBrokers(v lab.Values, script []lab.Action) bool {
+	if isRun(v, script, oneLate, lateMirror("crash broker/0")) || isRun(v, script, twoPaused, oneOfTwo) || isRun(v, script, quorumHalves, splits) {
+		return false
+	}
+	link := lab.Physics(v)
+	hurried := v.Int("brokers") > 2 && (link.Delay > 20*sim.Millisecond || v.Time("tick") < 2*sim.Second) // in the lab's own crash
+	return hurried || link.Loss > 0 || link.Jitter > 0 || lab.Mentions("broker")(v, script)
+}
+
+// The settings of the presets, in their order.
 var (
-	atOnce    = lab.Settings("from", "0s", "every", "300ms")
-	twoHalves = lab.Settings("partitions", "autoheal", "producers", "3", "from", "14s", "messages", "12", "every", "500ms")
+	oneLate      = lab.Settings("brokers", "2", "from", "10s")
+	atOnce       = lab.Settings("from", "0s", "every", "300ms")
+	twoPaused    = lab.Settings("brokers", "2", "partitions", "pause-minority", "messages", "8")
+	twoHalves    = lab.Settings("partitions", "autoheal", "producers", "3", "from", "14s", "messages", "12", "every", "500ms")
+	quorumHalves = lab.Settings("queue", "quorum", "partitions", "pause-minority", "producers", "3", "from", "14s", "messages", "12", "every", "500ms")
 )
+
+var oneOfTwo = []lab.Action{{At: 2 * sim.Second, Do: "crash broker/1"}, {At: 9 * sim.Second, Do: "restart broker/1"}}
 
 // lateMirror has the mirror miss the first messages, and ends the master.
 func lateMirror(ends string) []lab.Action {

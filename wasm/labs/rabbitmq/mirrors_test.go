@@ -20,7 +20,7 @@ func TestMirrorsKeepWhatCrossesTheirFollow(t *testing.T) {
 	if (lab.Run{Lab: &Mirrors, Version: 6, Settings: p.Values.Settings(false)}).Repeats() {
 		t.Error("a link of version 6 gets no notice")
 	}
-	for _, own := range []lab.Run{{}, {Settings: atOnce}, {Settings: twoHalves, Script: splits}} {
+	for _, own := range []lab.Run{{}, {Settings: atOnce}, {Settings: twoPaused, Script: oneOfTwo}} {
 		if own.Lab, own.Version = &Mirrors, 6; !own.Repeats() {
 			t.Errorf("%v gets a notice, and is the run that it was", own.Settings)
 		}

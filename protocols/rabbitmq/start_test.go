@@ -1,0 +1,88 @@
+package rabbitmq
+
+import (
+	"testing"
+
+	"grapevine/protocols/amqp"
+)
+
+// The node that has stopped last starts by itself. One that has stopped before waits for it.
+func TestLastToStopStartsAlone(t *testing.T) {
+	for node, starts := range []bool{false, false, true} {
+		w := mirroredCluster(t)
+		for i := range w.nodes {
+			w.crash(i)
+			w.run(1_000_000)
+		}
+		w.start(node)
+		w.run(3_000_000)
+		if w.nodes[node].broker.Serves() != starts {
+			t.Errorf("node %d serves: %v, expected %v", node, !starts, starts)
+		}
+	}
+}
+
+// Two nodes that start at about the same time both stay in the cluster.
+func TestTwoStartAtOnce(t *testing.T) {
+	for apart := int64(0); apart < 8*delayMicros; apart += delayMicros / 2 {
+		w := mirroredCluster(t)
+		w.crash(1)
+		w.crash(2)
+		w.run(100_000)
+		w.start(1)
+		w.run(apart)
+		w.start(2)
+		w.run(5_000_000)
+		if with := w.nodes[0].broker.Runs(); len(with) != 3 {
+			t.Errorf("started %d µs apart, node 0 runs with %v", apart, with)
+		}
+	}
+}
+
+// A queue that was to be at a node which is dead, and not missed yet, is made at another.
+func TestDeclareMeetsDeadNode(t *testing.T) {
+	for _, name := range []string{"q", ""} {
+		w := newWorld(t, Config{Guests: true, Policy: Policy{MinMasters: true}, TickMicros: 2_000_000}, 3)
+		w.run(1_000_000)
+		c := w.client(0)
+		c.ask(&amqp.QueueDeclare{Queue: "first"}) // so node 1 has the fewest
+		w.crash(1)
+		c.say(1, &amqp.QueueDeclare{Queue: name})
+		w.run(5_000_000)
+		wantMessages(t, c, 0)
+	}
+}
+
+// A quorum queue is not made on the small side of a partition, where it would never have a leader.
+func TestQuorumQueueNeedsMostNodes(t *testing.T) {
+	w := mirroredCluster(t)
+	c := w.client(2)
+	w.cut(2, 0, true)
+	w.cut(2, 1, true)
+	c.say(1, declaration("q"))
+	w.run(5_000_000)
+	if queues := w.nodes[2].broker.Queues("/"); c.alive() || len(queues) > 0 {
+		t.Errorf("the client is still there: %v, and the queues are %+v", c.alive(), queues)
+	}
+}
+
+// The loser of a partition does not begin alone again, though the winner is slow to reach it.
+func TestLoserWaitsForTheWinner(t *testing.T) {
+	w := newWorld(t, Config{Partitions: Autoheal, TickMicros: 2_000_000}, 2)
+	w.run(1_000_000)
+	w.delay = 300_000
+	w.client(1) // so its side wins
+	w.cut(0, 1, true)
+	w.run(4_000_000)
+	restarts := 0
+	w.watch = func(_ int, e Event) {
+		if e.Kind == Restart {
+			restarts++
+		}
+	}
+	w.heal()
+	w.run(15_000_000)
+	if with := w.nodes[1].broker.Runs(); restarts != 1 || len(with) != 2 {
+		t.Errorf("after %d restarts node 1 runs with %v, expected one, and both", restarts, with)
+	}
+}
