@@ -18,8 +18,11 @@ func (b *Broker) wayTo(node int) *link {
 }
 
 // isProven says whether a link is known to lead to a node that runs, and not to its former life.
+// One that is shutting down says that it has stopped, and still needs to hear what the others decide.
 func (l *link) isProven() bool {
-	return l.used || standing(l.broker.nodes[l.node].says.Standing) == running
+	p := &l.broker.nodes[l.node]
+	as := standing(p.says.Standing)
+	return l.used || as == running || as == stopped && p.says.Version >= p.joined
 }
 
 // sendUnsent passes on what has waited for a link.

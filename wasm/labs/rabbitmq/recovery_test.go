@@ -50,6 +50,7 @@ func TestTheClusterRecovers(t *testing.T) {
 		{"a quorum queue's leader is shut down", "queue=quorum", "2s send broker/0 stop"},
 		{"and started, and then the next one", "queue=quorum", "2s send broker/0 stop; 3s send broker/0 start; 5s send broker/1 stop"},
 		{"it is to start while it is still stopping", "queue=single", "2s send broker/0 stop; 2s send broker/0 start"},
+		{"one is shut down before the senior one is missed", "", "2400ms crash broker/0; 3500ms send broker/2 stop; 6s restart broker/0"},
 		{"an election takes long", "queue=quorum partitions=pause-minority brokers=2 prefetch=0", "5800ms send broker/0 stop; 6300ms crash broker/0; 9300ms restart broker/0"},
 	} {
 		p := opened(t, &Mirrors, c.settings, c.script)
