@@ -25,6 +25,10 @@ var Exchanges = lab.Lab{
 			return !v.Bool("ack") || !v.Bool("confirms") || v.Bool("mandatory") && v.Choice("transactions") != "none" || v.Int("urgent") > 0 && gone
 		}},
 		{Version: 4, Touches: forgottenUnseen},
+		// A broker that was shut down went on as a quorum queue's member.
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("type") != "classic" && lab.Mentions(orderStop)(v, script)
+		}},
 		// The deliveries of a message from several queues were added up, as if it went round in one.
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Int("bad") > 0 && v.Choice("refusal") == "requeue" && v.Choice("exchange") != "default"

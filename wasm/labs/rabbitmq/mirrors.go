@@ -200,7 +200,8 @@ func troublesBrokers(v lab.Values, script []lab.Action) bool {
 		return false
 	}
 	link := lab.Physics(v)
-	hurried := v.Int("brokers") > 2 && (link.Delay > 20*sim.Millisecond || v.Time("tick") < 2*sim.Second) // in the lab's own crash
+	hurried := link.Delay > 20*sim.Millisecond || v.Time("tick") < 2*sim.Second // in the lab's own crash
+	hurried = hurried && (v.Int("brokers") > 2 || v.Choice("queue") == "quorum")
 	return hurried || link.Loss > 0 || link.Jitter > 0 || lab.Mentions("broker")(v, script)
 }
 

@@ -26,3 +26,14 @@ func TestMirrorsKeepWhatCrossesTheirFollow(t *testing.T) {
 		}
 	}
 }
+
+func TestOlderLinksToQuorumQueuesGetANotice(t *testing.T) {
+	for _, run := range []lab.Run{
+		{Lab: &Mirrors, Version: 6, Settings: lab.Settings("queue", "quorum", "brokers", "2", "delay", "200ms")},
+		{Lab: &Exchanges, Version: 3, Settings: lab.Settings("type", "quorum-4"), Script: []lab.Action{{At: 2 * sim.Second, Do: "send broker/0 stop"}}},
+	} {
+		if run.Repeats() {
+			t.Errorf("%s with %v has changed, and gets no notice", run.Lab.ID, run.Settings)
+		}
+	}
+}
