@@ -3,7 +3,6 @@ package rabbitmq
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"grapevine/protocols/amqp"
 	"grapevine/protocols/rabbitmq"
@@ -23,13 +22,8 @@ var Mirrors = lab.Lab{
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return !v.Bool("confirms") }},
 		// Work that outlasted a connection was acknowledged on the next.
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Time("work") > redialAfter }},
-		{Version: 7, Touches: forgottenUnseen},
-		// A run ended before the others had missed a broker that was away.
-		{Version: 7, Touches: staysAway},
-		// Or its time was up before that.
+		// A run's time was up before the others had missed a broker that was away.
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Time("tick") > shortTick }},
-		// What had waited for a lost mirror was never confirmed, if another node missed that before the senior one did.
-		{Version: 7, Touches: losesJunior},
 		// After a partition a quorum queue served one side only, autoheal could stop halfway, and a run ended while brokers began anew.
 		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
 			parted := lab.Physics(v).Loss > 0 || lab.Mentions("cut")(v, script) || lab.Mentions("pause")(v, script)
@@ -38,30 +32,14 @@ var Mirrors = lab.Lab{
 			}
 			return parted && (!slices.Equal(script, splits) || v.Choice("queue") == "quorum" && v.Choice("partitions") == "autoheal")
 		}},
-		// A link from before a broker's restart could throw it out again, where packets overtake one another.
-		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
-			return v.Int("brokers") > 2 && lab.Physics(v).Jitter > 0 && lab.Mentions("restart")(v, script)
-		}},
 		// A run ended before a quorum queue had its leader again.
 		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("queue") == "quorum" && v.Int("brokers") == 2 && lab.Mentions("restart")(v, script)
 		}},
-		// A broker that was shut down went on as a quorum queue's member, and a leader without a majority delivered.
-		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
-			crashes := slices.DeleteFunc(slices.Clone(script), func(a lab.Action) bool { return !strings.HasPrefix(a.Do, "crash broker") })
-			several := len(crashes) > 1 || len(crashes) == 1 && (v.Int("brokers") == 2 || strings.Contains(crashes[0].Do, "-"))
-			return v.Choice("queue") == "quorum" && (several || lab.Mentions(orderStop)(v, script))
-		}},
-		// What the consumers of a lost broker had was not given to others until something else happened.
-		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
-			return slices.ContainsFunc(script, func(a lab.Action) bool {
-				return a.At >= v.Time("from") && strings.Contains(a.Do, "broker/1") && !strings.HasPrefix(a.Do, "restart")
-			})
-		}},
 		// A mirror that followed again threw away what had just come, or all that it had if it was not synchronised.
 		{Version: 7, Touches: followsAgain},
-		// Brokers that came back could fall apart, begin alone or not at all; what was said before a link stood
-		// was dropped; a mirror did not follow a master that came back.
+		// Much went wrong where brokers left or came back: they fell apart, messages and confirms were dropped
+		// or held up, a quorum queue served without a majority, and runs ended too early.
 		{Version: 7, Touches: troublesBrokers},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
@@ -152,34 +130,6 @@ var Mirrors = lab.Lab{
 		w := build(seed, p)
 		return w.world(w.checkKept(), w.checkOnce(), w.checkServes()), nil
 	},
-}
-
-// staysAway says whether a script may leave a broker crashed, paused or cut off.
-func staysAway(_ lab.Values, script []lab.Action) bool {
-	for i, a := range script {
-		verb, who, _ := strings.Cut(a.Do, " ")
-		undo := map[string]string{"crash": "restart", "pause": "resume", "cut": "heal"}[verb]
-		back := func(b lab.Action) bool { return b.Do == undo || b.Do == undo+" "+who }
-		if undo != "" && !strings.HasPrefix(who, "producer") && !strings.HasPrefix(who, "consumer") && !slices.ContainsFunc(script[i:], back) {
-			return true
-		}
-	}
-	return false
-}
-
-// losesJunior says whether a run may lose a broker that is not the senior one, while two are left.
-// broker/0 is the senior until its first fault.
-func losesJunior(v lab.Values, script []lab.Action) bool {
-	senior := true
-	return v.Int("brokers") > 2 && (lab.Physics(v).Loss > 0 || slices.ContainsFunc(script, func(a lab.Action) bool {
-		verb, who, _ := strings.Cut(a.Do, " ")
-		if verb == "restart" || verb == "resume" || verb == "heal" || strings.HasPrefix(who, "producer") || strings.HasPrefix(who, "consumer") {
-			return false
-		}
-		junior := !senior || who != "broker/0" && a.Do != splits[0].Do
-		senior = false
-		return junior
-	}))
 }
 
 // isRun says whether a run has just these settings and actions.
