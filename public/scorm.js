@@ -53,6 +53,12 @@ function find(name) {
 /** How a window has come to its page. @param {Window} at @returns {Partial<PerformanceNavigationTiming>} */
 const visitOf = (at) => at.performance.getEntriesByType("navigation")[0] ?? {};
 
+/**
+ * When a window has asked for its page, by the clock of Date. Firefox's timeOrigin is earlier by as long as the computer has slept.
+ * @param {Window} at
+ */
+const openedAt = ({ performance }) => performance.timing?.navigationStart ?? performance.timeOrigin;
+
 /** Whether a window still has this page. The object of one that is gone may say "true" to all, and send nothing. @param {Window} at @param {Document} page */
 function shows(at, page) {
   try {
@@ -138,7 +144,7 @@ export async function findPlatform(version) {
   let /** @type {Mark} */ last = { done: false };
   const learner = over ? left.learner : call("GetValue", learnerName);
   const given = over ? left.saved : call("GetValue", "cmi.suspend_data");
-  const told = lastTold(learner, holder.performance.timeOrigin, cached);
+  const told = lastTold(learner, openedAt(holder), cached);
   const before = told.update(given);
   // Such a page is not even told that the visit is over: many would then save all that they hold.
   let outdated = cached || before !== given;

@@ -91,6 +91,18 @@ test("a new attempt begins without answers, on a new page and on the same", asyn
   assert.deepEqual([await visit(page(), "21"), mark()], ["", passed]);
 });
 
+test("a page is dated by the wall clock, though Firefox's own has stood still while the computer slept", async () => {
+  const woken = () => {
+    const at = page({ whole: true });
+    Object.assign(at.performance, { timeOrigin: -3_600_000, timing: { navigationStart: Date.now() } });
+    return at;
+  };
+  await visit(page(), "11");
+  server = {};
+  const old = woken();
+  assert.deepEqual([await visit(woken(), "21"), await visit(old), mark()], ["", "21", passed]);
+});
+
 test("a new attempt on an old page is not used up by the answers of the last", async () => {
   const old = page();
   await visit(page(), "11");
