@@ -60,7 +60,10 @@ func (p *Play) Doubts() (doubts []Text) {
 			doubts = append(doubts, Say(kind.en, kind.zh, script[i].At.String(), script[i].Text))
 		}
 	}
-	if a := p.World.Net.IdleRestart(); a != nil {
+	// A lab's own script may end by restarting all, whoever has crashed.
+	isOwn := func(a sim.Action) bool { return slices.Contains(p.own, Action{At: a.At, Do: a.Text}) }
+	if idle := slices.DeleteFunc(p.World.Net.IdleRestarts(), isOwn); len(idle) > 0 {
+		a := idle[0]
 		doubts = append(doubts, Say("“%v %s” does nothing: only what has crashed is restarted. Write “crash%s” before it.",
 			"“%v %s”不起作用：只有崩溃了的节点才会重启。请在它前面写上“crash%s”。", a.At.String(), a.Text, strings.TrimPrefix(a.Text, "restart")))
 	}

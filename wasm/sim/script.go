@@ -173,19 +173,19 @@ func (n *Network) Insert(text string) (Action, error) {
 // not change them.
 func (n *Network) Script() []Action { return n.script }
 
-// IdleRestart is the script's first restart of nodes that no action before it has crashed; nil: there
-// is none. Its writer may expect them to be rebooted, and it does nothing.
-func (n *Network) IdleRestart() *Action {
+// IdleRestarts are the script's restarts of nodes that no action before them has crashed. They do
+// nothing, though their writer may expect a reboot.
+func (n *Network) IdleRestarts() (idle []Action) {
 	var crashed []Span
-	for i, a := range n.script {
+	for _, a := range n.script {
 		switch verb := a.Verb(); {
 		case verb == "crash":
 			crashed = append(crashed, a.nodes)
 		case verb == "restart" && !slices.ContainsFunc(crashed, func(s Span) bool { return s.Has(a.nodes.First) || a.nodes.Has(s.First) }):
-			return &n.script[i]
+			idle = append(idle, a)
 		}
 	}
-	return nil
+	return idle
 }
 
 // carryOut makes an action happen.
