@@ -11,6 +11,11 @@ export class Reader {
     return this.bytes[this.at++];
   }
 
+  /** Whether these bytes stand there. @param {number} at @param {number[]} bytes */
+  has(at, bytes) {
+    return bytes.every((byte, i) => this.bytes[at + i] === byte);
+  }
+
   /** A number in LEB128, without a sign. */
   number() {
     let value = 0;

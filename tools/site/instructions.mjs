@@ -5,7 +5,20 @@
 export const op = {
   unreachable: 0x00, nothing: 0x01, block: 0x02, loop: 0x03, if: 0x04, end: 0x0b, br: 0x0c, brIf: 0x0d, brTable: 0x0e,
   return: 0x0f, call: 0x10, get: 0x20, set: 0x21, getGlobal: 0x23, const: 0x41, isZero: 0x45, subtract: 0x6b,
+  tee: 0x22, const64: 0x42, isZero64: 0x50, add64: 0x7c, wrap: 0xa7, extend: 0xad,
 };
+
+export const isLoad = (/** @type {number} */ code) => code >= 0x28 && code <= 0x35;
+export const isStore = (/** @type {number} */ code) => code >= 0x36 && code <= 0x3e;
+
+/** Of how many values an instruction makes one; Infinity if it does something else, or is rare. @param {number} code */
+export function arity(code) {
+  const among = (/** @type {number} */ first, /** @type {number} */ last) => code >= first && code <= last;
+  if (code === op.get || code === op.getGlobal || among(op.const, 0x44)) return 0;
+  if (code === op.tee || code === op.isZero || code === op.isZero64 || isLoad(code) || among(op.wrap, 0xc4)) return 1; // the last are conversions
+  if (among(0x46, 0x66) || among(op.add64, 0x8a)) return 2; // comparisons, arithmetic of 64 bits
+  return Infinity;
+}
 
 /** Reads on to the next instruction; null: this one is not known. @param {number} code @param {Reader} input */
 export function operands(code, input) {
@@ -22,7 +35,7 @@ function count(code, input) {
   const among = (/** @type {number} */ first, /** @type {number} */ last) => code >= first && code <= last;
   if (among(0x43, 0xc4) || among(0x00, 0x01) || among(0x1a, 0x1b) || code === 0x05 || code === op.end || code === 0x0f) return 0;
   if (among(op.block, op.if) || among(op.br, op.brIf) || among(op.get, 0x24) || among(0x3f, 0x42) || code === 0x10) return 1;
-  if (among(0x28, 0x3e) || code === 0x11) return 2; // loads, stores, call_indirect
+  if (isLoad(code) || isStore(code) || code === 0x11) return 2; // the last is call_indirect
   if (code === op.brTable) return input.number() + 1;
   const more = code === 0xfc ? input.number() : Infinity;
   if (more <= 7) return 0; // from floats to whole numbers

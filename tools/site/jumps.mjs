@@ -13,8 +13,12 @@
 // The table keeps only the places that need it: where a jump backwards ends, and where a
 // goroutine goes on. A browser keeps values in registers across all others.
 
-import { number, Reader } from "./binary.mjs";
+import { number } from "./binary.mjs";
+import { editedCode } from "./edits.mjs";
 import { op, operands } from "./instructions.mjs";
+
+/** @typedef {import("./binary.mjs").Reader} Reader */
+/** @typedef {import("./edits.mjs").Edit} Edit */
 
 const noResult = 0x40;
 
@@ -23,37 +27,11 @@ const beforeCall = [op.get, 1, op.const, 8, op.subtract];
 // A call returns 1 if its goroutine has stopped: then all callers return, too.
 const afterCall = [op.getGlobal, 0, op.set, 1, op.brIf];
 
-/** Bytes in the place of others. @typedef {{from: number, to: number, bytes: number[]}} Edit */
-
 /** The section of the code, with such jumps. @param {Buffer} section without its size */
-export function straightened(section) {
-  const input = new Reader(section, 0);
-  const functions = input.number();
-  /** @type {Buffer[]} */
-  const out = [Buffer.from(number(functions))];
-  for (let left = functions; left > 0; left--) {
-    const end = input.number() + input.at;
-    const begin = input.at;
-    const body = edited(section, begin, end, editsOf(input, end));
-    out.push(Buffer.from(number(body.length)), body);
-    input.at = end;
-  }
-  return Buffer.concat(out);
-}
-
-/** @param {Buffer} bytes @param {number} begin @param {number} end @param {Edit[]} edits in their order */
-function edited(bytes, begin, end, edits) {
-  const parts = edits.flatMap((edit, i) => [bytes.subarray(edits[i - 1]?.to ?? begin, edit.from), Buffer.from(edit.bytes)]);
-  return Buffer.concat([...parts, bytes.subarray(edits.at(-1)?.to ?? begin, end)]);
-}
+export const straightened = (section) => editedCode(section, editsOf);
 
 /** What is to be changed in one function. A block is known by its depth. @param {Reader} input @param {number} end */
 function editsOf(input, end) {
-  const follows = (/** @type {number} */ at, /** @type {number[]} */ bytes) => bytes.every((byte, i) => input.bytes[at + i] === byte);
-  for (let locals = input.number(); locals > 0; locals--) {
-    input.number(); // how many
-    input.byte(); // of which type
-  }
   /** @type {Edit[]} */
   const edits = [];
   /** @type {Table | undefined} */
@@ -75,12 +53,12 @@ function editsOf(input, end) {
       // A goroutine goes on after a call, or, when it has recovered, before that of its deferred functions.
       let next = input.at;
       while (input.bytes[next] === op.nothing) next++;
-      if (depth === open && (before === op.brIf || follows(next, beforeCall))) table?.needed.add(depth);
+      if (depth === open && (before === op.brIf || input.has(next, beforeCall))) table?.needed.add(depth);
       open = Math.min(open, --depth);
-    } else if (code === op.brTable && !table && follows(at - 2, [op.get, 0])) {
+    } else if (code === op.brTable && !table && input.has(at - 2, [op.get, 0])) {
       open = depth;
       table = { from: at - 2, to: input.at, depth, blocks: numbers.map((outwards) => depth - outwards), needed: new Set([depth]), loops: false };
-    } else if (code === op.const && table && follows(input.at, [op.set, 0, op.br])) {
+    } else if (code === op.const && table && input.has(input.at, [op.set, 0, op.br])) {
       input.at += 3;
       if (depth - input.number() !== loop.depth) return [];
       const block = table.blocks[numbers[0]];
@@ -90,7 +68,7 @@ function editsOf(input, end) {
         table.needed.add(block);
         table.loops = true;
       }
-    } else if (code === op.call && table && depth > open && follows(input.at, afterCall)) {
+    } else if (code === op.call && table && depth > open && input.has(input.at, afterCall)) {
       // Within an "if", Go calls only for a panic or a larger stack, and those always stop the
       // goroutine. A browser that knows this saves no registers for them.
       const from = input.at;

@@ -1,5 +1,5 @@
-// Makes a program of Go's a tenth smaller to download, and faster (jumps.mjs). It does the
-// same, but its stack traces name functions only, no lines.
+// Makes a program of Go's a tenth smaller to download, and faster (jumps.mjs, offsets.mjs).
+// It does the same, but its stack traces name functions only, no lines.
 //
 //   node slim.mjs PROGRAM TO
 //
@@ -12,6 +12,7 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { number, Reader } from "./binary.mjs";
 import { straightened } from "./jumps.mjs";
+import { folded } from "./offsets.mjs";
 
 const codeSection = 10;
 const dataSection = 11;
@@ -26,7 +27,7 @@ const maxZeros = 1024; // between two pieces that become one
  */
 export function slimOf(file) {
   const program = readFileSync(file);
-  const scripts = ["slim", "jumps", "instructions", "binary"].map((name) => readFileSync(new URL(`${name}.mjs`, import.meta.url)));
+  const scripts = ["slim", "jumps", "offsets", "edits", "instructions", "binary"].map((name) => readFileSync(new URL(`${name}.mjs`, import.meta.url)));
   const digest = createHash("sha256").update(Buffer.concat(scripts)).update(program).digest();
   const keptIn = `${file}.slim`;
   const kept = existsSync(keptIn) ? readFileSync(keptIn) : Buffer.alloc(0);
@@ -45,7 +46,7 @@ export function slim(program) {
     const section = input.byte();
     const end = input.number() + input.at;
     if (section === codeSection || section === dataSection) {
-      const body = section === codeSection ? straightened(program.subarray(input.at, end)) : written(joined(read(input)));
+      const body = section === codeSection ? folded(straightened(program.subarray(input.at, end))) : written(joined(read(input)));
       out.push(Buffer.from([section, ...number(body.length)]), body);
     } else {
       out.push(program.subarray(start, end));
