@@ -88,3 +88,22 @@ func TestAnEndedRunGoesOn(t *testing.T) {
 		}
 	}
 }
+
+// A node that has crashed or is paused hears no order, then or later.
+func TestOrdersNeedARunningNode(t *testing.T) {
+	for health, want := range map[string]int{"up": 2, "crashed": 0, "paused": 0} {
+		b := newBrowser(t)
+		bindable(b)
+		b.press("click", Event{}, byText("Bind …"))
+		b.m.NodeView = &api.NodeReport{Health: health}
+		sent := len(b.sent)
+		b.send(ActFilled{}, Act{"send {a} leave"})
+		if got := len(b.sent) - sent; got != want {
+			t.Errorf("a node that is %s was given %d orders, expected %d", health, got, want)
+		}
+		b.send(Act{"send gossiper/0 purge"})
+		if b.last().Do != "send gossiper/0 purge" {
+			t.Errorf("while the picked node is %s, another one is given no order", health)
+		}
+	}
+}

@@ -193,7 +193,7 @@ func act(m Model, form string) (Model, []Effect) {
 // actFilled carries out what the open fields are for. Only the last one may be empty.
 func actFilled(m Model) (Model, []Effect) {
 	b := m.button(m.Filling)
-	if b == nil {
+	if b == nil || !m.makesSense(*b) {
 		return m, nil
 	}
 	form := b.Form

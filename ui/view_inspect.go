@@ -64,7 +64,7 @@ func (m *Model) actions(target string) []*Node {
 			}
 			// Not disabled: a button that loses its use must not lose the focus.
 			buttons = append(buttons, button("", Act{d.Form}, attr("key", d.Form),
-				when(!m.makesSense(d), Attr{"aria-disabled", "true"}), when(len(d.Fields) > 0, truth("aria-expanded", m.Filling == d.Form)),
+				when(!m.makesSense(d), Attr{"aria-disabled", "true"}), when(len(d.Fields) > 0, truth("aria-expanded", m.Filling == d.Form && m.makesSense(d))),
 				label))
 		}
 	}
@@ -87,6 +87,8 @@ func (m *Model) makesSense(d api.Button) bool {
 		return health == "up"
 	case "resume":
 		return health == "paused"
+	case "send": // some buttons give their order to another node than the picked one
+		return health == "up" || !strings.HasPrefix(d.Form, "send {a} ")
 	}
 	return true
 }
@@ -94,7 +96,7 @@ func (m *Model) makesSense(d api.Button) bool {
 // viewFill is the fields of the button that was clicked last, if it has any.
 func viewFill(m *Model) *Node {
 	b := m.button(m.Filling)
-	if b == nil || b.Role != "" && b.Role != m.roleOf(m.Node).Name {
+	if b == nil || !m.makesSense(*b) || b.Role != "" && b.Role != m.roleOf(m.Node).Name {
 		return nil
 	}
 	form := el("div.fill", attr("key", b.Form), Attr{"role", "group"}, attr("aria-label", m.say(b.Label)))
