@@ -103,3 +103,12 @@ func TestFoldedLegendNamesWhatFlies(t *testing.T) {
 		return "present" in document.documentElement.dataset && flying.length > 0 && flying.every((kind) => bottom(" [data-kind='" + kind + "']") <= bottom(""));
 	})()`)
 }
+
+// TestSpeedFitsPhones: a slow speed has a long name, which keeps clear of the screen's edge.
+func TestSpeedFitsPhones(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#queue/kafka-disk?t=100ms", browser.View{Width: 375, Height: 667, Phone: true})
+	tab.Wait(`document.querySelector(".speed output").textContent === "1/100×"`)
+	if room := browser.Eval[int](tab, `Math.round(375 - document.querySelector(".speed output").getBoundingClientRect().right)`); room < 8 {
+		t.Errorf("the speed ends %d pixels from the edge, expected 8 or more", room)
+	}
+}
