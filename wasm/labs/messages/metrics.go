@@ -45,11 +45,11 @@ func (h *History) Waits() []lab.Metric {
 	}
 }
 
-// Curves are how many messages were sent, acknowledged and worked on.
+// Curves are how many messages were sent and acknowledged, and how often any was worked on.
 func (h *History) Curves() []lab.Curve {
 	return []lab.Curve{
 		{ID: "sent", Label: h.text("{message}s sent", "发送的{message}"), Color: lab.Grey, Measure: func() int64 { return int64(len(h.All)) }},
 		{ID: "acked", Label: lab.Text{En: "confirmed to producers", Zh: "已向生产者确认"}, Color: lab.Orange, Measure: func() int64 { return int64(h.Acked - h.Assumed + h.Withdrawn) }},
-		{ID: "read", Label: lab.Text{En: "worked on", Zh: "已处理"}, Color: lab.Blue, Measure: func() int64 { return int64(h.Reads) }},
+		{ID: "read", Label: lab.Text{En: "worked on", Zh: "处理次数"}, Color: lab.Blue, Measure: func() int64 { return int64(h.Reads) }},
 	}
 }
