@@ -82,7 +82,12 @@ func updateInspect(m Model, msg Msg) (Model, []Effect) {
 		return m, []Effect{command(api.Command{Verb: api.AskOdds})}
 	case AskHunt:
 		m.Hunt = api.Hunt{Check: msg.Check}
-		return m, []Effect{command(api.Command{Verb: api.AskHunt, Do: msg.Check})}
+		ask := command(api.Command{Verb: api.AskHunt, Do: msg.Check})
+		if msg.Check == "" {
+			return m, []Effect{ask}
+		}
+		m.Status.Playing = false // on two cores, a run that plays takes a third of the hunt's speed
+		return m, []Effect{command(api.Command{Verb: api.Pause}), ask}
 	case AskCompare:
 		return askCompare(m)
 	case ToggleBoth:

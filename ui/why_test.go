@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -101,6 +102,18 @@ func TestFoundRunBringsItsCauses(t *testing.T) {
 			if strings.Contains(b.html(), want) != brings {
 				t.Errorf("%s: that the page says %q is %v", address, want, !brings)
 			}
+		}
+	}
+}
+
+func TestHuntPausesTheRun(t *testing.T) {
+	for check, pauses := range map[string]bool{"kept": true, "": false} { // "" is Stop
+		b := newBrowser(t)
+		b.status(api.Status{Playing: true})
+		m, effects := Update(b.m, AskHunt{check})
+		told := slices.ContainsFunc(effects, func(e Effect) bool { return reflect.DeepEqual(e, command(api.Command{Verb: api.Pause})) })
+		if told != pauses || m.Status.Playing == pauses {
+			t.Errorf("a hunt for %q: the engine is told to pause: %v; the page plays: %v", check, told, m.Status.Playing)
 		}
 	}
 }
