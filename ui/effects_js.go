@@ -59,9 +59,17 @@ func (p *page) do(e Effect) {
 	case Reveal:
 		reveal(".hex")
 	case Focus:
-		if el := js.Global().Get("document").Call("getElementById", e.ID); el.Truthy() {
-			el.Call("focus")
+		focus(e.ID)
+	case PassFocus:
+		if js.Global().Get("document").Call("querySelector", "#"+e.From+":focus-visible").Truthy() {
+			focus(e.To)
 		}
+	}
+}
+
+func focus(id string) {
+	if el := js.Global().Get("document").Call("getElementById", id); el.Truthy() {
+		el.Call("focus")
 	}
 }
 

@@ -163,4 +163,6 @@ type (
 	Remember struct{ Name, Value string } // in the browser, for the next visit
 	Focus    struct{ ID string }
 	Reveal   struct{} // scroll the lit bytes into sight
+	// PassFocus moves the focus on from one element, if the keyboard has put it there.
+	PassFocus struct{ From, To string }
 )

@@ -159,7 +159,8 @@ func TestAnswersOutlastTheSameLesson(t *testing.T) {
 
 func TestOneFilmAtATime(t *testing.T) {
 	b := newBrowser(t)
-	b.send(ShowPanel{Sharing}, SaveAs{"webm"}, SaveAs{"png"}, Saved{"png", true}, SaveAs{"webm"})
+	b.m.Panel = Sharing
+	b.send(SaveAs{"webm"}, SaveAs{"png"}, Saved{"png", true}, SaveAs{"webm"})
 	b.shows(wFilming.En)
 	if len(b.other) != 2 {
 		t.Errorf("asked for %v, expected a film and a picture", b.other)

@@ -64,8 +64,7 @@ func update(m Model, msg Msg) (Model, []Effect) {
 		if m.Panel == msg.Panel {
 			return fold(m)
 		}
-		m.Panel = msg.Panel
-		return fetchLesson(m)
+		return unfold(m, msg.Panel)
 	case Zoom:
 		if msg.Steps == 0 {
 			m.Span, m.Until = 0, 0
@@ -185,6 +184,17 @@ func update(m Model, msg Msg) (Model, []Effect) {
 		return m, []Effect{After{narrateMillis, Narrate{}}}
 	}
 	return m, nil
+}
+
+// unfold opens a panel. The keyboard follows: the tabs come last in the page, so Tab would lead all round it.
+func unfold(m Model, panel Panel) (Model, []Effect) {
+	m.Panel = panel
+	title := "panel-title"
+	if panel == Labs {
+		title = "left-title"
+	}
+	m, effects := fetchLesson(m)
+	return m, append(effects, PassFocus{"tab-" + string(panel), title})
 }
 
 // fold closes the open panel, and leaves the focus at its tab.

@@ -14,7 +14,7 @@ func viewLeft(m *Model) []*Node {
 		return []*Node{el("p.quiet", m.say(wLoading))}
 	}
 	// Also while no lab could be opened: from here another one can.
-	head := el("div.heading", Attr{"key", "head"}, el("h2", Attr{"id", "left-title"}, m.say(wPresets)),
+	head := el("div.heading", Attr{"key", "head"}, el("h2", Attr{"id", "left-title"}, Attr{"tabindex", "-1"}, m.say(wPresets)),
 		button("plain", ShowCatalogue{}, Attr{"id", "all-labs"}, Attr{"aria-haspopup", "dialog"}, m.say(wAllLabs)))
 	lab := m.lab()
 	if lab == nil {

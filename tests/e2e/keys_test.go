@@ -60,6 +60,23 @@ func TestLegendByKeyboard(t *testing.T) {
 	tab.Wait(`document.querySelector("#legend .lists").scrollTop > 0`)
 }
 
+// TestKeyboardFollowsIntoPanel: after Enter on a tab, Tab goes on in its panel, and Escape leads back.
+func TestKeyboardFollowsIntoPanel(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"#rpc/call", browser.View{Width: 390, Height: 844})
+	opened(tab, "rpc/call")
+	for _, c := range []struct{ tab, panel string }{{"#tab-labs", "#left"}, {"#tab-lesson", "#panel"}} {
+		tabTo(t, tab, c.tab)
+		tab.Press(kb.Enter)
+		tab.Wait(fmt.Sprintf(`document.querySelector(%q).ariaExpanded === "true"`, c.tab))
+		tab.Press(kb.Tab)
+		if !browser.Eval[bool](tab, fmt.Sprintf("Boolean(document.activeElement.closest(%q))", c.panel)) {
+			t.Fatalf("after Enter on %s, Tab leads to %q, expected into %s", c.tab, tab.Script("document.activeElement.id"), c.panel)
+		}
+		tab.Press(kb.Escape)
+		tab.Wait(fmt.Sprintf("document.activeElement.matches(%q)", c.tab))
+	}
+}
+
 // TestListsAreOneStop: the arrows go through a node's events, and Tab goes past them.
 func TestListsAreOneStop(t *testing.T) {
 	tab := chromium(t).Open(browser.Serve(t) + "#queue/kafka?t=9s")
