@@ -55,9 +55,10 @@ const visitOf = (at) => at.performance.getEntriesByType("navigation")[0] ?? {};
 
 /**
  * When a window has asked for its page, by the clock of Date. Firefox's timeOrigin is earlier by as long as the computer has slept.
+ * Its navigationStart is 0 where dom.enable_performance is off.
  * @param {Window} at
  */
-const openedAt = ({ performance }) => performance.timing?.navigationStart ?? performance.timeOrigin;
+const openedAt = ({ performance }) => performance.timing?.navigationStart || performance.timeOrigin;
 
 /** Whether a window still has this page. The object of one that is gone may say "true" to all, and send nothing. @param {Window} at @param {Document} page */
 function shows(at, page) {

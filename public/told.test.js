@@ -103,6 +103,13 @@ test("a page is dated by the wall clock, though Firefox's own has stood still wh
   assert.deepEqual([await visit(woken(), "21"), await visit(old), mark()], ["", "21", passed]);
 });
 
+test("an old page keeps the mark where Firefox withholds its timing", async () => {
+  const [old, later] = [page({ whole: true }), page()];
+  for (const at of [old, later]) Object.assign(at.performance, { timing: { navigationStart: 0 } });
+  await visit(later, "21");
+  assert.deepEqual([await visit(old), mark()], ["21", passed]);
+});
+
 test("a new attempt on an old page is not used up by the answers of the last", async () => {
   const old = page();
   await visit(page(), "11");
