@@ -61,11 +61,13 @@ func demo(call *dubbo.Invocation) (r dubbo.Result, ok bool) {
 		name := i.Arguments[0]
 		isObject := name.Kind == hessian.MapKind
 		if isObject {
-			name = onlyField(name)
+			if name, ok = onlyField(name); !ok {
+				return r, false
+			}
 		}
 		switch name.Kind {
 		case hessian.StringKind:
-		case hessian.LongKind: // name=7
+		case hessian.LongKind, hessian.NullKind: // name=7; Java greets "null"
 			name.Text = format(name)
 		default:
 			return r, false
@@ -80,17 +82,17 @@ func demo(call *dubbo.Invocation) (r dubbo.Result, ok bool) {
 }
 
 // onlyField is the value of an object's one field, beside the class that Java's tools add.
-// Of none it is the empty text, which a .proto's messages leave out; of several, null.
-func onlyField(object hessian.Value) hessian.Value {
+// Of none it is the empty text, which a .proto's messages leave out or call null; false: there are several.
+func onlyField(object hessian.Value) (hessian.Value, bool) {
 	value, found := hessian.Text(""), false
 	for i := 0; i+1 < len(object.Items); i += 2 {
-		if object.Items[i].Text == "class" {
+		if object.Items[i].Text == "class" || object.Items[i+1].Kind == hessian.NullKind {
 			continue
 		}
 		if found {
-			return hessian.Value{}
+			return hessian.Value{}, false
 		}
 		value, found = object.Items[i+1], true
 	}
-	return value
+	return value, true
 }

@@ -72,6 +72,7 @@ func TestDemo(t *testing.T) {
 func TestGreetings(t *testing.T) {
 	for _, c := range []struct{ kind, body, want string }{
 		{"proto", "", "\x0a\x06Hello "},
+		{"json", `{"name":null}`, `{"greeting":"Hello "}`},
 		{"json", `{}`, `{"greeting":"Hello "}`},
 		{"json", `{"class":"greet.GreetRequest","name":"me"}`, `{"greeting":"Hello me"}`},
 		{"json", `["a","b"]`, `{"message":"Greet of greet.GreetService takes one text, or an object with one","status":"404"}`},
@@ -150,6 +151,31 @@ func TestGreeterRefuses(t *testing.T) {
 		client.Receive(0, []byte(talk(server, client.Output())))
 		if e, _ := client.Poll(); e.Text != want {
 			t.Errorf("the answer is %q, expected %q", e.Text, want)
+		}
+	}
+}
+
+// TestDefaultService: what cd has chosen holds for pwd, ls and invoke, a greeter too.
+func TestDefaultService(t *testing.T) {
+	conn := NewTelnet(dubbo.NewServer(dubbo.Config{}), offer)
+	for _, c := range []struct{ typed, want string }{
+		{"pwd", "/\r\n"},
+		{"cd Orders", "Used the Orders as default."},
+		{"pwd", "Orders\r\n"},
+		{"invoke place(7)", "Use default service grapevine.Orders.\r\nresult: "},
+		{"cd demo.DemoService", "Used the demo.DemoService as default."},
+		{"cd Tea", "No such service Tea"},
+		{"pwd", "demo.DemoService\r\n"},
+		{"ls", "Use default service demo.DemoService.\r\ndemo.DemoService (as provider):\r\n\tsayHello"},
+		{"invoke sayHello('a')", "Use default service demo.DemoService.\r\nresult: \"Hello a\""},
+		{"invoke Orders.place(7)", "Use default service grapevine.Orders.\r\nresult: "},
+		{"cd /", "Cancelled default service demo.DemoService."},
+		{"pwd", "/\r\n"},
+		{"ls", "PROVIDER:"},
+		{"invoke place(7)", "Use default service grapevine.Orders.\r\nresult: "},
+	} {
+		if got := talk(conn, []byte(c.typed+"\n")); !strings.HasPrefix(got, c.want) {
+			t.Errorf("to %q the answer is %q, expected %q", c.typed, got, c.want)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package plain
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,7 +13,10 @@ import (
 )
 
 // telnet is a person who types commands, or a program that does.
-type telnet struct{ offer Offer }
+type telnet struct {
+	offer  Offer
+	chosen string // the service that cd has made the default, as it was typed
+}
 
 const prompt = "\r\ndubbo>"
 
@@ -35,6 +39,8 @@ func (t *telnet) next(in []byte) (call *dubbo.Invocation, answer string, n int, 
 		answer = t.list(rest) + prompt
 	case command == "cd":
 		answer = t.choose(rest) + prompt
+	case command == "pwd":
+		answer = cmp.Or(t.chosen, "/") + prompt
 	case command == "invoke":
 		if call, answer = t.invoke(rest); call == nil {
 			answer += prompt
@@ -45,7 +51,7 @@ func (t *telnet) next(in []byte) (call *dubbo.Invocation, answer string, n int, 
 		err = errExit
 		answer = (&http1.Refused{Status: 400, Text: "This port speaks dubbo://, and takes commands by telnet. Triple takes JSON by HTTP."}).Answer()
 	case command == "help":
-		answer = "ls [-l] [service]\r\ncd service\r\ninvoke [service.]method(JSON, ...)\r\nstatus\r\nexit" + prompt
+		answer = "ls [-l] [service]\r\ncd service\r\npwd\r\ninvoke [service.]method(JSON, ...)\r\nstatus\r\nexit" + prompt
 	default:
 		answer = "Unsupported command: " + command + prompt
 	}
@@ -58,6 +64,8 @@ func (t *telnet) list(arguments string) string {
 	service := strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "-l" }), " ")
 	name := t.offer.Service + ":" + t.offer.Version
 	switch {
+	case service == "" && t.chosen != "":
+		return "Use default service " + t.chosen + ".\r\n" + t.list(arguments+" "+t.chosen)
 	case service == "":
 		return "PROVIDER:\r\n" + name
 	case t.is(service):
@@ -69,16 +77,20 @@ func (t *telnet) list(arguments string) string {
 			answer += "\r\n\t" + method
 		}
 		return answer
+	case greetings(service) != nil:
+		return service + " (as provider):\r\n\t" + strings.Join(greetings(service), "\r\n\t")
 	}
 	return "No such service: " + service
 }
 
-// choose makes a service the default, as the only one always is.
+// choose makes a service the default. Without one, invoke means the one that is offered.
 func (t *telnet) choose(service string) string {
 	switch {
 	case service == "/" || service == "..":
-		return "Cancelled default service " + t.offer.Service + "."
-	case t.is(service):
+		service, t.chosen = cmp.Or(t.chosen, t.offer.Service), ""
+		return "Cancelled default service " + service + "."
+	case t.is(service), greetings(service) != nil:
+		t.chosen = service
 		return "Used the " + service + " as default.\r\nYou can cancel default service by command: cd /"
 	}
 	return "No such service " + service
@@ -99,6 +111,9 @@ func (t *telnet) invoke(text string) (*dubbo.Invocation, string) {
 		return nil, "Invalid parameters, format: service.method(args)"
 	}
 	method = strings.TrimSpace(method)
+	if t.chosen != "" && !strings.Contains(method, ".") {
+		method = t.chosen + "." + method
+	}
 	i := &dubbo.Invocation{Service: t.offer.Service, Method: method}
 	if dot := strings.LastIndexByte(method, '.'); dot >= 0 {
 		i.Service, i.Method = method[:dot], method[dot+1:]
