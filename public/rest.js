@@ -15,12 +15,23 @@ export class Rest {
     this.held = false; // paused by us, not by the visitor
     this.seen = true;
     this.woken = false; // somebody wants it to play, in sight or not
-    let before = false;
-    new IntersectionObserver((entries) => {
+    this.inWindow = false;
+    this.element = element;
+    this.observer = new IntersectionObserver((entries) => {
       const seen = entries[entries.length - 1].isIntersecting; // the latest: a busy page tells several at once
-      if (seen || before || !this.woken) this.see(seen);
-      before = seen;
-    }).observe(element);
+      if (seen || this.inWindow || !this.woken) this.see(seen);
+      this.inWindow = seen;
+    });
+    this.observer.observe(element);
+  }
+
+  /** Says whether the frame has newly got display: none. Firefox tells no observer of that. */
+  #noticeHidden() {
+    if (!this.inWindow || this.element.checkVisibility?.() !== false) return false;
+    this.inWindow = false;
+    this.observer.disconnect();
+    this.observer.observe(this.element); // anew, so that it tells when the frame is shown
+    return true;
   }
 
   /** @param {boolean} seen */
@@ -35,6 +46,7 @@ export class Rest {
 
   /** The run may have begun to play. */
   check() {
+    if (this.#noticeHidden()) this.see(false);
     if (this.seen || this.held || !this.playing()) return;
     this.held = true;
     this.post("pause");
@@ -42,6 +54,7 @@ export class Rest {
 
   /** Somebody wants it to play: it goes on until it leaves the window, also where it never was in it. */
   wake() {
+    this.#noticeHidden(); // or the next check would pause it
     this.woken = true;
     this.held = false;
     this.seen = true;
