@@ -12,11 +12,11 @@ type briefing struct {
 }
 
 // learn begins a briefing. A node that takes over teaches, too: then those before it
-// are gone, even if this one can still reach them.
+// are gone, even if this one can still reach them, unless they have joined it since.
 func (b *Broker) learn(now int64, l *link, m *teaching) {
 	b.briefing = &briefing{from: l, version: m.Version, running: nodeSet(m.Running)}
 	if b.standing == running {
-		(b.running&(only(l.node)-1) | only(b.senior)).each(func(before int) {
+		(b.running&(only(l.node)-1)&^b.briefing.running | only(b.senior)).each(func(before int) {
 			if old := b.nodes[before].link; old != nil && old != l {
 				old.end(now)
 			}

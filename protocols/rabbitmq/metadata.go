@@ -273,7 +273,9 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		return
 	}
 	l.used = true
-	l.sendUnsent()
+	if _, joins := m.(*join); !joins || l.joined || b.senior != b.self { // or what waits is for its former life
+		l.sendUnsent()
+	}
 	if c, ok := m.(counting); ok && (c.since() > b.version || b.standing == joining) { // what it knows till then is of its former life
 		l.again[m.ID().Method()] = nil
 		b.early = append(b.early, early{l.node, m, msg})

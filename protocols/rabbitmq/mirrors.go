@@ -102,11 +102,12 @@ func (b *Broker) followAll() {
 	}
 }
 
-// hearMirrored takes what masters and mirrors say to each other.
+// hearMirrored takes what masters and mirrors say to each other. If it was said on the other side of
+// a partition, its number may be that of a quorum queue here.
 func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 	switch m := m.(type) {
 	case *follow:
-		if q := b.led(m.Queue); q != nil && slices.Contains(q.mirrors, l.node) { // it may have left since
+		if q := b.led(m.Queue); q != nil && !q.isQuorum() && slices.Contains(q.mirrors, l.node) { // it may have left since
 			b.accompany(now, l, q, unpackIDs(m.IDs))
 		}
 	case *keep:
@@ -141,7 +142,7 @@ func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Messa
 	case *whole:
 		if b.mirrored(m.Queue, l) != nil {
 			l.say(m)
-		} else if q := b.led(m.Queue); q != nil && q.process.followers[l.node] != nil { // or it is a former master's
+		} else if q := b.led(m.Queue); q != nil && !q.isQuorum() && q.process.followers[l.node] != nil { // or it is a former master's
 			b.change(now, &mirrorSynced{m.Queue, uint8(l.node)}, nil)
 		}
 	}
@@ -157,7 +158,7 @@ func (b *Broker) led(number uint64) *queue {
 
 // mirrored is a queue that this node has a mirror of, and whose master is at l.
 func (b *Broker) mirrored(number uint64, l *link) *queue {
-	if q := b.queues[number]; q != nil && q.leader == l.node && slices.Contains(q.mirrors, b.self) {
+	if q := b.queues[number]; q != nil && !q.isQuorum() && q.leader == l.node && slices.Contains(q.mirrors, b.self) {
 		return q
 	}
 	return nil

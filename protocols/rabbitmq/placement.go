@@ -61,7 +61,7 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 	}
 	b.present &^= only(node) // first, or the end of its link would have this change ordered again, within itself
 	l, as := b.nodes[node].link, standing(b.nodes[node].says.Standing)
-	missed := l != nil && !m.Orderly && b.running.has(node)
+	missed := l != nil && !m.Orderly && b.running.has(node) && !b.hasRejoined(node)
 	startsAnew := missed && l.greeted && (as == waking || as == joining)
 	if missed && !startsAnew {
 		l.end(now) // others cannot reach it: then it is gone for all
@@ -98,6 +98,13 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 	if !m.Orderly {
 		b.unacknowledged(now, node)
 	}
+}
+
+// hasRejoined says whether a node has had later changes from the senior one than this node, which
+// is catching up: the life that is gone by the present change is a former one.
+func (b *Broker) hasRejoined(node int) bool {
+	says := &b.nodes[node].says
+	return b.senior != b.self && b.senior != node && standing(says.Standing) == running && int(says.Senior) == b.senior && says.Version > b.version
 }
 
 // nodeUp says that a node has come.
