@@ -49,6 +49,7 @@ func (b *Broker) learned(now int64, from *link) {
 	}
 	for _, number := range sorted(b.queues) {
 		if !known[number] {
+			b.setAside(b.queues[number], l)
 			(&queueGone{number}).apply(b, now)
 		} else if q := b.queues[number]; b.running.has(q.leader) || !b.present.has(q.leader) || !l.running.has(q.leader) {
 			leaders[q] = q.leader
@@ -99,5 +100,31 @@ func (b *Broker) catchUpWith(now int64, q *queue, moved bool) {
 	}
 	if moved {
 		b.moved(now, q, false)
+	}
+}
+
+// setAside keeps, in memory, the member of a quorum queue of which a new senior node has never heard.
+// The declare is often proposed again, and gives the same queue, while the first leader lives on
+// across a partition. A member that had forgotten its vote would elect a second one for that term.
+func (b *Broker) setAside(q *queue, l *briefing) {
+	if q.quorum != nil && b.standing == running && l.version < b.version {
+		b.aside = append(b.aside, q)
+	}
+}
+
+// takeBack gives a new queue the vote and the log that were set aside for it.
+func (b *Broker) takeBack(now int64, q *queue) {
+	i := slices.IndexFunc(b.aside, func(old *queue) bool { return old.number == q.number })
+	if i < 0 {
+		return
+	}
+	old := b.aside[i]
+	b.aside = slices.Delete(b.aside, i, i+1)
+	if old.name != q.name || old.vhost != q.vhost || !slices.Equal(old.quorumMembers(), q.quorumMembers()) {
+		return
+	}
+	if q.kept = &old.quorum.node.Saved; b.disk != nil {
+		b.notePlace(now, q)
+		b.keepQuorum(now, q)
 	}
 }

@@ -112,6 +112,9 @@ func (m *queueMade) apply(b *Broker, now int64) {
 		q.mirrors = b.otherMembers(q.leader, &q.settings)
 		q.unled = b.config.Guests && b.standing == running && len(q.mirrors) > 0
 	}
+	if isNew {
+		b.takeBack(now, q)
+	}
 	b.settleIn(now, q)
 	if !isNew {
 		b.firstLed(q) // a briefing tells who leads

@@ -379,9 +379,6 @@ func (s *storm) checkCopies() {
 		return all
 	}
 	for _, q := range s.w.nodes[0].broker.Queues("/") {
-		if s.cuts && q.Kind == "quorum" && len(q.Name) > 1 {
-			continue // both sides of a partition may have made it, each with a first leader of its own
-		}
 		all := bodies(q.Leader, q.Name)
 		for _, node := range q.Mirrors {
 			has, whole := bodies(node, q.Name), q.Kind == "quorum" || slices.Contains(q.Synced, node)
