@@ -239,7 +239,9 @@ func (b *Broker) wakeUp(now int64) {
 			return
 		case waking:
 			here |= only(node)
-			waits |= nodeSet(says.Running)
+			if with := nodeSet(says.Running); !with.has(b.self) || says.Version >= b.version {
+				waits |= with // otherwise this one has outlived it, and knows who has left since
+			}
 		}
 	}
 	switch {

@@ -55,11 +55,11 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 		}
 		return // it keeps what it has: who knows whether the others have heard
 	}
+	b.present &^= only(node) // first, or the end of its link would have this change ordered again, within itself
 	if m.Orderly && b.standing == running && b.isMinority(b.running&^only(node)) {
 		b.pause(now)
 		return
 	}
-	b.present &^= only(node) // first, or the end of its link would have this change ordered again, within itself
 	l, as := b.nodes[node].link, standing(b.nodes[node].says.Standing)
 	missed := l != nil && !m.Orderly && b.running.has(node) && !b.hasRejoined(node)
 	startsAnew := missed && l.greeted && (as == waking || as == joining)
