@@ -34,6 +34,25 @@ func (b *Broker) meetApart(l *link) {
 	})
 }
 
+// formsApart says whether a new quorum queue is made at all sides, because each node is a side of its
+// own and none could make it. They have to choose the same members, and to give it the same number:
+// that cannot be counted on where Guests declare what they like.
+func (b *Broker) formsApart(s *settings) bool {
+	for node := range b.nodes {
+		if l := b.linkTo(node); node != b.self && (l == nil || !l.apart || nodeSet(b.nodes[node].says.Running) != only(node)) {
+			return false
+		}
+	}
+	return !b.config.Guests && b.running == only(b.self) && s.kind == "quorum" && int(s.groupSize) >= len(b.nodes)
+}
+
+// makeApart has the other sides make such a queue too.
+func (b *Broker) makeApart(m *queueMade, s *settings) {
+	if b.formsApart(s) {
+		(b.reached() &^ b.running).each(func(node int) { b.linkTo(node).say(m) })
+	}
+}
+
 // tellApart tells those of the other side who have not heard it that this member leads.
 func (m *quorum) tellApart() {
 	b, q := m.broker, m.queue

@@ -320,6 +320,7 @@ func (ch *channel) makeQueue(now int64, m *amqp.QueueDeclare) *amqp.Error {
 	if m.Exclusive {
 		made.Owner, made.OwnerNode = uint64(ch.conn.id), uint8(b.self)
 	}
+	b.makeApart(made, &s)
 	ch.change(now, made, func() *amqp.Error { return ch.declareAs(b.now, made.Queue, m) })
 	return nil
 }

@@ -313,9 +313,11 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		}
 	case *agreed:
 		b.agreed(m.Token)
-	case change: // of a briefing
+	case change: // of a briefing, or by makeApart
 		if b.briefing != nil && b.briefing.from == l {
 			b.briefing.changes = append(b.briefing.changes, m)
+		} else if made, ok := m.(*queueMade); ok && made.Number == 0 && b.standing == running {
+			b.change(now, made, nil)
 		}
 	case *side:
 		b.compare(now, l, m)

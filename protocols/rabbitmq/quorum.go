@@ -152,7 +152,7 @@ func (b *Broker) canForm(m *queueMade) bool {
 			here++
 		}
 	}
-	return 2*here > 1+len(others)
+	return 2*here > 1+len(others) || b.formsApart(&s)
 }
 
 // joinQuorum makes this node's member of a quorum queue.
