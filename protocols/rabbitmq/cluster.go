@@ -322,8 +322,17 @@ func (m *members) Arguments(see func(string, any)) {
 // noteMembers writes down who belongs to the cluster by the changes that were made.
 func (b *Broker) noteMembers(now int64) {
 	if b.disk != nil && len(b.nodes) > 1 {
+		b.journal.members = b.present
 		b.journal.record(now, &members{uint64(b.present), b.version})
 	}
+}
+
+// syncsAtOnce says whether a change is a join that the disk has to know at once: after a crash this
+// node would begin without the one that has joined, and lose what that has done since. Without Guests
+// only a node hurries that would begin alone. Several would all have to crash within lazyMicros.
+func (b *Broker) syncsAtOnce(c change) bool {
+	_, joins := c.(*nodeUp)
+	return joins && b.disk != nil && (b.config.Guests || b.journal.membersSynced == only(b.self) && !b.isMinority(only(b.self)))
 }
 
 func (b *Broker) setRunning(now int64, s nodeSet) {

@@ -57,6 +57,8 @@ type journal struct {
 	lazyAt  int64 // when the next one begins though nobody waits; 0: all is synced
 	old     []string
 	last    bool // the broker stops, and then nothing may be missing
+
+	members, membersSynced nodeSet // who belongs to the cluster: by the latest record, and as of the latest sync
 }
 
 // confirmation is an entry of which somebody waits to hear that it is safe.
@@ -173,6 +175,7 @@ func (j *journal) flush(now int64) error {
 			return fmt.Errorf("rabbitmq: syncing %s: %w", j.file, err)
 		}
 		j.syncing, j.waiting, j.at, j.lazyAt = j.waiting, j.syncing[:0], max(at, now+1), 0
+		j.membersSynced = j.members
 	}
 	return nil
 }
@@ -256,6 +259,7 @@ func (b *Broker) beginFile(now int64) {
 		if orBefore == 0 {
 			orBefore = b.before // it does not run yet
 		}
+		j.members = orBefore
 		j.record(now, &members{uint64(orBefore), b.version})
 	}
 	j.record(now, &begun{})

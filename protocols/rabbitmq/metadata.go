@@ -127,7 +127,7 @@ func (b *Broker) make(now int64, c change, version uint64) {
 	} else if keep {
 		b.journal.record(now, c)
 	}
-	if b.noteMembers(now); keep {
+	if b.noteMembers(now); keep || b.syncsAtOnce(c) {
 		b.journal.waiting = append(b.journal.waiting, confirmation{}) // of nobody, but it is synced soon
 	}
 	b.hearEarly(now)
