@@ -172,7 +172,7 @@ func (x *exchange) tidy(v *vhost) {
 // change makes a change, and goes on when all nodes know it.
 func (ch *channel) change(now int64, c change, then func() *amqp.Error) {
 	ch.conn.waiting++
-	ch.conn.broker.change(now, c, func() {
+	ch.conn.broker.changeSafely(now, c, func() {
 		if ch.conn.vhost == nil { // it has left meanwhile
 			ch.conn.abandon(c)
 			return

@@ -67,6 +67,7 @@ type confirmation struct {
 	id    uint64
 	to    ref // who hears of it if only the disk was waited for, by this number
 	seq   uint64
+	then  func() // what waits for a change, and not for an entry
 }
 
 const (
@@ -211,6 +212,8 @@ func (b *Broker) synced(now int64) {
 	j.old = nil
 	for _, c := range j.syncing {
 		switch {
+		case c.then != nil:
+			c.then()
 		case c.queue == nil || b.queues[c.queue.number] != c.queue || c.queue.process == nil:
 		case c.queue.quorum != nil:
 			c.queue.quorum.node.Stored(now, c.id)

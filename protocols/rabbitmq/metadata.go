@@ -97,6 +97,18 @@ func (b *Broker) change(now int64, c change, then func()) {
 	b.proposeTo(now, b.tokens)
 }
 
+// changeSafely is change for a client. The last node of a cluster has no others to remember it, so
+// Guests hear of it when the disk has it.
+func (b *Broker) changeSafely(now int64, c change, then func()) {
+	isLast := len(b.nodes) > 1 && b.running == only(b.self)
+	if !isLast || !b.config.Guests || b.disk == nil || b.failed != nil || !c.durable(b) {
+		b.change(now, c, then)
+		return
+	}
+	b.change(now, c, nil)
+	b.journal.waiting = append(b.journal.waiting, confirmation{then: then})
+}
+
 func (b *Broker) proposeTo(now int64, token uint64) {
 	if b.senior == b.self {
 		b.order(now, b.self, token, b.proposals[token].change)

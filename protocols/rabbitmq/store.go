@@ -45,7 +45,7 @@ func (b *Broker) stored(p *process, e *entry, from ref, seq uint64) (now bool) {
 	case waits == 0:
 		b.confirm(from, q, seq)
 	case waits == only(b.self):
-		b.journal.waiting = append(b.journal.waiting, confirmation{q, e.id, from, seq})
+		b.journal.waiting = append(b.journal.waiting, confirmation{queue: q, id: e.id, to: from, seq: seq})
 	default:
 		p.unconfirmed[e.id] = unconfirmed{from, seq, waits}
 		if e.kept {
