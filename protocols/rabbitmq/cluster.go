@@ -254,7 +254,7 @@ func (b *Broker) wakeUp(now int64) {
 		b.begin(now)
 		for node := range b.nodes {
 			if node != b.self {
-				b.make(now, &nodeGone{Node: uint8(node), joins: here.has(node)}, b.version+1) // until it joins
+				b.make(now, &nodeGone{Node: uint8(node), awaited: here.has(node) || !b.before.has(node)}, b.version+1) // until it joins
 			}
 		}
 	}

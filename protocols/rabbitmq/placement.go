@@ -34,7 +34,7 @@ type Policy struct {
 type nodeGone struct {
 	Node    uint8
 	Orderly bool
-	joins   bool // it is starting, with its disk. Only the node that begins says so, to itself
+	awaited bool // it is starting with its disk, or its queues were left waiting for it. Only the node that begins says so, to itself
 }
 
 func (*nodeGone) ID() amqp.ID { return ownClass | 7 }
@@ -151,7 +151,7 @@ func (b *Broker) succeed(now int64, q *queue, gone *nodeGone) {
 	old := q.leader
 	next := slices.IndexFunc(q.mirrors, func(node int) bool { return q.synced.has(node) && b.places().has(node) })
 	unsynced := next < 0
-	if unsynced && !gone.joins && (gone.Orderly && q.policy.PromoteAlways || !gone.Orderly && !q.policy.PromoteOnlySynced) {
+	if unsynced && !gone.awaited && (gone.Orderly && q.policy.PromoteAlways || !gone.Orderly && !q.policy.PromoteOnlySynced) {
 		next = slices.IndexFunc(q.mirrors, func(node int) bool { return b.places().has(node) })
 	}
 	if next >= 0 {
