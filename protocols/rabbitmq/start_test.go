@@ -22,6 +22,59 @@ func TestLastToStopStartsAlone(t *testing.T) {
 	}
 }
 
+// It does so, too, if it finds one that has stopped before, and waits for all.
+func TestLastToStopStartsAfterAnother(t *testing.T) {
+	w := mirroredCluster(t)
+	for i := range w.nodes {
+		w.crash(i)
+		w.run(1_000_000)
+	}
+	w.start(0)
+	w.start(2)
+	w.run(4_000_000)
+	if with := w.nodes[2].broker.Runs(); len(with) != 2 {
+		t.Errorf("node 2 runs with %v, expected 0 and 2", with)
+	}
+}
+
+// lastOfTwo is a cluster in which node 0 runs alone. Crashes lose all that is not synced.
+func lastOfTwo(t *testing.T, guests bool) *world {
+	w := newWorld(t, Config{Guests: guests, TickMicros: 2_000_000}, 2)
+	w.run(1_000_000)
+	w.crash(1)
+	w.run(3_000_000)
+	return w
+}
+
+// A node that crashes just after another has joined it was not the last to stop.
+func TestJoinOutlastsACrash(t *testing.T) {
+	for _, guests := range []bool{false, true} {
+		w := lastOfTwo(t, guests)
+		w.start(1)
+		w.run(10_000)
+		w.crash(0)
+		w.run(3_000_000)
+		w.crash(1)
+		w.start(0)
+		w.run(10_000_000)
+		if w.nodes[0].broker.Serves() {
+			t.Errorf("guests %v: node 0 has begun without node 1, which has outlived it", guests)
+		}
+	}
+}
+
+func TestDeclareOutlastsTheLastNode(t *testing.T) {
+	w := lastOfTwo(t, true)
+	if w.client(0).ask(declaration("c")) == nil {
+		t.Fatal("the declare is not answered")
+	}
+	w.crash(0)
+	w.start(0)
+	if queues := w.nodes[0].broker.Queues("/"); len(queues) != 1 {
+		t.Errorf("the queues are %+v, expected the one that was declared", queues)
+	}
+}
+
 // Two nodes that start at about the same time both stay in the cluster.
 func TestTwoStartAtOnce(t *testing.T) {
 	for apart := int64(0); apart < 8*delayMicros; apart += delayMicros / 2 {

@@ -20,7 +20,33 @@ var (
 // declare, publish and consume. Most steps are a delay or two apart, so that they fall into
 // what the last fault has set off. It asks only for what RabbitMQ promises. One seed with -v
 // tells its story.
-func TestStorm(t *testing.T) { prototest.PlayRandom(t, *storms, 120, newStorm) }
+func TestStorm(t *testing.T) { prototest.PlayRandom(t, *storms, stormSteps, newStorm) }
+
+// Storms of five nodes that once failed. Other timings in the cluster make other stories of them.
+func TestFormerStorms(t *testing.T) {
+	defer func(was int) { *stormNodes = was }(*stormNodes)
+	*stormNodes = 5
+	for _, c := range []struct {
+		seed uint64
+		name string
+	}{
+		{4, "a quorum queue is declared a second time"},
+		{74, "a node hears late that another was gone"},
+		{770, "a briefing comes after a lower node has joined"},
+		{1556, "much has waited for a former life"},
+		{2746, "a mirror follows a quorum queue"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			step, finish := newStorm(t, prototest.NewRand(c.seed).Below)
+			for range stormSteps {
+				step()
+			}
+			finish()
+		})
+	}
+}
+
+const stormSteps = 120
 
 type storm struct {
 	t       testing.TB

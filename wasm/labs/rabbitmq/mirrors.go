@@ -3,6 +3,7 @@ package rabbitmq
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"grapevine/protocols/amqp"
 	"grapevine/protocols/rabbitmq"
@@ -13,7 +14,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 7, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 8, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -41,6 +42,9 @@ var Mirrors = lab.Lab{
 		// Much went wrong where brokers left or came back: they fell apart, messages and confirms were dropped
 		// or held up, a quorum queue served without a majority, and runs ended too early.
 		{Version: 7, Touches: troublesBrokers},
+		// A broker began alone though another had outlived it, or waited for one that had left before it. One that
+		// was back was taken for its former life. A quorum queue was refused for good, or had two leaders.
+		{Version: 8, Touches: joinsInTrouble},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
@@ -106,9 +110,7 @@ var Mirrors = lab.Lab{
 		{Role: "broker", Form: "send {a} " + orderStart, Label: lab.Text{En: "Start after a shutdown", Zh: "关机后再启动"}},
 		{Role: "broker", Form: "send {a} " + orderSync, Label: lab.Text{En: "Synchronise its mirrors", Zh: "同步它的镜像"}},
 	}, handButtons("", "orders")...),
-	Script: func(lab.Values, uint64) []lab.Action {
-		return []lab.Action{{At: 2400 * sim.Millisecond, Do: "crash broker/0"}, {At: 6 * sim.Second, Do: "restart broker/0"}}
-	},
+	Script: func(lab.Values, uint64) []lab.Action { return slices.Clone(masterCrashes) },
 	Build: func(v lab.Values, seed uint64) (*lab.World, error) {
 		p := planOf(v)
 		p.brokers, p.insists, p.from = v.Int("brokers"), true, v.Time("from")
@@ -155,6 +157,21 @@ func troublesBrokers(v lab.Values, script []lab.Action) bool {
 	return hurried || link.Loss > 0 || link.Jitter > 0 || lab.Mentions("broker")(v, script)
 }
 
+// joinsInTrouble says whether a broker may join one that is alone, or meet others in the midst of a fault.
+func joinsInTrouble(v lab.Values, script []lab.Action) bool {
+	if isRun(v, script, twoPaused, oneOfTwo) || isRun(v, script, quorumHalves, splits) {
+		return false
+	}
+	link := lab.Physics(v)
+	if link.Delay > 20*sim.Millisecond || link.Loss > 0 || link.Jitter > 0 || link.Reorder > 0 || v.Time("tick") < 2*sim.Second || v.Int("brokers") == 2 {
+		return true
+	}
+	return slices.ContainsFunc(script, func(a lab.Action) bool {
+		ofClients := !strings.Contains(a.Do, "broker") && (strings.Contains(a.Do, "producer") || strings.Contains(a.Do, "consumer"))
+		return !ofClients && !slices.Contains(masterCrashes, a)
+	})
+}
+
 // The settings of the presets, in their order.
 var (
 	oneLate      = lab.Settings("brokers", "2", "from", "10s")
@@ -163,6 +180,8 @@ var (
 	twoHalves    = lab.Settings("partitions", "autoheal", "producers", "3", "from", "14s", "messages", "12", "every", "500ms")
 	quorumHalves = lab.Settings("queue", "quorum", "partitions", "pause-minority", "producers", "3", "from", "14s", "messages", "12", "every", "500ms")
 )
+
+var masterCrashes = []lab.Action{{At: 2400 * sim.Millisecond, Do: "crash broker/0"}, {At: 6 * sim.Second, Do: "restart broker/0"}}
 
 var oneOfTwo = []lab.Action{{At: 2 * sim.Second, Do: "crash broker/1"}, {At: 9 * sim.Second, Do: "restart broker/1"}}
 

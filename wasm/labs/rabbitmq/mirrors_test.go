@@ -37,3 +37,20 @@ func TestOlderLinksToQuorumQueuesGetANotice(t *testing.T) {
 		}
 	}
 }
+
+func TestLinksOfVersion7(t *testing.T) {
+	for _, c := range []struct {
+		run     lab.Run
+		repeats bool
+	}{
+		{lab.Run{Settings: lab.Settings("queue", "quorum"), Script: masterCrashes}, true},
+		{lab.Run{Settings: quorumHalves, Script: splits}, true},
+		{lab.Run{Settings: twoHalves, Script: splits}, false},
+		{lab.Run{Settings: lab.Settings("brokers", "2")}, false},
+		{lab.Run{Settings: lab.Settings("delay", "100ms")}, false},
+	} {
+		if c.run.Lab, c.run.Version = &Mirrors, 7; c.run.Repeats() != c.repeats {
+			t.Errorf("%v repeats: %v, expected %v", c.run.Settings, !c.repeats, c.repeats)
+		}
+	}
+}
