@@ -53,6 +53,7 @@ func TestTheClusterRecovers(t *testing.T) {
 		{"one is shut down before the senior one is missed", "", "2400ms crash broker/0; 3500ms send broker/2 stop; 6s restart broker/0"},
 		{"a majority is back, without the one that was shut down", "partitions=pause-minority", "2400ms crash broker/2; 5s send broker/0 stop; 6s restart broker/2"},
 		{"the same, before the first is missed", "partitions=pause-minority", "2400ms crash broker/2; 3815ms send broker/0 stop; 6s restart broker/2"},
+		{"the run waits until they have met", "partitions=pause-minority queue=quorum", "2400ms crash broker/0; 5327ms send broker/1 stop; 6s restart broker/0"},
 		{"its mirror lacks messages, so the queue waits for it", "partitions=pause-minority from=20s", "1s crash broker/1; 4s restart broker/1; 6s crash broker/2; 9s send broker/0 stop; 10s restart broker/2; 15s send broker/0 start"},
 		{"two are apart before the first declare", "queue=quorum brokers=2", "211ms cut broker/0; 2995ms heal"},
 		{"all are apart before the first declare", "queue=quorum from=15s delay=300ms", "1898ms cut broker/1; 4891ms heal; 5519ms cut broker/2; 8852ms heal; 9466ms cut broker/2; 13060ms heal"},

@@ -216,7 +216,7 @@ func (w *world) over() bool {
 		})
 	})
 	w.eachConsumer(func(_ int, c *consumer) { done = done && len(c.jobs)+len(c.inbox) == 0 && !w.returns(c) })
-	return done && !w.awaitsPromotion() && !w.regroups() && !w.awaitsTakers() && !w.awaitsConsumer() && !w.underWay()
+	return done && !w.awaitsPromotion() && !w.regroups() && !w.mayBegin(last) && !w.awaitsTakers() && !w.awaitsConsumer() && !w.underWay()
 }
 
 // hasEnded says that the story is told, or that its time is up. Programs outside set no time.
@@ -254,6 +254,28 @@ func (w *world) regroups() (some bool) {
 		some = some || s.broker == nil || !s.broker.Serves() || w.plan.cluster.Partitions != rabbitmq.Ignore && len(s.broker.Runs()) < w.plan.brokers
 	}
 	return some || w.elects()
+}
+
+// beginsWithin is how long brokers take to start anew, dial and listen for others, beside their links' delays.
+const beginsWithin = 7 * sim.Second
+
+// mayBegin says whether brokers that are out of service since an instant may yet serve without those that are away.
+func (w *world) mayBegin(since sim.Time) bool {
+	if link := &w.plan.link; w.plan.brokers == 1 || w.net.Now() >= since+beginsWithin+40*(link.Delay+link.Jitter) {
+		return false
+	}
+	living, serving := 0, 0
+	for i := range w.plan.brokers {
+		if s := w.servers.Member(i); s != nil && w.net.Up(w.broker(i)) && !s.stops {
+			if living++; s.broker != nil && s.broker.Serves() {
+				serving++
+			}
+		}
+	}
+	if 2*living > w.plan.brokers {
+		return serving == 0 || w.elects()
+	}
+	return living > 0 && serving == 0 && w.plan.cluster.Partitions != rabbitmq.PauseMinority
 }
 
 // elects says whether a quorum queue has no leader.
