@@ -39,6 +39,7 @@ type cluster struct {
 	orders       map[uint64]*ordered // by version
 	unheard      *ordered            // the last of them by which nodes are gone
 	briefing     *briefing
+	aside        []*queue // see setAside
 	early        []early
 	held         []confirmation // entries whose masters are to be told that they are here
 }
@@ -238,7 +239,9 @@ func (b *Broker) wakeUp(now int64) {
 			return
 		case waking:
 			here |= only(node)
-			waits |= nodeSet(says.Running)
+			if with := nodeSet(says.Running); !with.has(b.self) || says.Version >= b.version {
+				waits |= with // otherwise this one has outlived it, and knows who has left since
+			}
 		}
 	}
 	switch {
@@ -251,7 +254,7 @@ func (b *Broker) wakeUp(now int64) {
 		b.begin(now)
 		for node := range b.nodes {
 			if node != b.self {
-				b.make(now, &nodeGone{Node: uint8(node), joins: here.has(node)}, b.version+1) // until it joins
+				b.make(now, &nodeGone{Node: uint8(node), awaited: here.has(node) || !b.before.has(node)}, b.version+1) // until it joins
 			}
 		}
 	}
@@ -319,8 +322,17 @@ func (m *members) Arguments(see func(string, any)) {
 // noteMembers writes down who belongs to the cluster by the changes that were made.
 func (b *Broker) noteMembers(now int64) {
 	if b.disk != nil && len(b.nodes) > 1 {
+		b.journal.members = b.present
 		b.journal.record(now, &members{uint64(b.present), b.version})
 	}
+}
+
+// syncsAtOnce says whether a change is a join that the disk has to know at once: after a crash this
+// node would begin without the one that has joined, and lose what that has done since. Without Guests
+// only a node hurries that would begin alone. Several would all have to crash within lazyMicros.
+func (b *Broker) syncsAtOnce(c change) bool {
+	_, joins := c.(*nodeUp)
+	return joins && b.disk != nil && (b.config.Guests || b.journal.membersSynced == only(b.self) && !b.isMinority(only(b.self)))
 }
 
 func (b *Broker) setRunning(now int64, s nodeSet) {

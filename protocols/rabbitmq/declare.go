@@ -172,7 +172,7 @@ func (x *exchange) tidy(v *vhost) {
 // change makes a change, and goes on when all nodes know it.
 func (ch *channel) change(now int64, c change, then func() *amqp.Error) {
 	ch.conn.waiting++
-	ch.conn.broker.change(now, c, func() {
+	ch.conn.broker.changeSafely(now, c, func() {
 		if ch.conn.vhost == nil { // it has left meanwhile
 			ch.conn.abandon(c)
 			return
@@ -320,6 +320,7 @@ func (ch *channel) makeQueue(now int64, m *amqp.QueueDeclare) *amqp.Error {
 	if m.Exclusive {
 		made.Owner, made.OwnerNode = uint64(ch.conn.id), uint8(b.self)
 	}
+	b.makeApart(made, &s)
 	ch.change(now, made, func() *amqp.Error { return ch.declareAs(b.now, made.Queue, m) })
 	return nil
 }

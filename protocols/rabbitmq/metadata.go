@@ -97,6 +97,18 @@ func (b *Broker) change(now int64, c change, then func()) {
 	b.proposeTo(now, b.tokens)
 }
 
+// changeSafely is change for a client. The last node of a cluster has no others to remember it, so
+// Guests hear of it when the disk has it.
+func (b *Broker) changeSafely(now int64, c change, then func()) {
+	isLast := len(b.nodes) > 1 && b.running == only(b.self)
+	if !isLast || !b.config.Guests || b.disk == nil || b.failed != nil || !c.durable(b) {
+		b.change(now, c, then)
+		return
+	}
+	b.change(now, c, nil)
+	b.journal.waiting = append(b.journal.waiting, confirmation{then: then})
+}
+
 func (b *Broker) proposeTo(now int64, token uint64) {
 	if b.senior == b.self {
 		b.order(now, b.self, token, b.proposals[token].change)
@@ -127,7 +139,7 @@ func (b *Broker) make(now int64, c change, version uint64) {
 	} else if keep {
 		b.journal.record(now, c)
 	}
-	if b.noteMembers(now); keep {
+	if b.noteMembers(now); keep || b.syncsAtOnce(c) {
 		b.journal.waiting = append(b.journal.waiting, confirmation{}) // of nobody, but it is synced soon
 	}
 	b.hearEarly(now)
@@ -273,7 +285,9 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		return
 	}
 	l.used = true
-	l.sendUnsent()
+	if _, joins := m.(*join); !joins || l.joined || b.senior != b.self { // or what waits is for its former life
+		l.sendUnsent()
+	}
 	if c, ok := m.(counting); ok && (c.since() > b.version || b.standing == joining) { // what it knows till then is of its former life
 		l.again[m.ID().Method()] = nil
 		b.early = append(b.early, early{l.node, m, msg})
@@ -311,9 +325,11 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		}
 	case *agreed:
 		b.agreed(m.Token)
-	case change: // of a briefing
+	case change: // of a briefing, or by makeApart
 		if b.briefing != nil && b.briefing.from == l {
 			b.briefing.changes = append(b.briefing.changes, m)
+		} else if made, ok := m.(*queueMade); ok && made.Number == 0 && b.standing == running {
+			b.change(now, made, nil)
 		}
 	case *side:
 		b.compare(now, l, m)

@@ -34,7 +34,7 @@ type Policy struct {
 type nodeGone struct {
 	Node    uint8
 	Orderly bool
-	joins   bool // it is starting, with its disk. Only the node that begins says so, to itself
+	awaited bool // it is starting with its disk, or its queues were left waiting for it. Only the node that begins says so, to itself
 }
 
 func (*nodeGone) ID() amqp.ID { return ownClass | 7 }
@@ -55,13 +55,13 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 		}
 		return // it keeps what it has: who knows whether the others have heard
 	}
+	b.present &^= only(node) // first, or the end of its link would have this change ordered again, within itself
 	if m.Orderly && b.standing == running && b.isMinority(b.running&^only(node)) {
 		b.pause(now)
 		return
 	}
-	b.present &^= only(node) // first, or the end of its link would have this change ordered again, within itself
 	l, as := b.nodes[node].link, standing(b.nodes[node].says.Standing)
-	missed := l != nil && !m.Orderly && b.running.has(node)
+	missed := l != nil && !m.Orderly && b.running.has(node) && !b.hasRejoined(node)
 	startsAnew := missed && l.greeted && (as == waking || as == joining)
 	if missed && !startsAnew {
 		l.end(now) // others cannot reach it: then it is gone for all
@@ -98,6 +98,13 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 	if !m.Orderly {
 		b.unacknowledged(now, node)
 	}
+}
+
+// hasRejoined says whether a node has had later changes from the senior one than this node, which
+// is catching up: the life that is gone by the present change is a former one.
+func (b *Broker) hasRejoined(node int) bool {
+	says := &b.nodes[node].says
+	return b.senior != b.self && b.senior != node && standing(says.Standing) == running && int(says.Senior) == b.senior && says.Version > b.version
 }
 
 // nodeUp says that a node has come.
@@ -144,7 +151,7 @@ func (b *Broker) succeed(now int64, q *queue, gone *nodeGone) {
 	old := q.leader
 	next := slices.IndexFunc(q.mirrors, func(node int) bool { return q.synced.has(node) && b.places().has(node) })
 	unsynced := next < 0
-	if unsynced && !gone.joins && (gone.Orderly && q.policy.PromoteAlways || !gone.Orderly && !q.policy.PromoteOnlySynced) {
+	if unsynced && !gone.awaited && (gone.Orderly && q.policy.PromoteAlways || !gone.Orderly && !q.policy.PromoteOnlySynced) {
 		next = slices.IndexFunc(q.mirrors, func(node int) bool { return b.places().has(node) })
 	}
 	if next >= 0 {
