@@ -15,6 +15,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/twmb/franz-go/pkg/sasl/plain"
 )
 
@@ -81,4 +82,37 @@ func TestAtTheLimits(t *testing.T) {
 			t.Errorf("librdkafka says %s", out)
 		}
 	})
+}
+
+// Deleting a topic is itself a write, to the metadata log on the same disk.
+func TestATopicThatFillsTheDiskCanBeDeleted(t *testing.T) {
+	brokers := bridge.Play(t, "queue/kafka", "brokers=1", "records=1", "delay=0s")
+	ctx, stop := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer stop()
+	c, err := kgo.NewClient(kgo.SeedBrokers(brokers...), kgo.DisableIdempotentWrite(), kgo.RecordRetries(0), kgo.ProducerLinger(0),
+		kgo.MetadataMinAge(10*time.Millisecond), kgo.ProducerBatchCompression(kgo.NoCompression()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	produce := func(topic string, size int) error {
+		return c.ProduceSync(ctx, &kgo.Record{Topic: topic, Value: make([]byte, size)}).FirstErr()
+	}
+	segment := "1000000000"
+	topic := kafkastock.Topic(t, brokers, 1, 1, map[string]*string{"segment.bytes": &segment})
+	for size := 900_000; size > 0; size /= 10 {
+		for err = nil; err == nil; {
+			err = produce(topic, size)
+		}
+		if !errors.Is(err, kerr.KafkaStorageError) {
+			t.Fatalf("expected %v, got %v", kerr.KafkaStorageError, err)
+		}
+	}
+	request := kmsg.DeleteTopicsRequest{Topics: []kmsg.DeleteTopicsRequestTopic{{Topic: &topic}}, TimeoutMillis: 20_000}
+	if answer, err := request.RequestWith(ctx, c); err != nil || answer.Topics[0].ErrorCode != 0 {
+		t.Fatalf("the topic is not deleted: %+v, %v", answer, err)
+	}
+	if err := produce(kafkastock.Topic(t, brokers, 1, 1, nil), 900_000); err != nil {
+		t.Errorf("after the deletion: %v", err)
+	}
 }

@@ -42,7 +42,7 @@ func (b *brokerNode) Start(h *sim.Host) {
 	for i := range min(p.brokers, maxVoters) {
 		config.Voters = append(config.Voters, int32(i))
 	}
-	b.disk = &disk{Disk: driver.Disk{Disk: b.w.disks.Member(b.member), Host: h}}
+	b.disk = &disk{Disk: driver.Disk{Disk: b.w.disks.Member(b.member), Host: h}, owner: b}
 	if b.broker, b.why = broker.New(int64(h.Now()), config, b.disk); b.why != nil {
 		h.Note(noteBroken, 0)
 		return

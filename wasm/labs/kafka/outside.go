@@ -5,6 +5,7 @@ package kafka
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	"grapevine/protocols/kafka/wire"
 )
@@ -23,4 +24,22 @@ func (b *brokerNode) advise(why error) {
 		return
 	}
 	tell.Tell(fmt.Sprintf("%s hangs up on a program: %v", name, why))
+}
+
+// reservedBytes of a disk are kept for indexes and for Kafka's own topics, whose names
+// begin with "__". Without room for metadata, no topic could be deleted to make room.
+const reservedBytes = 8 << 20
+
+// refusesWrite says whether records would take reserved bytes at the bridge, and then tells
+// whoever runs it: stock producers try again for minutes before they report an error.
+func (b *brokerNode) refusesWrite(file string, size int) bool {
+	w := b.w
+	fits := b.disk.Bytes()+int64(size) <= w.plan.disk.CapacityBytes-reservedBytes
+	if w.outside == nil || fits || size == 0 || strings.HasPrefix(file, "__") || !strings.HasSuffix(file, ".log") {
+		return false
+	}
+	if w.tell != nil && w.tell.Tell != nil {
+		w.tell.Tell(fmt.Sprintf("the disk of %s is full (%d MB), and takes no more records: delete a topic, or start the bridge again", w.net.Name(w.brokerID(b.member)), w.plan.disk.CapacityBytes>>20))
+	}
+	return true
 }

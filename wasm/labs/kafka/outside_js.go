@@ -3,3 +3,5 @@ package kafka
 // Pages have no programs outside.
 
 func (*brokerNode) advise(error) {}
+
+func (*brokerNode) refusesWrite(string, int) bool { return false }
