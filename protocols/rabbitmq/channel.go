@@ -78,6 +78,9 @@ func (ch *channel) send(now int64, q *queue, c *command) {
 	if !slices.Contains(ch.queues, q) {
 		ch.queues = append(ch.queues, q)
 	}
+	if ch.limit > 0 && !q.isQuorum() && !q.isStream() && (c.op == consume || c.op == reconsume || c.op == resume) {
+		c.ids = []uint64{uint64(ch.limit)}
+	}
 	if c.from = ch.ref(); q.unled {
 		ch.holdUntilLed(q, *c)
 		return

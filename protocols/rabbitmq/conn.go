@@ -32,6 +32,7 @@ type conn struct {
 
 	out       line[byte]
 	outbox    line[delivery]    // messages for its consumers, to be written when there is room
+	relieved  bool              // the outbox was full, and its queues have not heard yet that it has room
 	told      bool              // that there is Output
 	full      bool              // more came than is read; Room is owed
 	dirty     bool              // among Broker.dirty

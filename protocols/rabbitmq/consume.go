@@ -44,6 +44,12 @@ func (ch *channel) qos(now int64, m *amqp.BasicQos) *amqp.Error {
 
 // wake asks queues for what the channel did not want before.
 func (ch *channel) wake(now int64) {
+	if ch.limit > 0 { // queues whose turn comes before that of the late messages
+		first := slices.IndexFunc(ch.queues, func(q *queue) bool { return slices.Contains(ch.late.paused, q) })
+		for _, q := range slices.Clone(ch.queues[:max(first, 0)]) {
+			ch.send(now, q, &command{op: resume})
+		}
+	}
 	if !ch.catchUp() {
 		return
 	}
@@ -128,6 +134,7 @@ func (ch *channel) cancel(now int64, m *amqp.BasicCancel) {
 	done := func(*notice) *amqp.Error {
 		ch.takeLate(tag)
 		delete(ch.consumers, tag)
+		ch.conn.deliverAll()
 		if !noWait {
 			ch.conn.say(ch.number, &amqp.BasicCancelOk{BasicConsumeOk: amqp.BasicConsumeOk{ConsumerTag: tag}})
 		}
@@ -182,6 +189,9 @@ func (ch *channel) hand(n *notice) {
 		if s.isLimited() {
 			ch.limited++
 		}
+		if ch.limit > 0 { // the other queues are asked first next time
+			ch.queues = append(slices.DeleteFunc(ch.queues, func(q *queue) bool { return q == s.queue }), s.queue)
+		}
 	}
 	msg := n.msg
 	if n.count > 0 || s.queue.isStream() {
@@ -211,20 +221,35 @@ func counted(q *queue, n *notice) *message {
 
 // deliver writes messages to consumers as long as there is room.
 func (c *conn) deliver() {
+	if c.writeOutbox(false); c.relieved {
+		c.relieved = false
+		for _, number := range sorted(c.channels) {
+			c.channels[number].wake(c.broker.now)
+		}
+	}
+}
+
+// deliverAll writes all that waits, before a consumer is told of its end: stock clients
+// take a message after that for an error. It asks no queue for more, as that may still
+// have the consumer.
+func (c *conn) deliverAll() {
+	if c.broker.config.Guests {
+		c.writeOutbox(true)
+		c.ready()
+	}
+}
+
+func (c *conn) writeOutbox(all bool) {
 	n, wasFull := 0, c.outbox.len() >= maxUnsent
-	for ; n < c.outbox.len() && !c.crowded(); n++ {
+	for ; n < c.outbox.len() && (all || !c.crowded()); n++ {
 		d := &c.outbox.all()[n]
 		c.deliverer = amqp.BasicDeliver{ConsumerTag: d.tag, DeliveryTag: d.number, Redelivered: d.again, Exchange: d.msg.exchange, RoutingKey: d.msg.key()}
 		c.sayMessage(d.channel.number, &c.deliverer, &d.msg.Message)
 		c.written(d)
 	}
-	if n == 0 {
-		return
-	}
-	if c.outbox.drop(n); wasFull {
-		for _, number := range sorted(c.channels) {
-			c.channels[number].wake(c.broker.now)
-		}
+	if n > 0 {
+		c.outbox.drop(n)
+		c.relieved = c.relieved || wasFull
 	}
 }
 
@@ -288,11 +313,11 @@ func (ch *channel) settle(now int64, what op, tag uint64, multiple bool) *amqp.E
 
 // finish tells queues what became of their messages.
 func (ch *channel) finish(now int64, what op, done []unacked) {
-	full := ch.limit > 0 && ch.limited >= ch.limit
+	freed := 0 // counted at the end, or these queues would take the room out of turn
 	ch.ids = ch.ids[:0]
 	for i, u := range done {
 		if u.limited {
-			ch.limited--
+			freed++
 		}
 		if ch.ids = append(ch.ids, u.id); i+1 == len(done) || done[i+1].queue != u.queue || done[i+1].reader != u.reader {
 			c := command{op: what, ids: ch.ids}
@@ -305,7 +330,8 @@ func (ch *channel) finish(now int64, what op, done []unacked) {
 			ch.ids = ch.ids[:0]
 		}
 	}
-	if full {
+	full := ch.limit > 0 && ch.limited >= ch.limit
+	if ch.limited -= freed; full {
 		ch.wake(now)
 	}
 }

@@ -21,6 +21,8 @@ func (p *process) consume(c *command) *amqp.Error {
 	n := &consumer{at: c.from, tag: c.tag, noAck: c.noAck, alone: alone, prefetch: c.prefetch, priority: c.priority}
 	if p.queue.isStream() {
 		n.next = p.begins(c.ids[0], c.ids[1])
+	} else {
+		n.limit = c.channelLimit()
 	}
 	p.queueUp(n)
 	if p.queue.settings.singleActive && p.active == nil {
@@ -58,10 +60,22 @@ func (p *process) cancel(now int64, which func(*consumer) bool) {
 	}
 }
 
+// channelLimit is the limit that a consume or a resume tells; 0: any.
+func (c *command) channelLimit() int {
+	if len(c.ids) == 0 {
+		return 0
+	}
+	return int(c.ids[0])
+}
+
+func (c *consumer) hasRoom() bool {
+	return (c.prefetch == 0 || c.unacked < c.prefetch) && (c.limit == 0 || c.unacked < c.limit)
+}
+
 // next is whose turn it is; nil: nobody can take a message.
 func (p *process) next() (c *consumer, at int) {
 	for i, c := range p.consumers {
-		if !c.blocked && (c.prefetch == 0 || c.unacked < c.prefetch) && (p.active == nil || c == p.active) {
+		if !c.blocked && c.hasRoom() && (p.active == nil || c == p.active) {
 			return c, i
 		}
 	}

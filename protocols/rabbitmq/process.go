@@ -91,6 +91,7 @@ type consumer struct {
 	noAck    bool
 	alone    bool // no other may consume
 	prefetch int  // 0: any
+	limit    int  // of its whole channel, which at another node cannot refuse a message in time; 0: any
 	unacked  int
 	priority int64
 	blocked  bool     // its channel wants no more now
@@ -149,7 +150,7 @@ func (p *process) do(now int64, c *command) {
 	case resume, pause:
 		for _, other := range p.consumers {
 			if other.at == c.from {
-				other.blocked = c.op == pause
+				other.blocked, other.limit = c.op == pause, c.channelLimit()
 			}
 		}
 	case leave:

@@ -120,6 +120,7 @@ func (ch *channel) note() {
 // report tells a client what it has not asked for.
 func (ch *channel) report() {
 	for _, tag := range ch.cancelled {
+		ch.conn.deliverAll()
 		ch.conn.say(ch.number, &amqp.BasicCancel{ConsumerTag: tag, NoWait: true})
 	}
 	ch.cancelled = nil
