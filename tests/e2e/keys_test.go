@@ -150,7 +150,7 @@ func TestLessonLeadsToFields(t *testing.T) {
 		tab.Wait(`document.activeElement.closest(".field")?.textContent.startsWith("Without a reply") && document.activeElement.checkVisibility()`)
 		if view.Phone {
 			tab.Press(kb.Escape) // the field is still there, but hidden
-			tab.Wait(`document.activeElement.id === "caption"`)
+			tab.Wait(`document.activeElement.id === "tab-labs"`)
 			tab.Click("#tab-lesson")
 			tab.Wait(`document.querySelector(".sheet-body")?.scrollTop > 0`)
 		}
