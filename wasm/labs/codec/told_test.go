@@ -93,3 +93,30 @@ func TestEveryChangeIsTold(t *testing.T) {
 		}
 	}
 }
+
+// Where a reader of doubles also has another structure, each harm has its own cause.
+func TestDoublesAndVersionsAreToldApart(t *testing.T) {
+	const nothingLost = 1
+	for _, c := range []struct {
+		change    string
+		ask       func(*lab.Past) lab.Causes
+		says, not string
+	}{
+		{"rename", func(p *lab.Past) lab.Causes { return p.WhyCheck(nothingLost) }, "no value for buyer", "double"},
+		{"rename", func(p *lab.Past) lab.Causes { return p.WhyMessage(4) }, "double.*no value for buyer", "value of id"},
+		{"remean", func(p *lab.Past) lab.Causes { return p.WhyMessage(4) }, "double.*value of discount", "value of id"},
+		{"add", func(p *lab.Past) lab.Causes { return p.WhyMessage(4) }, "double", "structure"},
+	} {
+		p := played(t, lab.Settings("format", "json", "doubles", "true", "change", c.change), 4*sim.Second)
+		past := p.Recall(p.Now())
+		for !past.Advance(1 << 20) {
+		}
+		answer := ""
+		for _, clause := range c.ask(past).Clauses() {
+			answer += clause.Text.En + "; "
+		}
+		if !regexp.MustCompile(c.says).MatchString(answer) || strings.Contains(answer, c.not) {
+			t.Errorf("%s: expected %q and no %q: %s", c.change, c.says, c.not, answer)
+		}
+	}
+}

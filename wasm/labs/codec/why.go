@@ -50,22 +50,53 @@ var keys = [...]lab.Text{
 	codec.ByNumber: {En: "number", Zh: "编号"}, codec.ByPosition: {En: "position", Zh: "位置"}, codec.ByName: {En: "name", Zh: "名字"},
 }
 
-// reading is why a server makes of an order what it does, when that arrives.
-func (w *world) reading(past *lab.Past, came *sim.Event) lab.Causes {
-	p, pair := &w.plan, int(came.Node)%len(w.pairs)
+// arrival is an order as it comes to its server.
+type arrival struct {
+	came      *sim.Event
+	pair      int
+	message   []byte
+	newWriter bool
+	updated   *sim.Event // the server's note; nil: it has the old structure
+}
+
+// arrival is nil if the journal no longer has the order's bytes.
+func (w *world) arrival(past *lab.Past, came *sim.Event) *arrival {
 	payload, _ := w.net.Journal.Payload(came.Cause)
 	d, ok := sim.ParseDatagram(payload)
 	if !ok {
 		return nil
 	}
-	updated, newWriter := past.Last(came, lab.Noted(came.Node, noteUpdated)), d.DestinationPort%2 == 1
-	format, schema, written := p.formats[pair], p.schema(updated != nil), p.schema(newWriter)
-	reading, outcomes := p.read(pair, schema, written, d.Data)
-	worst := codec.Worst(outcomes)
-	if worst != codec.Worst(codec.Compare(written, p.order(written), schema, format.Read(schema, d.Data))) {
-		return lab.At(came.At, "%s takes every number for a double, which has no room for all digits beyond 2^53", "%s 把数字都当成双精度浮点数，超过 2^53 就存不下所有位数", w.net.Name(came.Node)).
-			Because(past.Setting("doubles"), past.Setting("id"))
+	return &arrival{came: came, pair: int(came.Node) % len(w.pairs), message: d.Data, newWriter: d.DestinationPort%2 == 1,
+		updated: past.Last(came, lab.Noted(came.Node, noteUpdated))}
+}
+
+// read is what the server makes of it, or would make if it took no numbers for doubles.
+func (a *arrival) read(p plan, doubles bool) (codec.Reading, []codec.Outcome) {
+	p.doubles = doubles
+	return p.read(a.pair, p.schema(a.updated != nil), p.schema(a.newWriter), a.message)
+}
+
+// reading is why a server makes of an order what it does, when that arrives.
+func (w *world) reading(past *lab.Past, came *sim.Event) lab.Causes {
+	a := w.arrival(past, came)
+	if a == nil {
+		return nil
 	}
+	_, got := a.read(w.plan, w.plan.doubles)
+	_, exact := a.read(w.plan, false)
+	if slices.EqualFunc(got, exact, func(x, y codec.Outcome) bool { return x.Result == y.Result }) {
+		return w.byVersions(past, a)
+	}
+	rounded := lab.At(came.At, "%s takes every number for a double, which has no room for all digits beyond 2^53", "%s 把数字都当成双精度浮点数，超过 2^53 就存不下所有位数", w.net.Name(came.Node)).
+		Because(past.Setting("doubles"), past.Setting("id"))
+	return lab.All(rounded, lab.If(codec.Worst(exact) >= codec.Defaulted, w.byVersions(past, a)))
+}
+
+// byVersions is what the two programs' structures do to an order, doubles aside.
+func (w *world) byVersions(past *lab.Past, a *arrival) lab.Causes {
+	p, came, updated, newWriter := &w.plan, a.came, a.updated, a.newWriter
+	reading, outcomes := a.read(*p, false)
+	format, worst := p.formats[a.pair], codec.Worst(outcomes)
 	var versions lab.Causes
 	switch writer, reader := w.net.Name(came.Peer), w.net.Name(came.Node); {
 	case newWriter == (updated != nil) || p.change.ID == "none":
@@ -146,5 +177,24 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		}
 		return true
 	})
+	if first == nil && result == codec.Defaulted {
+		return w.lostUnnoted(past)
+	}
 	return past.Event(first)
+}
+
+// lostUnnoted is why a value is lost in an order that also has a wrong one: a note tells only the worst.
+func (w *world) lostUnnoted(past *lab.Past) (causes lab.Causes) {
+	past.First(nil, func(e *sim.Event) bool {
+		if e.Kind != sim.KindDeliver || uint8(e.Code) != kindOrder {
+			return false
+		}
+		if a := w.arrival(past, e); a != nil {
+			if _, exact := a.read(w.plan, false); codec.Worst(exact) == codec.Defaulted {
+				causes = w.byVersions(past, a)
+			}
+		}
+		return causes != nil
+	})
+	return causes
 }
