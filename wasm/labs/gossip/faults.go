@@ -49,7 +49,7 @@ var Faults = lab.Lab{
 		{ID: "calm", Label: lab.Text{En: "No faults, a thousand nodes", Zh: "没有故障，一千个节点"},
 			Settings: append(calm(), lab.Setting{Name: "n", Value: "1000"})},
 		{ID: "split", Label: lab.Text{En: "Never healed: one half hears nothing", Zh: "网络分区一直不恢复：有一半听不到"}, Fails: "all", Remedy: "heal=10s",
-			Settings: []lab.Setting{{Name: "heal", Value: "0s"}}},
+			Settings: lab.Settings("heal", "0s")},
 		{ID: "churn", Label: lab.Text{En: "A tenth come and go all the time", Zh: "总有十分之一的节点来来去去"},
 			Settings: append(calm(), lab.Setting{Name: "churn", Value: "10%"}, lab.Setting{Name: "n", Value: "200"})},
 		{ID: "hundred-thousand", Label: lab.Text{En: "100,000 nodes, a fifth of them crash", Zh: "十万个节点，五分之一崩溃"},
@@ -67,7 +67,7 @@ var Faults = lab.Lab{
 
 // calm are the settings of a run without faults.
 func calm() []lab.Setting {
-	return []lab.Setting{{Name: "crash", Value: "0%"}, {Name: "loss", Value: "0%"}, {Name: "cut", Value: "0s"}}
+	return lab.Settings("crash", "0%", "loss", "0%", "cut", "0s")
 }
 
 const (

@@ -101,12 +101,11 @@ func ioC10k(model string, more ...lab.Setting) []lab.Setting {
 
 var ioPresets = []lab.Preset{
 	{ID: "half", Label: lab.Text{En: "Half a frame", Zh: "半个帧"},
-		Settings: []lab.Setting{{Name: "model", Value: "loop"}, {Name: "n", Value: "12"}, {Name: "ramp", Value: "5s"}, {Name: "hold", Value: "15s"},
-			{Name: "slow", Value: "50%"}, {Name: "cpu", Value: "20ms"}, {Name: "step", Value: "5ms"}}},
+		Settings: lab.Settings("model", "loop", "n", "12", "ramp", "5s", "hold", "15s", "slow", "50%", "cpu", "20ms", "step", "5ms")},
 	{ID: "blocks", Label: lab.Text{En: "A handler that waits", Zh: "处理函数阻塞了事件循环"}, Fails: "answered", Remedy: "blocking=false",
-		Settings: []lab.Setting{{Name: "model", Value: "loop"}, {Name: "blocking", Value: "true"}, {Name: "wait", Value: "100ms"}, {Name: "limit", Value: "2s"}}},
+		Settings: lab.Settings("model", "loop", "blocking", "true", "wait", "100ms", "limit", "2s")},
 	{ID: "starved", Label: lab.Text{En: "Idle clients starve the pool", Zh: "闲置连接占满线程池"}, Fails: "answered", Remedy: "model=loop",
-		Settings: []lab.Setting{{Name: "idle", Value: "50%"}}},
+		Settings: lab.Settings("idle", "50%")},
 	{ID: "memory", Label: lab.Text{En: "10,000 threads", Zh: "一万个线程"}, Fails: "accepted", Remedy: "model=loop",
 		Settings: ioC10k("threads", lab.Setting{Name: "memory", Value: "4096"})},
 	{ID: "c10k", Label: lab.Text{En: "10,000 in one loop", Zh: "一个循环服务一万个连接"},

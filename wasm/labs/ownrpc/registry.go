@@ -75,14 +75,14 @@ var Registry = lab.Lab{
 	}, lab.LinkParams(150*sim.Millisecond, 50*sim.Millisecond, 0)...),
 	Moments: []lab.Moment{{Note: noteListed}, {Note: noteFailed}, {Note: noteExpired, Every: true}, {Note: noteElsewhere}, {Note: noteHomeless}},
 	Presets: []lab.Preset{
-		{ID: "ask", Label: lab.Text{En: "Ask instead of watching", Zh: "定时查询，不监听"}, Settings: []lab.Setting{{Name: "follow", Value: "ask"}}},
+		{ID: "ask", Label: lab.Text{En: "Ask instead of watching", Zh: "定时查询，不监听"}, Settings: lab.Settings("follow", "ask")},
 		{ID: "short-lease", Label: lab.Text{En: "A short lease", Zh: "很短的租约"},
-			Settings: []lab.Setting{{Name: "lease", Value: "2s"}, {Name: "heartbeat", Value: "600ms"}}},
-		{ID: "failover", Label: lab.Text{En: "With failover", Zh: "失败就换一个"}, Measures: []string{"elsewhere", "failed"}, Settings: []lab.Setting{{Name: "failover", Value: "true"}}},
+			Settings: lab.Settings("lease", "2s", "heartbeat", "600ms")},
+		{ID: "failover", Label: lab.Text{En: "With failover", Zh: "失败就换一个"}, Measures: []string{"elsewhere", "failed"}, Settings: lab.Settings("failover", "true")},
 		{ID: "registry-down", Label: lab.Text{En: "The registry is down when a server dies", Zh: "注册中心停机时服务器崩溃"}, Fails: "dead-calls",
 			Script: []lab.Action{{At: 6 * sim.Second, Do: "crash registry/0"}, {At: 8 * sim.Second, Do: "crash server/1"}, {At: 26 * sim.Second, Do: "restart registry/0"}}},
 		{ID: "believe", Label: lab.Text{En: "The empty list of a new registry", Zh: "新注册中心的空列表"}, Fails: "addresses", Remedy: "believe=false",
-			Settings: []lab.Setting{{Name: "believe", Value: "true"}, {Name: "refresh", Value: "3s"}},
+			Settings: lab.Settings("believe", "true", "refresh", "3s"),
 			Script:   []lab.Action{{At: 10 * sim.Second, Do: "crash registry/0"}, {At: 14 * sim.Second, Do: "restart registry/0"}}},
 		{ID: "missed", Label: lab.Text{En: "A notice gets lost", Zh: "丢了一条变更通知"},
 			Script: []lab.Action{{At: 12 * sim.Second, Do: "cut registry/0 to client/0"}, {At: 12100 * sim.Millisecond, Do: "send server/1 leave"},
@@ -90,10 +90,10 @@ var Registry = lab.Lab{
 		{ID: "slow-turns", Label: lab.Text{En: "A slow server, round robin", Zh: "一台慢服务器：轮询"}, Measures: []string{"t_call"}, Script: []lab.Action{},
 			Settings: slowServer},
 		{ID: "slow-least", Label: lab.Text{En: "A slow server, least active", Zh: "一台慢服务器：最少活跃优先"}, Measures: []string{"t_call"}, Script: []lab.Action{},
-			Settings: append([]lab.Setting{{Name: "balance", Value: "least-active"}}, slowServer...)},
-		{ID: "hash", Label: lab.Text{En: "Each user has a server", Zh: "每个用户固定一台"}, About: "users-stay", Settings: []lab.Setting{{Name: "balance", Value: "hash"}}},
+			Settings: append(lab.Settings("balance", "least-active"), slowServer...)},
+		{ID: "hash", Label: lab.Text{En: "Each user has a server", Zh: "每个用户固定一台"}, About: "users-stay", Settings: lab.Settings("balance", "hash")},
 		{ID: "modulo", Label: lab.Text{En: "The same by remainders", Zh: "改用取余"}, Fails: "users-stay", Remedy: "balance=hash",
-			Settings: []lab.Setting{{Name: "balance", Value: "modulo"}}},
+			Settings: lab.Settings("balance", "modulo")},
 	},
 	States: registryStates, Kinds: registryKinds, Layout: "columns", SpeedPermille: 1000,
 	Orders: []lab.Button{
@@ -111,7 +111,7 @@ var Registry = lab.Lab{
 }
 
 // slowServer is the load of the presets with one: so many calls that it shows.
-var slowServer = []lab.Setting{{Name: "slow", Value: "6"}, {Name: "think", Value: "250ms"}, {Name: "timeout", Value: "5s"}, {Name: "length", Value: "20s"}}
+var slowServer = lab.Settings("slow", "6", "think", "250ms", "timeout", "5s", "length", "20s")
 
 // The ways to balance, in the order of the parameter's choices.
 const (
