@@ -7,7 +7,7 @@ type Cards struct {
 	Cards []Card `cbor:"cards"`
 }
 
-// Card is what one node shows; it has no rows while the node is down.
+// Card is what one node shows; while the node is down, only what its lab says remains of it.
 type Card struct {
 	Node  int    `cbor:"node"`
 	Rows  []Row  `cbor:"rows"`

@@ -10,7 +10,7 @@ const (
 	Pause   Verb = "pause"   // stop the clock
 	Speed   Verb = "speed"   // Speed
 	Step    Verb = "step"    // pause, then process exactly one event
-	Seek    Verb = "seek"    // At: go to this instant, backwards too; playing or pausing stays as it is
+	Seek    Verb = "seek"    // At, Ahead: go to this instant, backwards too; playing or pausing stays as it is
 	Act     Verb = "act"     // Do: act now. The run forks here, and what else its script has to come stays
 	Inspect Verb = "inspect" // Node: report this node with every Status until told otherwise; -1 for none
 	Follow  Verb = "follow"  // Packet: report this packet; 0 for none

@@ -15,7 +15,7 @@ type Scene struct {
 	Layout string `cbor:"layout"`
 	// States is the palette that Picture.States indexes.
 	States []State `cbor:"states"`
-	// Kinds is the table that Picture.Kinds indexes.
+	// Kinds is the table that Picture.Kind indexes.
 	Kinds []Kind `cbor:"kinds"`
 	// Signs are those of Opened: who cannot see a cell is told what it means.
 	Signs []Sign `cbor:"signs,omitempty"`

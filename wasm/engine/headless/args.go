@@ -48,7 +48,7 @@ func parse(args []string) (request, error) {
 	if err := r.Parse(args, r.flags()...); err != nil {
 		return r, err
 	}
-	if r.last < r.first || r.last == 0 && r.first == 0 {
+	if r.last == 0 { // no range: the seed is the link's, or the default
 		r.first, r.last = r.Run.Seed, r.Run.Seed
 	}
 	if r.pcap != "" && r.first != r.last {

@@ -16,7 +16,7 @@
 //
 //	session.go     the clock: slices, and which frames are due
 //	commands.go    the table of Commands, and what the simple ones do
-//	open.go        opens a run, which run.go translates between packages api and lab
+//	open.go        opens a run; run.go writes it back as an api.Run
 //	notices.go     what a visitor is told when something cannot be done
 //	memory.go      has a run wait that needs too much
 //	scene.go       each frame is made in a file of its name: this one, picture.go, status.go,

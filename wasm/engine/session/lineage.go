@@ -42,8 +42,8 @@ func (l *lineage) trace(n *sim.Network, of sim.EventID) *lineage {
 	return l
 }
 
-// way says what something has to do with the event that came to one node by its last
-// event, 0 for none, and began at another by its first.
+// way says whether a packet or a mark lies in the event's past, its future, or both. It began at
+// the node from with the event first, and ended at to with last; last is 0 if it has not arrived.
 func (l *lineage) way(to sim.NodeID, last sim.EventID, from sim.NodeID, first sim.EventID) (way uint8) {
 	if last != 0 && last <= l.past[to] {
 		way = api.WayPast

@@ -173,36 +173,33 @@ func (w *world) say(e *sim.Event) lab.Text {
 	if n := orders.Noted(e); n >= 0 {
 		order = lab.Plain(orders.Name(n))
 	}
-	text := func(en, zh string) lab.Text {
-		return lab.Text{En: lab.Say(en, "", order.En).En, Zh: lab.Say("", zh, order.Zh).Zh}
-	}
 	switch e.Code {
 	case notePlaces:
 		return lab.Say("calls %[2]s: order %[1]s", "调用 %[2]s：下订单 %[1]s", order.En, who)
 	case noteAgain:
 		return lab.Say("has no answer for %s, and asks %s", "没有等到 %s 的应答，改找 %s", order.En, who)
 	case noteReceipt:
-		return text("has the receipt of %s", "拿到了 %s 的回执")
+		return lab.Say("has the receipt of %s", "拿到了 %s 的回执", order)
 	case noteFailed:
-		return text("gives up on %s: nobody answers", "放弃了 %s：没有谁应答")
+		return lab.Say("gives up on %s: nobody answers", "放弃了 %s：没有谁应答", order)
 	case noteTakes:
-		return text("takes %s", "接下 %s")
+		return lab.Say("takes %s", "接下 %s", order)
 	case noteStops:
-		return text("drops %s: nobody waits for it any more", "不再处理 %s：已经没人在等了")
+		return lab.Say("drops %s: nobody waits for it any more", "不再处理 %s：已经没人在等了", order)
 	case noteWrites:
-		return text("writes %s into the queue", "把 %s 写进队列")
+		return lab.Say("writes %s into the queue", "把 %s 写进队列", order)
 	case noteKeeps:
-		return text("keeps %s on its disk", "把 %s 保存到磁盘")
+		return lab.Say("keeps %s on its disk", "把 %s 保存到磁盘", order)
 	case noteReturns:
-		return text("has no ACK for %s, and will deliver it again", "没有收到 %s 的确认，准备重新投递")
+		return lab.Say("has no ACK for %s, and will deliver it again", "没有收到 %s 的确认，准备重新投递", order)
 	case notePacks:
-		return text("packs %s", "开始打包 %s")
+		return lab.Say("packs %s", "开始打包 %s", order)
 	case notePacked:
-		return text("has packed %s", "打包好了 %s")
+		return lab.Say("has packed %s", "打包好了 %s", order)
 	case noteTwice:
-		return text("has packed %s again", "又打包了一次 %s")
+		return lab.Say("has packed %s again", "又打包了一次 %s", order)
 	}
-	return text("has packed %s before, and leaves it", "%s 已经打包过，不再重复")
+	return lab.Say("has packed %s before, and leaves it", "%s 已经打包过，不再重复", order)
 }
 
 // adds says of a shop that crashes which orders nobody else has.

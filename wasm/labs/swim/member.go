@@ -7,7 +7,8 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// Notes of gossip/membership. Their value is a node, but for refutes: the incarnation.
+// Notes of gossip/membership. Their value is a node, but for refutes (the incarnation)
+// and joined (how many members it knows).
 const (
 	noteAsks uint16 = iota + 1
 	noteSuspects
