@@ -184,17 +184,20 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 }
 
 // lostUnnoted is why a value is lost in an order that also has a wrong one: a note tells only the worst.
-func (w *world) lostUnnoted(past *lab.Past) (causes lab.Causes) {
-	past.First(nil, func(e *sim.Event) bool {
+func (w *world) lostUnnoted(past *lab.Past) lab.Causes {
+	came := past.First(nil, func(e *sim.Event) bool {
 		if e.Kind != sim.KindDeliver || uint8(e.Code) != kindOrder {
 			return false
 		}
-		if a := w.arrival(past, e); a != nil {
-			if _, exact := a.read(w.plan, false); codec.Worst(exact) == codec.Defaulted {
-				causes = w.byVersions(past, a)
-			}
+		a := w.arrival(past, e)
+		if a == nil {
+			return false
 		}
-		return causes != nil
+		_, exact := a.read(w.plan, false)
+		return codec.Worst(exact) == codec.Defaulted
 	})
-	return causes
+	if came == nil {
+		return nil
+	}
+	return w.byVersions(past, w.arrival(past, came))
 }
