@@ -18,6 +18,8 @@ import (
 
 	"grapevine/protocols/maelstrom"
 	"grapevine/wasm/engine/cmdline"
+	"grapevine/wasm/labs"
+	"grapevine/wasm/labs/own"
 	"grapevine/wasm/sim"
 )
 
@@ -40,6 +42,8 @@ func node(how string) {
 	switch how {
 	case "late":
 		time.Sleep(time.Second)
+	case "mute":
+		time.Sleep(time.Hour)
 	case "early":
 		os.Exit(4)
 	case "child":
@@ -47,7 +51,9 @@ func node(how string) {
 		_ = child.Start() // the test misses it
 		fmt.Fprintln(os.Stderr, "began", child.Process.Pid)
 	}
-	for in := bufio.NewScanner(os.Stdin); in.Scan(); {
+	in := bufio.NewScanner(os.Stdin)
+	in.Buffer(nil, 1<<20)
+	for in.Scan() {
 		m, h, _ := maelstrom.Read(in.Bytes())
 		send := func(to string, body []byte) { fmt.Printf("%s\n", maelstrom.Write(m.Dest, to, body)) }
 		answer := func(body string) { send(m.Src, maelstrom.With([]byte(body), "in_reply_to", h.MsgID)) }
@@ -83,7 +89,17 @@ func node(how string) {
 		case "stranger":
 			fmt.Println(`{"src":"me","dest":"c0","body":{"type":"x"}}`)
 		case "long":
-			send("n0", fmt.Appendf(nil, `{"type":%q}`, strings.Repeat("x", 1<<17)))
+			send("n0", fmt.Appendf(nil, `{"type":%q}`, strings.Repeat("x", 1<<21)))
+		case "stores":
+			send("lin-kv", fmt.Appendf(nil, `{"type":%q}`, strings.Repeat("x", 1<<17)))
+		case "backlog": // it answers what has come back whole from a node, in a long message
+			backlog := `,"backlog":"` + strings.Repeat("x", 1<<17) + `"}`
+			body, back := strings.CutSuffix(string(m.Body), backlog)
+			if !back {
+				fmt.Printf("%s\n", maelstrom.Write(m.Src, "n0", []byte(body[:len(body)-1]+backlog)))
+				continue
+			}
+			m.Body = []byte(body + "}")
 		case "flood":
 			for {
 				send("n0", []byte(`{"type":"x"}`))
@@ -126,7 +142,9 @@ func TestPrograms(t *testing.T) {
 		"list":     {failed, `n0 wrote no message: expected {"src": "n0", "dest": ..., "body": {...}}: [1, 2]`},
 		"nobody":   {failed, `n0 wrote a message to "n7", and there is no such node; there are n0, lin-kv, seq-kv`},
 		"stranger": {failed, `n0 wrote a message from "me", and there is no such node`},
-		"long":     {failed, "n0 wrote a line of more than 63 KB"},
+		"long":     {failed, "n0 wrote a line of more than 1024 KB"},
+		"stores":   {failed, "n0 wrote more than 63 KB to lin-kv"},
+		"backlog":  {passed, "PASSED: all 4 checks hold"},
 		"flood":    {failed, "n0 wrote more than 10000 messages in a second"},
 		"stray":    {failed, "n0 does not answer echo, echo Please echo 1: what it sent has no in_reply_to"},
 		"refuse":   {failed, "no echo was: #1 was told error, code 10, text not yet"},
@@ -246,6 +264,60 @@ func TestLateStart(t *testing.T) {
 		t.Errorf("the first request comes at %v: %s; expected 500 ms", first.At, first.Text.En)
 	}
 }
+
+// On a machine that has much else to do, programs also need longer to start.
+func TestSlowStart(t *testing.T) {
+	t.Parallel()
+	var request cmdline.Request
+	if err := request.Parse([]string{"own/echo"}); err != nil {
+		t.Fatal(err)
+	}
+	r, err := open(&request, []string{os.Args[0], "node", "mute"}, io.Discard)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.slow, r.patience = 5, 200*time.Millisecond
+	if err := r.play(context.Background()); err == nil || r.lived < r.patience-time.Millisecond {
+		t.Errorf("after %v of the slow clock: %v; expected it to give up after %v", r.lived, err, r.patience)
+	}
+}
+
+// Maelstrom lets 10 seconds pass after the last cut, and some programs repeat themselves no more often.
+func TestCalmAfterACut(t *testing.T) {
+	var request cmdline.Request
+	if err := request.Parse([]string{"own/counter", "ops=1", "-script", "0s cut n/0 n/1-2; 4s heal"}); err != nil {
+		t.Fatal(err)
+	}
+	which, err := request.Find(labs.All)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got mailbox
+	outside := own.NewOutside(which, &got)
+	play, err := request.Open(outside.Lab)
+	if err != nil {
+		t.Fatal(err)
+	}
+	play.Advance(0, stepsAtOnce)
+	for node := range 3 {
+		if err := outside.Say(node, maelstrom.Write(outside.Name(node), "c3", []byte(`{"type":"init_ok","in_reply_to":1}`))); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if play.Advance(14*sim.Second, stepsAtOnce); len(got) != 1 {
+		t.Errorf("expected only the request until 10 s after the cut: %q", got)
+	}
+	if play.Advance(16*sim.Second, stepsAtOnce); len(got) != 2 {
+		t.Errorf("expected the first read by now: %q", got)
+	}
+}
+
+// mailbox stands for programs that only take messages.
+type mailbox []string
+
+func (*mailbox) Begin(int, []byte)            {}
+func (*mailbox) Crash(int)                    {}
+func (m *mailbox) Deliver(_ int, line []byte) { *m = append(*m, string(line)) }
 
 // Nobody is left, also of those whom a program has started, and also if the run is broken off.
 func TestNobodyIsLeft(t *testing.T) {

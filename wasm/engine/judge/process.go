@@ -8,9 +8,10 @@ import (
 	"os/exec"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
-	"grapevine/wasm/sim"
+	"grapevine/wasm/labs/own"
 )
 
 // process is one life of a node's program.
@@ -18,6 +19,7 @@ type process struct {
 	node   int
 	name   string // as Maelstrom calls the node
 	input  chan []byte
+	unread atomic.Int64  // bytes in input
 	killed chan struct{} // closed when nobody listens any more
 	gone   chan struct{} // closed when it has ended, and all is read
 
@@ -42,6 +44,7 @@ type said struct {
 
 const (
 	mostWaiting = 10_000      // messages that a program has not read
+	mostUnread  = 256 << 20   // bytes in them
 	lastWords   = time.Second // that those may hold its output open whom it has started
 )
 
@@ -118,8 +121,13 @@ func (p *process) pause(paused bool) {
 
 // read has the process read a line. It reports false if too many wait already.
 func (p *process) read(line []byte) bool {
+	if p.unread.Load() > mostUnread {
+		return false
+	}
+	line = append(line, '\n')
 	select {
-	case p.input <- append(line, '\n'):
+	case p.input <- line:
+		p.unread.Add(int64(len(line)))
 		return true
 	default:
 		return false
@@ -131,6 +139,7 @@ func (p *process) feed(input io.Writer) {
 	for {
 		select {
 		case line := <-p.input:
+			p.unread.Add(-int64(len(line)))
 			_, _ = input.Write(line) // who does not read any more hears nothing
 		case <-p.gone:
 			return
@@ -145,7 +154,7 @@ type lines struct {
 }
 
 // longestLine is more than any message may have: whoever takes one can tell.
-const longestLine = sim.MaxPacketBytes + 1
+const longestLine = own.LongestLine + 1
 
 func (l *lines) Write(b []byte) (int, error) {
 	l.rest = append(l.rest, b...)

@@ -25,22 +25,23 @@ const (
 
 // run is a lab's network beside the machine's clock, and a process for each node.
 type run struct {
-	program []string
-	errs    io.Writer
-	slow    int
-	outside *own.Outside
-	lab     *lab.Play
-	nodes   map[int]*process // those that are up
-	all     []*process       // that ever were
-	heard   chan said
-	lived   time.Duration // also while programs start, when the network's clock stands still
-	acted   int           // how many of the script's actions have happened
-	problem error         // why the program could not be run
-	broken  bool          // a program did what none may
+	program  []string
+	errs     io.Writer
+	slow     int
+	patience time.Duration // at normal speed
+	outside  *own.Outside
+	lab      *lab.Play
+	nodes    map[int]*process // those that are up
+	all      []*process       // that ever were
+	heard    chan said
+	lived    time.Duration // also while programs start, when the network's clock stands still
+	acted    int           // how many of the script's actions have happened
+	problem  error         // why the program could not be run
+	broken   bool          // a program did what none may
 }
 
 func newRun(program []string, errs io.Writer) *run {
-	return &run{program: program, errs: errs, slow: 1, nodes: map[int]*process{}, heard: make(chan said)}
+	return &run{program: program, errs: errs, slow: 1, patience: patience, nodes: map[int]*process{}, heard: make(chan said)}
 }
 
 // play plays to the end. The error says why there can be no verdict.
@@ -60,7 +61,7 @@ func (r *run) play(ctx context.Context) error {
 			waited = 0
 		} else if waited += step; waited >= reminder && waited-step < reminder {
 			fmt.Fprintf(r.errs, "judge: waiting for %s to answer %s\n", r.outside.Name(late), r.outside.Greeting(late))
-		} else if waited > patience {
+		} else if waited > r.patience*time.Duration(r.slow) {
 			greeting, hint := r.outside.Greeting(late), "does the program end each line, and flush its standard output?"
 			if greeting != "init" {
 				hint = "Maelstrom waits for that, too, before clients begin"
@@ -182,7 +183,7 @@ func (r *run) Crash(node int) {
 func (r *run) Deliver(node int, line []byte) {
 	if p := r.nodes[node]; p != nil && !p.read(line) && !p.deaf {
 		p.deaf = true
-		fmt.Fprintf(r.errs, "judge: %s does not read its standard input: %d messages wait there, and others are lost\n", p.name, mostWaiting)
+		fmt.Fprintf(r.errs, "judge: %s does not read its standard input: %d messages wait there, and others are lost\n", p.name, len(p.input))
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"grapevine/protocols/maelstrom"
@@ -64,11 +65,49 @@ func (p *plan) invite(programs Programs) {
 	if programs == nil {
 		return
 	}
-	p.programs, p.timeout, p.services = programs, outsideTimeout, []string{linKV, seqKV, lwwKV, linTSO}
+	p.programs, p.timeout, p.services = &post{Programs: programs}, outsideTimeout, []string{linKV, seqKV, lwwKV, linTSO}
 	p.commits = true
 	if p.calm > 0 {
 		p.calm = outsideCalm
 	}
+}
+
+// LongestLine is how many bytes a program may write to another node at once. Maelstrom has no
+// limit, and programs send all that a node has missed during a cut in one message.
+const LongestLine = 1 << 20
+
+// mostKept is how many bytes of parcels are kept. Nobody fetches those that the network loses.
+const mostKept = 256 << 20
+
+// post keeps the programs' messages that fit no packet. A number travels in their place.
+type post struct {
+	Programs
+	parcels      [][]byte
+	oldest, kept int // the first that is still there; the bytes from it on
+}
+
+func (w *world) post() *post { return w.plan.programs.(*post) }
+
+// pack is the payload for a message.
+func (p *post) pack(message []byte) []byte {
+	if len(message) <= sim.MaxPacketBytes {
+		return message
+	}
+	p.parcels = append(p.parcels, message)
+	for p.kept += len(message); p.kept > mostKept; p.oldest++ {
+		p.kept -= len(p.parcels[p.oldest])
+		p.parcels[p.oldest] = nil
+	}
+	return strconv.AppendInt(nil, int64(len(p.parcels)-1), 10)
+}
+
+// unpack is the message of a payload; nil: it is no longer kept.
+func (p *post) unpack(payload []byte) []byte {
+	if payload[0] == '{' {
+		return payload
+	}
+	number, _ := strconv.Atoi(string(payload)) // pack has written it
+	return p.parcels[number]
 }
 
 // guests is the role of nodes that are programs outside.
@@ -150,10 +189,14 @@ func (*guests) Wake(*sim.Ctx, sim.Timer) {}
 
 // Deliver hands a program a message.
 func (g *guests) Deliver(ctx *sim.Ctx, p sim.Packet) {
-	if m, _, err := maelstrom.Read(p.Payload); err == nil {
+	message := g.w.post().unpack(p.Payload)
+	if message == nil {
+		return
+	}
+	if m, _, err := maelstrom.Read(message); err == nil {
 		g.w.hears(ctx, ctx.Member(), m.Body)
 	}
-	g.w.plan.programs.Deliver(ctx.Member(), g.w.line(p.Payload))
+	g.w.plan.programs.Deliver(ctx.Member(), g.w.line(message))
 }
 
 // Accepts takes the code that a link from the page brings.
@@ -178,8 +221,8 @@ func (o *Outside) Greeting(node int) string { return o.w.waits[node].String() }
 // what is wrong with the line.
 func (o *Outside) Say(node int, line []byte) error {
 	w := o.w
-	if len(line) > sim.MaxPacketBytes {
-		return fmt.Errorf("wrote a line of more than %d KB", sim.MaxPacketBytes>>10)
+	if len(line) > LongestLine {
+		return fmt.Errorf("wrote a line of more than %d KB", LongestLine>>10)
 	}
 	m, h, err := maelstrom.Read(line)
 	switch {
@@ -198,6 +241,8 @@ func (o *Outside) Say(node int, line []byte) error {
 	switch {
 	case missing != nil:
 		return fmt.Errorf("wrote a message to %q, and there is no such node; there are %s", m.Dest, w.everybody())
+	case len(line) > sim.MaxPacketBytes && (to < w.nodeID(0) || to >= w.nodeID(w.plan.nodes)):
+		return fmt.Errorf("wrote more than %d KB to %s, and only nodes take so much", sim.MaxPacketBytes>>10, m.Dest)
 	case int(to) >= w.plan.clients:
 		w.sentBetween()
 	case err != nil:
@@ -207,7 +252,7 @@ func (o *Outside) Say(node int, line []byte) error {
 	}
 	var body bytes.Buffer
 	_ = json.Compact(&body, m.Body) // it is valid
-	w.net.Do(o.Node(node), func(ctx *sim.Ctx) { ctx.Send(to, kind, maelstrom.Write(m.Src, m.Dest, body.Bytes())) })
+	w.net.Do(o.Node(node), func(ctx *sim.Ctx) { ctx.Send(to, kind, w.post().pack(maelstrom.Write(m.Src, m.Dest, body.Bytes()))) })
 	return nil
 }
 
