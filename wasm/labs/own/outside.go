@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"grapevine/protocols/maelstrom"
@@ -65,49 +64,11 @@ func (p *plan) invite(programs Programs) {
 	if programs == nil {
 		return
 	}
-	p.programs, p.timeout, p.services = &post{Programs: programs}, outsideTimeout, []string{linKV, seqKV, lwwKV, linTSO}
+	p.programs, p.timeout, p.services = programs, outsideTimeout, []string{linKV, seqKV, lwwKV, linTSO}
 	p.commits = true
 	if p.calm > 0 {
 		p.calm = outsideCalm
 	}
-}
-
-// LongestLine is how many bytes a program may write to another node at once. Maelstrom has no
-// limit, and programs send all that a node has missed during a cut in one message.
-const LongestLine = 1 << 20
-
-// mostKept is how many bytes of parcels are kept. Nobody fetches those that the network loses.
-const mostKept = 256 << 20
-
-// post keeps the programs' messages that fit no packet. A number travels in their place.
-type post struct {
-	Programs
-	parcels      [][]byte
-	oldest, kept int // the first that is still there; the bytes from it on
-}
-
-func (w *world) post() *post { return w.plan.programs.(*post) }
-
-// pack is the payload for a message.
-func (p *post) pack(message []byte) []byte {
-	if len(message) <= sim.MaxPacketBytes {
-		return message
-	}
-	p.parcels = append(p.parcels, message)
-	for p.kept += len(message); p.kept > mostKept; p.oldest++ {
-		p.kept -= len(p.parcels[p.oldest])
-		p.parcels[p.oldest] = nil
-	}
-	return strconv.AppendInt(nil, int64(len(p.parcels)-1), 10)
-}
-
-// unpack is the message of a payload; nil: it is no longer kept.
-func (p *post) unpack(payload []byte) []byte {
-	if payload[0] == '{' {
-		return payload
-	}
-	number, _ := strconv.Atoi(string(payload)) // pack has written it
-	return p.parcels[number]
 }
 
 // guests is the role of nodes that are programs outside.
@@ -189,7 +150,7 @@ func (*guests) Wake(*sim.Ctx, sim.Timer) {}
 
 // Deliver hands a program a message.
 func (g *guests) Deliver(ctx *sim.Ctx, p sim.Packet) {
-	message := g.w.post().unpack(p.Payload)
+	message := g.w.parcels.unpack(p.Payload)
 	if message == nil {
 		return
 	}
@@ -252,7 +213,7 @@ func (o *Outside) Say(node int, line []byte) error {
 	}
 	var body bytes.Buffer
 	_ = json.Compact(&body, m.Body) // it is valid
-	w.net.Do(o.Node(node), func(ctx *sim.Ctx) { ctx.Send(to, kind, w.post().pack(maelstrom.Write(m.Src, m.Dest, body.Bytes()))) })
+	w.net.Do(o.Node(node), func(ctx *sim.Ctx) { ctx.Send(to, kind, w.parcels.pack(maelstrom.Write(m.Src, m.Dest, body.Bytes()))) })
 	return nil
 }
 

@@ -7,7 +7,7 @@ import (
 
 // Long messages that were lost do not use the memory up.
 func TestParcelsAreForgotten(t *testing.T) {
-	var p post
+	var p parcels
 	long := []byte(strings.Repeat("x", LongestLine))
 	first, second := p.pack(long), p.pack(long)
 	for range mostKept/LongestLine - 1 {

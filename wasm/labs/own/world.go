@@ -52,6 +52,7 @@ type world struct {
 	crashes  []int      // by node
 	waits    []greeting // by node: what its program, outside, has to answer first
 	lines    int        // that programs outside have got
+	parcels  parcels
 }
 
 func newWorld(p plan, t task, seed uint64) (*world, error) {
