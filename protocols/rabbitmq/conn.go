@@ -33,6 +33,7 @@ type conn struct {
 	out       line[byte]
 	outbox    line[delivery]    // messages for its consumers, to be written when there is room
 	relieved  bool              // the outbox was full, and its queues have not heard yet that it has room
+	lastTurn  uint16            // the channel that has put a message there last
 	told      bool              // that there is Output
 	full      bool              // more came than is read; Room is owed
 	dirty     bool              // among Broker.dirty
@@ -213,6 +214,7 @@ func (c *conn) unsend(ch *channel) {
 			left++
 		}
 	}
+	c.relieved = c.relieved || len(all) >= maxUnsent
 	c.outbox.cut(left, len(all))
 }
 

@@ -42,9 +42,13 @@ func (ch *channel) qos(now int64, m *amqp.BasicQos) *amqp.Error {
 	return nil
 }
 
+// takesTurns says whether room, under the channel's limit or in its connection, goes to one
+// queue after another. Otherwise a queue with a backlog takes it all.
+func (ch *channel) takesTurns() bool { return ch.limit > 0 || ch.conn.broker.config.Guests }
+
 // wake asks queues for what the channel did not want before.
 func (ch *channel) wake(now int64) {
-	if ch.limit > 0 { // queues whose turn comes before that of the late messages
+	if ch.takesTurns() { // queues whose turn comes before that of the late messages
 		first := slices.IndexFunc(ch.queues, func(q *queue) bool { return slices.Contains(ch.late.paused, q) })
 		for _, q := range slices.Clone(ch.queues[:max(first, 0)]) {
 			ch.send(now, q, &command{op: resume})
@@ -189,9 +193,10 @@ func (ch *channel) hand(n *notice) {
 		if s.isLimited() {
 			ch.limited++
 		}
-		if ch.limit > 0 { // the other queues are asked first next time
-			ch.queues = append(slices.DeleteFunc(ch.queues, func(q *queue) bool { return q == s.queue }), s.queue)
-		}
+	}
+	if ch.takesTurns() { // the other queues and channels are asked first next time
+		ch.queues = append(slices.DeleteFunc(ch.queues, func(q *queue) bool { return q == s.queue }), s.queue)
+		ch.conn.lastTurn = ch.number
 	}
 	msg := n.msg
 	if n.count > 0 || s.queue.isStream() {
@@ -223,7 +228,9 @@ func counted(q *queue, n *notice) *message {
 func (c *conn) deliver() {
 	if c.writeOutbox(false); c.relieved {
 		c.relieved = false
-		for _, number := range sorted(c.channels) {
+		numbers := sorted(c.channels)
+		first, _ := slices.BinarySearch(numbers, c.lastTurn+1)
+		for _, number := range slices.Concat(numbers[first:], numbers[:first]) {
 			c.channels[number].wake(c.broker.now)
 		}
 	}

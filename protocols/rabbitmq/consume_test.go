@@ -130,3 +130,54 @@ func TestAConsumersEndComesAfterItsMessages(t *testing.T) {
 		}
 	}
 }
+
+// sayAtOnce says methods, each on its channel, before it reads any answer.
+func (c *client) sayAtOnce(channels []uint16, methods ...amqp.Method) {
+	var frames []byte
+	for i, m := range methods {
+		frames = amqp.AppendMethod(frames, channels[i], m)
+	}
+	c.write(frames)
+}
+
+// The messages of a channel that closes have taken all room in its connection.
+func TestOtherChannelsGoOnAfterAClose(t *testing.T) {
+	for _, end := range []amqp.Method{&amqp.ChannelClose{}, &amqp.BasicAck{DeliveryTag: 99_999}} {
+		for _, closes := range []uint16{1, 2} {
+			w := newWorld(t, Config{Guests: true}, 1)
+			w.run(1_000_000)
+			c := w.client(0)
+			c.fill("a", 2000, "a message")
+			c.fill("b", 2000, "a message")
+			c.say(2, &amqp.ChannelOpen{})
+			c.sayAtOnce([]uint16{1, 2, closes}, &amqp.BasicConsume{Queue: "a", ConsumerTag: "1"}, &amqp.BasicConsume{Queue: "b", ConsumerTag: "2"}, end)
+			if got := strings.Count(c.consumerTags(), fmt.Sprint(3-closes)); got != 2000 {
+				t.Errorf("%v on channel %d: the other one got %d of 2000 messages", end.ID(), closes, got)
+			}
+		}
+	}
+}
+
+// Without a prefetch, consumers compete for room in their connection.
+func TestABacklogDoesNotHoldUpOtherConsumers(t *testing.T) {
+	for _, channels := range [][]uint16{{1, 1, 1}, {1, 2, 3}, {3, 2, 1}, {1, 1, 2}} {
+		for _, noAck := range []bool{false, true} {
+			w := newWorld(t, Config{Guests: true}, 1)
+			w.run(1_000_000)
+			c := w.client(0)
+			var consumes []amqp.Method
+			for _, name := range []string{"a", "b", "c"} {
+				c.fill(name, 2000, "a message")
+				consumes = append(consumes, &amqp.BasicConsume{Queue: name, ConsumerTag: name, NoAck: noAck})
+			}
+			c.sayAtOnce([]uint16{2, 3}, &amqp.ChannelOpen{}, &amqp.ChannelOpen{})
+			c.sayAtOnce(channels, consumes...)
+			tags := c.consumerTags()
+			for _, name := range []string{"a", "b", "c"} {
+				if len(tags) != 6000 || !strings.Contains(tags[1000:2000], name) {
+					t.Errorf("channels %v, no-ack %v: %d of 6000 messages came; %s needs a turn in the second thousand", channels, noAck, len(tags), name)
+				}
+			}
+		}
+	}
+}
