@@ -49,6 +49,7 @@ const stage = new Stage(el("stage"), {
 });
 const legend = new Legend(el("legend"));
 const seek = (/** @type {number} */ at) => post({ verb: "seek", at });
+const toggle = () => (status.playing && !status.finished ? pause() : play());
 const why = new Why(el("why"), seek, el("play"));
 const bar = new Bar({ toggle, seek, restart: () => playFrom(opening(moments, run.start_speed)), speed: (speed) => post({ verb: "speed", speed }) });
 const caption = new Caption(el("claim"), locked, seek, (number) => {
@@ -158,15 +159,25 @@ function playFrom(at) {
   post({ verb: "play" });
 }
 
-function toggle() {
+/** @param {boolean} plays */
+function setPlaying(plays) {
+  post({ verb: plays ? "play" : "pause" });
+  status.playing = plays; // shown at once; the next status confirms it
+  show();
+}
+
+function play() {
   rest.wake();
-  if (!started) start().catch(fail);
-  else if (status.finished) playFrom(opening(moments, run.start_speed));
-  else {
-    post({ verb: status.playing ? "pause" : "play" });
-    status.playing = !status.playing; // shown at once; the next status confirms it
-    show();
-  }
+  if (!started) {
+    start().catch(fail);
+    if (stands) setPlaying(true);
+  } else if (status.finished) playFrom(opening(moments, run.start_speed));
+  else setPlaying(true);
+}
+
+function pause() {
+  rest.stop();
+  if (started) setPlaying(false);
 }
 
 function listen() {
@@ -200,11 +211,8 @@ const rest = new Rest(el("stage"), {
 
 /** What the page around may do. */
 const controls = {
-  play: () => (status.playing && !status.finished) || toggle(),
-  pause() {
-    rest.held = false;
-    if (status.playing) toggle();
-  },
+  play,
+  pause,
   /** @param {number} at */
   seek(at) {
     if (!started) {
@@ -212,6 +220,7 @@ const controls = {
       post({ verb: "pause" });
     }
     post({ verb: "seek", at });
+    status = { ...status, finished: false }; // or play() would begin anew
   },
   /** @param {string} to */
   run(to) {

@@ -35,6 +35,7 @@ export class Guest {
    * @param {Promise<unknown>} page.running that side is up
    */
   constructor({ post, show, running }) {
+    this.post = post;
     this.show = show;
     this.report = new Report();
     /** @type {Map<string, Uint8Array>} the engine's latest, by name */
@@ -42,6 +43,7 @@ export class Guest {
     this.invited = false; // the page around has asked for another run
     /** @type {boolean | null} whether the page around wants the run to play; null: as it does */
     this.wanted = null;
+    this.atEnd = false; // and the page around has not taken the run back since
     this.running = running;
     if (locked) addStyle(lockedStyle);
     if (!framed) return;
@@ -65,11 +67,11 @@ export class Guest {
         rest.wake();
         want(true);
       },
-      pause() {
-        rest.held = false;
-        want(false);
+      pause: () => want(false),
+      seek: (at) => {
+        this.atEnd = false;
+        post(encodeCommand({ verb: "seek", at }));
       },
-      seek: (at) => post(encodeCommand({ verb: "seek", at })),
       run: (link) =>
         running.then(() => {
           if (`#${link}` === location.hash) return location.reload();
@@ -91,11 +93,15 @@ export class Guest {
     return Boolean(this.report.status?.playing && !this.report.status.finished);
   }
 
-  /** Presses Play or Pause as wanted. A run that opens plays by itself, so this waits for its first status. */
+  /** Plays or pauses as wanted. A run that opens plays by itself, so this waits for its first status. */
   async press() {
     await this.running;
     if (this.wanted === null || !this.report.status) return;
-    if (this.playing() !== this.wanted) document.getElementById("play")?.click();
+    // The button knows where a run begins again. Elsewhere it toggles, and the status may be older than the last command.
+    if (this.wanted && this.atEnd) document.getElementById("play")?.click();
+    else this.post(encodeCommand({ verb: this.wanted ? "play" : "pause" }));
+    if (this.wanted) this.atEnd = false;
+    else this.rest?.stop();
     this.wanted = null;
   }
 
@@ -110,6 +116,7 @@ export class Guest {
       this.report.begin(link, end, notices);
     } else if (name === "status") {
       this.report.take(decode(bytes));
+      this.atEnd = this.report.status.finished;
       this.press();
       this.rest?.check();
     } else if (name === "problem") {

@@ -13,6 +13,7 @@ export class Rest {
     this.post = post;
     this.onsight = onsight;
     this.held = false; // paused by us, not by the visitor
+    this.stopping = false; // somebody has paused it, and the engine has yet to say so
     this.seen = true;
     this.woken = false; // somebody wants it to play, in sight or not
     this.inWindow = false;
@@ -38,16 +39,21 @@ export class Rest {
   see(seen) {
     this.seen = seen;
     this.onsight(seen);
-    this.check();
+    this.#hold();
     if (!seen || !this.held) return;
     this.held = false;
     this.post("play");
   }
 
-  /** The run may have begun to play. */
+  /** The engine has said whether the run plays. */
   check() {
+    this.stopping &&= this.playing();
+    this.#hold();
+  }
+
+  #hold() {
     if (this.#noticeHidden()) this.see(false);
-    if (this.seen || this.held || !this.playing()) return;
+    if (this.seen || this.held || this.stopping || !this.playing()) return;
     this.held = true;
     this.post("pause");
   }
@@ -56,7 +62,13 @@ export class Rest {
   wake() {
     this.#noticeHidden(); // or the next check would pause it
     this.woken = true;
-    this.held = false;
+    this.held = this.stopping = false;
     this.seen = true;
+  }
+
+  /** Somebody pauses it: it stays paused when it comes into view. */
+  stop() {
+    this.held = false;
+    this.stopping = this.playing();
   }
 }

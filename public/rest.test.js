@@ -49,3 +49,19 @@ test("a run that is started in a hidden frame plays", () => {
   rest.check();
   assert.ok(run.plays);
 });
+
+test("a run that is paused as its frame is hidden stays paused", () => {
+  const { run, rest, show } = framed();
+  show(false);
+  rest.stop();
+  rest.check(); // a status from before the pause
+  run.plays = false;
+  rest.check();
+  show(true);
+  assert.ok(!run.plays);
+
+  run.plays = true; // by the visitor
+  show(false);
+  rest.check();
+  assert.ok(!run.plays);
+});

@@ -1,0 +1,37 @@
+package e2e
+
+import (
+	"testing"
+
+	"grapevine/tests/e2e/browser"
+)
+
+// TestMethodsInARow: a page need not wait for one method to take effect before it calls the next.
+func TestMethodsInARow(t *testing.T) {
+	site, _ := plainServer(t, browser.Built(t, "site"))
+	for _, show := range []string{"playback", "all"} {
+		t.Run(show, func(t *testing.T) {
+			tab := around(t, site, samples(t, site)+"events.html")
+			tab.Wait(`last("ready")`)
+			do := func(calls, until string) {
+				t.Helper()
+				tab.Script(`heard.length = 0, ` + calls + `, "sent"`)
+				tab.Wait(`heard.some(({ event, time, playing }) => event === "progress" && ` + until + `)`)
+			}
+			// Out of view, a lab that stands at an instant has not been started.
+			do(`lab.style.marginTop = "300vh", lab.show = "`+show+`", lab.start = "1s", lab.play()`, `playing && time > 1`)
+			do(`lab.pause(), lab.pause(), lab.seek(2)`, `!playing && time === 2`)
+			do(`lab.play(), lab.pause(), lab.seek(3)`, `!playing && time === 3`)
+			do(`lab.play(), lab.play()`, `playing && time > 3`)
+			do(`lab.pause(), lab.seek(0), lab.play()`, `playing && time > 0 && time < 3`)
+			do(`lab.seek(1000)`, `last("finished")`)
+			do(`lab.seek(5), lab.play()`, `playing && time > 5`)
+			// On its way back the run passes earlier instants, but only briefly.
+			if got := tab.Script(`String(heard.filter((m) => m.playing && m.time < 5).length > 2)`); got != "false" {
+				t.Error("after the end, seek(5) and play() have played the run from its beginning")
+			}
+			do(`lab.seek(1000)`, `last("finished")`)
+			do(`lab.play(), lab.play()`, `playing && time > 0 && time < 5`)
+		})
+	}
+}
