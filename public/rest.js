@@ -18,11 +18,14 @@ export class Rest {
     this.woken = false; // somebody wants it to play, in sight or not
     this.inWindow = false;
     this.element = element;
+    // In a closed <details>, Firefox says that the frame intersects, with no area.
+    const anyArea = { threshold: [0, 1e-6] };
     this.observer = new IntersectionObserver((entries) => {
-      const seen = entries[entries.length - 1].isIntersecting; // the latest: a busy page tells several at once
+      const { isIntersecting, intersectionRatio } = entries[entries.length - 1]; // the latest: a busy page tells several at once
+      const seen = isIntersecting && intersectionRatio !== 0;
       if (seen || this.inWindow || !this.woken) this.see(seen);
       this.inWindow = seen;
-    });
+    }, anyArea);
     this.observer.observe(element);
   }
 

@@ -10,7 +10,7 @@ function framed() {
     /** @param {(entries: object[]) => void} tell */
     constructor(tell) {
       paint = () => {
-        if (!this.told) tell([{ isIntersecting: true }]);
+        if (!this.told) tell([{ isIntersecting: true, intersectionRatio: run.share }]);
         this.told = true;
       };
     }
@@ -20,7 +20,7 @@ function framed() {
     }
   }
   Object.assign(globalThis, { IntersectionObserver });
-  const run = { plays: true, shown: true };
+  const run = { plays: true, shown: true, share: 1 };
   const element = /** @type {Element} */ ({ checkVisibility: () => run.shown });
   const rest = new Rest(element, { playing: () => run.plays, post: (verb) => (run.plays = verb === "play") });
   const show = (/** @type {boolean} */ shown) => {
@@ -63,5 +63,13 @@ test("a run that is paused as its frame is hidden stays paused", () => {
   run.plays = true; // by the visitor
   show(false);
   rest.check();
+  assert.ok(!run.plays);
+});
+
+test("a run rests where its frame only touches the window, as in a closed <details>", () => {
+  const { run, rest, show } = framed();
+  run.share = 0;
+  rest.observer.disconnect(); // so that it tells again
+  show(true);
   assert.ok(!run.plays);
 });
