@@ -10,7 +10,7 @@ function framed() {
     /** @param {(entries: object[]) => void} tell */
     constructor(tell) {
       paint = () => {
-        if (!this.told) tell([{ isIntersecting: true }]);
+        if (!this.told) tell([{ isIntersecting: true, intersectionRatio: run.share }]);
         this.told = true;
       };
     }
@@ -20,7 +20,7 @@ function framed() {
     }
   }
   Object.assign(globalThis, { IntersectionObserver });
-  const run = { plays: true, shown: true };
+  const run = { plays: true, shown: true, share: 1 };
   const element = /** @type {Element} */ ({ checkVisibility: () => run.shown });
   const rest = new Rest(element, { playing: () => run.plays, post: (verb) => (run.plays = verb === "play") });
   const show = (/** @type {boolean} */ shown) => {
@@ -48,4 +48,28 @@ test("a run that is started in a hidden frame plays", () => {
   run.plays = true;
   rest.check();
   assert.ok(run.plays);
+});
+
+test("a run that is paused as its frame is hidden stays paused", () => {
+  const { run, rest, show } = framed();
+  show(false);
+  rest.stop();
+  rest.check(); // a status from before the pause
+  run.plays = false;
+  rest.check();
+  show(true);
+  assert.ok(!run.plays);
+
+  run.plays = true; // by the visitor
+  show(false);
+  rest.check();
+  assert.ok(!run.plays);
+});
+
+test("a run rests where its frame only touches the window, as in a closed <details>", () => {
+  const { run, rest, show } = framed();
+  run.share = 0;
+  rest.observer.disconnect(); // so that it tells again
+  show(true);
+  assert.ok(!run.plays);
 });
