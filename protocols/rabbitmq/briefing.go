@@ -17,11 +17,17 @@ func (b *Broker) learn(now int64, l *link, m *teaching) {
 	b.briefing = &briefing{from: l, version: m.Version, running: nodeSet(m.Running)}
 	if b.standing == running {
 		(b.running&(only(l.node)-1)&^b.briefing.running | only(b.senior)).each(func(before int) {
-			if old := b.nodes[before].link; old != nil && old != l {
+			if old := b.nodes[before].link; old != nil && old != l && !b.isAhead(before, l.node, m.Version) {
 				old.end(now)
 			}
 		})
 	}
+}
+
+// isOutdated says whether a change or a briefing comes late from a senior node that has left:
+// another has told all up to that version since.
+func (b *Broker) isOutdated(l *link, version uint64) bool {
+	return b.standing == running && !b.present.has(l.node) && version <= b.briefed
 }
 
 // learned makes what was taught true. Exchanges and bindings are made anew; queues
@@ -64,15 +70,17 @@ func (b *Broker) learned(now int64, from *link) {
 		}
 		c.apply(b, now)
 	}
-	b.version = l.version
+	b.version, b.briefed = l.version, l.version
 	b.heardByAll()
 	if b.disk != nil {
 		b.beginFile(now)
 	}
 	b.senior, b.present, b.orphaned = l.from.node, l.running, false
+	added := l.running &^ b.running
 	b.setRunning(now, l.running)
 	if b.standing == running {
 		b.announce()
+		b.withdraw(^l.running)
 		b.proposeAgain(now)
 		b.followAll()
 		b.sendAllKept(now)
@@ -82,6 +90,11 @@ func (b *Broker) learned(now int64, from *link) {
 				b.catchUpWith(now, q, ok && was != q.leader)
 			}
 		}
+		b.eachQuorum(func(m *quorum) {
+			if m.leads && m.ignored&added != 0 { // their channels still wait
+				b.change(now, &queueLed{m.queue.number, uint8(b.self)}, nil)
+			}
+		})
 	}
 }
 

@@ -39,6 +39,7 @@ type cluster struct {
 	orders       map[uint64]*ordered // by version
 	unheard      *ordered            // the last of them by which nodes are gone
 	briefing     *briefing
+	briefed      uint64   // the version of the latest whole one
 	aside        []*queue // see setAside
 	early        []early
 	held         []confirmation // entries whose masters are to be told that they are here

@@ -211,6 +211,8 @@ func (b *Broker) obey(now int64, l *link, queue, version uint64, c command) {
 		if q.leader != b.self {
 			b.sendKept(now, q) // the sender has not heard of the next leader yet
 		}
+	} else if q != nil && q.quorum != nil {
+		q.quorum.ignored |= only(l.node)
 	}
 }
 

@@ -126,6 +126,17 @@ func (b *Broker) proposeAgain(now int64) {
 	}
 }
 
+// withdraw forgets what was proposed about former lives of nodes: proposed again, it would hit the next ones.
+func (b *Broker) withdraw(nodes nodeSet) {
+	for _, token := range sorted(b.proposals) {
+		gone, isGone := b.proposals[token].change.(*nodeGone)
+		synced, isSynced := b.proposals[token].change.(*mirrorSynced)
+		if isGone && !gone.Orderly && nodes.has(int(gone.Node)) || isSynced && nodes.has(int(synced.Node)) {
+			delete(b.proposals, token)
+		}
+	}
+}
+
 // make makes a change here, which is the version'th.
 func (b *Broker) make(now int64, c change, version uint64) {
 	if m, ok := c.(*queueMade); ok && m.Number == 0 {
@@ -306,7 +317,9 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		b.teach(l)
 		b.order(now, b.self, 0, &nodeUp{uint8(l.node)})
 	case *teaching:
-		b.learn(now, l, m)
+		if !b.isOutdated(l, m.Version) {
+			b.learn(now, l, m)
+		}
 	case *taught:
 		b.learned(now, l)
 	case *propose:
@@ -314,7 +327,7 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 			b.order(now, l.node, m.Token, c)
 		}
 	case *apply:
-		if c, _ := amqp.DecodeMethod(m.Change, records).(change); c != nil {
+		if c, _ := amqp.DecodeMethod(m.Change, records).(change); c != nil && !b.isOutdated(l, m.Version) {
 			b.obeyChange(now, l, m, c)
 		}
 		l.say(&applied{m.Version})

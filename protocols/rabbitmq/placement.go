@@ -103,8 +103,13 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 // hasRejoined says whether a node has had later changes from the senior one than this node, which
 // is catching up: the life that is gone by the present change is a former one.
 func (b *Broker) hasRejoined(node int) bool {
+	return b.senior != b.self && b.senior != node && b.isAhead(node, b.senior, b.version)
+}
+
+// isAhead says whether a node runs with a senior one, and has had changes beyond a version.
+func (b *Broker) isAhead(node, senior int, version uint64) bool {
 	says := &b.nodes[node].says
-	return b.senior != b.self && b.senior != node && standing(says.Standing) == running && int(says.Senior) == b.senior && says.Version > b.version
+	return standing(says.Standing) == running && int(says.Senior) == senior && says.Version > version
 }
 
 // nodeUp says that a node has come.
@@ -118,9 +123,12 @@ func (m *nodeUp) apply(b *Broker, now int64) {
 	if node >= len(b.nodes) {
 		return
 	}
-	if l, as := b.linkTo(node), standing(b.nodes[node].says.Standing); l != nil && (as == stopped || as == paused) && !b.running.has(node) {
+	as := standing(b.nodes[node].says.Standing)
+	ranBefore := as == stopped || as == paused || as == running && b.nodes[node].says.Version < b.version
+	if l := b.linkTo(node); l != nil && ranBefore && !b.running.has(node) {
 		l.end(now) // it leads to the node's former life: later its end would be taken for that of this one
 	}
+	b.withdraw(only(node))
 	b.present |= only(node)
 	if b.setRunning(now, b.running|only(node)); node == b.self {
 		b.begin(now)

@@ -29,6 +29,7 @@ type quorum struct {
 	bytes   int64              // of the log
 	dirty   bool               // among Broker.proposed
 	told    nodeSet            // the nodes that are apart, and have heard that it leads
+	ignored nodeSet            // the nodes whose commands it has dropped, as they did not run with this one
 	known   uint64             // the version of what is declared from which on channels know that it leads
 	proof   uint64             // the entry after which they hear it
 	stalled uint64             // the entry after which it delivers again; 0: it does
@@ -62,7 +63,7 @@ func (m *queueLed) apply(b *Broker, now int64) {
 	here := q.quorum
 	leads := here != nil && here.leads
 	if leads && int(m.Node) == b.self {
-		here.known = b.version
+		here.known, here.ignored = b.version, here.ignored&^b.running
 		q.process.leaveAll(now, func(r ref) bool { return b.running.has(r.node) }) // it may be told twice
 	}
 	b.ledBy(now, q, int(m.Node), nil)

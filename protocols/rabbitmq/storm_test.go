@@ -33,8 +33,15 @@ func TestFormerStorms(t *testing.T) {
 		{4, "a quorum queue is declared a second time"},
 		{74, "a node hears late that another was gone"},
 		{770, "a briefing comes after a lower node has joined"},
+		{1516, "a leader hears of a publisher's node only by a briefing"},
 		{1556, "much has waited for a former life"},
 		{2746, "a mirror follows a quorum queue"},
+		{3512, "a briefing comes after the supposed senior has joined its teacher"},
+		{4188, "a node that is leaving briefs a former life"},
+		{4224, "a briefing comes two seniors late"},
+		{5783, "a node is back before its end is proposed again"},
+		{7392, "a link leads to a life that crashed in silence"},
+		{7928, "a former senior's changes come after a briefing"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			step, finish := newStorm(t, prototest.NewRand(c.seed).Below)
