@@ -27,6 +27,7 @@ type registryClient struct {
 	knew     bool // has had an address in this life
 	version  registry.Version
 	length   int         // of the list
+	listed   uint64      // its servers, one bit each, if the user decides
 	owners   []int       // by user: whose calls go to which server, if the user decides; -1 none
 	last     int         // the server chosen last, -1 none
 	noted    sim.EventID // its latest note about the list
@@ -281,7 +282,6 @@ func (c *registryClient) sent(server int, frame []byte, packet sim.EventID) {
 
 // reassign looks, after the list changed, which users now have another server.
 func (c *registryClient) reassign(h *sim.Host, length int) {
-	was := c.length
 	c.length = length
 	p := &c.w.plan
 	if !p.hashes() {
@@ -289,6 +289,11 @@ func (c *registryClient) reassign(h *sim.Host, length int) {
 	}
 	view, _ := c.registry.View(int64(h.Now()), serviceName)
 	list, servers := c.candidates(view.Instances, 0)
+	was := c.listed
+	c.listed = 0
+	for _, s := range servers {
+		c.listed |= 1 << s
+	}
 	pick := func(u string) int { return balance.Modulo(list, u) }
 	if p.balance == byRing {
 		pick = balance.NewRing(list, p.virtual).Pick
@@ -307,7 +312,7 @@ func (c *registryClient) reassign(h *sim.Host, length int) {
 	// Before the first call nobody has been served: the first servers to join
 	// take no user from another.
 	if moved > 0 && c.made > 0 {
-		c.w.moved(moved, was, length)
+		c.w.moved(moved, was, c.listed)
 		h.Note(noteMoved, int64(moved))
 	}
 }

@@ -1,6 +1,7 @@
 package ownrpc
 
 import (
+	"math/bits"
 	"slices"
 	"strconv"
 	"strings"
@@ -156,18 +157,18 @@ func (w *registryWorld) attempted(now sim.Time, server int, again bool, number i
 	}
 }
 
-// moved takes down how many users changed servers when a list of one length
-// became another.
-func (w *registryWorld) moved(users, was, is int) {
-	t := &w.tally
-	if was-is != 1 && is-was != 1 || min(was, is) == 0 {
+// moved takes down how many users changed servers when one list became another.
+// The lists have a bit for each server.
+func (w *registryWorld) moved(users int, was, is uint64) {
+	t, servers := &w.tally, bits.OnesCount64(was|is)
+	if bits.OnesCount64(was^is) != 1 {
 		t.movedOtherwise = true
 		return
 	}
 	if users > t.movedMost {
-		t.movedMost, t.movedOf = users, max(was, is)
+		t.movedMost, t.movedOf = users, servers
 	}
-	t.movedBadly = t.movedBadly || users > w.plan.mayMove(max(was, is))
+	t.movedBadly = t.movedBadly || users > w.plan.mayMove(servers)
 }
 
 // mayMove is how many users may change servers when one of n comes or goes:

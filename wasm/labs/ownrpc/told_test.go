@@ -154,3 +154,11 @@ func TestInspectOfACallThatRuns(t *testing.T) {
 		t.Errorf("the only attempt: %q", waits)
 	}
 }
+
+// A list that is one shorter may have lost two servers and gained one.
+func TestThreeChangesAreNotOne(t *testing.T) {
+	p := played(t, &Registry, lab.Settings("balance", "hash", "follow", "ask", "users", "200"), 60*sim.Second,
+		lab.Action{At: sim.Second, Do: "send server/0 leave"}, lab.Action{At: 11 * sim.Second, Do: "send server/0 join"},
+		lab.Action{At: 12 * sim.Second, Do: "send server/1 leave"}, lab.Action{At: 13 * sim.Second, Do: "send server/2 leave"})
+	expectCheck(t, p, "users-stay", lab.Held, "several servers")
+}
