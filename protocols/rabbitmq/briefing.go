@@ -50,7 +50,7 @@ func (b *Broker) learned(now int64, from *link) {
 		if m, ok := c.(*queueMade); ok {
 			// The number alone does not tell: both sides of a partition give out the same ones.
 			q := b.queues[m.Number]
-			known[m.Number] = q != nil && q.name == m.Queue && q.vhost.name == m.VHost
+			known[m.Number] = q != nil && q.name == m.Queue && q.vhost.name == m.VHost && !q.hasOtherMembers(m)
 		}
 	}
 	for _, number := range sorted(b.queues) {
@@ -96,6 +96,14 @@ func (b *Broker) learned(now int64, from *link) {
 			}
 		})
 	}
+}
+
+// hasOtherMembers says whether a quorum queue and the one that is taught were made apart, each by a
+// majority of its own. Their logs have the same terms for different entries.
+func (q *queue) hasOtherMembers(m *queueMade) bool {
+	return slices.ContainsFunc(q.quorumMembers(), func(node int) bool {
+		return node != int(m.Leader) && !slices.Contains([]byte(m.Mirrors), byte(node))
+	})
 }
 
 // catchUpWith does for a queue what the changes would have done that only a briefing has told of.

@@ -177,6 +177,9 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 		b.reply(o) // somebody else was faster
 		return
 	}
+	if isGone && gone.Orderly && int(gone.Node) == b.self {
+		b.heirOf = 0 // it takes nothing over any more: its briefing would depose its own heir
+	}
 	j := &b.journal
 	written, waiting := len(j.pending), len(j.waiting)
 	if b.make(now, c, b.version+1); isGone {

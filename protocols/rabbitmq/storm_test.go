@@ -42,6 +42,8 @@ func TestFormerStorms(t *testing.T) {
 		{5783, "a node is back before its end is proposed again"},
 		{7392, "a link leads to a life that crashed in silence"},
 		{7928, "a former senior's changes come after a briefing"},
+		{10488, "two senior nodes are shut down in a row"},
+		{11333, "both sides of a partition make a quorum queue of one name"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			step, finish := newStorm(t, prototest.NewRand(c.seed).Below)
