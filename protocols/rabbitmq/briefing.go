@@ -17,11 +17,17 @@ func (b *Broker) learn(now int64, l *link, m *teaching) {
 	b.briefing = &briefing{from: l, version: m.Version, running: nodeSet(m.Running)}
 	if b.standing == running {
 		(b.running&(only(l.node)-1)&^b.briefing.running | only(b.senior)).each(func(before int) {
-			if old := b.nodes[before].link; old != nil && old != l {
+			if old := b.nodes[before].link; old != nil && old != l && !b.isAhead(before, l.node, m.Version) {
 				old.end(now)
 			}
 		})
 	}
+}
+
+// isOutdated says whether a change or a briefing comes late from a senior node that has left:
+// another has told all up to that version since.
+func (b *Broker) isOutdated(l *link, version uint64) bool {
+	return b.standing == running && !b.present.has(l.node) && version <= b.briefed
 }
 
 // learned makes what was taught true. Exchanges and bindings are made anew; queues
@@ -44,7 +50,7 @@ func (b *Broker) learned(now int64, from *link) {
 		if m, ok := c.(*queueMade); ok {
 			// The number alone does not tell: both sides of a partition give out the same ones.
 			q := b.queues[m.Number]
-			known[m.Number] = q != nil && q.name == m.Queue && q.vhost.name == m.VHost
+			known[m.Number] = q != nil && q.name == m.Queue && q.vhost.name == m.VHost && !q.hasOtherMembers(m)
 		}
 	}
 	for _, number := range sorted(b.queues) {
@@ -64,15 +70,17 @@ func (b *Broker) learned(now int64, from *link) {
 		}
 		c.apply(b, now)
 	}
-	b.version = l.version
+	b.version, b.briefed = l.version, l.version
 	b.heardByAll()
 	if b.disk != nil {
 		b.beginFile(now)
 	}
 	b.senior, b.present, b.orphaned = l.from.node, l.running, false
+	added := l.running &^ b.running
 	b.setRunning(now, l.running)
 	if b.standing == running {
 		b.announce()
+		b.withdraw(^l.running)
 		b.proposeAgain(now)
 		b.followAll()
 		b.sendAllKept(now)
@@ -82,7 +90,20 @@ func (b *Broker) learned(now int64, from *link) {
 				b.catchUpWith(now, q, ok && was != q.leader)
 			}
 		}
+		b.eachQuorum(func(m *quorum) {
+			if m.leads && m.ignored&added != 0 { // their channels still wait
+				b.change(now, &queueLed{m.queue.number, uint8(b.self)}, nil)
+			}
+		})
 	}
+}
+
+// hasOtherMembers says whether a quorum queue and the one that is taught were made apart, each by a
+// majority of its own. Their logs have the same terms for different entries.
+func (q *queue) hasOtherMembers(m *queueMade) bool {
+	return slices.ContainsFunc(q.quorumMembers(), func(node int) bool {
+		return node != int(m.Leader) && !slices.Contains([]byte(m.Mirrors), byte(node))
+	})
 }
 
 // catchUpWith does for a queue what the changes would have done that only a briefing has told of.
