@@ -70,13 +70,24 @@ func (h *History) SentRow(producer int) lab.Row {
 		}
 		row.Cells = append(row.Cells, Cell(number, color, look))
 	}
+	row.More = h.sentBy(producer) - len(row.Cells)
+	if row.More > 0 {
+		row.Room--
+	}
 	return row
 }
 
-// LastOf are the numbers of the messages that SentRow shows.
+// LastOf are the numbers of the messages that SentRow shows. The count of earlier
+// ones takes the place of one, so that the card does not grow.
 func (h *History) LastOf(producer int) []int {
-	return h.Last(func(m *Message) bool { return int(m.Producer) == producer })
+	numbers := h.Last(func(m *Message) bool { return int(m.Producer) == producer })
+	if len(numbers) == Shown && h.sentBy(producer) > Shown {
+		return numbers[1:]
+	}
+	return numbers
 }
+
+func (h *History) sentBy(producer int) int { return h.Made[producer] + h.Ordered[producer] }
 
 // CrossedRow shows the last of some messages that are gone, or will never be read.
 func CrossedRow(label lab.Text, numbers []int) lab.Row {
