@@ -113,10 +113,10 @@ func TestQueueBesideTopic(t *testing.T) {
 // A producer's messages have the colour of what became of them.
 func TestSentMessagesShowTheirEnd(t *testing.T) {
 	for preset, want := range map[string]string{
-		"":        "#6 blue, #7 blue, #8 blue, #9 blue, #10 blue, #11 blue, #12 blue, #13 blue",
-		"bad":     "#6 blue, #7 pink, #8 blue, #9 blue, #10 blue, #11 pink, #12 blue, #13 blue",
-		"nowhere": "#6 blue, #7 pink crossed, #8 blue, #9 blue, #10 blue, #11 pink crossed, #12 blue, #13 blue",
-		"missed":  "#6 pink crossed, #7 pink crossed, #8 pink crossed, #9 pink crossed, #10 pink crossed, #11 pink crossed, #12 pink crossed, #13 blue",
+		"":        "#7 blue, #8 blue, #9 blue, #10 blue, #11 blue, #12 blue, #13 blue",
+		"bad":     "#7 pink, #8 blue, #9 blue, #10 blue, #11 pink, #12 blue, #13 blue",
+		"nowhere": "#7 pink crossed, #8 blue, #9 blue, #10 blue, #11 pink crossed, #12 blue, #13 blue",
+		"missed":  "#7 pink crossed, #8 pink crossed, #9 pink crossed, #10 pink crossed, #11 pink crossed, #12 pink crossed, #13 blue",
 	} {
 		p := open(t, &ActiveMQ, preset)
 		playTo(p, sim.Forever)
