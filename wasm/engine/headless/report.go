@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -106,7 +107,7 @@ func reportOf(p *lab.Play) report {
 			detail = c.Check.Claim.En
 		}
 		if c.State == lab.Undecided {
-			detail = fmt.Sprintf("not decided: stopped at %v, before the run's end", p.Now())
+			detail = stoppedAt(p.Now())
 		}
 		rep.Checks = append(rep.Checks, check{c.Check.Name, c.State != lab.Failed, detail})
 	}
@@ -188,8 +189,15 @@ func (r *request) cutOff(rep *report, finished bool) string {
 		return fmt.Sprintf("%d of the script's actions did not happen: the run was stopped at %v, and \"%s\" comes after that", len(rep.Undone), now, rep.Undone[0])
 	case r.Wait && r.until == r.Until && finished && now < r.until:
 		return fmt.Sprintf("the link leads to %v, and the run was over at %v", r.until, now)
+	case r.Wait && r.until == r.Until && !r.digest && slices.ContainsFunc(rep.Checks, func(c check) bool { return c.Detail == stoppedAt(now) }):
+		return fmt.Sprintf("the link stops at %v, where not all checks are decided; for a verdict on the whole run, add -until 99h", now)
 	}
 	return ""
+}
+
+// stoppedAt is the detail of a check that is still open.
+func stoppedAt(now sim.Time) string {
+	return fmt.Sprintf("not decided: stopped at %v, before the run's end", now)
 }
 
 func (r *request) untilFlag() string {

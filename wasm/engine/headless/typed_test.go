@@ -127,6 +127,8 @@ func TestActionsThatComeTooLate(t *testing.T) {
 		{lab + " -script " + script + " -until 1.5s", `"undone":["2s heal","16m40s crash gossiper/4"]`, `2 of the script's actions did not happen: the run was stopped at 1.5s, and "2s heal" comes after that`},
 		{"-link gossip/rumor?n=20&t=1000s", "", "the link leads to 16m40s, and the run was over at "},
 		{"-link gossip/rumor?n=20&do=0s+slow+gossiper+gossiper+1ms", "", "“0s slow gossiper gossiper 1ms” counts once between the nodes that are in both places. Up to Grapevine 1.7 it counted twice"},
+		{"-link own/broadcast?t=4s", "", "the link stops at 4s, where not all checks are decided"},
+		{"-link own/broadcast?t=4s -until 99h", "", ""},
 		{lab, "", ""},
 		{lab + " -until 1000s", "", ""},
 		{"gossip/faults -until 2s", "", ""}, // its own script goes on, of course

@@ -24,6 +24,6 @@ Plays a lab and prints what was measured and which checks held.
                     stands in the environment variable GRAPEVINE_KEY. One run in a hundred
                     is played here too, and compared
 
-Exit status: 0 when every check held, 1 when one failed or a compared run
+Exit status: 0 when no check failed, 1 when one failed or a compared run
 differs, 2 on wrong usage, and when the output is not complete.
 `
