@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"unicode/utf8"
 
@@ -210,5 +211,20 @@ func TestReplicaLinesFitAPhone(t *testing.T) {
 	})
 	if len(long) > 0 {
 		t.Errorf("too long: %v", long)
+	}
+}
+
+func TestSubscribersCountAllCopies(t *testing.T) {
+	w := played(t, &PubSub, "").World
+	var counts []int
+	for node := range sim.NodeID(w.Net.Nodes()) {
+		for _, row := range w.Card(node).Rows {
+			if row.Label.En == "its copies" {
+				counts = append(counts, row.More+len(row.Cells))
+			}
+		}
+	}
+	if !slices.Equal(counts, []int{16, 16, 16}) {
+		t.Errorf("the cards count %v copies, expected 16 for each of three", counts)
 	}
 }

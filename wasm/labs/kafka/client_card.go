@@ -250,6 +250,10 @@ func (w *cluster) copiesRow(r *consumerNode) lab.Row {
 		}
 		row.Cells = append(row.Cells, cell)
 	}
+	if w.history.Acked > messages.Shown && len(row.Cells) == messages.Shown { // the count takes the place of one, as in SentRow
+		row.Cells, row.Room = row.Cells[1:], row.Room-1
+	}
+	row.More = w.history.Acked - len(row.Cells)
 	return row
 }
 
