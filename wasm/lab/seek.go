@@ -162,6 +162,16 @@ func (p *Play) Spare() bool {
 	return true
 }
 
+// Append is append for a list that has an entry for each message or call of a run. Keyframes keep
+// every array that such a list has outgrown. With Go's steps of a quarter those are four times
+// as large as the last one, all together; with doubling, as large.
+func Append[T any](list []T, entry T) []T {
+	if len(list) == cap(list) {
+		list = append(make([]T, 0, max(2*len(list), 8)), list...)
+	}
+	return append(list, entry)
+}
+
 // SeekFrom brings the play to the nearest instant at or before t from which
 // Advance(t, ...) leads to t. It does not replay: that can take long, and is for the
 // caller to do in slices.

@@ -144,7 +144,7 @@ func (w *world) readers(visit func(node sim.NodeID, c *consumer)) {
 
 // begin writes down a new message and returns its number.
 func (w *world) begin(now sim.Time, producer int, mistake bool) int {
-	w.became = append(w.became, became{mistake: mistake})
+	w.became = lab.Append(w.became, became{mistake: mistake})
 	return w.Begin(now, producer, -1, 0)
 }
 

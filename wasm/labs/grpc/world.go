@@ -222,7 +222,7 @@ func (t *connCalls) place(stream uint32) int {
 // begin writes a call into the history.
 func (w *world) begin(now sim.Time, c callRecord) int {
 	c.begun, c.number = now, len(w.history)+1
-	w.history = append(w.history, c)
+	w.history = lab.Append(w.history, c)
 	w.tally.calls[c.kind]++
 	return len(w.history) - 1
 }

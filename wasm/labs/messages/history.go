@@ -99,7 +99,7 @@ func (h *History) Begin(now sim.Time, producer, key, topic int) int {
 	h.Changed = now
 	h.Made[producer]++
 	h.Waiting[producer]++
-	h.All = append(h.All, Message{Producer: int32(producer), Key: int32(key), Topic: uint8(topic), Offset: -1, Sent: now})
+	h.All = lab.Append(h.All, Message{Producer: int32(producer), Key: int32(key), Topic: uint8(topic), Offset: -1, Sent: now})
 	return len(h.All) - 1
 }
 

@@ -54,7 +54,7 @@ func NewBook(orders int) Book { return Book{All: make([]Order, 0, min(orders, 10
 
 // Begin writes down a new order and returns its number.
 func (b *Book) Begin(now sim.Time, client int) int {
-	b.All = append(b.All, Order{Client: client, Begun: now})
+	b.All = lab.Append(b.All, Order{Client: client, Begun: now})
 	return len(b.All) - 1
 }
 

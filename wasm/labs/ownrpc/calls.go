@@ -175,7 +175,7 @@ func (w *calls) server(member int) sim.NodeID { return sim.NodeID(w.plan.callers
 // begin writes a task's next call into the history and returns its place.
 func (w *calls) begin(now sim.Time, member, task int) int {
 	b := &w.progress[member]
-	w.history = append(w.history, outcome{caller: member, task: task, call: w.plan.next(member, b.calls), begun: now})
+	w.history = lab.Append(w.history, outcome{caller: member, task: task, call: w.plan.next(member, b.calls), begun: now})
 	b.calls++
 	b.made[task]++
 	w.tally.begun++

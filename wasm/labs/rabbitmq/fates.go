@@ -49,7 +49,7 @@ type became struct {
 
 // begin writes down a new message and returns its number.
 func (w *world) begin(now sim.Time, producer int) int {
-	w.became = append(w.became, became{})
+	w.became = lab.Append(w.became, became{})
 	return w.Begin(now, producer, -1, 0)
 }
 

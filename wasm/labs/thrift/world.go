@@ -136,7 +136,7 @@ func (w *world) split(node sim.NodeID) (*clientNode, *serverNode) {
 // begin writes down a new order, and says what it asks for.
 func (w *world) begin(now sim.Time, client int) (int, *services.Order) {
 	n := w.book.Begin(now, client)
-	w.became = append(w.became, became{nth: w.made[client], answer: -1})
+	w.became = lab.Append(w.became, became{nth: w.made[client], answer: -1})
 	item := new(services.Item)
 	item.Name, item.Count = orders.Goods(n)
 	if every := w.plan.soldOut; every > 0 && w.made[client]%every == 0 {
