@@ -78,8 +78,8 @@ func (b *Broker) makeAll(now int64, all []change) {
 	b.change(now, all[0], func() { b.makeAll(b.now, all[1:]) })
 }
 
-// Export returns what the virtual host "/" has, so that any RabbitMQ takes it: all
-// but what goes with a connection, or with the broker.
+// Export returns what the virtual host "/" has, so that a real RabbitMQ takes it: all
+// but what goes with a connection, or with the broker. RabbitMQ 4 refuses a policy for mirrors.
 func (b *Broker) Export() *Definitions {
 	const vhost = "/"
 	d := &Definitions{VirtualHosts: []VirtualHostDefinition{{vhost}}}

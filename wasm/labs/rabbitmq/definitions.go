@@ -82,7 +82,7 @@ func explained(err error) error {
 	return lab.Say("nothing was imported: %v", "没有导入任何内容：%v", err)
 }
 
-// exportFile writes what the cluster has, for any RabbitMQ.
+// exportFile writes what the cluster has, for a real RabbitMQ.
 func (w *world) exportFile() ([]byte, error) {
 	_, b := w.serving()
 	if b == nil {
