@@ -7,7 +7,10 @@ export interface Options {
    * one nothing is done, not even what the lab does by itself. A student's code in a link stays.
    */
   script?: string;
-  /** Stops the run at this instant of virtual time: "2.5s". */
+  /**
+   * Stops the run at this instant of virtual time: "2.5s". Without it, a link stops at its own
+   * instant (t=4s) if it has one: for a verdict on the whole run, give "99h".
+   */
   until?: string;
   /** Ends a run that is under way; the promise is then rejected with an AbortError. */
   signal?: AbortSignal;
@@ -28,6 +31,7 @@ export interface Run {
   events: number;
   /** null: it could not be measured in this run. */
   metrics: Record<string, number | null>;
+  /** ok: it has not failed. In a run that was stopped, the detail may say "not decided". */
   checks: { name: string; ok: boolean; detail: string }[];
   /** What was done, if that is not what the lab does by itself. */
   script?: string[];

@@ -66,7 +66,7 @@ func describe(all []*lab.Lab) object {
 				"security":    []object{{"key": []string{}}},
 				"parameters": []object{
 					queryOf("seeds", "The seeds, both included; without it that of the link.", "1..50"),
-					queryOf("until", "The instant of virtual time at which to stop.", "2.5s"),
+					queryOf("until", "The instant of virtual time at which to stop. Without it, a link with t= stops there; 99h plays the whole run.", "2.5s"),
 				}},
 				"200", answerOf("application/x-ndjson", object{"$ref": "#/components/schemas/Run"}, "One line for each seed, in order."),
 				"400", failure("The link or a parameter is wrong."), "401", failure("The key is wrong."), "403", failure("Runs are off."),
