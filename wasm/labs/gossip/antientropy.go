@@ -67,8 +67,7 @@ var AntiEntropy = lab.Lab{
 }
 
 func oneUpdate(mode string) []lab.Setting {
-	return []lab.Setting{{Name: "mode", Value: mode}, {Name: "clock", Value: "cycles"}, {Name: "n", Value: "200"},
-		{Name: "keys", Value: "10"}, {Name: "updates", Value: "1"}, {Name: "join", Value: "0s"}, {Name: "delay", Value: "150ms"}}
+	return lab.Settings("mode", mode, "clock", "cycles", "n", "200", "keys", "10", "updates", "1", "join", "0s", "delay", "150ms")
 }
 
 // antiEntropyPeriods is how long the run goes on at most after the last update

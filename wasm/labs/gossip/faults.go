@@ -47,15 +47,15 @@ var Faults = lab.Lab{
 	Moments: []lab.Moment{{Note: noteHeard}, {Note: noteRemoved}},
 	Presets: []lab.Preset{
 		{ID: "calm", Label: lab.Text{En: "No faults, a thousand nodes", Zh: "没有故障，一千个节点"},
-			Settings: append(calm(), lab.Setting{Name: "n", Value: "1000"})},
+			Settings: calm("n", "1000")},
 		{ID: "split", Label: lab.Text{En: "Never healed: one half hears nothing", Zh: "网络分区一直不恢复：有一半听不到"}, Fails: "all", Remedy: "heal=10s",
 			Settings: lab.Settings("heal", "0s")},
 		{ID: "churn", Label: lab.Text{En: "A tenth come and go all the time", Zh: "总有十分之一的节点来来去去"},
-			Settings: append(calm(), lab.Setting{Name: "churn", Value: "10%"}, lab.Setting{Name: "n", Value: "200"})},
+			Settings: calm("churn", "10%", "n", "200")},
 		{ID: "hundred-thousand", Label: lab.Text{En: "100,000 nodes, a fifth of them crash", Zh: "十万个节点，五分之一崩溃"},
 			Settings: lab.Settings("n", "100000", "crash", "20%", "restart", "0s", "loss", "0%", "cut", "0s")},
 		{ID: "million", Label: lab.Text{En: "A million nodes", Zh: "一百万个节点"},
-			Settings: append(calm(), lab.Setting{Name: "n", Value: "1000000"}, lab.Setting{Name: "fanout", Value: "3"})},
+			Settings: calm("n", "1000000", "fanout", "3")},
 	},
 	States:        siteStates(lab.Text{})[:2],
 	Kinds:         rumorKinds[:3],
@@ -65,9 +65,9 @@ var Faults = lab.Lab{
 	Build:         buildFaults,
 }
 
-// calm are the settings of a run without faults.
-func calm() []lab.Setting {
-	return lab.Settings("crash", "0%", "loss", "0%", "cut", "0s")
+// calm are the settings of a run without faults, and more names and values.
+func calm(more ...string) []lab.Setting {
+	return append(lab.Settings("crash", "0%", "loss", "0%", "cut", "0s"), lab.Settings(more...)...)
 }
 
 const (

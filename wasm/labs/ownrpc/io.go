@@ -93,10 +93,9 @@ func hasNoQueue(v lab.Values, _ []lab.Action) bool {
 
 // ioC10k is the load of the presets with 10,000 connections: most of the time
 // each has nothing to say, and together they keep a core nearly busy.
-func ioC10k(model string, more ...lab.Setting) []lab.Setting {
-	return append([]lab.Setting{{Name: "model", Value: model}, {Name: "n", Value: "10000"}, {Name: "ramp", Value: "40s"}, {Name: "think", Value: "4s"},
-		{Name: "requests", Value: "0"}, {Name: "cpu", Value: "300us"}, {Name: "step", Value: "10us"}, {Name: "switch", Value: "100us"},
-		{Name: "limit", Value: "1s"}, {Name: "cores", Value: "1"}, {Name: "backlog", Value: "10000"}}, more...)
+func ioC10k(model string, more ...string) []lab.Setting {
+	return append(lab.Settings("model", model, "n", "10000", "ramp", "40s", "think", "4s", "requests", "0", "cpu", "300us",
+		"step", "10us", "switch", "100us", "limit", "1s", "cores", "1", "backlog", "10000"), lab.Settings(more...)...)
 }
 
 var ioPresets = []lab.Preset{
@@ -107,11 +106,11 @@ var ioPresets = []lab.Preset{
 	{ID: "starved", Label: lab.Text{En: "Idle clients starve the pool", Zh: "闲置连接占满线程池"}, Fails: "answered", Remedy: "model=loop",
 		Settings: lab.Settings("idle", "50%")},
 	{ID: "memory", Label: lab.Text{En: "10,000 threads", Zh: "一万个线程"}, Fails: "accepted", Remedy: "model=loop",
-		Settings: ioC10k("threads", lab.Setting{Name: "memory", Value: "4096"})},
+		Settings: ioC10k("threads", "memory", "4096")},
 	{ID: "c10k", Label: lab.Text{En: "10,000 in one loop", Zh: "一个循环服务一万个连接"},
-		Settings: ioC10k("loop", lab.Setting{Name: "memory", Value: "4096"})},
+		Settings: ioC10k("loop", "memory", "4096")},
 	{ID: "three", Label: lab.Text{En: "10,000 at each, enough memory", Zh: "三种各一万个连接，内存足够"}, Fails: "answered",
-		Settings: ioC10k("all", lab.Setting{Name: "memory", Value: "16384"}, lab.Setting{Name: "pool", Value: "200"})},
+		Settings: ioC10k("all", "memory", "16384", "pool", "200")},
 }
 
 func buildIO(v lab.Values, seed uint64) (*lab.World, error) {
