@@ -8,6 +8,9 @@ const program = fileURLToPath(new URL("cli.mjs", import.meta.url));
 /** The actions of a link that bring a student's code. They stay under another script, as with -script. */
 const code = /(?<=[=;])[\w.]+(\+|%20)send\1[^+;&]+?\1program\1[\w-]+/g;
 
+/** What the command says that the results do not, such as that a link stops before its verdict: neither progress, nor that a check failed. */
+const warning = /^run: (?!\d+ of \d+ seeds|a check failed)(.+)/gm;
+
 /** @type {typeof import("./index.d.mts").run} */
 export async function run(lab, params = {}, { seed, ...options } = {}) {
   const [only] = await play(lab, params, options, seed === undefined ? [] : ["-seed", String(seed)]);
@@ -39,7 +42,9 @@ function play(lab, params, { script, until, signal }, seeds) {
       // Status 1 says that a check failed: so does the result.
       if (error && error.code !== 1) return reject(error.name === "AbortError" ? error : why());
       try {
-        resolve(out.trimEnd().split("\n").map((line) => JSON.parse(line)));
+        const runs = out.trimEnd().split("\n").map((line) => JSON.parse(line));
+        for (const [, text] of problems.matchAll(warning)) process.emitWarning(text, "GrapevineWarning");
+        resolve(runs);
       } catch {
         reject(why()); // Node's own failures have that status, too
       }

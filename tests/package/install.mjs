@@ -116,6 +116,15 @@ test("a program gets a run as an object, and its editor knows what is in it", ()
   assert.match(wrong, /^gossip\/rumor: kk=1: this lab has no parameter "kk"/);
 });
 
+test("a program hears that a link stops before its verdict", () => {
+  const warnings = (/** @type {object} */ options) => spawnSync("node", ["--input-type=module", "-e", `
+    import { run } from "grapevine";
+    await run("own/broadcast?t=1s", {}, ${JSON.stringify(options)});
+  `], { cwd: fromFile, encoding: "utf8" }).stderr;
+  assert.match(warnings({}), /GrapevineWarning: the link stops at 1s/);
+  assert.equal(warnings({ until: "99h", script: "1s cut n/0-1 n/2-4" }), ""); // a check fails there, and that is a result
+});
+
 test("the site is complete in a folder", () => {
   assert.deepEqual(grapevine("site", "out").stderr, "");
   const site = path.join(fromFile, "out");
