@@ -138,6 +138,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 	m.Status = api.Status{Playing: true, Speed: frame.StartSpeed, End: frame.EndMicros, Link: frame.Link, Script: frame.Run.Script}
 	m.Scrubbing, m.Waiting, m.GoesOn = false, false, false
 	m.Moments = nil
+	m.Promised, m.Promising = m.Promising, ""
 	m.describe(frame.About)
 	m.Opened = frame
 	m.Node, m.Second = m.nodeByName(node), m.nodeByName(second)

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -20,12 +21,13 @@ func (m *Model) preset() *api.Preset {
 	return nil
 }
 
-// subject is the check and the measures that the run is about; a run that is no preset has none.
+// subject is the check and the measures that the run is about: the check for whose sake a
+// remedy was chosen, or else a preset's. Other runs have none.
 func (m *Model) subject() (check string, measures []string) {
 	if p := m.preset(); p != nil {
-		return p.About, p.Measures
+		return cmp.Or(m.Promised, p.About), p.Measures
 	}
-	return "", nil
+	return m.Promised, nil
 }
 
 // failure is the place of the failed check that the verdict tells of, -1 if none has

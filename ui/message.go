@@ -85,6 +85,8 @@ type (
 		Panel Panel
 		Link  string
 	}
+	// Remedied: the setting was clicked with which Check would hold; its address comes next.
+	Remedied   struct{ Check string }
 	Chosen     struct{ Link string } // a lab or a preset was clicked: its address comes next
 	ShowParams struct{}              // all of them, or only the main ones
 	ShowField  struct{ Name string } // of a parameter that the lesson names

@@ -75,6 +75,10 @@ type Model struct {
 	NodeText   string // the node's name as being typed
 	NodeLost   bool   // no node has the name that was typed
 
+	// Promised is the check that this run was opened to keep, "" if no remedy has led to it.
+	// Promising is the same of the run that opens next.
+	Promised, Promising string
+
 	// Latest is the link of the run that was shown last before this one, "" if that was
 	// of another lab. Before is the run to compare with: the same, except that one which
 	// stands beside this one stays Before. The scripts are what was done in them.

@@ -107,7 +107,8 @@ func (m *Model) remedy() *Node {
 	name, value, _ := strings.Cut(p.Remedy, "=")
 	run.Params = slices.DeleteFunc(slices.Clone(run.Params), func(s api.Setting) bool { return s.Name == name })
 	run.Params = append(run.Params, api.Setting{Name: name, Value: value})
-	return step(run.Link(), Folded, m.setting(m.lab(), name, value))
+	broken := m.Status.Checks[m.failure()].Name
+	return el("a.try", attr("href", "#"+run.Link()), on("click", Remedied{broken}), m.setting(m.lab(), name, value))
 }
 
 // setting says a parameter's value as the form has it.

@@ -87,6 +87,41 @@ func TestRemedyFollowsTheVerdict(t *testing.T) {
 	}
 }
 
+// The run that a remedy leads to tells of the claim that was promised, not of the lab's first.
+func TestVerdictAfterARemedyTellsOfThePromise(t *testing.T) {
+	b := newBrowser(t)
+	lab := fakeLab
+	lab.Presets = []api.Preset{{Run: b.m.run(), Remedy: "mode=pull"}}
+	finish := func(state, detail string) {
+		b.m.Labs = []api.Lab{lab}
+		b.status(api.Status{Now: 9_000_000, Finished: true, Checks: []api.Check{
+			{Name: "one-owner", State: "held", Detail: api.Text{En: "each has one owner"}},
+			{Name: "once", State: state, Detail: api.Text{En: detail}}}})
+	}
+	finish("failed", "3 came twice")
+	remedied := api.Run{Lab: lab.ID, Seed: 1, Params: []api.Setting{{Name: "mode", Value: "pull"}}}
+	b.press("click", Event{}, func(n *Node) bool { return n.Tag == "a" && plainText(n) == "Mode: pull" })
+	b.send(AddressChanged{remedied.Link()})
+	finish("held", "none came twice")
+	b.shows("<strong>None came twice.</strong>")
+
+	remedied.Seed = 2
+	b.send(AddressChanged{remedied.Link()})
+	finish("held", "none came twice")
+	b.shows("<strong>Each has one owner.</strong>")
+}
+
+// Who cannot see the legend hears of crashed nodes too, and a broken claim is not read out as if it held.
+func TestVerdictAsItIsHeard(t *testing.T) {
+	b := newBrowser(t)
+	b.status(api.Status{Now: 9_000_000, Finished: true, Counts: []api.Count{{State: b.m.Opened.States[0].ID, Nodes: 4}, {State: "crashed", Nodes: 1}},
+		Checks: []api.Check{{State: "failed", Claim: api.Text{En: "All hear."}, Detail: api.Text{En: "4 never heard"}}}})
+	const want = "4 never heard. What should have held: All hear. Finished after 9.000 s. Nodes by state: has not heard: 4; crashed: 1."
+	if b.m.Narration != want {
+		t.Errorf("screen readers hear %q, expected %q", b.m.Narration, want)
+	}
+}
+
 func TestVerdictIsTheHeadline(t *testing.T) {
 	b := newBrowser(t)
 	kept := api.Check{Name: "kept", State: "held", Claim: api.Text{En: "Acknowledged records stay."}, Detail: api.Text{En: "40 of 40 are there"}}

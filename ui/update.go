@@ -92,6 +92,8 @@ func update(m Model, msg Msg) (Model, []Effect) {
 			return m, append(effects, more...)
 		}
 		return m, effects
+	case Remedied:
+		m.Promising = msg.Check
 	case Chosen:
 		m, effects := replayIfOpen(m, msg.Link)
 		// On a phone the sheet would lie where the picture is.

@@ -99,25 +99,29 @@ func (m *Model) ending() (how, next api.Text) {
 
 // standing is how the run stands, in a sentence for those who cannot see it.
 func (m *Model) standing() string {
-	text := m.say(wAtTime, formatMicros(m.Status.Now))
+	var said []string
+	when := m.say(wRunIsAt, formatMicros(m.Status.Now))
 	if m.Status.Finished {
 		how, _ := m.ending()
-		text = m.say(how, formatMicros(m.Status.Now)) + " "
+		when = m.say(how, formatMicros(m.Status.Now))
 		if found, _ := m.verdict(); found != "" {
-			text = found + " " + text
+			said = append(said, found)
 		}
 	}
-	var parts []string
-	for _, s := range m.Opened.States {
-		if n := m.count(s.ID); n > 0 {
-			parts = append(parts, m.say(wNodesIn, n, m.say(s.Label)))
-		}
-	}
-	text += strings.Join(parts, m.say(wListSep)) + m.say(wFullStop)
 	for _, c := range m.Status.Checks {
 		if c.State == "failed" {
-			text += " " + m.say(c.Claim) + " — " + m.say(wFailed) + m.say(wFullStop)
+			said = append(said, m.say(wBroken, m.say(c.Claim)))
 		}
 	}
-	return text
+	said = append(said, when)
+	var counts []string
+	for _, s := range append(slices.Clip(m.Opened.States), api.State{ID: "crashed", Label: wCrashed}) {
+		if n := m.count(s.ID); n > 0 {
+			counts = append(counts, m.say(wNodesIn, n, m.say(s.Label)))
+		}
+	}
+	if counts != nil {
+		said = append(said, m.say(wByState, strings.Join(counts, m.say(wListSep))))
+	}
+	return strings.Join(said, " ")
 }

@@ -120,12 +120,14 @@ var (
 	wInFlight   = api.Text{En: "in flight", Zh: "传输中"}
 	wPausedAt   = api.Text{En: "Paused at %s.", Zh: "已在 %s 处暂停。"}
 	wAtTime     = api.Text{En: "At %s: ", Zh: "%s 时："}
+	wRunIsAt    = api.Text{En: "The run is at %s.", Zh: "运行到 %s。"}
 	wFailedAt   = api.Text{En: "failed at %s; %s", Zh: "%s 时不成立；%s"}
 	wLegend     = api.Text{En: "Legend", Zh: "图例"}
 	wPackets    = api.Text{En: "Packets", Zh: "数据包"}
 	wColon      = api.Text{En: ": ", Zh: "："}
 	wListSep    = api.Text{En: "; ", Zh: "；"}
 	wFullStop   = api.Text{En: ".", Zh: "。"}
+	wByState    = api.Text{En: "Nodes by state: %s.", Zh: "各状态的节点数：%s。"}
 	wNodesIn    = api.Text{En: "%[2]s: %[1]d", Zh: "%[2]s：%[1]d 个"}
 
 	// Panels.
