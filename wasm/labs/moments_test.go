@@ -51,3 +51,13 @@ func TestMoments(t *testing.T) {
 		}
 	}
 }
+
+// Where a record may be in memory only, no moment says that it is on a disk.
+func TestNoMomentClaimsTheDiskForThePageCache(t *testing.T) {
+	for _, c := range [][2]string{{"queue/kafka-disk", "memory"}, {"queue/kafka-replicas", "power"}} {
+		first := playPreset(t, c[0], c[1]).Moments()[0].Text
+		if !strings.HasPrefix(first.En, "The first record is in the log") || strings.Contains(first.En, "disk") || strings.Contains(first.Zh, "磁盘") {
+			t.Errorf("%s, %s: %+v", c[0], c[1], first)
+		}
+	}
+}

@@ -165,7 +165,7 @@ var packetKinds = []lab.Kind{
 	kindControl:     {ID: "control", Name: lab.Text{En: "connection", Zh: "连接"}, Label: lab.Text{En: "CONNECT, SUBSCRIBE and the like", Zh: "CONNECT、SUBSCRIBE 等"}, Mark: "C", Color: lab.Orange},
 	kindBeat:        {ID: "beat", Name: lab.Text{En: "heart-beat", Zh: "心跳"}, Label: lab.Text{En: "heart-beat: I am still here", Zh: "心跳：我还在"}, Mark: "H", Color: lab.Grey},
 	kindTransaction: {ID: "transaction", Name: lab.Text{En: "transaction", Zh: "事务"}, Label: lab.Text{En: "BEGIN, COMMIT and ABORT of a transaction", Zh: "事务的 BEGIN、COMMIT、ABORT"}, Mark: "X", Color: lab.Green},
-	kindTransport:   {ID: "transport", Name: lab.Text{En: "transport", Zh: "传输层"}, Label: lab.Text{En: "the stream's own: handshake, acknowledgement", Zh: "流自己的包：握手、确认"}, Mark: "T", Color: lab.Grey},
+	kindTransport:   lab.TransportKind,
 }
 
 // kinds are those that this run may have.

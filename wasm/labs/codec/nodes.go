@@ -159,7 +159,7 @@ func (c *reader) count(pair *pair) {
 		f := &pair.faults[result]
 		f.count++
 		if result == codec.Denied {
-			f.latest = lab.Say("%s (#%d)", "%s（#%d）", refusal(c.err), c.order)
+			f.latest = lab.Say("#%d is refused (%s)", "#%d 被拒收（%s）", c.order, refusal(c.err))
 		} else {
 			f.latest = misread(c.outcomes[i], c.order)
 		}

@@ -33,7 +33,7 @@ func TestALateOrderKeepsItsNumber(t *testing.T) {
 			t.Errorf("#%d: %s", number, fate)
 		}
 	}
-	if detail := p.Checks()[0].Detail.En; !strings.HasSuffix(detail, "(#1)") {
+	if detail := p.Checks()[0].Detail.En; !strings.Contains(detail, "#1 is refused") {
 		t.Errorf("the first that is refused: %s", detail)
 	}
 	p.World.Net.Journal.Walk(func(e *sim.Event) bool {

@@ -21,12 +21,18 @@ var clusterMoments = []lab.Moment{
 	{Note: noteBroken},
 }
 
+// cachedMoments are for a lab in which the end of a log may be in memory only.
+var cachedMoments = reworded(noteAppended, lab.Text{En: "The first record is in the log of {node}.", Zh: "第一条记录写进了 {node} 的日志。"})
+
 // sharedOut are the cluster's moments for a lab that comes before groups and partitions
 // are explained: words says in its own terms that they are shared out.
-func sharedOut(words lab.Text) []lab.Moment {
+func sharedOut(words lab.Text) []lab.Moment { return reworded(noteRebalanced, words) }
+
+// reworded are the cluster's moments, with other words for one of them.
+func reworded(note uint16, words lab.Text) []lab.Moment {
 	moments := slices.Clone(clusterMoments)
 	for i := range moments {
-		if moments[i].Note == noteRebalanced {
+		if moments[i].Note == note {
 			moments[i].Words = words
 		}
 	}

@@ -39,7 +39,7 @@ var Disk = lab.Lab{
 		lab.IntParam("segment", 100_000, 1_000, 100_000_000, lab.Text{En: "Segment size", Zh: "日志段大小"},
 			lab.Text{En: "After how many bytes a log goes on in a new segment.", Zh: "日志写满多少字节就换一个新的段。"}),
 	}, lab.LinkParams(sim.Millisecond, 0, 0)...),
-	Moments: clusterMoments,
+	Moments: cachedMoments,
 	Presets: []lab.Preset{
 		{ID: "batches", Label: lab.Text{En: "Batches of twenty", Zh: "二十条一批"}, Settings: lab.Settings("batch", "20")},
 		{ID: "solid", Label: lab.Text{En: "A solid-state disk", Zh: "固态盘"}, Fails: "ten-times", Settings: lab.Settings("disk", "solid")},

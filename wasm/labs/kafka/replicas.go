@@ -42,7 +42,7 @@ var Replicas = lab.Lab{
 			}},
 		producersParam(1), recordsParam(40), everyParam(400 * sim.Millisecond), sizeParam(20), keysParam(4), ownReplicasParam(),
 	}, lab.LinkParams(60*sim.Millisecond, 0, 0)...),
-	Moments: clusterMoments,
+	Moments: cachedMoments,
 	Presets: []lab.Preset{
 		{ID: "leader-alone", Label: lab.Text{En: "Acknowledged by the leader alone", Zh: "只等主副本确认"}, Fails: "kept", Remedy: "acks=all",
 			Settings: lab.Settings("acks", "1", "every", "100ms", "records", "80", "partitions", "1"),

@@ -18,7 +18,7 @@ var queueSigns = []lab.Sign{
 }
 
 var topicSigns = []lab.Sign{
-	{Cell: lab.Cell{Color: lab.Grey, Look: lab.Faded}, Label: lab.Text{En: "everybody has read it", Zh: "所有订阅者都读过"}},
+	{Cell: lab.Cell{Color: lab.Grey, Look: lab.Faded}, Label: lab.Text{En: "at the broker: all have read it; at a subscriber: still to be read", Zh: "在代理上：都读过了；在订阅者上：还没读"}},
 	{Cell: lab.Cell{Color: lab.Pink, Look: lab.Crossed}, Label: lab.Text{En: "missed for good", Zh: "再也收不到"}},
 }
 

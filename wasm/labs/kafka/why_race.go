@@ -35,7 +35,14 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 		}
 	}
 	if each := table.Busy / sim.Time(inTable); each < sim.Millisecond {
-		causes = lab.All(causes, lab.At(0, "writing all over costs the table little: its disk works %v for a record", "随机写没让表吃什么亏：每条记录磁盘只忙 %v", each).Because(past.Setting("disk"), past.Setting("cache")))
+		var eased lab.Causes
+		if w.plan.disk.Seek < sim.Millisecond {
+			eased = past.Setting("disk")
+		}
+		if w.plan.disk.CacheBytes > 0 {
+			eased = lab.All(eased, past.Setting("cache"))
+		}
+		causes = lab.All(causes, lab.At(0, "writing all over costs the table little: its disk works %v for a record", "随机写没让表吃什么亏：每条记录磁盘只忙 %v", each).Because(eased))
 	}
 	if causes = lab.All(lab.At(0, "the log's writing is held up", "日志的写入被耽误了").OnlyBecause(faults), causes); causes == nil {
 		return lab.At(0, "the log waits for the network and its brokers more than for its disk, which has worked %v of %v", "日志等网络和代理比等磁盘多：%[2]v 里磁盘只忙了 %[1]v", log.Busy, now).Because(past.Setting("delay"), past.Setting("batch"))

@@ -32,7 +32,7 @@ const (
 var ioKinds = []lab.Kind{
 	kindIORequest: {ID: "request", Name: lab.Text{En: "request", Zh: "请求"}, Label: lab.Text{En: "a request, or half of one", Zh: "一个请求，或者半个"}, Mark: "Q", Color: lab.Orange},
 	kindIOReply:   {ID: "reply", Name: lab.Text{En: "reply", Zh: "应答"}, Label: lab.Text{En: "the answer", Zh: "应答"}, Mark: "R", Color: lab.Green},
-	kindIOStream:  {ID: "stream", Name: lab.Text{En: "stream", Zh: "流"}, Label: lab.Text{En: "the stream's own: handshake, acknowledgement, end", Zh: "流本身的包：握手、确认、结束"}, Mark: "S", Color: lab.Yellow},
+	kindIOStream:  {ID: "stream", Name: lab.Text{En: "stream", Zh: "流"}, Label: lab.Text{En: "TCP's own: handshake, acknowledgement, end", Zh: "TCP 自身的包：握手、确认、结束"}, Mark: "S", Color: lab.Yellow},
 	kindIORefusal: {ID: "reset", Name: lab.Text{En: "reset", Zh: "重置"}, Label: lab.Text{En: "the connection is turned away", Zh: "连接被拒"}, Mark: "X", Color: lab.Pink},
 	kindIOAgain:   {ID: "again", Name: lab.Text{En: "repetition", Zh: "重传"}, Label: lab.Text{En: "the same bytes once more", Zh: "同样的字节再发一次"}, Mark: "A", Color: lab.Blue},
 }

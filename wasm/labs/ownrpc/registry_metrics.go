@@ -63,7 +63,7 @@ func (w *registryWorld) checkAddresses() lab.Check {
 				return lab.Text{En: "no call was sent", Zh: "没有发出过调用"}
 			}
 			if w.tally.homeless == 0 {
-				return lab.Say("the oldest list gone by was %v old", "用过的列表最旧的是 %v 前的", w.tally.oldest)
+				return lab.Say("no call met an empty list; the oldest in use was %v old", "没有哪次调用遇到空列表；用过的列表最旧的是 %v 前的", w.tally.oldest)
 			}
 			return lab.Say("#%d could not be sent: its client had an empty list", "#%d 没有发出：客户端的列表变空了", w.tally.firstHomeless)
 		},

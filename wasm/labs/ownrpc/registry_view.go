@@ -218,7 +218,7 @@ func (w *registryWorld) say(e *sim.Event) lab.Text {
 		return lab.Text{En: "registration: " + words.En, Zh: "注册状态：" + words.Zh}
 	case noteKnows:
 		words := knowledgeWords[e.Value>>16]
-		return lab.Text{En: "has a list of " + strconv.FormatInt(e.Value&0xffff, 10) + ", " + words.En, Zh: "列表上有 " + strconv.FormatInt(e.Value&0xffff, 10) + " 个，" + words.Zh}
+		return lab.Text{En: "has a list of " + strconv.FormatInt(e.Value&0xffff, 10) + ", " + words.En, Zh: "列表上有 " + strconv.FormatInt(e.Value&0xffff, 10) + " 台服务器（" + words.Zh + "）"}
 	case noteMissed:
 		return lab.Say("notices that it missed a change (%d), and asks", "发现漏了变更（%d 个），去问", e.Value)
 	case noteMoved:
