@@ -179,7 +179,7 @@ func TestRefusals(t *testing.T) {
 		{pb.TestServiceUnaryCall, nil, grpc.Internal, "0 messages"},
 		{pb.TestServiceUnaryCall, []grpc.Message{&pb.SimpleRequest{ResponseSize: -1}}, grpc.InvalidArgument, "expected 0 to"},
 		{pb.TestServiceUnaryCall, []grpc.Message{&pb.SimpleRequest{ResponseStatus: &pb.EchoStatus{Code: 2, Message: "m"}}}, grpc.Unknown, "m"},
-		{pb.TestServiceFullDuplexCall, []grpc.Message{&pb.StreamingOutputCallRequest{ResponseParameters: make10(3000)}}, grpc.ResourceExhausted, "asked for at once"},
+		{pb.TestServiceFullDuplexCall, []grpc.Message{&pb.StreamingOutputCallRequest{ResponseParameters: make10(3000)}}, grpc.ResourceExhausted, "more than 2000 answers are asked for at once"},
 		{pb.TestServiceFullDuplexCall, []grpc.Message{&pb.StreamingOutputCallRequest{ResponseParameters: []*pb.ResponseParameters{{IntervalUs: 9_000_000}}}},
 			grpc.DeadlineExceeded, "deadline"},
 	} {

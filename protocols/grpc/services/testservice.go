@@ -119,7 +119,7 @@ func (s *TestService) received(now int64, one *session, e grpc.Event) {
 			return
 		}
 		if len(one.planned)+len(request.ResponseParameters) > 2*maxPlanned {
-			one.finish(grpc.Errorf(grpc.ResourceExhausted, "more than %d answers are asked for at once", maxPlanned))
+			one.finish(grpc.Errorf(grpc.ResourceExhausted, "more than %d answers are asked for at once", 2*maxPlanned))
 			return
 		}
 		idle := len(one.planned) == 0
