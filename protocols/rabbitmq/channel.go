@@ -19,6 +19,7 @@ type channel struct {
 	answered   func(*notice) *amqp.Error // waits for the answer to asked
 	asked      command
 	askedOf    *queue
+	asksAgain  bool               // asked is to be sent to a new master
 	redeclares *amqp.QueueDeclare // whose queue has gone before it answered
 	method     amqp.ID            // that was said last
 
@@ -366,7 +367,11 @@ func (ch *channel) moved(now int64, q *queue, gone bool) {
 	if ch.answered != nil && ch.askedOf == q {
 		again := ch.asked
 		switch {
+		case !gone && again.deletes && q.leader == b.self:
+			ch.asksAgain = true // the answer would come at once, and propose a change in the midst of this one
+			ch.note()
 		case !gone:
+			ch.asksAgain = false
 			ch.send(now, q, &again)
 		case again.declares != nil:
 			ch.answered = nil

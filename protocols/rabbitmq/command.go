@@ -42,6 +42,7 @@ type command struct {
 	noAck, alone bool
 	prefetch     int
 	priority     int64
+	deletes      bool               // of look: the answer has the queue deleted
 	declares     *amqp.QueueDeclare // of look: what is declared anew if the queue goes before it answers
 }
 

@@ -412,7 +412,7 @@ func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
 	if q.isQuorum() && (m.IfUnused || m.IfEmpty) {
 		return amqp.Errorf(amqp.NotImplemented, "queue '%s' in vhost '%s' is a quorum queue, which knows neither if-unused nor if-empty", q.name, q.vhost.name)
 	}
-	ch.ask(now, q, command{op: look}, func(n *notice) *amqp.Error {
+	ch.ask(now, q, command{op: look, deletes: true}, func(n *notice) *amqp.Error {
 		switch {
 		case q.isStream(): // which heeds neither, and counts nothing
 			n.messages = 0

@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"fmt"
 	"maps"
 	"testing"
 
@@ -49,5 +50,55 @@ func TestAnswerOutlastsFailover(t *testing.T) {
 	got, _ := c.hear()[0].Method.(*amqp.QueueDeclareOk)
 	if got == nil || got.Consumers != 1 {
 		t.Errorf("the client heard %+v, expected a queue with its consumer", got)
+	}
+}
+
+// A queue is deleted while its master is missing. The answer comes once it has another,
+// also at the node that takes the queue over and puts changes in order.
+func TestDeleteDuringFailover(t *testing.T) {
+	mirrored := &amqp.QueueDeclare{Queue: "q", Durable: true}
+	for _, c := range []struct {
+		name       string
+		declare    *amqp.QueueDeclare
+		down, node int // so many nodes crash, and the client is at this one
+	}{
+		{"at the next master", mirrored, 1, 1},
+		{"at a mirror", mirrored, 1, 2},
+		{"during an election", declareQuorum(false), 1, 1},
+		{"without a majority", declareQuorum(false), 2, 2},
+	} {
+		for _, guests := range []bool{false, true} {
+			t.Run(fmt.Sprint(c.name, ", guests ", guests), func(t *testing.T) {
+				w := newWorld(t, Config{Guests: guests, Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 3)
+				w.run(1_000_000)
+				first := w.client(0)
+				first.ask(c.declare)
+				w.run(1_000_000)
+				first.publish("q", "a")
+				w.run(1_000_000)
+				client := w.client(c.node)
+				for i := range c.down {
+					w.crash(i)
+				}
+				client.say(1, &amqp.QueueDelete{Queue: "q"})
+				w.run(10_000_000)
+				for i := range c.down {
+					w.start(i)
+				}
+				w.run(10_000_000)
+				heard := client.hear()
+				if len(heard) != 1 {
+					t.Fatalf("the client hears %v, expected queue.delete-ok", heard)
+				}
+				if ok, is := heard[0].Method.(*amqp.QueueDeleteOk); !is || ok.Messages != 1 {
+					t.Errorf("the client hears %#v, expected that 1 message is deleted", heard[0].Method)
+				}
+				for i, n := range w.nodes {
+					if n.broker.vhosts["/"].queues["q"] != nil {
+						t.Errorf("node %d still has the queue", i)
+					}
+				}
+			})
+		}
 	}
 }

@@ -124,6 +124,12 @@ func (ch *channel) report() {
 		ch.conn.say(ch.number, &amqp.BasicCancel{ConsumerTag: tag, NoWait: true})
 	}
 	ch.cancelled = nil
+	if ch.asksAgain {
+		ch.asksAgain = false
+		if again := ch.asked; ch.answered != nil {
+			ch.send(ch.conn.broker.now, ch.askedOf, &again)
+		}
+	}
 	if m := ch.redeclares; m != nil {
 		now := ch.conn.broker.now
 		ch.redeclares = nil

@@ -45,6 +45,8 @@ var Mirrors = lab.Lab{
 		// A broker began alone though another had outlived it, or waited for one that had left before it. One that
 		// was back was taken for its former life. A quorum queue was refused for good, or had two leaders.
 		{Version: 8, Touches: joinsInTrouble},
+		// Who deleted a queue while its master was missing got no answer from the next master's broker.
+		{Version: 8, Touches: lab.Mentions("delete-queue")},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

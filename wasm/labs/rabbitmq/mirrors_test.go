@@ -48,6 +48,7 @@ func TestLinksOfVersion7(t *testing.T) {
 		{lab.Run{Settings: twoHalves, Script: splits}, false},
 		{lab.Run{Settings: lab.Settings("brokers", "2")}, false},
 		{lab.Run{Settings: lab.Settings("delay", "100ms")}, false},
+		{lab.Run{Script: []lab.Action{{At: 3 * sim.Second, Do: "send producer/0 delete-queue orders"}}}, false},
 	} {
 		if c.run.Lab, c.run.Version = &Mirrors, 7; c.run.Repeats() != c.repeats {
 			t.Errorf("%v repeats: %v, expected %v", c.run.Settings, !c.repeats, c.repeats)
