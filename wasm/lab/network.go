@@ -27,7 +27,7 @@ func Physics(v Values) sim.Link {
 // TransportKind is how the packets look that are a stream's own: they carry no bytes of
 // an app.
 var TransportKind = Kind{ID: "transport", Name: Text{En: "transport", Zh: "传输层"},
-	Label: Text{En: "the stream's own: handshake, acknowledgement", Zh: "流自己的包：握手、确认"}, Mark: "T", Color: Grey}
+	Label: Text{En: "TCP's own: handshake, acknowledgement", Zh: "TCP 自身的包：握手、确认"}, Mark: "T", Color: Grey}
 
 // TransportMarks give all of them one kind.
 func TransportMarks(kind uint8) sim.Marks {

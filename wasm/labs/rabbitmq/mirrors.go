@@ -14,7 +14,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 8, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 9, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -46,7 +46,7 @@ var Mirrors = lab.Lab{
 		// was back was taken for its former life. A quorum queue was refused for good, or had two leaders.
 		{Version: 8, Touches: joinsInTrouble},
 		// Who deleted a queue while its master was missing got no answer from the next master's broker.
-		{Version: 8, Touches: lab.Mentions("delete-queue")},
+		{Version: 9, Touches: lab.Mentions("delete-queue")},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

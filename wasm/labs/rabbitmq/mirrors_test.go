@@ -38,6 +38,16 @@ func TestOlderLinksToQuorumQueuesGetANotice(t *testing.T) {
 	}
 }
 
+func TestLinksOfVersion8(t *testing.T) {
+	run := lab.Run{Lab: &Mirrors, Version: 8, Script: masterCrashes}
+	if !run.Repeats() {
+		t.Error("a crash alone has not changed, and gets a notice")
+	}
+	if run.Script = []lab.Action{{At: 3 * sim.Second, Do: "send producer/0 delete-queue orders"}}; run.Repeats() {
+		t.Error("deleting a queue has changed, and gets no notice")
+	}
+}
+
 func TestLinksOfVersion7(t *testing.T) {
 	for _, c := range []struct {
 		run     lab.Run
@@ -48,7 +58,6 @@ func TestLinksOfVersion7(t *testing.T) {
 		{lab.Run{Settings: twoHalves, Script: splits}, false},
 		{lab.Run{Settings: lab.Settings("brokers", "2")}, false},
 		{lab.Run{Settings: lab.Settings("delay", "100ms")}, false},
-		{lab.Run{Script: []lab.Action{{At: 3 * sim.Second, Do: "send producer/0 delete-queue orders"}}}, false},
 	} {
 		if c.run.Lab, c.run.Version = &Mirrors, 7; c.run.Repeats() != c.repeats {
 			t.Errorf("%v repeats: %v, expected %v", c.run.Settings, !c.repeats, c.repeats)

@@ -250,7 +250,7 @@ var packetKinds = []lab.Kind{
 	kindCopy:      {ID: "copy", Name: lab.Text{En: "copy", Zh: "复制"}, Label: lab.Text{En: "what happened to a message, for mirrors", Zh: "把消息的变化告诉镜像"}, Mark: "K", Color: lab.Blue},
 	kindCluster:   {ID: "cluster", Name: lab.Text{En: "cluster", Zh: "集群"}, Label: lab.Text{En: "brokers among themselves: who runs, what is declared", Zh: "代理之间：谁在运行，声明了什么"}, Mark: "B", Color: lab.Grey},
 	kindCommit:    {ID: "commit", Name: lab.Text{En: "transaction", Zh: "事务"}, Label: lab.Text{En: "tx.commit, tx.rollback, and the answers", Zh: "tx.commit、tx.rollback 及其应答"}, Mark: "X", Color: lab.Green},
-	kindTransport: {ID: "transport", Name: lab.Text{En: "transport", Zh: "传输层"}, Label: lab.Text{En: "the stream's own: handshake, acknowledgement", Zh: "流自己的包：握手、确认"}, Mark: "T", Color: lab.Grey},
+	kindTransport: lab.TransportKind,
 }
 
 // kinds are those that this run may have.
