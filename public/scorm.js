@@ -234,7 +234,10 @@ export async function findPlatform(version) {
       }
       over = true;
     },
-    /** After that, the object takes nothing more: the platform's page has to make another. */
-    reopen: () => around.location.reload(),
+    /**
+     * After that, the object takes nothing more: the platform's page has to make another. Not at once:
+     * Firefox brings a frame back from its memory before the page around it, and does not reload that yet.
+     */
+    reopen: () => void setTimeout(() => around.location.reload()),
   };
 }

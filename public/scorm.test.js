@@ -58,6 +58,17 @@ test("a platform's page that Back or Forward has taken from the cache is fetched
   }
 });
 
+test("a platform's page is reloaded only when it is back from the browser's memory, too", async () => {
+  let back = false;
+  const reloaded = new Promise((resolve) => {
+    const around = { API: { LMSInitialize: () => "true" }, document: {}, performance: { getEntriesByType: () => [] }, location: { reload: () => resolve(back) } };
+    Object.assign(globalThis, { API: undefined, window: globalThis, parent: around });
+  });
+  (await findPlatform("1.2"))?.reopen();
+  back = true; // in Firefox, after its frames
+  assert.equal(await reloaded, true);
+});
+
 test("a window that a page from the cache has opened changes no mark by looking", async (t) => {
   const /** @type {Record<string, string>} */ told = {};
   const API = { LMSInitialize: () => "true", LMSGetValue: () => "", LMSSetValue: (/** @type {string} */ name, /** @type {string} */ value) => (told[name] = value) };
