@@ -36,7 +36,7 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 	}
 	l.Version = max(l.Version, 1)
 	l.Params = []lab.Param{
-		{Name: "program", Kind: lab.Choice, Label: lab.Text{En: "Code", Zh: "代码"},
+		{Name: "program", Kind: lab.Choice, Label: lab.Text{En: "Code of the lab", Zh: "代码（实验自带）"},
 			Help: lab.Text{En: "What the nodes run as long as you have not given them code of your own.", Zh: "在你写入自己的代码之前，节点运行的是哪一份。"},
 			Choices: []lab.Option{
 				{Value: "draft", Label: lab.Text{En: "a first draft", Zh: "初稿"}},

@@ -268,6 +268,9 @@ func TestFirstTries(t *testing.T) {
 		{"answers with all that came", all + "on('broadcast', (body) => ({ ...body, type: 'broadcast_ok' }))",
 			broadcastLab, "no-mistake", "n/0 answered broadcast with a field that broadcast_ok does not have: leave out message"},
 		{"knows no request", "", echoLab, "served", `no echo was: #1 was told error, code 10, text there is no on("echo", ...)`},
+		{"says other words", program("echo.draft"), echoLab, "same", `#1 asked for "Please echo 1" and got "?"`},
+		{"says the words with another type", "on('echo', (body) => ({ type: 'ok', echo: body.echo }))", echoLab, "same", `and got ok, echo Please echo 1`},
+		{"says no words", "on('echo', (body) => ({ type: 'echo_ok', text: body.echo }))", echoLab, "same", `and got echo_ok, text Please echo 1`},
 		{"forgets the type", "on('echo', (body) => ({ echo: body.echo }))", echoLab, "answered", "n/0 does not answer echo, echo Please echo 1: its answer has no type, such as echo_ok"},
 		{"counts from the beginning of a poll", "const log = {};\non('send', (b) => me !== 'n0' ? rpc('n0', b) : { type: 'send_ok', offset: (log[b.key] ??= []).push(b.msg) - 1 });\n" +
 			"on('poll', (b) => {\n if (me !== 'n0') return rpc('n0', b);\n const msgs = {};\n for (const k in b.offsets) msgs[k] = (log[k] ?? []).slice(b.offsets[k]).map((m, i) => [i, m]);\n return { type: 'poll_ok', msgs };\n});",

@@ -2,6 +2,7 @@ package own
 
 import (
 	"fmt"
+	"strconv"
 
 	"grapevine/wasm/lab"
 )
@@ -22,10 +23,19 @@ func (*echo) ask(number, _ int, _ func(int) int) any {
 }
 
 func (e *echo) told(o *op) {
-	var answer echoed
-	if o.fate == answered && (!o.read(&answer) || answer.Type != "echo_ok" || answer.Echo != o.asked.(echoed).Echo) {
-		e.wrong.show(o, lab.Say("#%d asked for %q and got %s", "#%d 要的是 %q，得到的是 %s", o.number, o.asked.(echoed).Echo, inWords(o.answer)), o.number)
+	if o.fate != answered {
+		return
 	}
+	var answer echoed
+	asked, inForm := o.asked.(echoed).Echo, o.read(&answer) && answer.Type == "echo_ok"
+	if inForm && answer.Echo == asked {
+		return
+	}
+	got := inWords(o.answer)
+	if inForm && answer.Echo != "" { // only the words differ
+		got = strconv.Quote(answer.Echo)
+	}
+	e.wrong.show(o, lab.Say("#%d asked for %q and got %s", "#%d 要的是 %q，得到的是 %s", o.number, asked, got), o.number)
 }
 
 func (e *echo) checks() []lab.Check {
