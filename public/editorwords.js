@@ -14,7 +14,7 @@ export const words = {
   held: { en: "All nodes run this code, and every check holds in this run.", zh: "所有节点都在运行这份代码，这次运行通过了全部检验。" },
   hunt: { en: "Look for a run that breaks it", zh: "找找有没有做不到的运行" },
   draft: { en: " Until that is mended, the nodes run the lab's own code, and the verdict is about that.", zh: "改好之前，节点运行的是实验自带的代码，结论说的也是那份代码。" },
-  changed: { en: "Changed. Press Run, or Ctrl+Enter.", zh: "已修改。点“运行”，或按 Ctrl+Enter。" },
+  changed: { en: "Changed. Press Run, or Ctrl+Enter. Esc, then Tab, leaves the code.", zh: "已修改。点“运行”，或按 Ctrl+Enter。按 Esc 再按 Tab 可离开。" },
   other: { en: "The nodes run other code now, and yours is still here: Run starts it.", zh: "节点现在运行的是另一份代码。你的代码还在这里，点“运行”就能换回来。" },
   show: { en: "Show theirs", zh: "显示那份代码" },
   back: { en: "All nodes run this code. Ctrl+Z brings yours back.", zh: "所有节点都在运行这份代码。按 Ctrl+Z 可以找回你的代码。" },
