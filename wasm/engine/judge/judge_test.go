@@ -109,6 +109,11 @@ func node(how string) {
 			continue
 		case "exit":
 			os.Exit(3)
+		case "once":
+			if strings.Contains(string(m.Body), "echo 2") {
+				answer(`{"type":"error","code":11}`)
+				continue
+			}
 		case "refuse":
 			answer(`{"type":"error","code":10,"text":"not yet"}`)
 			continue
@@ -162,6 +167,15 @@ func TestPrograms(t *testing.T) {
 	}
 }
 
+// An error is an answer, and no success.
+func TestAvailabilityFlag(t *testing.T) {
+	t.Parallel()
+	const want = "n0 answers echo, echo Please echo 2 with error, code 11; requests without success: 1 of 3"
+	if status, out, problems := judged("once", "--availability", "total"); status != failed || !strings.Contains(out, want) {
+		t.Errorf("status %d, expected %q:\n%s%s", status, want, out, problems)
+	}
+}
+
 // A program has to answer topology before clients begin.
 func TestTopology(t *testing.T) {
 	var out, problems bytes.Buffer
@@ -183,6 +197,7 @@ func TestWrongUsage(t *testing.T) {
 		"rpc/grpc -- x":                 "no nodes that are yours to write",
 		"own/echo program=answer -- x":  "program=answer names code of the page's",
 		"own/echo -slow 0 -- x":         "from 1 to 100",
+		"own/echo -availability 2 -- x": "expected total, or a share from 0 to 1",
 		"own/echo -seeds 3 -- x":        "a range such as 1..10",
 		"own/echo -- no-such-program":   "n0 cannot be started",
 		"own/echo -- judge_test.go":     "is named with ./ before it",
@@ -253,7 +268,7 @@ func TestLateStart(t *testing.T) {
 	if err := request.Parse([]string{"own/echo", "ops=3", "-script", "100ms pause n/0; 200ms resume n/0"}); err != nil {
 		t.Fatal(err)
 	}
-	r, err := open(&request, []string{os.Args[0], "node", "late"}, io.Discard)
+	r, err := open(&request, nil, []string{os.Args[0], "node", "late"}, io.Discard)
 	if err == nil {
 		err = r.play(context.Background())
 	}
@@ -272,7 +287,7 @@ func TestSlowStart(t *testing.T) {
 	if err := request.Parse([]string{"own/echo"}); err != nil {
 		t.Fatal(err)
 	}
-	r, err := open(&request, []string{os.Args[0], "node", "mute"}, io.Discard)
+	r, err := open(&request, nil, []string{os.Args[0], "node", "mute"}, io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -330,7 +345,7 @@ func TestNobodyIsLeft(t *testing.T) {
 	}
 	var problems bytes.Buffer
 	ctx, stop := context.WithCancel(context.Background())
-	r, err := open(&request, []string{os.Args[0], "node", "child"}, &shared{to: &stopper{&problems, stop}})
+	r, err := open(&request, nil, []string{os.Args[0], "node", "child"}, &shared{to: &stopper{&problems, stop}})
 	if err != nil {
 		t.Fatal(err)
 	}

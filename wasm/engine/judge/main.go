@@ -43,6 +43,8 @@ of standard output is one to send. Standard error is shown, with the node's name
   -script FILE      actions, one a line: "1.5s crash n/3"; # begins a comment. The
                     actions themselves will do, too, with ';' between them
   -link URL         the run that a link from the page names; its code is left out
+  -availability A   as Maelstrom's option: the share of requests that have to succeed,
+                    from 0 to 1, or total. Without it each needs an answer or an error
   -slow N           the network's clock goes N times slower than yours: for a machine
                     that has much else to do
   -json             the verdict as one line of JSON
@@ -84,9 +86,11 @@ func judge(args []string, out io.Writer, problems *shared) (status int, err erro
 	var request cmdline.Request
 	asJSON, slow := false, 1
 	last := uint64(0)
+	var availability *float64
 	err = request.Parse(args,
 		cmdline.Flag{Name: "json", Alone: func() { asJSON = true }},
 		cmdline.Flag{Name: "seeds", Value: func(v string) (err error) { _, last, err = request.SetSeeds(v); return err }},
+		cmdline.Flag{Name: "availability", Value: func(v string) (err error) { availability, err = shareOf(v); return err }},
 		cmdline.Flag{Name: "slow", Value: func(v string) (err error) {
 			if slow, err = strconv.Atoi(v); err != nil || slow < 1 || slow > mostSlow {
 				return fmt.Errorf("-slow %s: expected a whole number from 1 to %d", v, mostSlow)
@@ -110,7 +114,7 @@ func judge(args []string, out io.Writer, problems *shared) (status int, err erro
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	for first := request.Run.Seed; ; request.Run.Seed++ {
-		r, err := open(&request, program, problems)
+		r, err := open(&request, availability, program, problems)
 		if err != nil {
 			return notRun, err
 		}
@@ -124,6 +128,17 @@ func judge(args []string, out io.Writer, problems *shared) (status int, err erro
 			return status, err
 		}
 	}
+}
+
+// shareOf reads the value of -availability.
+func shareOf(v string) (*float64, error) {
+	if v == "total" {
+		return new(1.0), nil
+	}
+	if share, err := strconv.ParseFloat(v, 64); err == nil && share >= 0 && share <= 1 {
+		return &share, nil
+	}
+	return nil, fmt.Errorf("-availability %s: expected total, or a share from 0 to 1 such as 0.99", v)
 }
 
 // once judges one run.
@@ -146,7 +161,7 @@ func once(ctx context.Context, r *run, program []string, asJSON bool, out io.Wri
 }
 
 // open builds the run that a command line asks for.
-func open(request *cmdline.Request, program []string, problems io.Writer) (*run, error) {
+func open(request *cmdline.Request, availability *float64, program []string, problems io.Writer) (*run, error) {
 	which, err := request.Find(labs.All)
 	if err != nil {
 		return nil, err
@@ -164,6 +179,7 @@ func open(request *cmdline.Request, program []string, problems io.Writer) (*run,
 			return nil, fmt.Errorf("program=%s names code of the page's; here the nodes run %s", s.Value, program[0])
 		}
 	}
+	r.outside.Availability = availability
 	r.lab, err = request.Open(r.outside.Lab)
 	return r, err
 }
@@ -201,8 +217,12 @@ func verdict(out io.Writer, p *lab.Play, program []string) error {
 			fmt.Fprintf(&b, "  %-9s %s\n", "", nodeNames.ReplaceAllString(c.Detail.En, "$1$2"))
 		}
 	}
-	if wrong := len(broken(p)); wrong > 0 {
-		fmt.Fprintf(&b, "FAILED: %d of %d checks\n", wrong, len(p.Checks()))
+	wrong := broken(p)
+	if len(wrong) == 1 && wrong[0].Check.Name == "answered" {
+		b.WriteString("Most of Maelstrom's workloads let a request go unanswered; so does -availability 0.\n")
+	}
+	if len(wrong) > 0 {
+		fmt.Fprintf(&b, "FAILED: %d of %d checks\n", len(wrong), len(p.Checks()))
 	} else {
 		fmt.Fprintf(&b, "PASSED: all %d checks hold\n", len(p.Checks()))
 	}

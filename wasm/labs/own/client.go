@@ -205,23 +205,30 @@ func (r *clients) end(ctx *sim.Ctx, c *client, f fate) {
 		r.w.ops[o.number-1] = *o
 		ctx.Note([...]uint16{answered: noteAnswer, refused: noteRefused, unknown: noteSilence}[f], int64(o.number))
 	}
-	if f == unknown && o.answer == nil && !r.w.excused(o) && !r.w.mayWait(o) {
-		said := lab.Say("n/%d does not answer %s", "n/%d 没有应答 %s", o.node, inWords(o.body))
-		why := lab.Say(" within %v", "（等了 %v）", r.w.plan.timeout)
-		switch {
-		case r.w.returnsNothing(o):
-			why = lab.Say(": what its on(%q, ...) returns is the answer, and it returned nothing", "：on(%q, ...) 的返回值就是应答，而它什么也没有返回", kindOf(o))
-		case o.bare:
-			why = lab.Say(": its answer has no type, such as %[1]s_ok", "：它的应答没有 type，例如 %[1]s_ok", kindOf(o))
-		case o.stray:
-			why = lab.Text{En: ": what it sent has no in_reply_to, the msg_id of what it answers", Zh: "：它发来的消息没有 in_reply_to，也就是所应答请求的 msg_id"}
-		}
-		r.silent.show(o, lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh})
+	if a := r.w.availability; a != nil {
+		a.told(r.w, o)
+	} else if f == unknown && o.answer == nil && !r.w.excused(o) && !r.w.mayWait(o) {
+		r.silent.show(o, r.w.silence(o))
 	}
 	if o.number == 0 && f != unknown {
 		r.heard[o.node] = true
 	}
 	r.w.task.told(o)
+}
+
+// silence says that a request has no answer, and why if that is known.
+func (w *world) silence(o *op) lab.Text {
+	said := lab.Say("n/%d does not answer %s", "n/%d 没有应答 %s", o.node, inWords(o.body))
+	why := lab.Say(" within %v", "（等了 %v）", w.plan.timeout)
+	switch {
+	case w.returnsNothing(o):
+		why = lab.Say(": what its on(%q, ...) returns is the answer, and it returned nothing", "：on(%q, ...) 的返回值就是应答，而它什么也没有返回", kindOf(o))
+	case o.bare:
+		why = lab.Say(": its answer has no type, such as %[1]s_ok", "：它的应答没有 type，例如 %[1]s_ok", kindOf(o))
+	case o.stray:
+		why = lab.Text{En: ": what it sent has no in_reply_to, the msg_id of what it answers", Zh: "：它发来的消息没有 in_reply_to，也就是所应答请求的 msg_id"}
+	}
+	return lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh}
 }
 
 // returnsNothing reports whether a request has no answer because its handler returned none. Code

@@ -28,7 +28,11 @@ type Programs interface {
 // the run has begun.
 type Outside struct {
 	Lab *lab.Lab
-	w   *world
+	// Availability is the share of requests that have to succeed, from 0 to 1, as with Maelstrom's option of that
+	// name. Nil: each has to get an answer, which may be an error. It is read when Lab is opened.
+	Availability *float64
+
+	w *world
 }
 
 // NewOutside puts programs in the place of a lab's nodes; nil: students do not write those.
@@ -44,7 +48,9 @@ func NewOutside(l *lab.Lab, programs Programs) *Outside {
 		if err != nil {
 			return nil, err
 		}
-		o.w = w
+		if o.w = w; o.Availability != nil {
+			w.availability = &availability{share: *o.Availability}
+		}
 		world := w.world()
 		world.End += outsideStart
 		return world, nil

@@ -1,8 +1,13 @@
 package own
 
 import (
+	"fmt"
 	"strings"
 	"testing"
+
+	"grapevine/protocols/maelstrom"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
 )
 
 // Long messages that were lost do not use the memory up.
@@ -15,5 +20,81 @@ func TestParcelsAreForgotten(t *testing.T) {
 	}
 	if a, b := p.unpack(first), p.unpack(second); a != nil || len(b) != len(long) {
 		t.Errorf("the first has %d bytes and the second %d; expected that only the first is gone", len(a), len(b))
+	}
+}
+
+// inbox stands for programs: the test answers what they get.
+type inbox [][]byte
+
+func (b *inbox) Begin(_ int, init []byte)   { *b = append(*b, init) }
+func (*inbox) Crash(int)                    {}
+func (b *inbox) Deliver(_ int, line []byte) { *b = append(*b, line) }
+
+// failedOutside plays ten requests to one node, which gives the answer to the n-th of them; "": none.
+// It returns the names of the checks that fail.
+func failedOutside(t *testing.T, l *taskLab, share *float64, answer func(n int, kind string) string) string {
+	var got inbox
+	outside := NewOutside(&l.Lab, &got)
+	outside.Availability = share
+	p, _, err := lab.Open(lab.Run{Lab: outside.Lab, Seed: 1, Once: true, Settings: lab.Settings("nodes", "1", "clients", "1", "ops", "10")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for n := 0; p.Advance(p.Now()+10*sim.Millisecond, 1<<20) != sim.Finished; got = nil {
+		for _, line := range got {
+			m, h, _ := maelstrom.Read(line)
+			body := `{"type":"` + h.Type + `_ok"}`
+			if h.Type != "init" && h.Type != "topology" {
+				n++
+				body = answer(n, h.Type)
+			}
+			if body == "" {
+				continue
+			}
+			if err := outside.Say(0, maelstrom.Write("n0", m.Src, maelstrom.With([]byte(body), "in_reply_to", h.MsgID))); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	var names []string
+	for _, c := range p.Checks() {
+		if c.State == lab.Failed {
+			names = append(names, c.Check.Name)
+		}
+	}
+	return strings.Join(names, " ")
+}
+
+// With a share, requests are judged as by Maelstrom's option; without, each needs an answer or an error.
+func TestAvailability(t *testing.T) {
+	const right, refusal, silence = `{"type":"generate_ok","id":3}`, `{"type":"error","code":11}`, ""
+	for _, c := range []struct {
+		third string // the answer to the third request of ten
+		share *float64
+		fails string
+	}{
+		{right, new(1.0), ""},
+		{refusal, nil, ""}, {refusal, new(1.0), "available"}, {refusal, new(0.9), ""}, {refusal, new(0.91), "available"},
+		{silence, nil, "answered"}, {silence, new(1.0), "available"}, {silence, new(0.0), ""},
+	} {
+		got := failedOutside(t, idsLab, c.share, func(n int, _ string) string {
+			if n == 3 {
+				return c.third
+			}
+			return fmt.Sprintf(`{"type":"generate_ok","id":%d}`, n)
+		})
+		if got != c.fails {
+			t.Errorf("%+v: %q failed", c, got)
+		}
+	}
+}
+
+// Who may leave requests unanswered does not pass by never saying what it has.
+func TestSilenceProvesNothing(t *testing.T) {
+	got := failedOutside(t, broadcastLab, new(0.0), func(_ int, kind string) string {
+		return map[string]string{"broadcast": `{"type":"broadcast_ok"}`}[kind]
+	})
+	if got != "all" {
+		t.Errorf("%q failed, expected all", got)
 	}
 }

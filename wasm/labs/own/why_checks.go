@@ -21,6 +21,8 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		return w.whyMistake(past)
 	case "answered":
 		return w.request(past, w.clients.silent.clue.shownBy)
+	case "available":
+		return w.request(past, w.availability.missed.clue.shownBy)
 	case "budget":
 		return w.whyMany(past)
 	case medianLatency, maxLatency:

@@ -53,6 +53,8 @@ type world struct {
 	waits    []greeting // by node: what its program, outside, has to answer first
 	lines    int        // that programs outside have got
 	parcels  parcels
+
+	availability *availability // in the place of the check "answered"; nil: that is judged
 }
 
 func newWorld(p plan, t task, seed uint64) (*world, error) {

@@ -1,0 +1,49 @@
+package own
+
+import (
+	"strconv"
+
+	"grapevine/wasm/lab"
+)
+
+// availability is Maelstrom's rule on answers, for programs outside: a share of the requests has to
+// succeed. Unlike the check "answered" it takes an error for no success, and may let some stay unanswered.
+type availability struct {
+	share  float64 // from 0 to 1
+	judged int     // requests that are over, but for those that a fault excuses
+	missed fault   // those of them that have not succeeded
+}
+
+// told hears of a request that is over.
+func (a *availability) told(w *world, o *op) {
+	if o.fate != answered && w.excused(o) {
+		return
+	}
+	a.judged++
+	switch {
+	case o.answer == nil:
+		a.missed.show(o, w.silence(o))
+	case o.fate != answered:
+		a.missed.show(o, lab.Say("n/%d answers %s with %s", "n/%d 对 %s 的应答是 %s", o.node, inWords(o.body), inWords(o.answer)))
+	}
+}
+
+// checks is the claim that the share is reached; none for a share of 0.
+func (a *availability) checks() []lab.Check {
+	if a.share == 0 {
+		return nil
+	}
+	percent := strconv.FormatFloat(100*a.share, 'g', 6, 64)
+	return []lab.Check{{Name: "available", Kind: lab.Finally,
+		Claim: lab.Say("Of the requests to nodes that are up, %s%% succeed.", "发给运行中节点的请求，有 %s%% 成功。", percent),
+		Holds: func() bool {
+			return a.missed.count == 0 || float64(a.judged-a.missed.count)/float64(a.judged) >= a.share
+		},
+		Detail: func() lab.Text {
+			if a.missed.count == 0 {
+				return lab.Text{}
+			}
+			all := lab.Say("; requests without success: %d of %d", "；%[2]d 个请求里有 %[1]d 个没成功", a.missed.count, a.judged)
+			return lab.Text{En: a.missed.first.En + all.En, Zh: a.missed.first.Zh + all.Zh}
+		}}}
+}
