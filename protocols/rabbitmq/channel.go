@@ -19,9 +19,9 @@ type channel struct {
 	answered   func(*notice) *amqp.Error // waits for the answer to asked
 	asked      command
 	askedOf    *queue
-	asksAgain  bool               // asked is to be sent to a new master
-	redeclares *amqp.QueueDeclare // whose queue has gone before it answered
-	method     amqp.ID            // that was said last
+	asksAgain  bool        // asked is to be sent to a new master
+	redeclares amqp.Method // whose queue has gone before it answered
+	method     amqp.ID     // that was said last
 
 	tag       uint64        // of the latest delivery
 	unacked   line[unacked] // by tag
@@ -92,7 +92,7 @@ func (ch *channel) send(now int64, q *queue, c *command) {
 // send gives a command to a queue, at whatever node it is.
 func (b *Broker) send(now int64, q *queue, c *command) {
 	if q.leader == b.self && q.process.leading && !q.comesAgain(c, b.version) {
-		q.process.do(now, c)
+		b.carryOut(now, q, c)
 		return
 	}
 	if q.leader == b.self {
@@ -112,6 +112,16 @@ func (b *Broker) send(now int64, q *queue, c *command) {
 	case c.op == consume || c.op == get || c.op == look || c.op == purge || c.op == end:
 		b.notify(c.from, &notice{kind: answer, err: amqp.Errorf(amqp.NotFound, "the node with queue '%s' in vhost '%s' is down", q.name, q.vhost.name)})
 	}
+}
+
+// carryOut has a queue that is led here do a command. One that is about to go, as after its last
+// consumer, answers no guest: the channel hears next that it is gone, and declares a new one if that was asked.
+func (b *Broker) carryOut(now int64, q *queue, c *command) {
+	asks := c.op == look || c.op == consume || c.op == get || c.op == purge || c.op == end
+	if asks && b.config.Guests && b.isGoing(q) {
+		return
+	}
+	q.process.do(now, c)
 }
 
 // ask sends a command, and goes on with its answer.
@@ -378,6 +388,8 @@ func (ch *channel) moved(now int64, q *queue, gone bool) {
 			ch.conn.waiting--
 			ch.note() // no change is proposed in the midst of another
 			ch.redeclares = again.declares
+		case again.deletes && b.config.Guests:
+			b.notify(ch.ref(), &notice{kind: answer}) // to delete what is not there is fine
 		default:
 			b.notify(ch.ref(), &notice{kind: answer, err: noQueue(q.vhost, q.name)})
 		}

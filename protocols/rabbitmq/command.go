@@ -42,8 +42,8 @@ type command struct {
 	noAck, alone bool
 	prefetch     int
 	priority     int64
-	deletes      bool               // of look: the answer has the queue deleted
-	declares     *amqp.QueueDeclare // of look: what is declared anew if the queue goes before it answers
+	deletes      bool        // of look: the answer has the queue deleted
+	declares     amqp.Method // of look and end: what is declared anew if the queue goes before it answers
 }
 
 // noticeKind is what a process tells.

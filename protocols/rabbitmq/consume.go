@@ -138,6 +138,9 @@ func (ch *channel) cancel(now int64, m *amqp.BasicCancel) {
 	done := func(*notice) *amqp.Error {
 		ch.takeLate(tag)
 		delete(ch.consumers, tag)
+		if ch.conn.broker.config.Guests { // its queue may have gone meanwhile: no basic.cancel is to follow the answer
+			ch.cancelled = slices.DeleteFunc(ch.cancelled, func(other string) bool { return other == tag })
+		}
 		ch.conn.deliverAll()
 		if !noWait {
 			ch.conn.say(ch.number, &amqp.BasicCancelOk{BasicConsumeOk: amqp.BasicConsumeOk{ConsumerTag: tag}})

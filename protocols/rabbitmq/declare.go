@@ -117,8 +117,26 @@ func (ch *channel) declareExchange(now int64, m *amqp.ExchangeDeclare) *amqp.Err
 			}
 		}
 	}
-	if !m.NoWait {
-		ch.conn.say(ch.number, &amqp.ExchangeDeclareOk{})
+	asked := *m
+	done := func(*notice) *amqp.Error {
+		if !asked.NoWait {
+			ch.conn.say(ch.number, &amqp.ExchangeDeclareOk{})
+		}
+		return nil
+	}
+	if q := x.goesWith(); q != nil && ch.conn.broker.config.Guests {
+		ch.ask(now, q, command{op: end, declares: &asked}, done) // of no consumer: it is answered if the queue stays
+		return nil
+	}
+	return done(nil)
+}
+
+// goesWith is an auto-delete queue that has to go before the exchange does; nil: it does not go so.
+func (x *exchange) goesWith() *queue {
+	if x.autoDelete && len(x.bindings) > 0 {
+		if q := x.bindings[0].queue; q != nil && q.autoDelete {
+			return q
+		}
 	}
 	return nil
 }
@@ -413,7 +431,10 @@ func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
 		return amqp.Errorf(amqp.NotImplemented, "queue '%s' in vhost '%s' is a quorum queue, which knows neither if-unused nor if-empty", q.name, q.vhost.name)
 	}
 	ch.ask(now, q, command{op: look, deletes: true}, func(n *notice) *amqp.Error {
-		switch {
+		switch b := ch.conn.broker; {
+		case b.config.Guests && b.queues[q.number] != q: // it has gone meanwhile
+			done(0)
+			return nil
 		case q.isStream(): // which heeds neither, and counts nothing
 			n.messages = 0
 		case m.IfUnused && n.consumers > 0:
@@ -433,5 +454,13 @@ func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
 
 // deleteQueue takes a queue away that nobody needs any more.
 func (b *Broker) deleteQueue(now int64, q *queue) { b.change(now, &queueGone{q.number}, nil) }
+
+// isGoing says whether this node has proposed to take a queue away, and waits for that.
+func (b *Broker) isGoing(q *queue) bool {
+	return slices.ContainsFunc(sorted(b.proposals), func(token uint64) bool {
+		gone, isGone := b.proposals[token].change.(*queueGone)
+		return isGone && gone.Number == q.number
+	})
+}
 
 func (b *Broker) unneeded(p *process) { b.deleteQueue(b.now, p.queue) }

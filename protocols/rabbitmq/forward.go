@@ -205,7 +205,7 @@ func (l *link) passOn(q *queue, c *command) {
 // obey gives a command of another node's channel to its queue.
 func (b *Broker) obey(now int64, l *link, queue, version uint64, c command) {
 	if q := b.led(queue); q != nil && q.process.leading && (b.running.has(l.node) && !q.comesAgain(&c, version) || q.quorum != nil && q.quorum.told.has(l.node)) {
-		q.process.do(now, &c)
+		b.carryOut(now, q, &c)
 	} else if q := b.queues[queue]; q != nil && b.running.has(l.node) {
 		b.keepForLeader(q, &c)
 		if q.leader != b.self {

@@ -133,7 +133,7 @@ func (ch *channel) report() {
 	if m := ch.redeclares; m != nil {
 		now := ch.conn.broker.now
 		ch.redeclares = nil
-		ch.check(now, ch.declareQueue(now, m))
+		ch.check(now, ch.handle(now, m, nil))
 	}
 	if ch.mode == transactional {
 		ch.committed()
