@@ -91,8 +91,8 @@ const oldFields = {
 /** What 2004 is told. */
 const newFields = {
   status: (/** @type {Mark} */ { done, passed }) => ({
-    "cmi.completion_status": done ? "completed" : "incomplete",
     "cmi.success_status": passed === undefined ? "unknown" : passed ? "passed" : "failed",
+    "cmi.completion_status": done ? "completed" : "incomplete",
   }),
   score: (/** @type {number} */ score) => ({ "cmi.score.min": 0, "cmi.score.max": 100, "cmi.score.raw": percent(score), "cmi.score.scaled": score }),
   time: (/** @type {number} */ seconds) => ({ "cmi.session_time": `PT${Math.floor(seconds)}S` }),
@@ -179,11 +179,12 @@ export async function findPlatform(version) {
   function write(saved, mark) {
     [outdated, written] = [false, saved];
     suspend();
-    if (percent(mark.score ?? 0) >= earned) {
-      if (mark.done || !finished) set(fields.status(mark));
-      if (mark.score !== undefined) set(fields.score(mark.score));
-    }
-    return call("SetValue", "cmi.suspend_data", saved) !== "false";
+    const counts = percent(mark.score ?? 0) >= earned;
+    if (counts && mark.score !== undefined) set(fields.score(mark.score));
+    const accepted = call("SetValue", "cmi.suspend_data", saved) !== "false";
+    // Last: some platforms take the mark as they hear that the lesson is done, and no score after that.
+    if (counts && (mark.done || !finished)) set(fields.status(mark));
+    return accepted;
   }
   /** Whether the platform's server surely has this standing. @param {string} saved */
   const has = (saved) => saved === arrived && saved === (written ?? arrived);

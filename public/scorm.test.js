@@ -82,6 +82,21 @@ test("a window that a page from the cache has opened changes no mark by looking"
   assert.equal(told["cmi.suspend_data"], "2");
 });
 
+test("the score and the answers come before the status, at which some platforms take the mark", async () => {
+  const expected = {
+    "1.2": ["cmi.core.score.raw", "cmi.suspend_data", "cmi.core.lesson_status"],
+    2004: ["cmi.score.raw", "cmi.score.scaled", "cmi.suspend_data", "cmi.success_status", "cmi.completion_status"],
+  };
+  for (const [version, order] of Object.entries(expected)) {
+    const /** @type {string[]} */ names = [];
+    const [begin, hear] = [() => "true", (/** @type {string} */ name) => (names.push(name), "true")];
+    const around = { API: { LMSInitialize: begin, LMSSetValue: hear }, API_1484_11: { Initialize: begin, SetValue: hear }, document: {}, performance };
+    Object.assign(globalThis, { API: undefined, window: globalThis, parent: around });
+    (await findPlatform(version))?.report("21 done", { done: true, score: 1, passed: true });
+    assert.deepEqual(names.filter((name) => order.includes(name)), order);
+  }
+});
+
 test("answers are listed where the platform does not count them", async () => {
   const /** @type {Record<string, string>} */ held = {};
   (await platformWith(held)).report("01", { done: false }, { question: 2, number: 1, text: "", choice: "", right: true });
