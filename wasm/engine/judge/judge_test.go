@@ -170,7 +170,7 @@ func TestPrograms(t *testing.T) {
 // An error is an answer, and no success.
 func TestAvailabilityFlag(t *testing.T) {
 	t.Parallel()
-	const want = "n0 answers echo, echo Please echo 2 with error, code 11; requests without success: 1 of 3"
+	const want = "100% succeed.\n            n0 answers echo, echo Please echo 2 with error, code 11; requests without success: 1 of 3"
 	if status, out, problems := judged("once", "--availability", "total"); status != failed || !strings.Contains(out, want) {
 		t.Errorf("status %d, expected %q:\n%s%s", status, want, out, problems)
 	}

@@ -1,7 +1,8 @@
 package own
 
 import (
-	"strconv"
+	"fmt"
+	"strings"
 
 	"grapevine/wasm/lab"
 )
@@ -9,9 +10,9 @@ import (
 // availability is Maelstrom's rule on answers, for programs outside: a share of the requests has to
 // succeed. Unlike the check "answered" it takes an error for no success, and may let some stay unanswered.
 type availability struct {
-	share  float64 // from 0 to 1
-	judged int     // requests that are over, but for those that a fault excuses
-	missed fault   // those of them that have not succeeded
+	ppm    int64 // the share, in parts per million
+	judged int   // requests that are over, but for those that a fault excuses
+	missed fault // those of them that have not succeeded
 }
 
 // told hears of a request that is over.
@@ -30,15 +31,13 @@ func (a *availability) told(w *world, o *op) {
 
 // checks is the claim that the share is reached; none for a share of 0.
 func (a *availability) checks() []lab.Check {
-	if a.share == 0 {
+	if a.ppm == 0 {
 		return nil
 	}
-	percent := strconv.FormatFloat(100*a.share, 'g', 6, 64)
+	percent := strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%04d", a.ppm/10_000, a.ppm%10_000), "0"), ".")
 	return []lab.Check{{Name: "available", Kind: lab.Finally,
 		Claim: lab.Say("Of the requests to nodes that are up, %s%% succeed.", "发给运行中节点的请求，有 %s%% 成功。", percent),
-		Holds: func() bool {
-			return a.missed.count == 0 || float64(a.judged-a.missed.count)/float64(a.judged) >= a.share
-		},
+		Holds: func() bool { return int64(a.judged-a.missed.count)*1_000_000 >= a.ppm*int64(a.judged) },
 		Detail: func() lab.Text {
 			if a.missed.count == 0 {
 				return lab.Text{}

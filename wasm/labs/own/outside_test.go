@@ -32,7 +32,7 @@ func (b *inbox) Deliver(_ int, line []byte) { *b = append(*b, line) }
 
 // failedOutside plays ten requests to one node, which gives the answer to the n-th of them; "": none.
 // It returns the names of the checks that fail.
-func failedOutside(t *testing.T, l *taskLab, share *float64, answer func(n int, kind string) string) string {
+func failedOutside(t *testing.T, l *taskLab, share *int64, answer func(n int, kind string) string) string {
 	var got inbox
 	outside := NewOutside(&l.Lab, &got)
 	outside.Availability = share
@@ -65,17 +65,19 @@ func failedOutside(t *testing.T, l *taskLab, share *float64, answer func(n int, 
 	return strings.Join(names, " ")
 }
 
+func percent(n int64) *int64 { return new(n * 10_000) }
+
 // With a share, requests are judged as by Maelstrom's option; without, each needs an answer or an error.
 func TestAvailability(t *testing.T) {
 	const right, refusal, silence = `{"type":"generate_ok","id":3}`, `{"type":"error","code":11}`, ""
 	for _, c := range []struct {
 		third string // the answer to the third request of ten
-		share *float64
+		share *int64
 		fails string
 	}{
-		{right, new(1.0), ""},
-		{refusal, nil, ""}, {refusal, new(1.0), "available"}, {refusal, new(0.9), ""}, {refusal, new(0.91), "available"},
-		{silence, nil, "answered"}, {silence, new(1.0), "available"}, {silence, new(0.0), ""},
+		{right, percent(100), ""},
+		{refusal, nil, ""}, {refusal, percent(100), "available"}, {refusal, percent(90), ""}, {refusal, percent(91), "available"},
+		{silence, nil, "answered"}, {silence, percent(100), "available"}, {silence, percent(0), ""},
 	} {
 		got := failedOutside(t, idsLab, c.share, func(n int, _ string) string {
 			if n == 3 {
@@ -91,7 +93,7 @@ func TestAvailability(t *testing.T) {
 
 // Who may leave requests unanswered does not pass by never saying what it has.
 func TestSilenceProvesNothing(t *testing.T) {
-	got := failedOutside(t, broadcastLab, new(0.0), func(_ int, kind string) string {
+	got := failedOutside(t, broadcastLab, percent(0), func(_ int, kind string) string {
 		return map[string]string{"broadcast": `{"type":"broadcast_ok"}`}[kind]
 	})
 	if got != "all" {
