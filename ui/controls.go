@@ -1,6 +1,10 @@
 package ui
 
-import "slices"
+import (
+	"slices"
+
+	"grapevine/wasm/api"
+)
 
 // The controls that several views have.
 
@@ -17,8 +21,8 @@ func tool(classes, name string, does Msg, sign Part) *Node {
 }
 
 // closer is the × of what can be closed.
-func (m *Model) closer(does Msg) *Node {
-	return button("plain", does, attr("aria-label", m.say(wClose)), icon("close"))
+func (m *Model) closer(name api.Text, does Msg) *Node {
+	return button("plain", does, attr("aria-label", m.say(name)), icon("close"))
 }
 
 // letGo ends the looking at what is picked.

@@ -112,7 +112,7 @@ func viewNotices(m *Model) []*Node {
 		texts.add(el("p", m.say(t)))
 	}
 	return []*Node{el("div.notice", texts,
-		button("plain", Dismiss{}, attr("aria-label", m.say(wDismiss)), icon("close")))}
+		m.closer(wDismiss, Dismiss{}))}
 }
 
 func viewHelp(m *Model) []*Node {

@@ -34,7 +34,7 @@ func viewCatalogue(m *Model) []*Node {
 			el("h2", Attr{"id", "catalogue-title"}, m.say(wAllLabs)),
 			el("input", Attr{"id", "find"}, Attr{"type", "text"}, Attr{"autocomplete", "off"}, attr("aria-label", m.say(wFind)), attr("placeholder", m.say(wFind)),
 				attr("value", m.Find), onValue("input", func(e Event) Msg { return TypeFind{e.Value} })),
-			m.closer(ShowCatalogue{})),
+			m.closer(wClose, ShowCatalogue{})),
 		el("p.quiet", Attr{"role", "status"}, none), body)}
 }
 

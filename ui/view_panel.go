@@ -56,6 +56,6 @@ func viewPanel(m *Model) []*Node {
 	}
 	return []*Node{el("div.sheet", attr("key", string(m.Panel)),
 		el("div.sheet-head", el("h2", Attr{"id", "panel-title"}, Attr{"tabindex", "-1"}, m.say(title)),
-			m.closer(ShowPanel{m.Panel})),
+			m.closer(wClose, ShowPanel{m.Panel})),
 		el("div.sheet-body", Attr{"tabindex", "0"}, content))}
 }

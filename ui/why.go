@@ -88,7 +88,7 @@ func viewWhy(m *Model, about api.Subject, number uint64) *Node {
 	}
 	subject.add(linked(m.Lang, m.say(a.Subject)))
 	block.add(el("div.heading", Attr{"key", "head"}, subject,
-		m.closer(CloseWhy{})))
+		m.closer(wCloseWhy, CloseWhy{})))
 	if len(a.Clauses) == 0 {
 		block.add(el("p.quiet", Attr{"key", "none"}, m.say(wNoCause)))
 		return block

@@ -26,6 +26,9 @@ func TestWhy(t *testing.T) {
 	}
 	b.send(api.Answer{Question: asked, At: 9_000_000, Subject: api.Text{En: "2 are lost"},
 		Clauses: []api.Clause{{At: 6_000_000, Text: api.Text{En: "broker/0 crashes"}}, {And: true, Text: api.Text{En: "nobody has a copy"}}}})
+	if n := strings.Count(b.html(), `aria-label="Close"`); n != 1 {
+		t.Errorf("%d buttons are called Close, expected the panel's alone", n)
+	}
 	b.press("click", Event{}, byText("6.000 s"))
 	if c := b.last(); c.Verb != api.Seek || c.At != 6_000_000 {
 		t.Errorf("a cause leads to %+v", c)

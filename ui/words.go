@@ -227,6 +227,7 @@ var (
 	wWhyNotYet    = api.Text{En: "Why not yet?", Zh: "为什么还没有？"}
 	wBecause      = api.Text{En: "because", Zh: "因为"}
 	wAndBecause   = api.Text{En: "and", Zh: "而且"}
+	wCloseWhy     = api.Text{En: "Close this answer", Zh: "关闭这条解释"}
 	wNoCause      = api.Text{En: "Nothing in the run led to it: it was so from the beginning, or was done from outside.", Zh: "运行里没有它的起因：要么一开始就是这样，要么是人为的操作。"}
 	wChain        = api.Text{En: "Event by event", Zh: "逐个事件回溯"}
 	wChainHelp    = api.Text{En: "The packets and timers before it, latest first.", Zh: "它之前的数据包和定时器，由近及远。"}
