@@ -57,7 +57,7 @@ func (w *world) clientRows(c *clientNode) []lab.Row {
 	if c.order >= 0 {
 		answers.More = max(answers.More-1, 0)
 	}
-	size := w.tally.sizes[p.protocol(server)]
+	size := w.sizes[c.member]
 	return []lab.Row{w.spoken(server, transportNames[p.transport]), call, answers, w.sizeRow(lab.Text{En: "request", Zh: "请求"}, size.call), w.sizeRow(lab.Text{En: "answer", Zh: "应答"}, size.answer)}
 }
 
@@ -87,7 +87,7 @@ func (w *world) answerCell(n int) lab.Cell {
 func (w *world) sizeRow(label lab.Text, bytes int) lab.Row {
 	row := lab.Row{Label: label, Form: lab.Gauge}
 	longest := 0
-	for _, s := range w.tally.sizes {
+	for _, s := range w.sizes {
 		longest = max(longest, s.call, s.answer)
 	}
 	if bytes > 0 {

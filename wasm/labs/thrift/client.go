@@ -66,6 +66,7 @@ func (c *clientNode) dial(h *sim.Host) {
 func (c *clientNode) mark(b []byte) (uint8, int) {
 	p := &c.w.plan
 	c.w.tally.sizes[p.protocol(p.serverOf(c.member))].said(len(b))
+	c.w.sizes[c.member].said(len(b))
 	return c.kind, len(b)
 }
 
@@ -194,6 +195,7 @@ func (c *clientNode) returned(h *sim.Host, e thrift.Event) {
 	receipt, err := services.OrdersPlaceResult(e)
 	if e.Bytes > 0 {
 		w.tally.sizes[w.plan.protocol(w.plan.serverOf(c.member))].heard(e.Bytes)
+		w.sizes[c.member].heard(e.Bytes)
 	}
 	if receipt != nil {
 		became.answer = int32(w.book.Find(receipt.Id))

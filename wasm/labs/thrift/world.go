@@ -43,6 +43,7 @@ type world struct {
 	became  []became // of each order, beside what the book says
 	made    []int    // calls, by client, over its lives
 	extra   []int    // calls that a visitor asked for, likewise
+	sizes   []sizes  // by client, where the tally has them by protocol
 	tally   tally
 	tell    *lab.World // this one, for the Tell that a bridge sets
 }
@@ -68,12 +69,13 @@ type tally struct {
 	sizes    [wire.JSON + 1]sizes
 }
 
-// sizes are how long the latest messages of a protocol were, and all of them.
+// sizes are how long the latest messages of a protocol or of a client were, and all of them.
 type sizes struct{ call, answer, all int }
 
 func newWorld(p plan, seed uint64) *world {
 	w := &world{plan: p, net: sim.New(seed), book: orders.NewBook(p.clients * p.calls), made: make([]int, p.clients), extra: make([]int, p.clients)}
 	w.book.Down = func(client int) bool { return !w.net.Up(sim.NodeID(client)) }
+	w.sizes = make([]sizes, p.clients)
 	w.became = make([]became, 0, cap(w.book.All))
 	w.clients = sim.NewHosts(p.clients, func(member int) *clientNode { return &clientNode{w: w, member: member, order: -1} })
 	w.servers = sim.NewHosts(p.servers, func(member int) *serverNode { return &serverNode{w: w, member: member} })

@@ -66,3 +66,18 @@ func TestOnewayCallsOverHTTP(t *testing.T) {
 		}
 	}
 }
+
+// Clients of one protocol order different things: each card tells of its own request.
+func TestACardHasItsClientsOwnRequest(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Settings: lab.Settings("protocol", "binary", "server", "buffered", "timeout", "0s")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+	}
+	for client, want := range []string{"73 B", "76 B", "74 B"} {
+		if got := p.World.Card(sim.NodeID(client)).Rows[3].Cells[0].Text.En; got != want {
+			t.Errorf("client/%d's request has %s, expected %s", client, got, want)
+		}
+	}
+}
