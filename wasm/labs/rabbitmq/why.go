@@ -424,7 +424,10 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 			at := min(w.apartAt, past.Now()-messages.Tolerated) + messages.Tolerated
 			causes = lab.All(causes, lab.Or(past.Stopped(w.broker(i), at, at), w.shut(past, w.broker(i), at)))
 		}
-		return causes
+		told := causes.Clauses()
+		return slices.DeleteFunc(causes, func(c lab.Cause) bool { // a crash may be told already, as why another broker pauses
+			return slices.ContainsFunc(told, func(t lab.Clause) bool { return t.Depth > 0 && t.At == c.At && t.Text == c.Text })
+		})
 	}
 	return nil
 }
