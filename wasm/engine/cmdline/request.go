@@ -27,8 +27,8 @@ type Request struct {
 	Until sim.Time
 	Help  bool
 	List  bool
-	// Notices are clauses about what of the link was read otherwise than it may
-	// have been meant.
+	// Notices are clauses about what of the link or the script was read otherwise than
+	// it may have been meant.
 	Notices []api.Text
 
 	flags map[string]Flag // by name

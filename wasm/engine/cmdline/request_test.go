@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -20,6 +21,31 @@ func TestCodeStays(t *testing.T) {
 			t.Fatal(err)
 		}
 		if got := fmt.Sprint(r.Run.Script); got != want {
+			t.Errorf("-script %q gives %s, expected %s", script, got, want)
+		}
+	}
+}
+
+// What stands behind -script and is no file.
+func TestScriptOnTheCommandLine(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("faults", []byte("1s heal"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	for script, want := range map[string]string{
+		"":                   "[] [the script has no actions",
+		"\n":                 "[] [the script has no actions",
+		"1s heal\n2s heal\n": "[{1000000 heal} {2000000 heal}] []",
+		"faults\n":           `-script: "faults": expected a time and an action`,
+		"2 crash broker/1":   `; read as actions: the time is "2", expected a number with a unit`,
+	} {
+		var r Request
+		err := r.Parse([]string{"-link", "gossip/rumor?do=3s+heal", "-script", script})
+		got := fmt.Sprint(r.Run.Script, r.Notices)
+		if err != nil {
+			got = err.Error()
+		}
+		if !strings.Contains(got, want) || !r.Run.Scripted {
 			t.Errorf("-script %q gives %s, expected %s", script, got, want)
 		}
 	}

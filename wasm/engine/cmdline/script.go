@@ -16,13 +16,22 @@ import (
 // maxScriptBytes is the longest script that is read.
 const maxScriptBytes = 4 << 20
 
-// setScript takes the name of a file with actions, or the actions themselves.
+// setScript takes the name of a file with actions, or the actions themselves. Text
+// with a line's end in it is never taken for a name: the npm package relies on that.
 func (r *Request) setScript(name string) error {
+	if name == "" || strings.Contains(name, "\n") {
+		if err := r.setActions(name); err != nil {
+			return fmt.Errorf("-script: %w", err)
+		}
+		return nil
+	}
 	file, err := os.Open(name)
 	if err != nil {
-		if actions, wrong := api.ParseActions(name); wrong == nil {
-			r.Run.Script, r.Run.Scripted, r.lines = actions, true, nil
+		switch wrong := r.setActions(name); {
+		case wrong == nil:
 			return nil
+		case strings.Contains(name, " "):
+			return fmt.Errorf("-script: %w; read as actions: %w", err, wrong)
 		}
 		return fmt.Errorf("-script: %w", err)
 	}
@@ -53,9 +62,24 @@ func (r *Request) setScript(name string) error {
 		}
 	}
 	if len(r.Run.Script) == 0 {
-		r.Notices = append(r.Notices, api.Text{En: name + " has no actions: nothing is done, not even what the lab does by itself"})
+		r.noActions(name)
 	}
 	return nil
+}
+
+// setActions takes a script that stands on the command line.
+func (r *Request) setActions(text string) (err error) {
+	r.Run.Script, r.Run.Scripted, r.lines = nil, true, nil
+	if strings.TrimSpace(text) == "" {
+		r.noActions("the script")
+		return nil
+	}
+	r.Run.Script, err = api.ParseActions(text)
+	return err
+}
+
+func (r *Request) noActions(script string) {
+	r.Notices = append(r.Notices, api.Text{En: script + " has no actions: nothing is done, not even what the lab does by itself"})
 }
 
 // withoutComment cuts a line off at the '#' that begins its comment.

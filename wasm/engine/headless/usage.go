@@ -9,7 +9,7 @@ Plays a lab and prints what was measured and which checks held.
   -seed N           the run's luck (default 1)
   -seeds A..B       one run for each seed from A to B
   -script FILE      actions, one a line: "1.5s crash gossiper/3"; # begins a comment.
-                    The actions themselves will do, too, with ';' between them
+                    The actions themselves will do, too, with ';' between them; '' is none at all
   -link URL         the run that a link names; parameters and flags given beside it win
                     (a student's code in it stays, also with another script)
   -until DURATION   stop at this instant of virtual time, for example 2.5s
