@@ -5,11 +5,8 @@ import { fileURLToPath } from "node:url";
 
 const program = fileURLToPath(new URL("cli.mjs", import.meta.url));
 
-/** The actions of a link that bring a student's code. They stay under another script, as with -script. */
-const code = /(?<=[=;])[\w.]+(\+|%20)send\1[^+;&]+?\1program\1[\w-]+/g;
-
-/** What the command says that the results do not, such as that a link stops before its verdict: neither progress, nor that a check failed. */
-const warning = /^run: (?!\d+ of \d+ seeds|a check failed)(.+)/gm;
+/** What the command says that the results do not, such as that a link stops before its verdict: not progress, a failed check or an empty script. */
+const warning = /^run: (?!\d+ of \d+ seeds|a check failed|the script has no actions)(.+)/gm;
 
 /** @type {typeof import("./index.d.mts").run} */
 export async function run(lab, params = {}, { seed, ...options } = {}) {
@@ -26,19 +23,16 @@ export const sweep = (lab, params, { seeds, ...options }) => play(lab, params, o
  * @returns {Promise<import("./index.d.mts").Run[]>}
  */
 function play(lab, params, { script, until, signal }, seeds) {
-  // All that may come from elsewhere goes into a link, or behind a flag's name: it is no
-  // flag itself.
-  const query = Object.entries(params).map((pair) => pair.map(encodeURIComponent).join("="));
-  if (script !== undefined) {
-    const actions = script.split(/[;\n]/).map((action) => encodeURIComponent(action.trim()));
-    query.push(`do=${[...(lab.match(code) ?? []), ...actions].join(";")}`);
-  }
-  const link = query.length > 0 ? `${lab}${lab.includes("?") ? "&" : "?"}${query.join("&")}` : lab;
-  const args = [program, "run", "-json", "-link", link, ...seeds];
+  // Only the command reads links, in all the shapes that mails give them: the rest stands beside it.
+  // What may come from elsewhere is no flag, and with a line's end a script is no file's name.
+  const args = [program, "run", "-json", "-link", lab];
+  for (const [name, value] of Object.entries(params)) args.push(`${encodeURIComponent(name).replace(/^-/, "%2D")}=${value}`);
+  if (script !== undefined) args.push("-script", `${script.split(/[;\n]/).filter((action) => action.trim()).join("\n")}\n`);
+  args.push(...seeds);
   if (until !== undefined) args.push("-until", until);
   return new Promise((resolve, reject) => {
     execFile(process.execPath, args, { maxBuffer: Infinity, signal }, (error, out, problems) => {
-      const why = () => new Error(problems.trim().replace(/^run: (-link: )?/, "") || error?.message);
+      const why = () => new Error(problems.trim().replace(/^run: (-link: |-script: )?/, "") || error?.message);
       // Status 1 says that a check failed: so does the result.
       if (error && error.code !== 1) return reject(error.name === "AbortError" ? error : why());
       try {

@@ -125,6 +125,19 @@ test("a program hears that a link stops before its verdict", () => {
   assert.equal(warnings({ until: "99h", script: "1s cut n/0-1 n/2-4" }), ""); // a check fails there, and that is a result
 });
 
+test("a student's code is judged by the teacher's settings and faults, whatever a mail has done to its link", () => {
+  const code = zlib.deflateRawSync("on('echo', (body) => ({ type: 'echo_ok', echo: body.echo }))").toString("base64url");
+  const link = `https://host/#own/echo?nodes=2&do=0s+send+n+program+${code};2s+crash+n/0`;
+  const links = [link, link.replace(/.{44}/g, "$&\r\n"), `https://mail.example/?url=${encodeURIComponent(link)}&data=05`];
+  const { stdout, stderr } = spawnSync("node", ["--input-type=module", "-e", `
+    import { run } from "grapevine";
+    const runs = await Promise.all(${JSON.stringify(links)}.map((link) => run(link, { nodes: 3 }, { script: "1s cut n/0 n/1; 2s heal" })));
+    console.log(JSON.stringify(runs.map(({ params, script }) => [params.nodes, script])));
+  `], { cwd: fromFile, encoding: "utf8" });
+  assert.equal(stderr, "");
+  assert.deepEqual(JSON.parse(stdout), links.map(() => ["3", [`0s send n program ${code}`, "1s cut n/0 n/1", "2s heal"]]));
+});
+
 test("the site is complete in a folder", () => {
   assert.deepEqual(grapevine("site", "out").stderr, "");
   const site = path.join(fromFile, "out");
