@@ -108,11 +108,7 @@ func buildRumor(v lab.Values, seed uint64) (*lab.World, error) {
 				Value: residueByTraffic(l, per(p.updates, int64(cfg.Sites)))})
 		}
 	}
-	allowed, expected := allowedResidue(cfg), expectedResidue(cfg)
-	theory := lab.Say("by the theory of feedback %.1f miss it on average", "按“有反馈”的理论，平均会漏掉 %.1f 个", expected)
-	if cfg.Mode != gossip.Push || cfg.Memory != gossip.Feedback {
-		theory = lab.Say("for comparison, push with feedback would miss about %.1f", "作为对比，“推、有反馈”大约会漏掉 %.1f 个", expected)
-	}
+	allowed := allowedResidue(cfg)
 	w.Checks = []lab.Check{
 		{Name: "hears", Kind: lab.Finally,
 			Claim: lab.Text{
@@ -123,11 +119,16 @@ func buildRumor(v lab.Values, seed uint64) (*lab.World, error) {
 				if p.living == 0 {
 					return noneRuns
 				}
-				heard := lab.Say("all %d heard", "%d 个节点全都听到了", p.living)
-				if p.knowing < p.living {
-					heard = lab.Say("%d of %d never heard (%s)", "%[2]d 个节点中有 %[1]d 个没听到（%[3]s）", p.living-p.knowing, p.living, p.deaf())
+				missed := p.living - p.knowing
+				if missed == 0 {
+					return lab.Say("all %d heard", "%d 个节点全都听到了", p.living)
 				}
-				return lab.Text{En: heard.En + "; " + theory.En, Zh: heard.Zh + "；" + theory.Zh}
+				bound := lab.Say("and up to %d are allowed here", "这里最多允许 %d 个", allowed)
+				if missed > allowed {
+					bound = lab.Say("but only %d are allowed here", "但这里只允许 %d 个", allowed)
+				}
+				said := lab.Say("%d of %d never heard (%s); a rumour may miss some, ", "%[2]d 个节点中有 %[1]d 个没听到（%[3]s）；谣言难免漏掉一些，", missed, p.living, p.deaf())
+				return lab.Text{En: said.En + bound.En, Zh: said.Zh + bound.Zh}
 			}},
 		{Name: "quiet", Kind: lab.Finally,
 			Claim: lab.Text{

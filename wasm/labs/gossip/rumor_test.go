@@ -204,16 +204,16 @@ func TestNobodyTakesMoreThanTheLimit(t *testing.T) {
 	}
 }
 
-// The theory is that of push with feedback. Beside any other run it is named as a comparison.
-func TestTheoryIsAComparison(t *testing.T) {
+// The verdict names the check's bound. The theory behind that is of push with feedback and coin: no average of other runs.
+func TestVerdictNamesItsBound(t *testing.T) {
 	for settings, want := range map[string]string{
-		"k=2":              "by the theory of feedback 3.0 miss it on average",
-		"k=5 memory=blind": "all 50 heard; for comparison, push with feedback would miss about 0.1",
-		"mode=pull":        "all 50 heard; for comparison, push with feedback would miss about 3.0",
+		"k=2":                        "4 of 50 never heard (gossiper/4, gossiper/10, gossiper/24, …); a rumour may miss some, and up to 7 are allowed here",
+		"k=1 memory=blind stop=coin": "41 of 50 never heard (gossiper/1, gossiper/3, gossiper/4, …); a rumour may miss some, but only 22 are allowed here",
+		"k=5 memory=blind":           "all 50 heard",
 	} {
 		got := playOut(t, &Rumor, 1, nil, strings.Fields(settings)...).Checks()[0].Detail.En
-		if !strings.HasSuffix(got, want) {
-			t.Errorf("%s: %q, expected it to end in %q", settings, got, want)
+		if got != want {
+			t.Errorf("%s: %q, expected %q", settings, got, want)
 		}
 	}
 }

@@ -139,13 +139,8 @@ func residueFeedback(k int) float64 {
 	return s
 }
 
-// expectedResidue is how many nodes stay without the news on average, with feedback.
-func expectedResidue(cfg gossip.RumorConfig) float64 {
-	return residueFeedback(cfg.K) * float64(cfg.Sites)
-}
-
 // allowedResidue is how many nodes may stay without the news in a run that
-// went well: twice the expected share, and two for luck.
+// went well: twice the share expected with feedback and coin, and two for luck.
 func allowedResidue(cfg gossip.RumorConfig) int64 {
-	return int64(2*expectedResidue(cfg)) + 2
+	return int64(2*residueFeedback(cfg.K)*float64(cfg.Sites)) + 2
 }
