@@ -304,7 +304,7 @@ func TestFirstTries(t *testing.T) {
 func TestPlaces(t *testing.T) {
 	for l, want := range map[*taskLab]string{
 		counterLab:  "n/0 says 57, and 107 were added; faults in all: 3. The first to be lost was #3: at 686 ms n/0 wrote over it what it had made of an older value",
-		registerLab: "#22 asked “read, key 1” and got “error, code 20, text no such key” at 1.05 s: after all answers before it, a single copy of the data could not say that. Just before: #21 write, key 1, value 2",
+		registerLab: "#22 found nothing under key 1 at 1.05 s: no single copy could say that. Just before: #21 write, key 1, value 2",
 	} {
 		if _, details := failed(play(t, lab.Run{Lab: &l.Lab, Seed: 1})); len(details) != 1 || details[0] != want {
 			t.Errorf("%s says %q, expected %q", l.ID, details, want)

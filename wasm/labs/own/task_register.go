@@ -66,9 +66,14 @@ func (t *register) judge() bool {
 		}
 	}
 	o := ends[first]
-	said := lab.Say("#%d asked “%s” and got “%s” at %v: after all answers before it, a single copy of the data could not say that",
-		"#%d 请求“%s”，在 %[4]v 得到“%[3]s”：结合之前的所有应答，单一副本不可能这样回答", o.number, inWords(o.body), inWords(o.answer), o.ended)
-	before := latest(ends[:first], o.asked.(access).Key)
+	a := o.asked.(access)
+	said := lab.Say("#%d asked “%s” and got “%s” at %v: no single copy could say that",
+		"#%d 请求“%s”，在 %[4]v 得到“%[3]s”：单一副本不可能这样回答", o.number, inWords(o.body), inWords(o.answer), o.ended)
+	if a.Type == "read" && o.fate == refused && tellsValue(o) {
+		said = lab.Say("#%d found nothing under key %d at %v: no single copy could say that",
+			"#%d 在 %[3]v 读到键 %[2]d 不存在：单一副本不可能这样回答", o.number, a.Key, o.ended)
+	}
+	before := latest(ends[:first], a.Key)
 	said, unless := orText(o, said), unlessDone(all, o)
 	t.wrong.show(o, lab.Text{En: said.En + before.En + unless.En, Zh: said.Zh + before.Zh + unless.Zh}, o.number)
 	return false
