@@ -5,6 +5,9 @@ import { fileURLToPath } from "node:url";
 
 const program = fileURLToPath(new URL("cli.mjs", import.meta.url));
 
+/** The keys of a link that are no parameters. Programs that take a link apart have them among those. */
+const linksOwn = ["v", "do", "t"];
+
 /** What the command says that the results do not, such as that a link stops before its verdict: not progress, a failed check or an empty script. */
 const warning = /^run: (?!\d+ of \d+ seeds|a check failed|the script has no actions)(.+)/gm;
 
@@ -25,8 +28,13 @@ export const sweep = (lab, params, { seeds, ...options }) => play(lab, params, o
 function play(lab, params, { script, until, signal }, seeds) {
   // Only the command reads links, in all the shapes that mails give them: the rest stands beside it.
   // What may come from elsewhere is no flag, and with a line's end a script is no file's name.
-  const args = [program, "run", "-json", "-link", lab];
-  for (const [name, value] of Object.entries(params)) args.push(`${encodeURIComponent(name).replace(/^-/, "%2D")}=${value}`);
+  let link = lab;
+  const settings = [];
+  for (const [name, value] of Object.entries(params)) {
+    if (linksOwn.includes(name)) link += `${link.includes("?") ? "&" : "?"}${name}=${encodeURIComponent(value)}`;
+    else settings.push(`${encodeURIComponent(name).replace(/^-/, "%2D")}=${value}`);
+  }
+  const args = [program, "run", "-json", "-link", link, ...settings];
   if (script !== undefined) args.push("-script", `${script.split(/[;\n]/).filter((action) => action.trim()).join("\n")}\n`);
   args.push(...seeds);
   if (until !== undefined) args.push("-until", until);
