@@ -86,7 +86,7 @@ func judge(args []string, out io.Writer, problems *shared) (status int, err erro
 	var request cmdline.Request
 	asJSON, slow := false, 1
 	last := uint64(0)
-	var availability *int64
+	var availability *sim.PPM
 	err = request.Parse(args,
 		cmdline.Flag{Name: "json", Alone: func() { asJSON = true }},
 		cmdline.Flag{Name: "seeds", Value: func(v string) (err error) { _, last, err = request.SetSeeds(v); return err }},
@@ -130,13 +130,13 @@ func judge(args []string, out io.Writer, problems *shared) (status int, err erro
 	}
 }
 
-// shareOf reads the value of -availability, as parts per million.
-func shareOf(v string) (*int64, error) {
+// shareOf reads the value of -availability.
+func shareOf(v string) (*sim.PPM, error) {
 	if v == "total" {
-		return new(int64(1e6)), nil
+		return new(sim.Certain), nil
 	}
-	if share, err := strconv.ParseFloat(v, 64); err == nil && share >= 0 && share <= 1 {
-		return new(int64(math.Round(share * 1e6))), nil
+	if share, err := sim.ParsePPM(v); err == nil && share <= sim.Certain {
+		return &share, nil
 	}
 	return nil, fmt.Errorf("-availability %s: expected total, or a share from 0 to 1 such as 0.99", v)
 }
@@ -161,7 +161,7 @@ func once(ctx context.Context, r *run, program []string, asJSON bool, out io.Wri
 }
 
 // open builds the run that a command line asks for.
-func open(request *cmdline.Request, availability *int64, program []string, problems io.Writer) (*run, error) {
+func open(request *cmdline.Request, availability *sim.PPM, program []string, problems io.Writer) (*run, error) {
 	which, err := request.Find(labs.All)
 	if err != nil {
 		return nil, err

@@ -1,16 +1,14 @@
 package own
 
 import (
-	"fmt"
-	"strings"
-
 	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
 )
 
 // availability is Maelstrom's rule on answers, for programs outside: a share of the requests has to
 // succeed. Unlike the check "answered" it takes an error for no success, and may let some stay unanswered.
 type availability struct {
-	ppm    int64 // the share, in parts per million
+	share  sim.PPM
 	judged int   // requests that are over, but for those that a fault excuses
 	missed fault // those of them that have not succeeded
 }
@@ -31,13 +29,14 @@ func (a *availability) told(w *world, o *op) {
 
 // checks is the claim that the share is reached; none for a share of 0.
 func (a *availability) checks() []lab.Check {
-	if a.ppm == 0 {
+	if a.share == 0 {
 		return nil
 	}
-	percent := strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%04d", a.ppm/10_000, a.ppm%10_000), "0"), ".")
 	return []lab.Check{{Name: "available", Kind: lab.Finally,
-		Claim: lab.Say("Of the requests to nodes that are up, %s%% succeed.", "发给运行中节点的请求，有 %s%% 成功。", percent),
-		Holds: func() bool { return int64(a.judged-a.missed.count)*1_000_000 >= a.ppm*int64(a.judged) },
+		Claim: lab.Say("Of the requests to nodes that are up, %v succeed.", "发给运行中节点的请求，有 %v 成功。", a.share),
+		Holds: func() bool {
+			return int64(a.judged-a.missed.count)*int64(sim.Certain) >= int64(a.share)*int64(a.judged)
+		},
 		Detail: func() lab.Text {
 			if a.missed.count == 0 {
 				return lab.Text{}

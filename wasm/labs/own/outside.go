@@ -28,9 +28,9 @@ type Programs interface {
 // the run has begun.
 type Outside struct {
 	Lab *lab.Lab
-	// Availability is the share of requests that have to succeed, in parts per million, as by Maelstrom's
-	// option of that name. Nil: each has to get an answer, which may be an error. It is read when Lab is opened.
-	Availability *int64
+	// Availability is the share of requests that have to succeed, as by Maelstrom's option of that name.
+	// Nil: each has to get an answer, which may be an error. It is read when Lab is opened.
+	Availability *sim.PPM
 
 	w *world
 }
@@ -49,7 +49,7 @@ func NewOutside(l *lab.Lab, programs Programs) *Outside {
 			return nil, err
 		}
 		if o.w = w; o.Availability != nil {
-			w.availability = &availability{ppm: *o.Availability}
+			w.availability = &availability{share: *o.Availability}
 		}
 		world := w.world()
 		world.End += outsideStart

@@ -32,7 +32,7 @@ func (b *inbox) Deliver(_ int, line []byte) { *b = append(*b, line) }
 
 // failedOutside plays ten requests to one node, which gives the answer to the n-th of them; "": none.
 // It returns the names of the checks that fail.
-func failedOutside(t *testing.T, l *taskLab, share *int64, answer func(n int, kind string) string) string {
+func failedOutside(t *testing.T, l *taskLab, share *sim.PPM, answer func(n int, kind string) string) string {
 	var got inbox
 	outside := NewOutside(&l.Lab, &got)
 	outside.Availability = share
@@ -65,14 +65,14 @@ func failedOutside(t *testing.T, l *taskLab, share *int64, answer func(n int, ki
 	return strings.Join(names, " ")
 }
 
-func percent(n int64) *int64 { return new(n * 10_000) }
+func percent(n sim.PPM) *sim.PPM { return new(n * 10_000) }
 
 // With a share, requests are judged as by Maelstrom's option; without, each needs an answer or an error.
 func TestAvailability(t *testing.T) {
 	const right, refusal, silence = `{"type":"generate_ok","id":3}`, `{"type":"error","code":11}`, ""
 	for _, c := range []struct {
 		third string // the answer to the third request of ten
-		share *int64
+		share *sim.PPM
 		fails string
 	}{
 		{right, percent(100), ""},
