@@ -213,6 +213,8 @@ func (l *Link) setScript(escaped string, last bool) error {
 		do := &script[n-1].Do
 		if words := strings.Fields("0s " + *do); !isFree(words[:len(words)-1]) {
 			*do = untilProse(*do)
+		} else if len(words) == 5 && words[3] == "program" {
+			*do = strings.TrimSuffix(*do, words[4]) + untilNoCode(words[4])
 		}
 	}
 	sort.SliceStable(script, func(i, j int) bool { return script[i].At < script[j].At })

@@ -136,3 +136,14 @@ func manyParams(n int) string {
 	}
 	return strings.Join(names, "&")
 }
+
+// A student's code may be the last thing in a link, and a sentence may go on behind it.
+func TestCodeEndsWhereProseBegins(t *testing.T) {
+	const link = "https://host/#own/echo?do=0s+send+n+program+a-b_C_"
+	for _, text := range []string{link, "<" + link + ">", link + ".", "(" + link + ")", link + "，请批改"} {
+		l, err := ParseLink(text)
+		if want := []Action{{0, "send n program a-b_C_"}}; err != nil || !slices.Equal(l.Run.Script, want) {
+			t.Errorf("%s: got %v, %v", text, l.Run.Script, err)
+		}
+	}
+}

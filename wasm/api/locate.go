@@ -95,6 +95,13 @@ func untilProse(word string) string {
 	return Bare(word)
 }
 
+// untilNoCode ends a student's packed code at the first sign that base64url does not have.
+// untilProse would take off a last '_', which is part of it.
+func untilNoCode(word string) string {
+	rest := strings.TrimLeft(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_")
+	return strings.TrimSuffix(word, rest)
+}
+
 // withoutTracking leaves out what advertisers and chats add to every address.
 // No lab may have a parameter of such a name.
 func withoutTracking(part string) string {
