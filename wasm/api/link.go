@@ -213,7 +213,7 @@ func (l *Link) setScript(escaped string, last bool) error {
 		do := &script[n-1].Do
 		if words := strings.Fields("0s " + *do); !isFree(words[:len(words)-1]) {
 			*do = untilProse(*do)
-		} else if len(words) == 5 && words[3] == "program" {
+		} else if script[n-1].IsCode() {
 			*do = strings.TrimSuffix(*do, words[4]) + untilNoCode(words[4])
 		}
 	}

@@ -71,6 +71,12 @@ func parseAction(text string) (Action, error) {
 	return Action{At: at, Do: strings.Join(words[1:], " ")}, err
 }
 
+// IsCode reports whether an action gives nodes code that a student has written.
+func (a Action) IsCode() bool {
+	words := strings.Fields(a.Do)
+	return len(words) == 4 && words[0] == "send" && words[2] == "program"
+}
+
 // isFree says whether the next word is the visitor's own text: an order's
 // operand, or what a parameter is set to.
 func isFree(words []string) bool {

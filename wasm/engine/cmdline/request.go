@@ -55,12 +55,12 @@ func (r *Request) Parse(args []string, own ...Flag) error {
 	if err := r.walk(args, true); err != nil {
 		return err
 	}
-	code := slices.DeleteFunc(slices.Clone(r.Run.Script), func(a api.Action) bool { return !isCode(a) })
+	code := slices.DeleteFunc(slices.Clone(r.Run.Script), func(a api.Action) bool { return !a.IsCode() })
 	if err := r.walk(args, false); err != nil {
 		return err
 	}
 	// What a student has handed in is judged under other faults, too.
-	if len(code) > 0 && !slices.ContainsFunc(r.Run.Script, isCode) {
+	if len(code) > 0 && !slices.ContainsFunc(r.Run.Script, api.Action.IsCode) {
 		r.Run.Script = append(code, r.Run.Script...)
 		if r.lines != nil {
 			r.lines = append(slices.Repeat([]string{"-link"}, len(code)), r.lines...)
@@ -70,12 +70,6 @@ func (r *Request) Parse(args []string, own ...Flag) error {
 		return fmt.Errorf("no lab named: expected for example gossip/rumor; -list shows them all")
 	}
 	return nil
-}
-
-// isCode reports whether an action gives nodes code that a student has written.
-func isCode(a api.Action) bool {
-	words := strings.Fields(a.Do)
-	return len(words) == 4 && words[0] == "send" && words[2] == "program"
 }
 
 func (r *Request) common() []Flag {
