@@ -381,3 +381,14 @@ func (s *stopper) Write(b []byte) (int, error) {
 	}
 	return len(b), nil
 }
+
+// A failed run tells when the machine may be to blame.
+func TestWarnOfLoad(t *testing.T) {
+	for used, want := range map[time.Duration]string{9 * time.Second: "", 18 * time.Second: "kept 1.8 of this machine's 2 cores busy"} {
+		var said strings.Builder
+		warnOfLoad(&said, used, 10*time.Second, 2)
+		if got := said.String(); !strings.Contains(got, want) || (got == "") != (want == "") {
+			t.Errorf("%v of processor time in 10 s: %q, expected %q", used, got, want)
+		}
+	}
+}

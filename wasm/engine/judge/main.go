@@ -9,10 +9,12 @@ import (
 	"os"
 	"os/signal"
 	"regexp"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
 	"syscall"
+	"time"
 
 	"grapevine/wasm/engine/cmdline"
 	"grapevine/wasm/engine/headless"
@@ -143,8 +145,13 @@ func shareOf(v string) (*sim.PPM, error) {
 
 // once judges one run.
 func once(ctx context.Context, r *run, program []string, asJSON bool, out io.Writer) (status int, err error) {
+	began := time.Now()
 	if err := r.play(ctx); err != nil {
 		return notRun, err
+	}
+	if r.broken || len(broken(r.lab)) > 0 {
+		status = failed
+		warnOfLoad(r.errs, r.used(), time.Since(began), runtime.NumCPU())
 	}
 	if asJSON {
 		_, err = out.Write(headless.Outside(r.lab))
@@ -154,10 +161,15 @@ func once(ctx context.Context, r *run, program []string, asJSON bool, out io.Wri
 	if err != nil {
 		return notRun, err
 	}
-	if r.broken || len(broken(r.lab)) > 0 {
-		return failed, nil
+	return status, nil
+}
+
+// warnOfLoad says when the programs have kept half of the cores busy on average. At their
+// busiest they have then waited for one another, which a verdict counts against them.
+func warnOfLoad(errs io.Writer, used, took time.Duration, cores int) {
+	if used >= took*time.Duration(cores)/2 {
+		fmt.Fprintf(errs, "judge: the programs kept %.1f of this machine's %d cores busy; if they were only late, try -slow, or more cores\n", used.Seconds()/took.Seconds(), cores)
 	}
-	return passed, nil
 }
 
 // open builds the run that a command line asks for.

@@ -22,6 +22,7 @@ type process struct {
 	unread atomic.Int64  // bytes in input
 	killed chan struct{} // closed when nobody listens any more
 	gone   chan struct{} // closed when it has ended, and all is read
+	used   time.Duration // of processor time, when it is gone
 
 	mu      sync.Mutex // guards what follows: an ID may be another's once the process is gone
 	process *os.Process
@@ -82,6 +83,7 @@ func start(node int, name string, program []string, heard chan<- said, errs io.W
 	go p.feed(input)
 	go func() {
 		_ = command.Wait() // ProcessState says it better
+		p.used = command.ProcessState.UserTime() + command.ProcessState.SystemTime()
 		p.sweep()
 		output.end()
 		complaints.end()

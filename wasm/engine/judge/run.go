@@ -196,3 +196,11 @@ func (r *run) end() {
 		<-p.gone
 	}
 }
+
+// used is the processor time of all processes, when they are gone.
+func (r *run) used() (sum time.Duration) {
+	for _, p := range r.all {
+		sum += p.used
+	}
+	return sum
+}

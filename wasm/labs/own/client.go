@@ -159,7 +159,7 @@ func (r *clients) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	c := &r.each[ctx.Member()]
 	m, h, err := maelstrom.Read(p.Payload)
 	if asked := r.w.probeOf(h.InReplyTo); asked != nil {
-		asked.answer(m.Body)
+		r.w.probed(ctx, asked, m.Body)
 		return
 	}
 	if err != nil || c.now == nil || h.InReplyTo != c.msgID {

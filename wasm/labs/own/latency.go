@@ -14,6 +14,10 @@ import (
 // cannot prove that one is late: when its time is up, its client reads at each node that no
 // packet was seen to bring it to. No program can be in time across a cut, so a message that
 // meets one does not count.
+//
+// A program outside pays for each read in real time, and too many would make it late. So there
+// one node is asked first, since one that lacks the message settles it; and no node is asked
+// for what it has listed before.
 
 // The names of the bounds, and of their checks.
 const (
@@ -54,6 +58,7 @@ func boundsOf(v lab.Values) []bound {
 type probe struct {
 	bound        *bound
 	number, node int
+	first        bool // the other nodes are asked when this one has shown the message
 	over         bool // it is known how it has ended
 }
 
@@ -78,12 +83,32 @@ func (w *world) sendProbes(ctx *sim.Ctx, t sim.Timer) {
 		b.excused = append(b.excused, number)
 		return
 	}
+	if nodes := w.mayLack(number); w.plan.programs != nil && nodes != nil {
+		w.sendProbe(ctx, probe{bound: b, number: number, node: nodes[number%len(nodes)], first: true})
+	} else {
+		w.probeAll(ctx, b, number)
+	}
+}
+
+// mayLack are the nodes that are up, and of which it is not known that they have a message.
+func (w *world) mayLack(number int) (nodes []int) {
 	for node := range w.plan.nodes {
-		if to := w.nodeID(node); w.net.Up(to) && !w.heard.by[node][number] {
-			_ = w.send(ctx, kindAsk, w.idOf(to), maelstrom.With([]byte(`{"type":"read"}`), "msg_id", firstProbe+len(w.probes)))
-			w.probes = append(w.probes, probe{bound: b, number: number, node: node})
+		if w.net.Up(w.nodeID(node)) && !w.heard.by[node][number] && !w.listed[sighting{node, number}] {
+			nodes = append(nodes, node)
 		}
 	}
+	return nodes
+}
+
+func (w *world) probeAll(ctx *sim.Ctx, b *bound, number int) {
+	for _, node := range w.mayLack(number) {
+		w.sendProbe(ctx, probe{bound: b, number: number, node: node})
+	}
+}
+
+func (w *world) sendProbe(ctx *sim.Ctx, p probe) {
+	_ = w.send(ctx, kindAsk, w.idOf(w.nodeID(p.node)), maelstrom.With([]byte(`{"type":"read"}`), "msg_id", firstProbe+len(w.probes)))
+	w.probes = append(w.probes, p)
 }
 
 // cutSince reports whether any link has been cut at some time from then until now.
@@ -110,15 +135,31 @@ func (w *world) probeOf(id int) *probe {
 	return nil
 }
 
-// answer takes in what the node has said; nil: nothing.
-func (p *probe) answer(body []byte) {
+// sighting is a message that a node has shown to a probe.
+type sighting struct{ node, number int }
+
+// probed takes in a node's answer to a probe.
+func (w *world) probed(ctx *sim.Ctx, p *probe, body []byte) {
 	if p.over {
 		return
 	}
-	p.over = true
 	var has struct{ Messages []int }
 	_ = json.Unmarshal(body, &has) // without a list it has not shown the message
-	if b := p.bound; !slices.Contains(has.Messages, p.number) && !slices.ContainsFunc(b.missed, func(q probe) bool { return q.number == p.number }) {
+	shown := slices.Contains(has.Messages, p.number)
+	p.end(shown)
+	if w.plan.programs != nil {
+		for _, number := range has.Messages {
+			w.listed[sighting{p.node, number}] = true
+		}
+	}
+	if shown && p.first {
+		w.probeAll(ctx, p.bound, p.number)
+	}
+}
+
+func (p *probe) end(shown bool) {
+	p.over = true
+	if b := p.bound; !shown && !slices.ContainsFunc(b.missed, func(q probe) bool { return q.number == p.number }) {
 		b.missed = append(b.missed, *p)
 	}
 }
@@ -126,7 +167,9 @@ func (p *probe) answer(body []byte) {
 // giveUpProbes ends those that have no answer at the end of the run.
 func (w *world) giveUpProbes() {
 	for i := range w.probes {
-		w.probes[i].answer(nil)
+		if p := &w.probes[i]; !p.over {
+			p.end(false)
+		}
 	}
 }
 

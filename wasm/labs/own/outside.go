@@ -160,9 +160,8 @@ func (g *guests) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	if message == nil {
 		return
 	}
-	if m, _, err := maelstrom.Read(message); err == nil {
-		g.w.hears(ctx, ctx.Member(), m.Body)
-	}
+	_, body := maelstrom.Cut(message)
+	g.w.hears(ctx, ctx.Member(), body)
 	g.w.plan.programs.Deliver(ctx.Member(), g.w.line(message))
 }
 
@@ -193,7 +192,7 @@ func (o *Outside) Say(node int, line []byte) error {
 	}
 	m, h, err := maelstrom.Read(line)
 	switch {
-	case !json.Valid(line):
+	case err != nil && !json.Valid(line):
 		return errors.New("wrote a line that is no JSON; what is not a message belongs on standard error")
 	case m.Src == "" || m.Dest == "" || len(m.Body) == 0:
 		return fmt.Errorf(`wrote no message: expected {"src": %q, "dest": ..., "body": {...}}`, o.Name(node))

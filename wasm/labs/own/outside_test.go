@@ -2,6 +2,7 @@ package own
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -31,27 +32,35 @@ func (*inbox) Crash(int)                    {}
 func (b *inbox) Deliver(_ int, line []byte) { *b = append(*b, line) }
 
 // failedOutside plays ten requests to one node, which gives the answer to the n-th of them; "": none.
-// It returns the names of the checks that fail.
 func failedOutside(t *testing.T, l *taskLab, share *sim.PPM, answer func(n int, kind string) string) string {
+	n := 0
+	return playOutside(t, l, share, lab.Settings("nodes", "1", "clients", "1", "ops", "10"), func(_ sim.Time, _ int, kind string) string {
+		n++
+		return answer(n, kind)
+	})
+}
+
+// playOutside plays a run whose nodes answer requests so. It returns the names of the checks that fail.
+func playOutside(t *testing.T, l *taskLab, share *sim.PPM, settings []lab.Setting, answer func(now sim.Time, node int, kind string) string) string {
 	var got inbox
 	outside := NewOutside(&l.Lab, &got)
 	outside.Availability = share
-	p, _, err := lab.Open(lab.Run{Lab: outside.Lab, Seed: 1, Once: true, Settings: lab.Settings("nodes", "1", "clients", "1", "ops", "10")})
+	p, _, err := lab.Open(lab.Run{Lab: outside.Lab, Seed: 1, Once: true, Settings: settings})
 	if err != nil {
 		t.Fatal(err)
 	}
-	for n := 0; p.Advance(p.Now()+10*sim.Millisecond, 1<<20) != sim.Finished; got = nil {
-		for _, line := range got {
-			m, h, _ := maelstrom.Read(line)
+	for p.Advance(p.Now()+10*sim.Millisecond, 1<<20) != sim.Finished {
+		for ; len(got) > 0; got = got[1:] {
+			m, h, _ := maelstrom.Read(got[0])
+			node, _ := strconv.Atoi(m.Dest[1:])
 			body := `{"type":"` + h.Type + `_ok"}`
 			if h.Type != "init" && h.Type != "topology" {
-				n++
-				body = answer(n, h.Type)
+				body = answer(p.Now(), node, h.Type)
 			}
 			if body == "" {
 				continue
 			}
-			if err := outside.Say(0, maelstrom.Write("n0", m.Src, maelstrom.With([]byte(body), "in_reply_to", h.MsgID))); err != nil {
+			if err := outside.Say(node, maelstrom.Write(m.Dest, m.Src, maelstrom.With([]byte(body), "in_reply_to", h.MsgID))); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -98,5 +107,44 @@ func TestSilenceProvesNothing(t *testing.T) {
 	})
 	if got != "all" {
 		t.Errorf("%q failed, expected all", got)
+	}
+}
+
+// Reads make a program outside late, so it gets few. That changes no verdict: here 25 nodes list
+// each of 200 messages some time after it was sent, and say nothing to one another.
+func TestLatencyOutside(t *testing.T) {
+	const nodes, messages = 25, 200
+	for _, c := range []struct {
+		most, last sim.Time // that a message takes to most nodes, and to n24
+		fails      string
+		reads      int // at most
+	}{
+		{200 * sim.Millisecond, 200 * sim.Millisecond, "", 2 * messages},
+		{700 * sim.Millisecond, 700 * sim.Millisecond, maxLatency, messages},
+		{200 * sim.Millisecond, 700 * sim.Millisecond, maxLatency, 3 * messages},
+	} {
+		var sent []sim.Time
+		reads := -nodes // not those at the end
+		settings := lab.Settings("nodes", "25", "clients", "25", "ops", "200", "every", "20ms", maxLatency, "600ms")
+		got := playOutside(t, broadcastLab, nil, settings, func(now sim.Time, node int, kind string) string {
+			if kind == "broadcast" {
+				sent = append(sent, now)
+				return `{"type":"broadcast_ok"}`
+			}
+			reads++
+			takes, has := c.most, []int{}
+			if node == nodes-1 {
+				takes = c.last
+			}
+			for i, at := range sent {
+				if at+takes <= now {
+					has = append(has, i+1)
+				}
+			}
+			return string(maelstrom.With([]byte(`{"type":"read_ok"}`), "messages", has))
+		})
+		if got != c.fails || reads > c.reads {
+			t.Errorf("%+v: %q failed, after %d reads", c, got, reads)
+		}
 	}
 }

@@ -49,9 +49,10 @@ type world struct {
 	between  int         // messages among nodes, and to services
 	heard    heard
 	probes   []probe
-	crashes  []int      // by node
-	waits    []greeting // by node: what its program, outside, has to answer first
-	lines    int        // that programs outside have got
+	listed   map[sighting]bool // of programs outside; only looked up
+	crashes  []int             // by node
+	waits    []greeting        // by node: what its program, outside, has to answer first
+	lines    int               // that programs outside have got
 	parcels  parcels
 
 	availability *availability // in the place of the check "answered"; nil: that is judged
@@ -68,7 +69,7 @@ func newWorld(p plan, t task, seed uint64) (*world, error) {
 	w.clients = &clients{w: w, each: make([]client, p.clients), heard: make([]bool, p.nodes)}
 	role, link := sim.Role(w.nodes), p.link
 	if p.programs != nil {
-		w.waits = make([]greeting, p.nodes)
+		w.waits, w.listed = make([]greeting, p.nodes), map[sighting]bool{}
 		role, link = &guests{w}, sim.Link{}
 	}
 	w.net.AddRole("c", p.clients, w.clients)
