@@ -3,8 +3,9 @@ export type Params = Record<string, string | number | boolean>;
 
 export interface Options {
   /**
-   * Actions, one a line or with ";" between them: "1.5s crash gossiper/3". With an empty
-   * one nothing is done, not even what the lab does by itself. A student's code in a link stays.
+   * Actions, one a line or with ";" between them: "1.5s crash gossiper/3". A line that begins with
+   * "#" is a comment. Without any action nothing is done, not even what the lab does by itself.
+   * A student's code in a link stays.
    */
   script?: string;
   /**

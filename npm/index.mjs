@@ -26,16 +26,8 @@ export const sweep = (lab, params, { seeds, ...options }) => play(lab, params, o
  * @returns {Promise<import("./index.d.mts").Run[]>}
  */
 function play(lab, params, { script, until, signal }, seeds) {
-  // Only the command reads links, in all the shapes that mails give them: the rest stands beside it.
-  // What may come from elsewhere is no flag, and with a line's end a script is no file's name.
-  let link = lab;
-  const settings = [];
-  for (const [name, value] of Object.entries(params)) {
-    if (linksOwn.includes(name)) link += `${link.includes("?") ? "&" : "?"}${name}=${encodeURIComponent(value)}`;
-    else settings.push(`${encodeURIComponent(name).replace(/^-/, "%2D")}=${value}`);
-  }
-  const args = [program, "run", "-json", "-link", link, ...settings];
-  if (script !== undefined) args.push("-script", `${script.split(/[;\n]/).filter((action) => action.trim()).join("\n")}\n`);
+  const args = [program, "run", "-json", ...linkAndSettings(lab, params)];
+  if (script !== undefined) args.push("-script", inLines(script));
   args.push(...seeds);
   if (until !== undefined) args.push("-until", until);
   return new Promise((resolve, reject) => {
@@ -52,4 +44,28 @@ function play(lab, params, { script, until, signal }, seeds) {
       }
     });
   });
+}
+
+/**
+ * Parameters stand beside the link, not in it: only the command can read a link in all the shapes that
+ * mails give it. Their names are escaped, so that none from a stranger is taken for a flag.
+ * @param {string} link @param {import("./index.d.mts").Params} params
+ */
+function linkAndSettings(link, params) {
+  const settings = [];
+  for (const [name, value] of Object.entries(params)) {
+    if (linksOwn.includes(name)) link += `${link.includes("?") ? "&" : "?"}${name}=${encodeURIComponent(value)}`;
+    else settings.push(`${encodeURIComponent(name).replace(/^-/, "%2D")}=${value}`);
+  }
+  return ["-link", link, ...settings];
+}
+
+/**
+ * A script with one action a line, and without the lines that are comments. It ends with a line's
+ * end, so that the command never takes it for the name of a file.
+ * @param {string} script
+ */
+function inLines(script) {
+  const actions = script.replace(/^\s*#.*/gm, "").split(/[;\r\n]/);
+  return `${actions.filter((action) => action.trim()).join("\n")}\n`;
 }
