@@ -1,6 +1,6 @@
 // Changes the instructions in a program's section of code, function by function.
 
-import { number, Reader } from "./binary.mjs";
+import { number, Reader } from "./numbers.mjs";
 
 /** Bytes in the place of others. @typedef {{from: number, to: number, bytes: number[]}} Edit */
 

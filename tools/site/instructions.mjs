@@ -1,6 +1,6 @@
 // The instructions of WebAssembly that Go writes.
 
-/** @typedef {import("./binary.mjs").Reader} Reader */
+/** @typedef {import("./numbers.mjs").Reader} Reader */
 
 export const op = {
   unreachable: 0x00, nothing: 0x01, block: 0x02, loop: 0x03, if: 0x04, end: 0x0b, br: 0x0c, brIf: 0x0d, brTable: 0x0e,

@@ -13,11 +13,11 @@
 // The table keeps only the places that need it: where a jump backwards ends, and where a
 // goroutine goes on. A browser keeps values in registers across all others.
 
-import { number } from "./binary.mjs";
+import { number } from "./numbers.mjs";
 import { editedCode } from "./edits.mjs";
 import { op, operands } from "./instructions.mjs";
 
-/** @typedef {import("./binary.mjs").Reader} Reader */
+/** @typedef {import("./numbers.mjs").Reader} Reader */
 /** @typedef {import("./edits.mjs").Edit} Edit */
 
 const noResult = 0x40;

@@ -8,7 +8,7 @@
 //
 //   local.get 1  VALUE  i64.store offset=24
 
-import { number, Reader } from "./binary.mjs";
+import { number, Reader } from "./numbers.mjs";
 import { editedCode } from "./edits.mjs";
 import { arity, isLoad, isStore, op, operands } from "./instructions.mjs";
 

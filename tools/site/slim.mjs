@@ -10,7 +10,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { number, Reader } from "./binary.mjs";
+import { number, Reader } from "./numbers.mjs";
 import { straightened } from "./jumps.mjs";
 import { folded } from "./offsets.mjs";
 
