@@ -9,6 +9,33 @@ import (
 	"grapevine/wasm/sim"
 )
 
+// CheckKind says when a check must hold.
+type CheckKind uint8
+
+// The kinds of checks.
+const (
+	Always    CheckKind = iota // after every event
+	Finally                    // when the run has ended
+	Sometimes                  // after some event, once at least
+)
+
+// String names the kind as the page and the docs do.
+func (k CheckKind) String() string { return [...]string{"always", "finally", "sometimes"}[k] }
+
+// Check is a claim about a run that can be false.
+type Check struct {
+	Name  string
+	Kind  CheckKind
+	Claim Text
+	// Holds reports whether the claim is true now.
+	Holds func() bool
+	// Detail says in a few words what was found.
+	Detail func() Text
+	// Counts says that Detail counts what has happened since the run began. Of a check
+	// that has failed it goes on counting, so that a verdict does not say 1 of many.
+	Counts bool
+}
+
 // Standing is how one check stands.
 type Standing struct {
 	Check  *Check

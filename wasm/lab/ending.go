@@ -16,7 +16,7 @@ func Severed(net *sim.Network, a, b sim.NodeID, from, until sim.Time) bool {
 	return slices.ContainsFunc(faults, func(f sim.Action) bool { return f.Verb() == "crash" || f.Verb() == "pause" || f.Verb() == "cut" })
 }
 
-// Reaches says whether none parts them now.
+// Reaches says whether no crash, pause or cut parts two nodes now.
 func Reaches(net *sim.Network, a, b sim.NodeID) bool {
 	return !Severed(net, a, b, net.Now(), net.Now())
 }
@@ -40,8 +40,8 @@ func UnderWay(net *sim.Network, node sim.NodeID, h *sim.Host, has func(*sim.Stre
 	return some
 }
 
-// EndedEarly is the Touches of the versions since which runs wait for that: those with a bad
-// or slow network, or in which a node comes back.
+// EndedEarly is the Touches of a correction that has runs wait for what is UnderWay. It names
+// the runs with a bad or slow network, and those in which a node comes back.
 func EndedEarly(v Values, script []Action) bool {
 	link := Physics(v)
 	return link.Loss > 0 || link.Delay+link.Jitter > 100*sim.Millisecond || slices.ContainsFunc([]string{"heal", "resume", "restart", "slow", "lose"},

@@ -228,8 +228,9 @@ func (p *Past) done(a *sim.Action, node string) Causes {
 	return At(a.At, "the script says “%s”", "执行了操作“%s”", said)
 }
 
-// orderInChinese is an order as the page lists it (ui/actions.go): by the name of its button,
-// with the values that were given; "" if the lab has no such button.
+// orderInChinese is an order by the name of its button, with the values that were given; "" if
+// the lab has no such button. The page's list of actions says it alike (Model.order in
+// ui/actions.go), and neither package may import the other: change both.
 func (l *Lab) orderInChinese(words []string) string {
 	for _, b := range l.Orders {
 		form := strings.Fields(b.Form)
