@@ -17,7 +17,16 @@ import { Outbox } from "./outbox.js";
 
 export { linkOf };
 
-const script = import.meta.url; // there is none in some bundles, nor where the script has been copied into a page
+/** This script's address. There is none in some bundles, nor where the script has been copied into a page. */
+function ownAddress() {
+  try {
+    return import.meta.url;
+  } catch {
+    return ""; // the classic script asks document.currentScript, which is null in a module or a shadow root
+  }
+}
+
+const script = ownAddress();
 const here = script && !/^(data|blob):/.test(script) ? new URL(".", script).href : "";
 
 const words = {

@@ -170,3 +170,11 @@ test("what follows run() is for that run, also while the first is loading", asyn
   ready();
   assert.deepEqual(told, ["run", "seek"]);
 });
+
+test("the classic script defines the element where there is no current script", async () => {
+  const entryPoints = [fileURLToPath(new URL("grapevine-lab.js", import.meta.url))];
+  const { outputFiles } = await build({ entryPoints, bundle: true, write: false, format: "iife", define: { "import.meta.url": "document.currentScript.src" } });
+  const defined = new Map();
+  runInNewContext(outputFiles[0].text, { document: { currentScript: null }, customElements: { get: () => undefined, define: defined.set.bind(defined) } });
+  assert.ok(defined.has("grapevine-lab"));
+});
