@@ -40,5 +40,6 @@
 //
 // # Left out
 //
-// SASL and the zlib transport.
+// SASL and the zlib transport. A frame holds one message, and what follows that in the
+// frame is dropped, as by TNonblockingServer of lib/java; the servers of lib/py read on.
 package thrift
