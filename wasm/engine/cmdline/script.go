@@ -70,13 +70,17 @@ func (r *Request) setScript(name string) error {
 // setActions takes a script that stands on the command line.
 func (r *Request) setActions(text string) (err error) {
 	r.Run.Script, r.Run.Scripted, r.lines = nil, true, nil
-	if strings.TrimSpace(text) == "" {
+	text = strings.TrimSpace(commentLines.ReplaceAllString(text, ""))
+	if text == "" {
 		r.noActions("the script")
 		return nil
 	}
 	r.Run.Script, err = api.ParseActions(text)
 	return err
 }
+
+// commentLines come with a file's text, as in -script "$(cat FILE)".
+var commentLines = regexp.MustCompile(`(?m)^\s*#.*`)
 
 func (r *Request) noActions(script string) {
 	r.Notices = append(r.Notices, api.Text{En: script + " has no actions: nothing is done, not even what the lab does by itself"})
