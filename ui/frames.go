@@ -135,10 +135,14 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 	if found.Why != nil && found.Link == m.Address { // a run that was found brings its causes
 		m.Question, m.Answer = found.Why.Question, found.Why
 	}
+	broken := m.brokenBefore(frame.Run)
 	m.Status = api.Status{Playing: true, Speed: frame.StartSpeed, End: frame.EndMicros, Link: frame.Link, Script: frame.Run.Script}
 	m.Scrubbing, m.Waiting, m.GoesOn = false, false, false
 	m.Moments = nil
 	m.Promised, m.Promising = m.Promising, ""
+	if m.Promised == "" {
+		m.Promised = broken
+	}
 	m.describe(frame.About)
 	m.Opened = frame
 	m.Node, m.Second = m.nodeByName(node), m.nodeByName(second)

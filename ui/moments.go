@@ -111,6 +111,23 @@ func (m *Model) remedy() *Node {
 	return el("a.try", attr("href", "#"+run.Link()), on("click", Remedied{broken}), m.setting(m.lab(), name, value))
 }
 
+// brokenBefore is the failed check of the preset that is being left, if the next run
+// differs in the parameter of its remedy and no other; "" otherwise.
+func (m *Model) brokenBefore(next api.Run) string {
+	p, i := m.preset(), m.failure()
+	if p == nil || i < 0 || next.Lab != p.Run.Lab {
+		return ""
+	}
+	name, _, _ := strings.Cut(p.Remedy, "=")
+	others := func(params []api.Setting) []api.Setting {
+		return slices.DeleteFunc(slices.Clone(params), func(s api.Setting) bool { return s.Name == name })
+	}
+	if slices.Equal(next.Params, p.Run.Params) || !slices.Equal(others(next.Params), others(p.Run.Params)) {
+		return ""
+	}
+	return m.Status.Checks[i].Name
+}
+
 // setting says a parameter's value as the form has it.
 func (m *Model) setting(lab *api.Lab, name, value string) string {
 	for _, p := range lab.Params {

@@ -109,6 +109,14 @@ func TestVerdictAfterARemedyTellsOfThePromise(t *testing.T) {
 	b.send(AddressChanged{remedied.Link()})
 	finish("held", "none came twice")
 	b.shows("<strong>Each has one owner.</strong>")
+
+	// The same when the remedy is typed.
+	b.send(AddressChanged{lab.Presets[0].Run.Link()})
+	finish("failed", "3 came twice")
+	remedied.Seed = 1
+	b.send(AddressChanged{remedied.Link()})
+	finish("held", "none came twice")
+	b.shows("<strong>None came twice.</strong>")
 }
 
 // Who cannot see the legend hears of crashed nodes too, and a broken claim is not read out as if it held.
