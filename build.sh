@@ -145,6 +145,7 @@ build_site() {
   build_wasm -o "$out/programs/" ./wasm/page/$worlds*/
   wait $listing
   step "site in $dir"
+  ((quality < 11)) || step "what is new there is compressed as hard as brotli can: up to some minutes"
   local prune=
   [[ $dir != "$out"/* || $part == rest ]] || prune=--prune
   node tools/site/assemble.mjs --dir "$dir" --quality "$quality" $prune \
