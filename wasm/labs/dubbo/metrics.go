@@ -17,7 +17,7 @@ func (w *world) metrics() []lab.Metric {
 		{Name: "twice", Label: lab.Text{En: "orders executed more than once", Zh: "执行了不止一次的订单"}, Value: float64(b.Twice)},
 		{Name: "unjust", Label: lab.Text{En: "executed, and reported as failed", Zh: "执行了、却报告为失败的"}, Value: float64(b.Unjust)},
 		{Name: "timeouts", Label: lab.Text{En: "timeouts", Zh: "超时"}, Value: float64(t.timeouts)},
-		{Name: "refused", Label: lab.Text{En: "calls refused for want of a thread", Zh: "没有线程而被拒绝的调用"}, Value: float64(len(t.refused))},
+		{Name: "refused", Label: lab.Text{En: "calls refused for want of a thread, retries included", Zh: "没有线程而被拒绝的调用（含重试）"}, Value: float64(len(t.refused))},
 		{Name: "ignored", Label: lab.Text{En: "failures passed over", Zh: "被忽略的失败"}, Value: float64(t.ignored)},
 		{Name: "t_call", Label: lab.Text{En: "an order that goes well takes, on average", Zh: "成功的订单平均用时"}, Value: b.Mean(), Unit: "us"},
 		{Name: "t_worst", Label: lab.Text{En: "the slowest of them took", Zh: "其中最慢的用时"}, Value: float64(b.Worst), Unit: "us"},
