@@ -22,7 +22,7 @@ const safeLink = 2000; // characters
  * Our own programs have their comments in both languages, the Chinese ones behind "//|".
  * @param {string} source
  */
-export function inOneLanguage(source, chinese = language() === "zh") {
+function inOneLanguage(source, chinese = language() === "zh") {
   if (!source.includes("//| ")) return source;
   const [kept, dropped] = chinese ? [/^( *)\/\/\| /, /^ *\/\/ /] : [/^( *)\/\/ /, /^ *\/\/\| /];
   return source.split("\n").filter((line) => !dropped.test(line)).map((line) => line.replace(kept, "$1// ")).join("\n");

@@ -32,7 +32,7 @@ var chineseActions = []struct{ verb, says string }{
 // doing is an action as people read it.
 func (m *Model) doing(a api.Action) string {
 	do := a.Do
-	if before, _, found := strings.Cut(do, givesCode); found { // code is long
+	if before, _, _ := strings.Cut(do, givesCode); a.IsCode() { // code is long
 		if m.Lang == Chinese {
 			return strings.TrimPrefix(before, "send ") + "：换用新代码"
 		}
@@ -79,7 +79,8 @@ func chineseLink(places []string) string {
 }
 
 // order is what a node is told, by the name of the button that tells it so, with the
-// values that were given; its own words if the lab has no such button.
+// values that were given; its own words if the lab has no such button. "Why?" says it alike
+// (orderInChinese in wasm/lab/past_faults.go).
 func (m *Model) order(place string, words []string) string {
 	role, _, _ := strings.Cut(place, "/")
 	if lab := m.lab(); lab != nil {

@@ -73,7 +73,7 @@ const givesCode = " program "
 
 func withoutCode(script []api.Action) (rest []api.Action) {
 	for _, a := range script {
-		if !strings.Contains(a.Do, givesCode) {
+		if !a.IsCode() {
 			rest = append(rest, a)
 		}
 	}

@@ -34,21 +34,18 @@ var clusterKinds = []lab.Kind{
 
 // Some API keys, as the Kafka protocol numbers them.
 const (
-	apiProduce     = 0
-	apiFetch       = 1
-	apiCommit      = 8
-	apiOffsets     = 9
-	apiCoordinator = 10
-	apiJoin        = 11
-	apiSync        = 14
-	apiProducerID  = 22
-	apiTxnFirst    = 24 // AddPartitionsToTxn
-	apiTxnLast     = 28 // TxnOffsetCommit
-	apiVote        = 52
-	apiAlter       = 56
-	apiRegister    = 62
-	apiBeat        = 63
-	apiAllocate    = 67
+	apiProduce    = 0
+	apiFetch      = 1
+	apiCommit     = 8
+	apiSync       = 14
+	apiProducerID = 22
+	apiTxnFirst   = 24 // AddPartitionsToTxn
+	apiTxnLast    = 28 // TxnOffsetCommit
+	apiVote       = 52
+	apiAlter      = 56
+	apiRegister   = 62
+	apiBeat       = 63
+	apiAllocate   = 67
 )
 
 // shownKinds are those that this world may have.
