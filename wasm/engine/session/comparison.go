@@ -41,7 +41,7 @@ func (s *Session) doCompare(c api.Command) error {
 	if there.World.Net.Nodes() > maxScoutNodes {
 		return tooLarge
 	}
-	s.comparison = &comparison{here: newTeller(openAgain(runs.Of(s.play.Lab, Run(s.play)))), there: newTeller(there)}
+	s.comparison = &comparison{here: newTeller(openAgain(runs.Of(s.play.Lab, Run(s.play)))), there: newTeller(there), out: api.Compared{Frame: "compared"}}
 	return nil
 }
 
@@ -87,7 +87,6 @@ func (c *comparison) slice(clock func() int64) error {
 
 // compare looks for the first events that differ.
 func (c *comparison) compare() {
-	c.out.Frame = "compared"
 	if c.out.Here != nil || c.out.There != nil {
 		c.here.told, c.there.told = nil, nil
 		return

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"grapevine/wasm/api"
+	"grapevine/wasm/engine/session"
+	"grapevine/wasm/labs"
 )
 
 // The run before may have been of a million nodes: it could not be played to its end
@@ -30,5 +32,25 @@ func TestOnlySmallRunsAreCompared(t *testing.T) {
 		if answer.Over != (c.refusal == "") || !strings.Contains(problem.Text.En, c.refusal) {
 			t.Errorf("%s: compared: %v, and the page hears %q", c.other, answer.Over, problem.Text.En)
 		}
+	}
+}
+
+// A Worker that gets little of the machine reports before it has played anything.
+func TestComparisonOnAStalledMachine(t *testing.T) {
+	var now int64
+	reported := false
+	s := session.New(session.Config{Labs: labs.All, Clock: func() int64 { now += 1_000_000; return now }, Send: func(bytes []byte) {
+		frame, _ := api.UnmarshalFrame(bytes) // not those that are drawn
+		if _, is := frame.(api.Compared); is {
+			reported = true
+		}
+	}})
+	s.Command(api.Command{Verb: api.Open, Run: &api.Run{Lab: "rpc/call", Seed: 1}})
+	s.Command(api.Command{Verb: api.Compare, Run: &api.Run{Lab: "rpc/call", Seed: 2}})
+	for range 1000 {
+		s.Slice()
+	}
+	if !reported {
+		t.Error("no report that the page can read")
 	}
 }
