@@ -27,7 +27,7 @@ const maxZeros = 1024; // between two pieces that become one
  */
 export function slimOf(file) {
   const program = readFileSync(file);
-  const scripts = ["slim", "jumps", "offsets", "edits", "instructions", "binary"].map((name) => readFileSync(new URL(`${name}.mjs`, import.meta.url)));
+  const scripts = ["slim", "jumps", "offsets", "edits", "instructions", "numbers"].map((name) => readFileSync(new URL(`${name}.mjs`, import.meta.url)));
   const digest = createHash("sha256").update(Buffer.concat(scripts)).update(program).digest();
   const keptIn = `${file}.slim`;
   const kept = existsSync(keptIn) ? readFileSync(keptIn) : Buffer.alloc(0);
