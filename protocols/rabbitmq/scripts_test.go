@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"bytes"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -136,5 +137,44 @@ func TestScripts(t *testing.T) {
 				t.Error(difference)
 			}
 		})
+	}
+}
+
+// lagging is a broker that takes a publish only when time passes.
+type lagging struct {
+	*virtual
+	waiting []byte
+}
+
+func (l *lagging) Write(name string, b []byte) {
+	if bytes.Contains(b, []byte("late")) {
+		l.waiting = append(l.waiting, b...)
+		return
+	}
+	l.virtual.Write(name, b)
+}
+
+func (l *lagging) Do(what string) {
+	l.virtual.Write("a", l.waiting)
+	l.waiting = nil
+	l.virtual.Do(what)
+}
+
+// TestPlayPatiently: a count that lags is waited for, and a wrong one is written down.
+func TestPlayPatiently(t *testing.T) {
+	const script = `a.1> queue.declare queue=q
+a.1< queue.declare-ok queue=q
+a.1> basic.publish routing-key=q | | late
+a.1> queue.declare queue=q passive
+a.1< queue.declare-ok queue=q message-count=1
+`
+	if got := rabbitmqtest.Play(script, &lagging{virtual: newVirtual(Config{})}, false); got == script {
+		t.Error("Play has asked again")
+	}
+	for _, listed := range []string{script, strings.Replace(script, "count=1", "count=2", 1)} {
+		got := rabbitmqtest.PlayPatiently(listed, &lagging{virtual: newVirtual(Config{})})
+		if difference := prototest.Difference(got, script); difference != "" {
+			t.Error(difference)
+		}
 	}
 }

@@ -29,6 +29,7 @@ type Broker interface {
 type player struct {
 	broker Broker
 	record bool
+	again  int // how often it may still ask for a count again
 	out    strings.Builder
 	conns  map[string]*conn
 	names  map[string]string // Q1 by what the broker calls it
@@ -65,7 +66,18 @@ func (c *conn) channel(n uint16) *channel {
 // Play plays a script and returns it with the broker's answers. To record is to
 // find out which they are; else as many are waited for as the script lists.
 func Play(script string, broker Broker, record bool) string {
-	p := &player{broker: broker, record: record, conns: map[string]*conn{}, names: map[string]string{}, values: map[string]string{}, counts: map[byte]int{}}
+	return (&player{broker: broker, record: record}).play(script)
+}
+
+// PlayPatiently is Play for a broker whose counts lag: the real one's queues answer
+// a queue.declare before they take the messages and acknowledgements that wait for
+// them. A count that is not the script's is asked for again, for 20 s in all.
+func PlayPatiently(script string, broker Broker) string {
+	return (&player{broker: broker, again: 400}).play(script)
+}
+
+func (p *player) play(script string) string {
+	p.conns, p.names, p.values, p.counts = map[string]*conn{}, map[string]string{}, map[string]string{}, map[byte]int{}
 	lines := strings.Split(strings.TrimRight(script, "\n"), "\n")
 	for i, line := range lines {
 		from, text, isStep := prototest.CutStep(line)
@@ -86,12 +98,41 @@ func Play(script string, broker Broker, record bool) string {
 				name, _, _ := strings.Cut(answer[:strings.Index(answer, "< ")], ".")
 				listed[name] += weight(answer)
 			}
+			if want, ok := strings.CutPrefix(answer, from+"< "); ok && strings.HasPrefix(want, "queue.declare-ok") {
+				p.awaitCount(from, text, want)
+			}
 		}
 		for _, name := range slices.Sorted(maps.Keys(p.conns)) {
 			p.read(name, listed[name], strings.HasPrefix(from+".", name+".") && isAnswered(text))
 		}
 	}
 	return p.out.String()
+}
+
+// awaitCount repeats a queue.declare until its answer is the one wanted, and forgets
+// the earlier answers.
+func (p *player) awaitCount(from, text, want string) {
+	if !strings.Contains(text, " queue=") && !strings.Contains(text, " passive") {
+		return // it would make another queue
+	}
+	name, _ := cutName(from)
+	c := p.conns[name]
+	for p.again > 0 && !c.closed {
+		i := slices.IndexFunc(c.answers, func(a answer) bool { return strings.HasPrefix(a.text, "queue.declare-ok") })
+		switch {
+		case i < 0:
+			if !p.receive(name, c, true) {
+				return
+			}
+		case c.answers[i].text == want:
+			return
+		default:
+			c.answers = slices.Delete(c.answers, i, i+1)
+			p.again--
+			p.broker.Do("wait 50")
+			p.do(from, text)
+		}
+	}
 }
 
 // isAnswered says whether the broker answers a line at once.

@@ -74,10 +74,13 @@ func play(t *testing.T, broker *real, name, script string) {
 		"crash":   func() { broker.crash(); again() },
 	}
 	s := &sockets{Sockets: serve.Sockets{T: t, Addr: broker.addr(), Does: does}, host: name, quiet: 20 * time.Millisecond, first: 20 * time.Second}
+	var got string
 	if *record {
 		s.quiet, s.first = 300*time.Millisecond, 5*time.Second
+		got = rabbitmqtest.Play(script, s, true)
+	} else {
+		got = rabbitmqtest.PlayPatiently(script, s)
 	}
-	got := rabbitmqtest.Play(script, s, *record)
 	if t.Failed() || got == script {
 		return
 	}
