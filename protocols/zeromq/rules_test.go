@@ -280,6 +280,7 @@ func TestLook(t *testing.T) {
 }
 
 // libzmq breaks off in the middle of its greeting when it hears of another mechanism.
+// A socket that is closed just then looks the same, so both are named.
 func TestLeftForTheMechanism(t *testing.T) {
 	s := zeromq.New(zeromq.Router, zeromq.Options{}, 1)
 	for _, greeting := range []string{"\xff\x00\x00\x00\x00\x00\x00\x00\x01\x7f\x03", "\xff\x00\x00\x00\x00\x00\x00\x00\x01\x7f"} {
@@ -292,7 +293,7 @@ func TestLeftForTheMechanism(t *testing.T) {
 				why = fmt.Sprint(e.Err)
 			}
 		}
-		if told := why == `zmtp: the peer's mechanism is not ours, "NULL"; give both ends the same`; told != (len(greeting) == 11) {
+		if told := why == `zmtp: the peer has closed its socket that early, or has another mechanism (its own must be "NULL")`; told != (len(greeting) == 11) {
 			t.Errorf("after %d bytes of its greeting it has left for the reason %s", len(greeting), why)
 		}
 	}

@@ -27,13 +27,14 @@ func (c *Config) mechanism() string {
 // errNoZMTP is what somebody else's protocol looks like.
 var errNoZMTP = errors.New("zmtp: the peer does not greet as ZMTP does; it speaks another protocol")
 
-// Unwelcome says why a peer that ends the connection now does so, if it has heard our
-// mechanism and not told its own: libzmq breaks off there when the two differ.
+// Unwelcome says why a peer may end the connection now, if it was sent our mechanism and
+// has not told its own: libzmq breaks off there when the two differ. The bytes are the
+// same when its socket is closed just then.
 func (c *Conn) Unwelcome() error {
 	if c.state != Greeting || c.greeted < greetingBytes || len(c.in) != majorBytes {
 		return nil
 	}
-	return fmt.Errorf("zmtp: the peer's mechanism is not ours, %q; give both ends the same", c.config.mechanism())
+	return fmt.Errorf("zmtp: the peer has closed its socket that early, or has another mechanism (its own must be %q)", c.config.mechanism())
 }
 
 // greet says its next part when the peer's greeting allows it; false: more of that
