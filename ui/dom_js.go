@@ -246,9 +246,11 @@ func (d *document) patch(p *place, n *Node) {
 			p.el.Call("removeAttribute", a.Name)
 		}
 	}
+	rounded := false // a slider's value, to the steps that it had before
 	for _, a := range n.Attrs {
-		if was, had := old.attr(a.Name); !had || was != a.Value {
+		if was, had := old.attr(a.Name); !had || was != a.Value || rounded && a.Name == "value" {
 			p.set(a)
+			rounded = rounded || a.Name == "step"
 		}
 	}
 }

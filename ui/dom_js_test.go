@@ -263,3 +263,17 @@ func BenchmarkStatus(b *testing.B) {
 		s.show()
 	}
 }
+
+// TestSliderKeepsItsValue: the browser rounds a slider's value to its steps. When a run
+// turns out far shorter than its limit, the thumb still stands where the run is.
+func TestSliderKeepsItsValue(t *testing.T) {
+	host := js.Global().Get("document").Call("createElement", "div")
+	d := newDocument(host, nil)
+	defer d.Close()
+	for _, step := range []string{"9000", "3"} {
+		d.Show([]*Node{el("input", Attr{"type", "range"}, Attr{"max", step + "000"}, Attr{"step", step}, Attr{"value", "3000"})})
+	}
+	if got := host.Get("firstChild").Get("value").String(); got != "3000" {
+		t.Errorf("the thumb is at %s, expected 3000", got)
+	}
+}
