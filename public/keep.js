@@ -5,7 +5,7 @@
 /** The page's address without what differs from run to run. */
 const page = new URL(location.pathname, location.href).href;
 
-/** The lessons that go step by step, see path.js: each lab leads to one. */
+/** The lessons that go step by step, see path.js: some labs lead to one. */
 const paths = ["rpc", "queue", "gossip"].flatMap((family) => ["en", "zh"].map((lang) => new URL(`lessons/${lang}/path-${family}.md`, page).href));
 
 /** Starts the service worker, and keeps this page. Call it when the page runs. */

@@ -33,7 +33,7 @@ export const joinAnswers = (first, others) => first.padEnd(others.length, "0").r
 export const countAnswers = (answers) => answers.replaceAll("0", "").length;
 
 /**
- * The right choices of a lesson's questions, by their places: as many as have choices.
+ * The right choices of a lesson's questions, by their places. A question without a right choice is left out.
  * @param {string} lesson in Markdown
  */
 export function rightChoices(lesson) {

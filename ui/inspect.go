@@ -8,7 +8,8 @@ import (
 	"grapevine/wasm/api"
 )
 
-// updateInspect is Update for nodes, links and packets: picking and actions.
+// updateInspect is Update for what is picked and done to it, for odds, hunts and
+// comparisons, and for the Escape key.
 func updateInspect(m Model, msg Msg) (Model, []Effect) {
 	switch msg.(type) {
 	case Trace, AskOdds, AskCompare:

@@ -1,6 +1,6 @@
 // One cell of a card: a box with a text. Its colour tells what it is, and its
 // look how it stands, by shape, for those who see no colours: a heavy border
-// where things happen now, hatching where something waits, a cross where it is
+// where things happen now, hatching where something waits, a stroke through what is
 // dead, a broken border where it is idle.
 
 import { squeeze, widthOf, write } from "./texts.js";

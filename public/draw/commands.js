@@ -1,6 +1,5 @@
-// Commands to the engine, written as CBOR: just what the stage and the
-// embed's small transport bar need, and the few frames that the page's scripts
-// tell Go themselves. The full page writes its commands in Go.
+// Commands to the engine, written as CBOR: those that the page's scripts send, and the
+// few frames that they tell Go themselves. Go's side of the page writes its own.
 
 const utf8 = new TextEncoder();
 
