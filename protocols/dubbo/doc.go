@@ -34,7 +34,7 @@
 // CLIENT_TIMEOUT if not; here it is ClientTimeout, and Text says which.
 //
 // Time counts from the first call or byte on. Heartbeats are sent after a minute in
-// which either end was silent, and three minutes of the peer's end the connection.
+// which either end was silent, and the connection ends when the peer was for three.
 //
 // Package hessian writes the bodies, package cluster chooses a provider for each call, and
 // package plain takes calls from people with telnet or curl.

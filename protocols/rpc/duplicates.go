@@ -19,7 +19,7 @@ import (
 // Save writes the replies as CBOR, for a disk:
 //
 //	saved = [* [client, number, expires, code, body]]   ; oldest first
-//	code  = 0..15 ; 0: body is a result, otherwise an error's text
+//	code  = 0..10 ; 0: body is a result, otherwise an error's text
 //	body  = bstr
 //
 // Versions: there is one.

@@ -21,15 +21,15 @@ import (
 //	                              [1, client, ...
 //	[0, client, ...
 //
-// What is not understood is answered (400 and others, see faults) with
+// What is not understood is answered (400 and others: an httpFault) with
 // "connection: close", and the connection is over.
 //
 // Versions: HTTP/1.1 alone.
 //
-// Not done: chunked bodies, trailers, Expect, requests sent before the last
-// answer came, lines that end without a carriage return, folded lines: each is
-// refused. A proxy that reads them otherwise than we do could be made to see other
-// messages than we see (request smuggling, RFC 9112 section 11.2).
+// Not done: chunked bodies, trailers, Expect, lines that end without a carriage
+// return, folded lines: each is refused. A proxy that reads them otherwise than we
+// do could be made to see other messages than we see (request smuggling, RFC 9112
+// section 11.2).
 
 // httpHead is the head of a message as far as it matters here.
 type httpHead struct {

@@ -162,8 +162,8 @@ func (t *overHTTP2) judge(x *exchange2, fields []http2.HeaderField) {
 	}
 }
 
-// refuse answers a request that is none of ours; of the client's faults, a
-// response that is too long ends its exchange.
+// refuse answers a request that is none of ours with a status. A client, whose
+// response is too long, resets the stream instead.
 func (t *overHTTP2) refuse(x *exchange2, status string) {
 	x.refused = true
 	if t.server {

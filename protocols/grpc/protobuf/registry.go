@@ -108,8 +108,8 @@ func split(full string) (scope, name string) {
 	return full[:max(dot, 0)], full[dot+1:]
 }
 
-// Message returns the type of that full name; nil if there is none. Like the
-// other look-ups it bears a nil Registry, which knows nothing.
+// Message returns the type of that full name; nil if there is none. Like
+// Method it bears a nil Registry, which knows nothing.
 func (g *Registry) Message(name string) *MessageType {
 	if g == nil {
 		return nil

@@ -128,7 +128,7 @@ func missing(call *grpc.Call) {
 	call.Finish(grpc.Errorf(grpc.Internal, "no message came; %s takes one", call.Method), nil)
 }
 
-// throttle holds a call while its answers wait, and resumes it when they are sent.
+// throttle holds a call while its answers wait. The service resumes it at Writable.
 func throttle(call *grpc.Call) {
 	if call.Queued() > 0 {
 		call.Hold()

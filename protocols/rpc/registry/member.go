@@ -5,7 +5,7 @@ type MemberConfig struct {
 	Service  string
 	Instance Instance
 	// LeaseMicros is the lease that is asked for, BeatMicros the time between
-	// two heartbeats: a third of the lease survives the loss of two.
+	// two heartbeats: with a third of the lease, one may get lost.
 	LeaseMicros, BeatMicros int64
 	// RetryMicros is the time between two tries to register or to leave.
 	RetryMicros int64

@@ -8,8 +8,8 @@ import (
 )
 
 // CrossTest answers ThriftTest and SecondService as the servers of Apache Thrift's
-// cross test do: most functions return what they are given. Only testOneway does
-// not sleep.
+// cross test do: most functions return what they are given. One thing differs:
+// testOneway does not sleep.
 type CrossTest struct{}
 
 func (CrossTest) TestVoid() error                               { return nil }
