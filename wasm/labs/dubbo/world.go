@@ -38,7 +38,7 @@ type plan struct {
 	link                                  sim.Link
 }
 
-// The registry's own times, of which the lab has no need to let anybody choose.
+// The registry's own times, which are no parameters of the lab.
 const (
 	lease     = 3 * sim.Second
 	heartbeat = sim.Second

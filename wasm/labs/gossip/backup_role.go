@@ -33,7 +33,7 @@ type backedState struct {
 	latest  gossip.Version // of the last write or deletion
 	deleted bool           // it was a deletion
 	erased  gossip.Version // of the last deletion
-	ordered sim.Time       // when that was
+	ordered sim.Time       // when the last write or deletion was
 
 	living, right int
 	hot           int            // nodes that spread a rumour

@@ -136,7 +136,7 @@ func (b *backed) value(m int) (gossip.Version, bool) {
 	return e.Version, true
 }
 
-// apart are the nodes that have another value than the first, or none if it has one.
+// apart are the nodes that are up and differ from the first of them: in the value, or in having one.
 func (b *backed) apart() (different []int) {
 	first := -1
 	for m := range b.members {

@@ -8,9 +8,9 @@
 //	backup_role.go the role of nodes that spread rumours first, and can delete
 //	overlay*.go    the roles of a source and its members
 //	population*.go the role of up to a million sites with one update abroad
-//	tally.go       what every gossip lab counts as it happens
-//	metrics.go     those counts as the metrics all gossip labs have in common
-//	*params.go     the parameters they have in common
+//	tally.go       what a population counts as it happens
+//	metrics.go     those counts as metrics; the other roles have theirs in *_metrics.go
+//	*params.go     the parameters that several labs have
 //	theory.go      what the papers expect, drawn beside what is measured
 //	why.go         by whom news came to a node, and where it got stuck; why_*.go for each role
 //

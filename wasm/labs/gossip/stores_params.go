@@ -7,7 +7,7 @@ import (
 	"grapevine/wasm/lab"
 )
 
-// maxFanout bounds the fan-out of the labs with stores.
+// maxFanout bounds the fan-out of the labs with stores, and of gossip/multicast.
 const maxFanout = 8
 
 // flowParam is which way news goes in an exchange.

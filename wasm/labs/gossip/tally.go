@@ -5,8 +5,8 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// tally counts, as it happens, what the metrics of every gossip lab are made
-// of. It belongs to the state of a role: plain values, saved by copying.
+// tally counts, as it happens, what the metrics of a population are made
+// of. It belongs to the role's state: plain values, saved by copying.
 type tally struct {
 	period sim.Time
 	cycles bool // count time in cycles, from 1

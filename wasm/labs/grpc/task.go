@@ -277,7 +277,7 @@ func (c *clientNode) ended(h *sim.Host, t *task, s grpc.Status) {
 	c.begin(h)
 }
 
-// note is the value of a note about a call: how many others its node has
+// note is the value of a note about a call: how many calls its node has
 // under way, and the call's place.
 func (c *clientNode) note(t *task) int64 {
 	calling := 0

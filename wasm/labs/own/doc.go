@@ -9,6 +9,8 @@
 //	world.go     the network: nodes, clients, services
 //	node.go      a node, which runs the code; client.go: who asks; service.go: lin-kv and its like
 //	outside.go   programs for Maelstrom itself in the nodes' place: ./build.sh judge
+//	parcels.go   their messages that fit no packet; availability.go: how many requests to them have to succeed
+//	patience.go  how the first client waits for a fault to end before it asks the nodes
 //	task.go      what a task is; task_*.go: each with its rules and its lab
 //	form.go      what an answer may hold; cycles.go: transactions that have read from one another
 //	overwrites.go: which update of a shared value was lost; latency.go: whether a broadcast is in time

@@ -136,7 +136,7 @@ func (w *registryWorld) over() bool {
 }
 
 // bound is how long a server that is dead may still be called: its last lease,
-// the time until every client has asked, and the messages' own time.
+// the time until every client has asked, the messages' own time, and a call's timeout.
 func (p *registryPlan) bound() sim.Time {
 	return p.lease + p.refresh + 4*(p.link.Delay+p.link.Jitter) + p.timeout
 }

@@ -14,7 +14,7 @@ type suspicion struct {
 	before     int      // the number of the one before against this node; 0: there is none
 	declared   bool
 	objected   bool
-	judge      sim.NodeID // who suspected it first, or else declared it faulty
+	judge      sim.NodeID // who declared it faulty first, or else who suspected it first
 }
 
 // lasts reports whether it is not over yet at an instant after its beginning.
