@@ -27,7 +27,7 @@ type Box struct {
 	Column int    `cbor:"column"`
 	Lit    bool   `cbor:"lit,omitempty"`
 	Row    *Row   `cbor:"row,omitempty"`
-	For    int    `cbor:"for,omitempty"` // the box stands for so many that are left out, and has no name
+	For    int    `cbor:"for,omitempty"` // the box stands for so many that are left out; its name is that of a lit one, or empty
 }
 
 // Line joins two boxes, by their place in Board.Boxes.

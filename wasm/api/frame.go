@@ -117,7 +117,7 @@ type Opened struct {
 type Sign struct {
 	Mark  string `cbor:"mark,omitempty"`
 	Color string `cbor:"color,omitempty"`
-	Look  string `cbor:"look,omitempty"` // "lit", "hatched", "crossed", "faded"
+	Look  string `cbor:"look,omitempty"` // "lit", "hatched", "crossed", "faded"; of a line between nodes, "strong" or "thin"
 	Label Text   `cbor:"label"`
 }
 

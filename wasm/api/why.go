@@ -14,7 +14,7 @@ type Subject string
 
 // The subjects.
 const (
-	AboutEvent   Subject = "event"   // by its ID. Of a packet's sending: why it was sent, or lost
+	AboutEvent   Subject = "event"   // by its ID. Of a packet's sending: why it ended as it did; while it flies, why it was sent
 	AboutNode    Subject = "node"    // why it is in its state
 	AboutMessage Subject = "message" // why it has its fate
 	AboutCheck   Subject = "check"   // by its place in Status.Checks: why it has failed, or does not hold yet

@@ -13,8 +13,7 @@ const (
 //
 //	segment:  protocol 1, flags 1, source port 2, destination port 2, sequence number 4,
 //	          acknowledgement number 4, window 4, length 2, data
-//	datagram: zero 1 and protocol 1 as in the pseudo header of RFC 768 (with the
-//	          protocol first), source port 2, destination port 2, length 2, data
+//	datagram: protocol 1, zero 1, source port 2, destination port 2, length 2, data
 //
 // Addresses are the packet's own From and receiver. There is no checksum,
 // because this network loses bytes but never changes them.

@@ -157,7 +157,7 @@ func shorten(line []byte) string {
 	return string(line)
 }
 
-// Begin is part of own.Programs, as all below.
+// Begin starts a node's process. With Crash and Deliver it makes a run an own.Programs.
 func (r *run) Begin(node int, init []byte) {
 	if r.problem != nil {
 		return

@@ -1,5 +1,5 @@
 //go:build js
 
-// Command frameworks is the site's program for the labs that compare RPC
-// frameworks and their formats. See package page.
+// Command frameworks is the site's program for the labs in which Thrift and Dubbo
+// run, and for the one that compares RPC frameworks. See package page.
 package main

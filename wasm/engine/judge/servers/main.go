@@ -40,8 +40,8 @@ var systems = []system{
 }
 
 // Main judges the server of a system that listens at an address of this machine.
-// It returns 0 when all stages passed, 1 when one failed, and 2 when it could not be
-// tried; errs then says why.
+// It returns 0 when no stage failed, though some may be lacking, 1 when one failed, and 2
+// when it could not be tried; errs then says why.
 func Main(name, address string, args []string, out, errs io.Writer) int {
 	var names []string
 	for _, s := range systems {
