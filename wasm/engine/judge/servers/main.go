@@ -40,8 +40,8 @@ var systems = []system{
 }
 
 // Main judges the server of a system that listens at an address of this machine.
-// It returns 0 when no stage failed, though some may be lacking, 1 when one failed, and 2
-// when it could not be tried; errs then says why.
+// It returns 0 when no stage failed, though some may be lacking, 1 when one failed or the
+// only one asked for is lacking, and 2 when it could not be tried; errs then says why.
 func Main(name, address string, args []string, out, errs io.Writer) int {
 	var names []string
 	for _, s := range systems {
@@ -115,6 +115,9 @@ func (s *system) main(address string, args []string, out, errs io.Writer) int {
 		r.out = out
 	}
 	r.judge(&at, stages)
+	if *only != "" && r.Stages[0].Result == "lacking" { // who asks for one stage wants to know whether it is built
+		r.Passed = false
+	}
 	if *asJSON {
 		r.json(out)
 	}

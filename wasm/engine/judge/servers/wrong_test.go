@@ -371,7 +371,11 @@ func TestBeginning(t *testing.T) {
 		r.ApiKeys = []kmsg.ApiVersionsResponseApiKey{{ApiKey: apiVersionsKey, MaxVersion: 4}}
 	})
 	r.size = kafkaSize
-	status, said := run(t, "kafka", r.listen(t, labtest.Start(t, "queue/kafka", "brokers=1", "records=1", "delay=0s").Addr))
+	address := r.listen(t, labtest.Start(t, "queue/kafka", "brokers=1", "records=1", "delay=0s").Addr)
+	if status, said := run(t, "kafka", address, "-stage", "produce", "-json"); status != failed || !strings.Contains(said, `"passed": false`) {
+		t.Errorf("a stage that it has not built, asked for alone: status %d:\n%s", status, said)
+	}
+	status, said := run(t, "kafka", address)
 	for _, words := range []string{
 		" ok  two-clients ", "  -  metadata ", "ApiVersions does not offer Metadata (key 3).", "7 of 21 stages passed. All that your server offers is right; what to build next: metadata.",
 	} {
