@@ -315,6 +315,9 @@ func (c *Cluster) Tick(now int64) {
 // Waiting returns how many calls Failback will ask again.
 func (c *Cluster) Waiting() int { return len(c.failed) }
 
+// Retries is how often a call is tried again, with the default in place of 0.
+func (c *Cluster) Retries() int { return c.config.Retries }
+
 // Deadline is when Tick has something to do.
 func (c *Cluster) Deadline() int64 {
 	if len(c.failed) == 0 {

@@ -49,9 +49,8 @@ func (w *world) inspectConsumer(c *consumer) []lab.Fact {
 		}
 		list.Parts = append(list.Parts, lab.Fact{Label: lab.Plain(p.ID), Value: lab.Say("weight %d, open calls %d, tag %s", "权重 %d，未返回 %d，标签 %s", p.Weight, c.cluster.Active(p.ID), tag)})
 	}
-	p := &w.plan.cluster
 	return []lab.Fact{
-		{Label: lab.Text{En: "strategy", Zh: "容错策略"}, Value: lab.Plain(fmt.Sprintf("%s, retries=%d", p.Strategy, max(p.Retries, 0)))},
+		{Label: lab.Text{En: "strategy", Zh: "容错策略"}, Value: lab.Plain(fmt.Sprintf("%s, retries=%d", w.plan.cluster.Strategy, c.cluster.Retries()))},
 		lab.NumberFact(lab.Text{En: "calls to be asked again later", Zh: "稍后重发的调用"}, c.cluster.Waiting()),
 		open, list,
 	}

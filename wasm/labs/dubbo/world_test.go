@@ -37,3 +37,12 @@ func TestFailsafeHasNoReceipts(t *testing.T) {
 		}
 	}
 }
+
+// Inspect shows the retries that a consumer makes, wherever they were set.
+func TestRetriesAsTheyCount(t *testing.T) {
+	for at, want := range map[string]string{"consumer": "failover, retries=0", "provider": "failover, retries=2"} {
+		if got := played(t, nil, "calls", "1", "retries", "0", "set-at", at).Inspect(0)[0].Value.En; got != want {
+			t.Errorf("0 retries, set at the %s: %q, expected %q", at, got, want)
+		}
+	}
+}
