@@ -181,3 +181,16 @@ func TestComparedZeroOfEitherRun(t *testing.T) {
 		}
 	}
 }
+
+// Of several actions at one instant, each run's row names the one in which the runs part.
+func TestComparedActions(t *testing.T) {
+	m := New(English, Auto)
+	cut := func(node string) api.Action { return api.Action{At: 1_000_000, Do: "cut " + node} }
+	m.Before, m.BeforeScript, m.Status.Script = "gossip/rumor", []api.Action{cut("a"), cut("b")}, []api.Action{cut("a"), cut("c")}
+	rule := &api.EventReport{At: 1_000_000, Kind: "rule"}
+	m.Compared = &api.Compared{Over: true, Here: rule, There: rule}
+	got := viewCompared(&m).HTML()
+	if now, before := strings.Index(got, "cut c"), strings.Index(got, "cut b"); now < 0 || before < now || strings.Contains(got, "cut a") {
+		t.Errorf("expected cut c now and cut b before: %s", got)
+	}
+}

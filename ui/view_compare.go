@@ -35,7 +35,8 @@ func viewCompared(m *Model) *Node {
 	at := parted(c)
 	section.add(
 		el("p", Attr{"key", "until"}, m.say(wAlikeUntil), " ", m.instant("number", at), m.say(wFullStop)),
-		el("dl.memory", Attr{"key", "first"}, el("dt", m.say(wHere)), el("dd", m.eventText(c.Here)), el("dt", m.say(wBefore)), el("dd", m.eventText(c.There))))
+		el("dl.memory", Attr{"key", "first"}, el("dt", m.say(wHere)), el("dd", m.eventText(c.Here, m.Status.Script, m.BeforeScript)),
+			el("dt", m.say(wBefore)), el("dd", m.eventText(c.There, m.BeforeScript, m.Status.Script))))
 	before, _ := api.ReadLink(m.Before)
 	rows := differences(m.outcomes(m.value("delay"), c.HereChecks, c.HereMetrics),
 		m.outcomes(valueIn(before.Run, api.Param{Name: "delay"}), c.ThereChecks, c.ThereMetrics))
@@ -96,13 +97,22 @@ func parted(c *api.Compared) int64 {
 	return at
 }
 
-// eventText is an event with its instant and its node.
-func (m *Model) eventText(e *api.EventReport) string {
+// eventText is an event with its instant and its node. One that an action has brought about is told
+// by that action: of those at its instant, the first that the other run's script does not have there.
+func (m *Model) eventText(e *api.EventReport, script, other []api.Action) string {
 	if e == nil {
 		return m.say(wNothingMore)
 	}
-	if i := slices.IndexFunc(m.Status.Script, func(a api.Action) bool { return a.At == e.At }); i >= 0 && (e.Kind == "rule" || e.Kind == "order") {
-		return formatMicros(e.At) + " " + m.doing(m.Status.Script[i])
+	if e.Kind == "rule" || e.Kind == "order" {
+		then := func(all []api.Action) []api.Action {
+			return slices.DeleteFunc(slices.Clone(all), func(a api.Action) bool { return a.At != e.At })
+		}
+		theirs := then(other)
+		for i, a := range then(script) {
+			if i >= len(theirs) || a != theirs[i] {
+				return formatMicros(e.At) + " " + m.doing(a)
+			}
+		}
 	}
 	return formatMicros(e.At) + " " + e.Node + " " + m.happened(e)
 }

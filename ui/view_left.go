@@ -2,7 +2,6 @@ package ui
 
 import (
 	"strconv"
-	"strings"
 
 	"grapevine/wasm/api"
 )
@@ -181,7 +180,7 @@ func viewScript(m *Model) *Node {
 		list.add(el("li",
 			button("plain", ScrubTo{a.At}, attr("title", m.say(wGoTo, at)),
 				el("span.time", at), el("span", m.doing(a))),
-			when(!strings.Contains(a.Do, givesCode), // code is changed in the editor
+			when(!a.IsCode(), // code is changed in the editor
 				tool("plain.without", without, TakeBack{i}, icon("close")))))
 	}
 	const mostStops = 4 // actions that the Tab key visits one by one
