@@ -1,6 +1,8 @@
 // Code in links: a run's first action has it, packed, and wasm/labs/own reads it.
 
 const program = "0s+send+n+program+";
+// A file that is imported while the run goes on comes at that instant.
+const programAtAnyTime = /^[^+]+\+send\+n\+program\+/;
 
 /** Code as a link bears it. @param {string} source */
 export async function pack(source) {
@@ -19,7 +21,7 @@ export function withProgram(link, packed) {
   const [lab, query = ""] = link.split("?");
   const parts = query.split("&").filter((part) => part && !/^(t|do|program)=/.test(part));
   const script = /(?:^|&)do=([^&]*)/.exec(query)?.[1] ?? "";
-  const others = script.split(";").filter((action) => action && !action.startsWith(program));
+  const others = script.split(";").filter((action) => action && !programAtAnyTime.test(action));
   return `${lab}?${[...parts, `do=${[program + packed, ...others].join(";")}`].join("&")}`;
 }
 
