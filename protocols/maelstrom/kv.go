@@ -52,6 +52,7 @@ func (k *KV) Answer(from string, body []byte, draw func(n int) int) []byte {
 			k.seen[from] = then.at
 			return answer
 		}
+		k.seen[from] = k.latest // it meets the present, also if its cas fails there
 	}
 	return serve(k, from, body, draw)
 }
@@ -63,7 +64,12 @@ type past struct {
 	changed bool
 }
 
-func (p *past) now(key string) (json.RawMessage, bool) { return p.then(key, p.at) }
+func (p *past) now(key string) (json.RawMessage, bool) {
+	if versions := p.history[key]; len(versions) == maxVersions {
+		p.at = max(p.at, versions[0].number) // who is shown a later value has seen what came before it
+	}
+	return p.then(key, p.at)
+}
 
 func (p *past) read(_, key string, _ func(int) int) (json.RawMessage, bool) { return p.now(key) }
 

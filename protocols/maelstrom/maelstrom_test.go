@@ -180,3 +180,27 @@ func TestDefinite(t *testing.T) {
 		}
 	}
 }
+
+// However old the answers of a loose service are, no client goes back behind what it was told.
+func TestLooseIsSequential(t *testing.T) {
+	oldest := func(int) int { return 0 }
+	kv := &KV{Stale: true, Loose: true}
+	ask := func(from, body string, args ...any) string {
+		return string(kv.Answer(from, fmt.Appendf(nil, body, args...), oldest))
+	}
+	const write, read = `{"type":"write","key":%q,"value":%d}`, `{"type":"read","key":%q}`
+	ask("n0", write, "x", 3)
+	ask("n1", write, "y", 1) // it has seen the 3
+	ask("n0", write, "x", 5)
+	failure := ask("n1", `{"type":"cas","key":"x","from":3,"to":4}`)
+	if got := ask("n1", read, "x"); !strings.Contains(failure, "had 5") || !strings.Contains(got, `"value":5`) {
+		t.Errorf("after %s a read gives %s", failure, got)
+	}
+	ask("n0", write, "data", 1)
+	for i := range 2 * maxVersions {
+		ask("n0", write, "flag", i)
+	}
+	if flag, data := ask("n2", read, "flag"), ask("n2", read, "data"); strings.Contains(flag, "read_ok") && !strings.Contains(data, "read_ok") {
+		t.Errorf("who reads %s of the later key reads %s of the earlier", flag, data)
+	}
+}
