@@ -20,7 +20,7 @@ export default {
     // what is behind a link to who only looks.
     const [, name] = /^\/r\/([0-9a-z]{8,52})$/.exec(pathname) ?? [];
     const visits = request.method === "GET" && request.headers.get("Sec-Fetch-Dest") === "document";
-    const link = name && visits && (await env.LINKS.get(name));
+    const link = name && visits && (await env.LINKS?.get(name));
     const headers = { Location: `/#${link}`, "Cache-Control": "public, max-age=86400", Vary: "Sec-Fetch-Dest" };
     if (link) return new Response(null, { status: 302, headers });
     const body = await read(request);
