@@ -12,8 +12,8 @@ import (
 // The topic's copies
 //
 // The broker tells what its queues hold, and what it keeps for durable subscribers.
-// What it has for the others is written down here, where messages go into a queue
-// as well: that they come is told of the queue.
+// What it has for the others is written down here. That works only where each message
+// goes into the queue as well: the queue's event says that it has come.
 
 // reader is a subscriber that is not durable, for as long as it is connected.
 type reader struct {
@@ -24,7 +24,7 @@ type reader struct {
 // held is a message that the broker has for somebody.
 type held struct {
 	number int
-	given  bool // to him already, and he has not acknowledged it
+	given  bool // it was sent to that subscriber, which has not acknowledged it
 }
 
 // follow writes down what happens to the topic's copies; number -1: it is about

@@ -40,7 +40,7 @@ type job struct {
 	order   pb.Order
 	number  int // in the book; -1: from outside
 	until   sim.Time
-	written bool // the queue has not said yet that it has it
+	written bool // it was sent to the queue, whose receipt has not come yet
 }
 
 const (

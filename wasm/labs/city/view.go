@@ -13,7 +13,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// The notes. Up to noteGone their value is a node, or nothing; then as about has it.
+// The notes. Up to noteBroken their value is a node, or nothing; then as about has it.
 const (
 	noteFinds uint16 = iota
 	noteAvoids

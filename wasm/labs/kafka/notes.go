@@ -22,7 +22,7 @@ const (
 	noteLost                    // likewise: it was taken for dead
 	noteIdle                    // a consumer is in its group, and owns nothing
 	noteLeft                    // it has left
-	noteCommitted               // likewise, offset
+	noteCommitted               // topic in place of the record, partition, offset
 
 	noteCommittedTxn // a producer's transaction: how many records
 	noteAbortedTxn   // likewise

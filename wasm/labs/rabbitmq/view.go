@@ -17,7 +17,7 @@ const (
 	noteBegins
 	noteDone
 	noteCannot
-	noteNowhere // broker, as all below
+	noteNowhere // broker, as all down to noteBroken
 	noteBuried
 	noteDropped // above the number, why
 	noteBack
@@ -28,7 +28,7 @@ const (
 	notePauses
 	noteMisses // a node
 	noteMeets  // a node
-	noteLeads  // a queue, by its group, as the next two
+	noteLeads  // a queue, by its place in world.queues, as in the next two
 	noteLacks
 	noteSynced
 	noteEmptied // how many messages
