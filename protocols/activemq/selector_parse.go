@@ -80,7 +80,7 @@ func (p *parser) next() {
 	p.token, p.text = p.text[:n], p.text[n:]
 }
 
-// quoted reads 'it”s'.
+// quoted reads a text in single quotes, within which two of them stand for one.
 func (p *parser) quoted() {
 	var b strings.Builder
 	for i := 1; i < len(p.text); i++ {

@@ -28,7 +28,7 @@ type cluster struct {
 	redialAt     int64
 	listensUntil int64   // so long a node that starts gives all others to reach it, before it begins without them
 	senior       int     // the node that puts changes in order; while joining: the one that was asked
-	heirOf       int     // the senior node before this one, and 1, if it has left in order: until it is gone it may tell more
+	heirOf       int     // 1 + the senior node before this one, if that has left in order: until it is gone it may tell more
 	orphaned     bool    // it has lost the senior node, and the next one has not taught it yet
 	running      nodeSet // the nodes that belong together now
 	present      nodeSet // the same, by the changes that were made so far

@@ -272,8 +272,8 @@ func (b *Broker) beginFile(now int64) {
 	}
 }
 
-// eachChange returns what makes the declarations of today: exchanges, queues, and
-// then bindings.
+// eachChange visits the changes that make all that is declared now: policies, exchanges,
+// queues, and then bindings.
 func (b *Broker) eachChange(visit func(change)) {
 	for _, name := range sorted(b.vhosts) {
 		v := b.vhosts[name]

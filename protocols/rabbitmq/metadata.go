@@ -66,7 +66,7 @@ type agreed struct{ Token uint64 }
 func (*agreed) ID() amqp.ID                       { return ownClass | 63 }
 func (m *agreed) Arguments(see func(string, any)) { see("token", &m.Token) }
 
-// join asks for all that is declared. It comes between teaching and taught.
+// join asks for all that is declared. The answer, a briefing, stands between teaching and taught.
 type (
 	join     struct{}
 	teaching struct{ Version, Running uint64 }

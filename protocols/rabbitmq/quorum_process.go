@@ -22,8 +22,8 @@ func (p *process) isStalled() bool {
 }
 
 // comesBack gives a message that comes back its place: before all others, in the
-// order in which they came. One that a consumer has refused goes to the end, unless
-// there is a limit for that, beyond which it is a dead letter.
+// order in which they came. One that a consumer has refused goes to the end, unless the
+// queue has a delivery limit. Beyond that limit it is ended, however it came back.
 func (p *process) comesBack(e *entry, refused bool) (isReady bool) {
 	s := &p.queue.settings
 	if s.hasLimit && int64(e.count) > s.deliveryLimit {

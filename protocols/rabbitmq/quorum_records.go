@@ -229,7 +229,7 @@ func (m *quorum) compact() {
 // quorumLogged is what the disk keeps of a member.
 type quorumLogged struct {
 	Queue, Term uint64
-	Vote        uint16 // the node it voted for, and 1; 0: for none
+	Vote        uint16 // 1 + the node it voted for; 0: for none
 	From        uint64
 	Entries     amqp.LongString
 }

@@ -32,7 +32,7 @@
 // for the exchange of whole lists and for pings where datagrams do not get through,
 // and, as Stream 0 of an address, the datagrams to it: there each Output is one.
 //
-//	m := swim.New(now, swim.Config{Name: "node/1", Addr: addr})
+//	m := swim.New(now, swim.DefaultConfig("node/1", addr))
 //	m.Join(now, seed)
 //	m.Receive(now, swim.Conn{Addr: from}, datagram)
 //	for e, ok := m.Poll(); ok; e, ok = m.Poll() {

@@ -59,7 +59,7 @@ const (
 	Hangup                        // close it when all is sent
 	Changed                       // Node was one thing and is another now; By: who says so
 	Asked                         // Node has not answered, and so many Helpers are asked to try
-	Refuted                       // we were taken for what we Was not, by By
+	Refuted                       // we have objected to news about ourselves: Was is what it said, By who said it
 	Refused                       // somebody at Addr has the name of another
 	Joined                        // a list has come
 	Gone                          // we have left, and the others have been told

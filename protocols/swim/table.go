@@ -46,7 +46,7 @@ type table struct {
 type change struct {
 	number      int32
 	incarnation uint32
-	since       int64 // four times that, and the state
+	since       int64 // Entry.Since, shifted left by two bits, which hold the State
 }
 
 func newTable(r *Roster) table {

@@ -23,7 +23,7 @@ type Event struct {
 
 // Peer is what a peer says of itself.
 type Peer struct {
-	SocketType   string // "PUSH"; "": the peer speaks 2.0, and its number is unknown
+	SocketType   string // "PUSH"; "": the peer has not told it, or by a number of 2.0 that is unknown
 	Identity     []byte
 	Major, Minor uint8 // of the version that both speak from now on
 }

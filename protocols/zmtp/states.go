@@ -10,7 +10,7 @@ type State uint8
 
 const (
 	Greeting  State = iota // the peer's greeting is not all there
-	Identity               // a peer of 2.0 says its identity
+	Identity               // a peer of 2.0 or 1.0 says its identity
 	Null                   // READY is said: the peer's comes
 	Client                 // HELLO is said: WELCOME comes, or ERROR
 	Initiated              // INITIATE is said: READY comes

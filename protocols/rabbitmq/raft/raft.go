@@ -9,7 +9,7 @@ import (
 // Entry is one of the log.
 type Entry struct {
 	Term uint64
-	Data []byte // nil: a leader has begun
+	Data []byte // nil: it only shows that a majority follows, as when a leader begins
 }
 
 // Saved is what a member's disk has to keep.
