@@ -30,7 +30,7 @@ const (
 	InSync     // the in-sync set is Replicas, as the controller says; told by the leader
 	Truncated  // offsets from From up to, not including, To were cut off this broker's log
 	Started    // the log start offset moved from From to To: retention, DeleteRecords
-	Failed     // the partition's log cannot be used: Err says why
+	Failed     // the partition's log failed, or, without a Topic, another file: Err says why
 	Rebalanced // the group Group is in generation Epoch with Count members
 	Declined   // a client's request on Conn is too old to be understood, and was answered so: Err
 )

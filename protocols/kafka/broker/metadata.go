@@ -17,9 +17,10 @@ import (
 // controller's. Of brokers, those that are not fenced, with the addresses of
 // the listener that the client came to. A topic that is not there is created if
 // the client and auto.create.topics.enable allow; the client gets
-// UNKNOWN_TOPIC_OR_PARTITION and asks again. Consumers of kafkajs do not: whoever
-// comes from outside gets LEADER_NOT_AVAILABLE, as from a Kafka with ZooKeeper. The controller's id is that of a
-// broker that sends on what is for the active controller.
+// UNKNOWN_TOPIC_OR_PARTITION and asks again. Consumers of kafkajs would give up
+// at that, so programs outside get LEADER_NOT_AVAILABLE, as from a Kafka with
+// ZooKeeper. The controller's id is that of a broker that sends on what is for
+// the active controller.
 //
 // There are no ACLs, so who asks what they may do is told: everything.
 //

@@ -32,8 +32,7 @@ func (c *Client) coordinator(kind int8, key string) *coordinator {
 	return co
 }
 
-// find asks who a coordinator is; done may be called before find returns only
-// by way of another answer.
+// find asks who a coordinator is; done is never called before find returns.
 func (c *Client) find(co *coordinator, done func(error)) {
 	co.wait = append(co.wait, done)
 	if co.asking {

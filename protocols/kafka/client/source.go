@@ -37,7 +37,7 @@ type source struct {
 	topic       *topic
 	partition   int32
 	state       sourceState
-	asking      bool  // a question of its state is under way, or its Fetch is
+	asking      bool  // its ListOffsets or OffsetForLeaderEpoch is under way
 	pausedUntil int64 // after a failure
 	asked       int   // counts the changes of position: an answer to an older one is void
 	paused      bool

@@ -62,7 +62,7 @@ const (
 	deserted                 // the same, but nobody is there
 	assigned                 // the leader's assignment is replicated
 	deleting                 // DeleteGroups, or nothing is left to keep: the tombstone is on its way
-	undeletable              // the tombstone could not be written
+	undeletable              // the tombstone is written, or has failed: tombstoned says whether the group is kept
 	inputs
 )
 

@@ -113,7 +113,8 @@ func (l *Log) last() *segment { return l.segments[len(l.segments)-1] }
 //   - KafkaStorageError: the disk's; of several segments' worth some may be appended
 //
 // Control batches are taken too: that a client may not send one is for the
-// broker to see. Compressed records are not unpacked, unless the log is compacted.
+// broker to see. Compressed records are unpacked only where their keys or
+// timestamps have to be read, or the log keeps them in another codec.
 func (l *Log) Append(now int64, batches []byte, epoch int32) (first, last int64, err error) {
 	l.settle(now)
 	if err := l.parse(batches); err != nil {

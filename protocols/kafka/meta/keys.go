@@ -74,7 +74,7 @@ var topicKeys = []Key{
 }
 
 // Entries of topics that can be nothing but their default, and that the answer to
-// CreateTopics leaves out: runs of labs, whose bytes are counted, have it.
+// CreateTopics leaves out: that answer is part of labs' runs, which more bytes would change.
 var rareTopicKeys = []Key{
 	{Name: "compression.gzip.level", Type: Int, Default: "-1", Broker: "compression.gzip.level", min: -1, max: 9, only: true, why: whyLevel,
 		Doc: "How hard gzip tries, if batches are compressed by it here."},

@@ -33,5 +33,5 @@
 // that asks ApiVersions in a version that we do not know gets an answer, and so
 // does one that speaks of records as before Kafka 0.11 (UnsupportedVersion.Answer).
 //
-// Left out: SASL and TLS, whose bytes come before the first frame.
+// Left out: TLS. SASL's requests are in the table only to be refused (API.Lacking).
 package wire

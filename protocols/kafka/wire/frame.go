@@ -64,5 +64,5 @@ func (r *Reader) Next() (frame []byte, ok bool, err error) {
 	return rest[sizeBytes:end:end], true, nil
 }
 
-// Waiting is how many bytes wait for the rest of their frame.
+// Waiting is how many bytes have come that Next has not returned, whole frames included.
 func (r *Reader) Waiting() int { return len(r.buf) - r.next }

@@ -120,7 +120,7 @@ func Find(key int16) *API {
 
 // Offered is what an ApiVersions response tells a client: all that is neither
 // Internal nor Lacking. Of Produce it tells that versions from 0 on are spoken, as
-// Kafka 4 does, and as little means it: a librdkafka that does not see version 0
+// Kafka 4 does, though neither takes 0 to 2: a librdkafka that does not see version 0
 // sends all its batches uncompressed.
 func Offered() []kmsg.ApiVersionsResponseApiKey { return offered(false) }
 
