@@ -92,7 +92,7 @@ type user interface {
 // New returns a client that has not dialled yet.
 func New(config Config) *Client {
 	c := &Client{config: config.withDefaults(), topics: map[string]*topic{}}
-	for i, a := range config.Bootstrap {
+	for i, a := range c.config.Bootstrap {
 		c.bootstrap = append(c.bootstrap, &node{id: int32(-1 - i), host: a.Host, port: a.Port})
 	}
 	c.metadata.next = math.MaxInt64
