@@ -46,76 +46,88 @@ func (k *KV) Answer(from string, body []byte, draw func(n int) int) []byte {
 	if k.history == nil {
 		k.history, k.seen = map[string][]version{}, map[string]int{}
 	}
-	if k.Stale && k.Loose {
-		then := &past{KV: k, at: k.seen[from] + draw(k.latest-k.seen[from]+1)}
-		if answer := serve(then, from, body, draw); !then.changed {
+	r, ok := readRequest(body)
+	if !ok {
+		return malformed()
+	}
+	if k.Stale && (k.Loose || r.Type == "read") {
+		then := &past{kv: k, at: k.seen[from] + draw(k.latest-k.seen[from]+1)}
+		if answer := r.serve(then); !then.changed {
 			k.seen[from] = then.at
 			return answer
 		}
-		k.seen[from] = k.latest // it meets the present, also if its cas fails there
 	}
-	return serve(k, from, body, draw)
+	answer := r.serve(k)
+	k.seen[from] = k.latest // also by a cas that fails: it tells the present value
+	return answer
 }
 
 // past is a service as it was. What would change it is only noted.
 type past struct {
-	*KV
+	kv      *KV
 	at      int // the number of the last write that it knows
 	changed bool
 }
 
-func (p *past) now(key string) (json.RawMessage, bool) {
-	if versions := p.history[key]; len(versions) == maxVersions {
-		p.at = max(p.at, versions[0].number) // who is shown a later value has seen what came before it
+func (p *past) read(key string) (json.RawMessage, bool) {
+	versions := p.kv.history[key]
+	if len(versions) == maxVersions {
+		p.at = max(p.at, versions[0].number) // older ones are forgotten, and who is shown this one has seen what came before it
 	}
-	return p.then(key, p.at)
+	for _, v := range slices.Backward(versions) {
+		if v.number <= p.at {
+			return v.value, true
+		}
+	}
+	return nil, false
 }
 
-func (p *past) read(_, key string, _ func(int) int) (json.RawMessage, bool) { return p.now(key) }
-
-func (p *past) write(_, key string, value json.RawMessage) {
-	was, exists := p.now(key)
+func (p *past) write(key string, value json.RawMessage) {
+	was, exists := p.read(key)
 	p.changed = !exists || !same(was, value)
 }
 
 // store is what keeps the values of a service.
 type store interface {
-	read(from, key string, draw func(n int) int) (json.RawMessage, bool)
-	write(from, key string, value json.RawMessage)
-	now(key string) (json.RawMessage, bool) // for cas
+	read(key string) (value json.RawMessage, exists bool)
+	write(key string, value json.RawMessage)
 }
 
-func serve(k store, from string, body []byte, draw func(n int) int) []byte {
-	var r kvRequest
-	if err := json.Unmarshal(body, &r); err != nil || len(r.Key) == 0 {
-		return Fail(Malformed, "expected a body with a key")
-	}
+func readRequest(body []byte) (r kvRequest, ok bool) {
+	err := json.Unmarshal(body, &r)
+	return r, err == nil && len(r.Key) > 0
+}
+
+func malformed() []byte { return Fail(Malformed, "expected a body with a key") }
+
+// serve does to a store what is asked, and returns the answer's body.
+func (r *kvRequest) serve(k store) []byte {
 	key := name(r.Key)
 	switch r.Type {
 	case "read":
-		v, ok := k.read(from, key, draw)
+		v, ok := k.read(key)
 		if !ok {
 			return Fail(NoSuchKey, "key does not exist")
 		}
 		return With([]byte(`{"type":"read_ok"}`), "value", v)
 	case "write":
-		k.write(from, key, r.Value)
+		k.write(key, r.Value)
 		return []byte(`{"type":"write_ok"}`)
 	case "cas":
-		now, exists := k.now(key)
+		now, exists := k.read(key)
 		switch {
 		case !exists && !r.Create:
 			return Fail(NoSuchKey, "key does not exist")
 		case exists && !same(now, r.From):
 			return Fail(Precondition, fmt.Sprintf("expected %s, but had %s", r.From, now))
 		}
-		k.write(from, key, r.To)
+		k.write(key, r.To)
 		return []byte(`{"type":"cas_ok"}`)
 	}
 	return Fail(NotSupported, fmt.Sprintf("this service knows read, write and cas, not %q", r.Type))
 }
 
-func (k *KV) now(key string) (json.RawMessage, bool) {
+func (k *KV) read(key string) (json.RawMessage, bool) {
 	versions := k.history[key]
 	if len(versions) == 0 {
 		return nil, false
@@ -123,32 +135,11 @@ func (k *KV) now(key string) (json.RawMessage, bool) {
 	return versions[len(versions)-1].value, true
 }
 
-func (k *KV) read(from, key string, draw func(n int) int) (json.RawMessage, bool) {
-	at := k.latest
-	if k.Stale {
-		at = k.seen[from] + draw(k.latest-k.seen[from]+1)
-		k.seen[from] = at
-	}
-	return k.then(key, at)
-}
-
-// then is the value that a key had after a write.
-func (k *KV) then(key string, at int) (json.RawMessage, bool) {
-	versions := k.history[key]
-	for i := len(versions) - 1; i >= 0; i-- {
-		if versions[i].number <= at || i == 0 && len(versions) == maxVersions { // what was before it is forgotten
-			return versions[i].value, true
-		}
-	}
-	return nil, false
-}
-
-func (k *KV) write(from, key string, value json.RawMessage) {
+func (k *KV) write(key string, value json.RawMessage) {
 	if k.history[key] == nil {
 		k.keys = append(k.keys, key)
 	}
 	k.latest++
-	k.seen[from] = k.latest
 	versions := append(k.history[key], version{k.latest, slices.Clone(value)})
 	k.history[key] = versions[max(0, len(versions)-maxVersions):]
 }
@@ -156,7 +147,7 @@ func (k *KV) write(from, key string, value json.RawMessage) {
 // Each calls visit for every key, in the order in which they came.
 func (k *KV) Each(visit func(key string, value json.RawMessage)) {
 	for _, key := range k.keys {
-		value, _ := k.now(key)
+		value, _ := k.read(key)
 		visit(key, value)
 	}
 }

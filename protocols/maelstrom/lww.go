@@ -40,12 +40,16 @@ func (s stamped) before(other stamped) bool {
 
 // Answer is the body of the answer to a message. draw chooses who is met, and who talks to
 // whom: a number below n.
-func (l *LWW) Answer(from string, body []byte, draw func(n int) int) []byte {
+func (l *LWW) Answer(_ string, body []byte, draw func(n int) int) []byte {
 	l.at = draw(lwwCopies)
 	if draw(2) == 0 {
 		l.tell(draw(lwwCopies), l.at)
 	}
-	return serve(l, from, body, draw)
+	r, ok := readRequest(body)
+	if !ok {
+		return malformed()
+	}
+	return r.serve(l)
 }
 
 // tell lets a copy have what another one knows.
@@ -59,14 +63,12 @@ func (l *LWW) tell(from, to int) {
 	}
 }
 
-func (l *LWW) now(key string) (json.RawMessage, bool) {
+func (l *LWW) read(key string) (json.RawMessage, bool) {
 	s, exists := l.copies[l.at].has[key]
 	return s.value, exists
 }
 
-func (l *LWW) read(_, key string, _ func(n int) int) (json.RawMessage, bool) { return l.now(key) }
-
-func (l *LWW) write(_, key string, value json.RawMessage) {
+func (l *LWW) write(key string, value json.RawMessage) {
 	if !slices.Contains(l.keys, key) {
 		l.keys = append(l.keys, key)
 	}

@@ -181,10 +181,14 @@ func TestDefinite(t *testing.T) {
 	}
 }
 
-// However old the answers of a loose service are, no client goes back behind what it was told.
-func TestLooseIsSequential(t *testing.T) {
+// However old the answers of seq-kv are, no client goes back behind what it was told.
+func TestNobodyGoesBack(t *testing.T) {
+	t.Run("strict", func(t *testing.T) { nobodyGoesBack(t, &KV{Stale: true}) })
+	t.Run("loose", func(t *testing.T) { nobodyGoesBack(t, &KV{Stale: true, Loose: true}) })
+}
+
+func nobodyGoesBack(t *testing.T, kv *KV) {
 	oldest := func(int) int { return 0 }
-	kv := &KV{Stale: true, Loose: true}
 	ask := func(from, body string, args ...any) string {
 		return string(kv.Answer(from, fmt.Appendf(nil, body, args...), oldest))
 	}

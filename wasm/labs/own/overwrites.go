@@ -35,8 +35,18 @@ type versions struct {
 	read   map[string]sim.Time // by node: when it last has read; only looked up
 }
 
-// hear is told what a node has asked for, for which request, and what it got.
-func (o *overwrites) hear(w *world, now sim.Time, from string, body, answer []byte) {
+// latest is the last of them that has this value; -1: none has.
+func (v *versions) latest(value []byte) int {
+	i := len(v.values) - 1
+	for i >= 0 && !slices.Equal(v.values[i], value) {
+		i--
+	}
+	return i
+}
+
+// hear is told what a node has asked a service for, and what it got.
+func (o *overwrites) hear(s *service, now sim.Time, from string, body, answer []byte) {
+	w := s.w
 	var asked struct {
 		Type  string
 		Key   json.RawMessage
@@ -63,21 +73,26 @@ func (o *overwrites) hear(w *world, now sim.Time, from string, body, answer []by
 	switch asked.Type {
 	case "read":
 		v.read[from] = now
-		for i := last; i >= 0; i-- { // it may be an old one
-			if slices.Equal(v.values[i], got.Value) {
-				v.seen[from] = i
-				return
-			}
+		if i := v.latest(got.Value); i >= 0 { // it may be an old one
+			v.seen[from] = i
 		}
 		return
 	case "cas":
 		asked.Value = asked.To
 	case "write":
+		over := last
+		if i := v.latest(asked.Value); i >= 0 && !s.has(asked.Key, asked.Value) {
+			over = i // seq-kv has put it into the past, where the key had that value
+		}
 		// Who never reads a key makes nothing of its value: such writes only move a reader to the present.
-		if _, read := v.read[from]; read && v.seen[from] < last && v.by[last] != nil && o.first.En == "" {
-			o.lost = []int{v.by[last].number}
+		if _, read := v.read[from]; read && v.seen[from] < over && v.by[over] != nil && o.first.En == "" {
+			o.lost = []int{v.by[over].number}
 			o.first = lab.Say(". The first to be lost was #%d: at %v %s wrote over it what it had made of an older value",
-				"。最先丢失的是 #%d：%v 时，%s 用较早读到的值算出结果，把它覆盖了", v.by[last].number, now, w.nameOf(from))
+				"。最先丢失的是 #%d：%v 时，%s 用较早读到的值算出结果，把它覆盖了", v.by[over].number, now, w.nameOf(from))
+		}
+		if over < last {
+			v.seen[from] = over
+			return
 		}
 	}
 	v.values, v.by = append(v.values, asked.Value), append(v.by, w.handledBy(from))

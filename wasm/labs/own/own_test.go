@@ -260,8 +260,6 @@ func TestFirstTries(t *testing.T) {
 			echoLab, "no-mistake", "more than a million timers were set"},
 		{"sends to nobody", "on('echo', (body) => {\n send('n7', body);\n return { type: 'echo_ok', echo: body.echo };\n})",
 			echoLab, "no-mistake", "n/0 has a mistake in its code: line 2: send to n7: there is no such node"},
-		{"changes a sum only where it is still the same", strings.Replace(program("counter.draft"), `type: "write", key: "sum", value:`, `type: "cas", create_if_not_exists: true, key: "sum", from: sum, to:`, 1),
-			counterLab, "sum", "The service has 48: it gave an older value, as it may"},
 		{"sends a Set", "const seen = new Set(); on('broadcast', (body) => { seen.add(body.message); return { type: 'broadcast_ok' } }); on('read', () => ({ type: 'read_ok', messages: seen }))",
 			broadcastLab, "all", "n/0 does not say which messages it has: read_ok, messages (). A Set is no list: send [...set]"},
 		{"thinks of Node", "on('echo', (body) => {\n console.log(body);\n})", echoLab, "no-mistake", "line 2: ReferenceError: console is not defined. Here it is log(...)"},
@@ -303,7 +301,7 @@ func TestFirstTries(t *testing.T) {
 // A verdict says where it went wrong: which update was lost, and what was said before.
 func TestPlaces(t *testing.T) {
 	for l, want := range map[*taskLab]string{
-		counterLab:  "n/0 says 57, and 107 were added; faults in all: 3. The first to be lost was #3: at 686 ms n/0 wrote over it what it had made of an older value",
+		counterLab:  "n/0 says 50, and 107 were added; faults in all: 3. The first to be lost was #4: at 712 ms n/1 wrote over it what it had made of an older value",
 		registerLab: "#22 found nothing under key 1 at 1.05 s: no single copy could say that. Just before: #21 write, key 1, value 2",
 	} {
 		if _, details := failed(play(t, lab.Run{Lab: &l.Lab, Seed: 1})); len(details) != 1 || details[0] != want {

@@ -1,6 +1,7 @@
 package own
 
 import (
+	"bytes"
 	"encoding/json"
 
 	"grapevine/protocols/maelstrom"
@@ -26,15 +27,15 @@ const (
 	linTSO = "lin-tso"
 )
 
-// newMachine makes one. To programs outside, seq-kv is as loose as Maelstrom's.
-func newMachine(name string, outside bool) machine {
+// newMachine makes one. seq-kv is as loose as Maelstrom's: code that passes here is to pass there.
+func newMachine(name string) machine {
 	switch name {
 	case lwwKV:
 		return &maelstrom.LWW{}
 	case linTSO:
 		return &maelstrom.TSO{}
 	}
-	return &maelstrom.KV{Stale: name == seqKV, Loose: outside}
+	return &maelstrom.KV{Stale: name == seqKV, Loose: true}
 }
 
 // Start does nothing: a service only answers.
@@ -51,7 +52,13 @@ func (s *service) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	}
 	answer := s.machine.Answer(m.Src, m.Body, ctx.Intn)
 	if over := s.w.plan.overwrites; over != nil {
-		over.hear(s.w, ctx.Now(), m.Src, m.Body, answer)
+		over.hear(s, ctx.Now(), m.Src, m.Body, answer)
 	}
 	_ = s.w.send(ctx, kindService, m.Src, maelstrom.With(answer, "in_reply_to", maelstrom.ID(m.Body))) // who asks is there
+}
+
+// has reports whether a key has that value now.
+func (s *service) has(key, value []byte) (has bool) {
+	s.machine.Each(func(k string, v json.RawMessage) { has = has || k == string(key) && bytes.Equal(v, value) })
+	return has
 }

@@ -120,8 +120,8 @@ func TestWaitingIsTold(t *testing.T) {
 
 func TestInspectOfService(t *testing.T) {
 	w := play(t, lab.Run{Lab: &counterLab.Lab, Seed: 1}).World
-	if facts := w.Inspect(sim.NodeID(w.Net.Nodes() - 1)); len(facts) != 1 || facts[0].Label.En != `"sum"` || facts[0].Value.En != "56" {
-		t.Errorf("%+v, expected the sum 56", facts)
+	if facts := w.Inspect(sim.NodeID(w.Net.Nodes() - 1)); len(facts) != 1 || facts[0].Label.En != `"sum"` || facts[0].Value.En != "54" {
+		t.Errorf("%+v, expected the sum 54", facts)
 	}
 }
 

@@ -75,7 +75,7 @@ func newWorld(p plan, t task, seed uint64) (*world, error) {
 	w.net.AddRole("c", p.clients, w.clients)
 	w.net.AddRole("n", p.nodes, role)
 	for _, name := range p.services {
-		s := &service{w: w, machine: newMachine(name, p.programs != nil)}
+		s := &service{w: w, machine: newMachine(name)}
 		w.services = append(w.services, s)
 		w.net.AddRole(name, 1, s)
 	}

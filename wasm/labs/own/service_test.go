@@ -1,0 +1,56 @@
+package own
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+)
+
+// A cas keeps additions from being lost, but not a reader from the past: as with Maelstrom,
+// not even one that only asks whether the value is still the same.
+func TestOlderValue(t *testing.T) {
+	const cas = `type: "cas", create_if_not_exists: true, key: "sum", from: sum, to:`
+	careful := strings.Replace(program("counter.draft"), `type: "write", key: "sum", value:`, cas, 1)
+	asksAgain := careful + `on("read", async () => {
+  for (;;) {
+    const sum = await read();
+    if (await rpc("seq-kv", { ` + cas + ` sum }).catch(() => false)) return { type: "read_ok", value: sum };
+  }
+});`
+	for name, code := range map[string]string{"cas": careful, "cas of a value to itself": asksAgain} {
+		told := false
+		for seed := uint64(1); seed <= 20 && !told; seed++ {
+			_, details := failed(play(t, lab.Run{Lab: &counterLab.Lab, Seed: seed, Script: []lab.Action{{Do: "send n program " + pack(code)}}}))
+			told = len(details) == 1 && strings.HasSuffix(details[0], "it gave an older value, as it may")
+		}
+		if !told {
+			t.Errorf("%s: no run tells of an older value", name)
+		}
+	}
+}
+
+// A write of what the key once had may go into the past. It then does not take the newest addition away.
+func TestLostInThePast(t *testing.T) {
+	w, err := newWorld(plan{nodes: 2, clients: 1, services: []string{seqKV}}, &counter{}, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := w.services[0]
+	o := &overwrites{keys: map[string]*versions{}}
+	ask := func(from, body string, drawn int) {
+		o.hear(s, 0, from, []byte(body), s.machine.Answer(from, []byte(body), func(n int) int { return min(drawn, n-1) }))
+	}
+	write := func(value int) string { return fmt.Sprintf(`{"type":"write","key":"sum","value":%d}`, value) }
+	ask("n0", write(10), 0)
+	ask("n1", `{"type":"read","key":"sum"}`, 1)
+	ask("n0", write(13), 0)
+	ask("n0", write(17), 0)
+	o.all[0].by = []*op{{number: 1}, {number: 2}, {number: 3}}
+	ask("n1", write(13), 1)
+	if !slices.Equal(o.lost, []int{2}) || len(o.all[0].values) != 3 {
+		t.Errorf("lost %v of %s, expected #2, which made 13, and no new value", o.lost, o.all[0].values)
+	}
+}
