@@ -401,17 +401,31 @@ func (s *stompServer) heartBeat() error {
 	if need := 3 * agreed; need > s.wait {
 		return lacking(fmt.Sprintf("the server offers a heart-beat every %v, and the judge waits for %v; -wait %v tries it", agreed, s.wait, need))
 	}
+	return l.beats(agreed)
+}
+
+// beats waits for two heart-beats that are at most twice the agreed time apart: clients allow
+// that much. One such pair will do, since a busy machine can make any other late.
+func (l *stompLine) beats(agreed time.Duration) error {
 	l.next()
-	for range 2 { // the first may be the end of CONNECTED's last line
+	var last time.Time // the first may be the end of CONNECTED's last line
+	expected := fmt.Sprintf("a heart-beat, an empty line, every %v", agreed)
+	for {
 		before := len(l.came)
-		if err := l.more(fmt.Sprintf("a heart-beat, an empty line, every %v", agreed)); err != nil {
-			return err
+		if err := l.more(expected); err != nil {
+			if last.IsZero() || l.closed != nil {
+				return err
+			}
+			return l.fault("within %v no heart-beat followed another in time, expected %s", l.wait, expected)
 		}
 		if strings.Trim(string(l.came[before:]), "\r\n") != "" {
 			return l.beside([]byte("\n"), "expected a heart-beat, an empty line, and something else came")
 		}
+		if !last.IsZero() && time.Since(last) <= 2*agreed {
+			return nil
+		}
+		last = time.Now()
 	}
-	return nil
 }
 
 // nonsense expects what the specification makes a duty: the connection's end. The ERROR

@@ -228,6 +228,9 @@ func TestWrongSTOMP(t *testing.T) {
 			words: []string{`The first message was acknowledged, and its client is gone: MESSAGE has the body "the first tea", expected "the second tea"`}},
 		{name: "forgotten message", silent: true, stage: "lost", relay: relay{asks: replaced("ack:client", "ack:auto")},
 			words: []string{"A client got a message, and its connection broke before it acknowledged it: nothing came within 5s, expected MESSAGE with destination:/queue/judge-"}},
+		{name: "slow heart-beats", silent: true, stage: "heart-beat",
+			relay: relay{asks: replaced("heart-beat:0,500", "heart-beat:0,2000"), says: replaced("heart-beat:2000,", "heart-beat:500,")},
+			words: []string{"expected a heart-beat, an empty line, every 500ms"}},
 	})
 }
 
