@@ -117,7 +117,9 @@ func (c *Cluster) Invoke(now int64, id uint64, method, key string) {
 		c.ask(one, able[0].ID)
 	case c.config.Strategy == Forking:
 		for range min(c.config.Forks, len(able)) {
-			c.ask(one, c.choose(one))
+			if provider := c.choose(one); !slices.Contains(one.asked, provider) { // it may be the only one connected
+				c.ask(one, provider)
+			}
 		}
 	default:
 		c.ask(one, c.choose(one))

@@ -140,3 +140,14 @@ func TestBalance(t *testing.T) {
 		}
 	}
 }
+
+// Forking asks nobody twice, though only one provider has a connection.
+func TestForksAreDifferentProviders(t *testing.T) {
+	c := New(Config{Strategy: Forking})
+	c.Notify(three)
+	c.Connected("a", false)
+	c.Connected("c", false)
+	if got, want := play(c, ""), "b, answer of b"; got != want {
+		t.Errorf("got %s, expected %s", got, want)
+	}
+}
