@@ -72,7 +72,8 @@ func (c *consumer) Start(h *sim.Host) {
 	}
 	c.cluster = cluster.New(config)
 	c.links = make([]*link, w.plan.providers)
-	c.registry = registry.NewClient(registry.ClientConfig{Watch: w.plan.watch, RefreshMicros: int64(w.plan.refresh), BelieveYoung: true})
+	c.registry = registry.NewClient(registry.ClientConfig{Watch: w.plan.watch, RefreshMicros: int64(w.plan.refresh),
+		RetryMicros: int64(w.plan.heartbeat()), BelieveYoung: true})
 	// The providers come first, and no order before there are connections.
 	begins := 2*(w.plan.link.Delay+w.plan.link.Jitter) + 100*sim.Millisecond
 	h.After(begins, timerFollow)

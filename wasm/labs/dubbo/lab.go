@@ -15,13 +15,19 @@ const (
 
 // Dubbo is the lab rpc/dubbo.
 var Dubbo = lab.Lab{
-	ID: "rpc/dubbo", Version: 2, SameSince: 1,
+	ID: "rpc/dubbo", Version: 3, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A subscription ended after a provider's lease, before it was renewed.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("follow") == "watch" }},
 		// A run ended before calls arrived that their consumers had given up.
 		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return orders.EndedEarly(v, script, v.Time("timeout")) }},
 		{Version: 2, Touches: orders.WaitedForCrashed},
+		// Leases were too short for a slow link.
+		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
+			p := plan{link: lab.Physics(v)}
+			return p.heartbeat() > sim.Second
+		}},
+		{Version: 3, Touches: forksMayMeet},
 	},
 	Title: lab.Text{En: "Dubbo: what happens when a provider fails", Zh: "Dubbo：服务提供者失败时会怎样"},
 	Claim: lab.Text{
@@ -108,6 +114,13 @@ var Dubbo = lab.Lab{
 		return []lab.Action{{At: 2500 * sim.Millisecond, Do: "crash provider/1"}, {At: 5 * sim.Second, Do: "restart provider/1"}}
 	},
 	Build: build,
+}
+
+// forksMayMeet reports whether a consumer that forks may have a connection to only one of its
+// providers. Version 2 asked that one twice.
+func forksMayMeet(v lab.Values, script []lab.Action) bool {
+	link, providers := lab.Physics(v), v.Int("providers")
+	return v.Choice("cluster") == "forking" && providers > 1 && (providers == 2 || len(script) > 0 || link.Loss > 0 || link.Reorder > 0)
 }
 
 var moments = []lab.Moment{{Note: noteExecutes}, {Note: noteElsewhere, Every: true}, {Note: noteTwice}, {Note: noteRefuses}, {Note: noteFailed}, {Note: noteIgnored}, {Note: noteNobody}, {Note: noteStray}}

@@ -18,7 +18,7 @@ type registryNode struct {
 func (k *registryNode) Start(h *sim.Host) {
 	k.machine = registry.NewServer(int64(h.Now()), registry.ServerConfig{
 		Epoch:       uint64(h.Ctx().Epoch()) + 1,
-		LeaseMicros: int64(lease),
+		LeaseMicros: int64(k.w.plan.lease()),
 		WatchMicros: registry.MaxLeaseMicros, // as long as a consumer asks for
 	})
 }

@@ -123,7 +123,7 @@ func (w *world) whyNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
 		return past.Event(past.Last(e, lab.Noted(sim.Nobody, noteListed)))
 	case noteUnlisted:
 		if step := past.Step(e); step.Kind != sim.KindDeliver || step.Peer != w.provider(n) {
-			return lab.At(e.At, "its lease of %v ends without a heartbeat", "%v 的租约到期，一直没有心跳", lease).Because(past.Silence(e.Node, w.provider(n), e.At))
+			return lab.At(e.At, "its lease of %v ends without a heartbeat", "%v 的租约到期，一直没有心跳", w.plan.lease()).Because(past.Silence(e.Node, w.provider(n), e.At))
 		}
 	case noteStarts:
 		if past.Step(e).Kind == sim.KindWake {

@@ -38,11 +38,13 @@ type plan struct {
 	link                                  sim.Link
 }
 
-// The registry's own times, which are no parameters of the lab.
-const (
-	lease     = 3 * sim.Second
-	heartbeat = sim.Second
-)
+// heartbeat and lease are the registry's own times, which are no parameters of the lab. They
+// grow with the link's: a first lease has to last for a heartbeat and two round trips.
+func (p *plan) heartbeat() sim.Time {
+	return sim.Second + 2*(p.link.Delay+p.link.Jitter)/sim.Second*sim.Second
+}
+
+func (p *plan) lease() sim.Time { return 3 * p.heartbeat() }
 
 // speaker is one end of a connection in either of Dubbo's protocols.
 type speaker interface {
@@ -183,5 +185,5 @@ func (w *world) over() bool {
 func (w *world) length() sim.Time {
 	p := &w.plan
 	tries := sim.Time(max(p.cluster.Retries, 0)+1) * p.timeout
-	return sim.Time(p.calls)*p.think + 2*tries + max(p.work, p.slowly)*sim.Time(1+p.queue/p.threads) + 60*sim.Second
+	return sim.Time(p.calls)*p.think + 2*tries + max(p.work, p.slowly)*sim.Time(1+p.queue/p.threads) + 50*sim.Second + 10*p.heartbeat()
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -43,6 +44,26 @@ func TestRetriesAsTheyCount(t *testing.T) {
 	for at, want := range map[string]string{"consumer": "failover, retries=0", "provider": "failover, retries=2"} {
 		if got := played(t, nil, "calls", "1", "retries", "0", "set-at", at).Inspect(0)[0].Value.En; got != want {
 			t.Errorf("0 retries, set at the %s: %q, expected %q", at, got, want)
+		}
+	}
+}
+
+// A link that is slow, and no more than that, takes no provider off the list.
+func TestLeasesOutlastSlowLinks(t *testing.T) {
+	for _, delay := range []string{"499ms", "600ms", "1s", "3s", "10s"} {
+		p, _, err := lab.Open(lab.Run{Lab: &Dubbo, Seed: 1, Scripted: true, Settings: lab.Settings("delay", delay, "timeout", "60s")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		link := lab.Physics(p.Values)
+		for at := 2*link.Delay + 1; at < 10*link.Delay; at += link.Delay / 4 {
+			if p.Advance(at, 1<<20); p.World.State(3) == orders.Apart {
+				t.Fatalf("delay=%s: provider/0 is not listed at %v", delay, at)
+			}
+		}
+		p.Advance(sim.Forever, 1<<20)
+		if placed := p.World.Metrics()[1]; placed.Value != 20 {
+			t.Errorf("delay=%s: %s is %v, expected 20", delay, placed.Name, placed.Value)
 		}
 	}
 }
