@@ -164,6 +164,9 @@ func (c *callee) events(h *sim.Host) {
 			if e.Err.Code == rpc.Restarted && c.w.plan.server.Semantics == rpc.AtMostOnce && e.Attempt == 0 {
 				note = noteTells
 			}
+			if place := c.w.place(e.Call); place >= 0 && e.Err.Code == rpc.Busy && c.w.plan.shows.replies {
+				c.w.history[place].noRoom = true
+			}
 			c.w.refusals.next(int(e.Err.Code))
 			h.Note(note, c.w.place(e.Call))
 		}

@@ -24,7 +24,7 @@ var CallID = lab.Lab{
 				{Value: "missing", Label: lab.Text{En: "the server lacks one", Zh: "服务器缺一个函数"}},
 				{Value: "upgrade", Label: lab.Text{En: "the server's changes at 1 s", Zh: "第 1 秒时服务器换表"}},
 			}},
-		{Name: "ids", Kind: lab.Choice, Label: lab.Text{En: "Call IDs are", Zh: "Call ID 的形式"},
+		{Name: "ids", Kind: lab.Choice, Label: lab.Text{En: "Kind of Call ID", Zh: "Call ID 的形式"},
 			Help: lab.Text{En: "Numbers are short, names say more.", Zh: "数字短，名字一目了然。"},
 			Choices: []lab.Option{
 				{Value: "numbers", Label: lab.Text{En: "numbers", Zh: "数字"}},

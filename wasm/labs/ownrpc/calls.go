@@ -90,6 +90,7 @@ type outcome struct {
 	result         string // what the program got, or why it failed
 	err            *rpc.Error
 	executed       int        // how often a callee ran it
+	noRoom         bool       // a callee has refused it, as its duplicate table was full
 	instead        string     // another function that a callee ran for it; "" if none did
 	insteadAt      []sim.Time // when: a table can change between two executions
 }

@@ -53,13 +53,20 @@ func (w *calls) checkReturns() lab.Check {
 			if w.tally.begun == 0 {
 				return lab.Text{En: "no call has begun", Zh: "还没有发起过调用"}
 			}
-			if missing := w.which(func(o *outcome) bool { return !o.over || o.err != nil }); missing != "" {
-				return lab.Say("%d of %d calls returned, but not %s", "%[2]d 次调用中有 %[1]d 次返回了结果，%[3]s 没有", w.tally.returned, w.tally.begun, missing)
+			if missing := w.which((*outcome).lacks); missing != "" {
+				said := lab.Say("%d of %d calls returned, but not %s", "%[2]d 次调用中有 %[1]d 次返回了结果，%[3]s 没有", w.tally.returned, w.tally.begun, missing)
+				if refused := w.which(func(o *outcome) bool { return o.lacks() && o.noRoom }); refused != "" {
+					return lab.Say("%s; refused by a full duplicate table: %s", "%s；因去重表已满而被拒绝过的：%s", said, refused)
+				}
+				return said
 			}
 			return lab.Say("%d of %d calls returned", "%[2]d 次调用中有 %[1]d 次返回了结果", w.tally.returned, w.tally.begun)
 		},
 	}
 }
+
+// lacks reports whether a call has brought its caller no result, or none yet.
+func (o *outcome) lacks() bool { return !o.over || o.err != nil }
 
 // which names the calls of which is says yes.
 func (w *calls) which(is func(*outcome) bool) string {

@@ -177,6 +177,9 @@ func (w *calls) whyFails(past *lab.Past, e *sim.Event, place int) lab.Causes {
 	if w.plan.client.Semantics == rpc.Maybe {
 		return lab.All(causes, lab.At(0, "it asks only once", "它只发一次，不重发").Because(past.Setting("semantics")))
 	}
+	if w.history[place].noRoom { // earlier attempts were spent on that
+		causes = lab.All(causes, past.Event(past.Last(e, orders.About(sim.Nobody, place, noteRefuses))))
+	}
 	return lab.All(causes, lab.At(0, "that was its last attempt", "这已经是最后一次尝试").Because(past.Setting("attempts")))
 }
 
@@ -332,7 +335,7 @@ func (w *calls) whyCheck(past *lab.Past, name string) lab.Causes {
 			return lab.At(0, "no call has begun", "还没有发起过调用").Because(past.Between(0, w.server(0), 0, past.Now()))
 		}
 		for place := range w.history {
-			if o := &w.history[place]; !o.over || o.err != nil {
+			if w.history[place].lacks() {
 				return w.unreturned(past, place)
 			}
 		}

@@ -37,8 +37,8 @@ func (w *registryWorld) checkDeadCalls() lab.Check {
 	bound := w.plan.bound()
 	return lab.Check{
 		Name: "dead-calls", Kind: lab.Always, Counts: true,
-		Claim: lab.Say("No server is called any more when it has been dead for %v: a lease, a refresh, and what messages take.",
-			"服务器崩溃后过了 %v（租约加刷新间隔，再加消息在路上的时间），就没有人再调用它。", bound),
+		Claim: lab.Say("No server is called any more when it has been dead for %v: a lease, a refresh, a timeout, and what messages take.",
+			"服务器崩溃后过了 %v（租约、刷新间隔和超时，再加消息在路上的时间），就没有人再调用它。", bound),
 		Holds: func() bool { return w.tally.deadFor <= bound },
 		Detail: func() lab.Text {
 			if w.tally.toDead == 0 {

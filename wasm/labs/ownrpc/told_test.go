@@ -162,3 +162,13 @@ func TestThreeChangesAreNotOne(t *testing.T) {
 		lab.Action{At: 12 * sim.Second, Do: "send server/1 leave"}, lab.Action{At: 13 * sim.Second, Do: "send server/2 leave"})
 	expectCheck(t, p, "users-stay", lab.Held, "several servers")
 }
+
+// A full table is why calls fail, also where the last attempt was lost and not refused.
+func TestAFullTableIsTold(t *testing.T) {
+	p := played(t, &Semantics, lab.Settings("calls", "200"), sim.Forever)
+	expectCheck(t, p, "returns", lab.Failed, "but not #66; refused by a full duplicate table: #66")
+	p = played(t, &Semantics, lab.Settings("attempts", "1", "calls", "1", "clients", "1", "loss", "100%"), sim.Forever)
+	if detail := p.Checks()[1].Detail.En; strings.Contains(detail, "table") {
+		t.Errorf("the table is empty, and the verdict is %q", detail)
+	}
+}
