@@ -211,8 +211,9 @@ func (w *world) inspect(node sim.NodeID) []lab.Fact {
 	case client != nil:
 		return w.inspectClient(client)
 	case server != nil:
-		threads := lab.NumberFact(lab.Text{En: "threads", Zh: "线程"}, len(server.threads))
-		for _, t := range server.threads {
+		living := slices.DeleteFunc(slices.Clone(server.threads), func(t *thread) bool { return t.gone && !t.works })
+		threads := lab.NumberFact(lab.Text{En: "threads", Zh: "线程"}, len(living))
+		for _, t := range living {
 			doing := lab.Text{En: "waits for a call", Zh: "等待调用"}
 			if t.works {
 				doing = lab.Say("works", "处理中")

@@ -81,3 +81,16 @@ func TestACardHasItsClientsOwnRequest(t *testing.T) {
 		}
 	}
 }
+
+// A thread ends with its connection.
+func TestInspectListsNoEndedConnections(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1,
+		Settings: lab.Settings("clients", "1", "servers", "1", "calls", "5", "slow", "2s", "timeout", "600ms", "think", "1s")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	if threads := p.World.Inspect(1)[1]; threads.Value.En != "1" || len(threads.Parts) != 1 {
+		t.Errorf("one client has %s threads, and %d are listed", threads.Value.En, len(threads.Parts))
+	}
+}
