@@ -37,7 +37,7 @@ var Exchange = lab.Lab{
 			Choices: compareOptions[:gossip.ByChecksum]},
 		fanoutParam(1, maxFanout),
 		periodParam(sim.Second),
-	}, linkParams(300*sim.Millisecond, 100*sim.Millisecond, 0)...),
+	}, lab.LinkParams(300*sim.Millisecond, 100*sim.Millisecond, 0)...),
 	Moments: replicaMoments,
 	Presets: []lab.Preset{
 		{ID: "push", Label: lab.Text{En: "Push", Zh: "推"}, About: "all-equal", Measures: []string{"traffic"}, Settings: lab.Settings("mode", "push")},

@@ -53,7 +53,7 @@ var Multicast = lab.Lab{
 			lab.Text{En: "How fast a node can send: its packets wait their turn; 0 for no limit. A copy is about 13 bytes.",
 				Zh: "节点每秒能发出多少字节，发不完的包要排队；0 表示不限。一个副本约 13 字节。"}),
 		periodParam(300 * sim.Millisecond),
-	}, linkParams(200*sim.Millisecond, 100*sim.Millisecond, 0)...),
+	}, lab.LinkParams(200*sim.Millisecond, 100*sim.Millisecond, 0)...),
 	Moments: []lab.Moment{{Note: noteSends}, {Note: noteHears}},
 	Presets: []lab.Preset{
 		{ID: "one-to-one", Label: lab.Text{En: "One to one", Zh: "一对一"},

@@ -152,3 +152,17 @@ func TestCatchingUpCountsFromTheJoining(t *testing.T) {
 		t.Errorf("%s is %v, and the run ends at %v", m.Name, sim.Time(m.Value), p.Now())
 	}
 }
+
+// Only a lab that has cycles speaks of them.
+func TestJitterHelpFitsTheLab(t *testing.T) {
+	for _, l := range Labs {
+		var cycles, told bool
+		for _, p := range l.Params {
+			cycles = cycles || p.Name == "clock"
+			told = told || p.Name == "jitter" && strings.Contains(p.Help.En, "cycles")
+		}
+		if cycles != told {
+			t.Errorf("%s has cycles: %v; the help of jitter speaks of them: %v", l.ID, cycles, told)
+		}
+	}
+}
