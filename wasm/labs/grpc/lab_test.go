@@ -127,3 +127,20 @@ func TestAServerNamesCallsByTheirNumbers(t *testing.T) {
 		}
 	}
 }
+
+// A run without a fault in which no call begins says why.
+func TestKeepaliveShorterThanTheHandshake(t *testing.T) {
+	for delay, want := range map[string]string{
+		"499ms": "calls that have ended: 8",
+		"500ms": "first connection: 1; connecting can take 2 s, and Keepalive gives up after 2 s of silence",
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1, Settings: lab.Settings("delay", delay)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		if got := p.Checks()[0].Detail.En; !strings.Contains(got, want) {
+			t.Errorf("delay=%s: %q, expected %q", delay, got, want)
+		}
+	}
+}

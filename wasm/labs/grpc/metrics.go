@@ -55,8 +55,8 @@ func (w *world) checks() []lab.Check {
 					return lab.Say("#%d kept its caller waiting for more than ten seconds", "#%d 让调用者等了十秒以上", number)
 				}
 				if n := w.unstarted(); n > 0 {
-					return lab.Say("calls that have ended: %d; programs that have not begun, for want of a first connection: %d",
-						"%d 个调用已经结束；另有 %d 个程序一直没连上，还没有开始调用", t.ended, n)
+					return lab.Say("calls that have ended: %d; programs that have not begun, for want of a first connection: %d%s",
+						"%d 个调用已经结束；另有 %d 个程序一直没连上，还没有开始调用%s", t.ended, n, w.plan.hasty())
 				}
 				if failed := t.ended - t.codes[grpc.OK]; failed > 0 {
 					return lab.Say("calls that have ended: %d, and %d of them not with OK", "%d 个调用已经结束，其中 %d 个的状态不是 OK", t.ended, failed)
@@ -89,4 +89,15 @@ func (w *world) unstarted() (n int) {
 		}
 	}
 	return n
+}
+
+// hasty says so if a client may give a connection up before the server's first words can
+// be there: that takes two round trips.
+func (p *plan) hasty() lab.Text {
+	config := &p.clientConfig.HTTP2
+	connecting, patience := 4*(p.link.Delay+p.link.Jitter), sim.Time(config.KeepaliveMicros+config.KeepaliveTimeoutMicros)
+	if patience == 0 || patience > connecting {
+		return lab.Text{}
+	}
+	return lab.Say("; connecting can take %v, and Keepalive gives up after %v of silence", "；建立连接可能要 %v，而保活机制 %v 收不到数据就放弃连接", connecting, patience)
 }
