@@ -30,6 +30,9 @@ import (
 // return, folded lines: each is refused. A proxy that reads them otherwise than we
 // do could be made to see other messages than we see (request smuggling, RFC 9112
 // section 11.2).
+//
+// The reader of protocols/http1 is for stock clients, and takes more: HTTP/1.0, chunks,
+// Expect, a head without a host. Its limit for heads is fixed, and it allocates.
 
 // httpHead is the head of a message as far as it matters here.
 type httpHead struct {
