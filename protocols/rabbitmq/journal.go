@@ -124,6 +124,9 @@ func (j *journal) deadline() int64 {
 	return machine.Never
 }
 
+// isBeingRead says whether the broker recovers: it begins a file of its own after that.
+func (j *journal) isBeingRead() bool { return j.disk != nil && j.file == "" }
+
 // record writes a change down. It is synced with the next message, or a little later.
 func (j *journal) record(now int64, m amqp.Method) {
 	j.pending = j.encoder.AppendMethod(j.pending, 0, m)
@@ -305,7 +308,7 @@ func (b *Broker) eachChange(visit func(change)) {
 // entries are all messages of a process, by their place in the queue.
 func (p *process) entries() (all []*entry) {
 	for i := range p.ready {
-		all = append(all, p.ready[i].items[p.ready[i].head:]...)
+		all = append(all, p.ready[i].all()...)
 	}
 	all = append(append(all, p.taken.all()...), p.leaving.all()...)
 	slices.SortFunc(all, func(a, b *entry) int { return cmp.Compare(a.id, b.id) })

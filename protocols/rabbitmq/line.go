@@ -1,5 +1,7 @@
 package rabbitmq
 
+import "slices"
+
 // line is what waits in a line, and goes from its front. It keeps its memory, unless
 // that is much.
 type line[T any] struct {
@@ -38,13 +40,26 @@ func (l *line[T]) drop(n int) {
 	}
 }
 
-// cut takes away those from one place up to another.
-func (l *line[T]) cut(from, to int) {
-	if from == 0 {
-		l.drop(to)
+// insert puts one before a place. Those at the nearer end make room, if they can.
+func (l *line[T]) insert(at int, v T) {
+	if l.gone == 0 || at >= l.len()-at {
+		l.items = slices.Insert(l.items, l.gone+at, v)
 		return
 	}
+	l.gone--
 	all := l.all()
+	copy(all, all[1:at+1])
+	all[at] = v
+}
+
+// cut takes away those from one place up to another. Those at the nearer end close up.
+func (l *line[T]) cut(from, to int) {
+	all := l.all()
+	if from <= len(all)-to {
+		copy(all[to-from:], all[:from])
+		l.drop(to - from)
+		return
+	}
 	clear(all[from+copy(all[from:], all[to:]):])
 	l.items = l.items[:len(l.items)-(to-from)]
 }

@@ -37,7 +37,7 @@ func TestLine(t *testing.T) {
 			}
 		case 4:
 			if len(plain) > 0 {
-				if l.next() != plain[0] || f.shift().id != uint64(plain[0]) {
+				if l.next() != plain[0] || f.next().id != uint64(plain[0]) {
 					t.Fatal("the first one is another")
 				}
 				plain = plain[1:]

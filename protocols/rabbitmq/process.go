@@ -235,8 +235,8 @@ func (p *process) add(e *entry) {
 // find returns an entry that is ready; nil: it is not.
 func (p *process) find(id uint64) *entry {
 	for i := range p.ready {
-		if at, found := p.ready[i].find(id); found {
-			return p.ready[i].items[at]
+		if e := p.ready[i].get(id); e != nil {
+			return e
 		}
 	}
 	return nil

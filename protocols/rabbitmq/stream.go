@@ -109,7 +109,7 @@ func (p *process) begins(how, at uint64) (id uint64) {
 func (p *process) read() {
 	for _, c := range p.consumers {
 		at, _ := p.ready[0].find(c.next)
-		for _, e := range p.ready[0].items[at:] {
+		for _, e := range p.ready[0].all()[at:] {
 			if c.blocked || len(c.reads) >= c.prefetch {
 				break
 			}
