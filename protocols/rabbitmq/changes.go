@@ -57,7 +57,7 @@ func (m *exchangeGone) durable(b *Broker) bool {
 }
 func (m *exchangeGone) apply(b *Broker, now int64) {
 	if x := m.find(b); x != nil {
-		b.vhosts[m.VHost].removeExchange(x)
+		b.removeExchange(b.vhosts[m.VHost], x)
 	}
 }
 
@@ -142,7 +142,7 @@ func (m *queueGone) apply(b *Broker, now int64) {
 	}
 	delete(b.queues, q.number)
 	delete(q.vhost.queues, q.name)
-	q.vhost.removeBindings(func(other *binding) bool { return other.queue == q })
+	b.removeBindings(q.vhost, func(other *binding) bool { return other.queue == q })
 	b.processes = slices.DeleteFunc(b.processes, func(p *process) bool { return p.queue == q })
 	if q.leader == b.self {
 		q.process.close()
@@ -204,6 +204,6 @@ func (m *bindingMade) apply(b *Broker, now int64) {
 	case !m.Gone:
 		n.bind()
 	case n.unbind():
-		n.from.tidy(b.vhosts[m.VHost])
+		b.tidy(b.vhosts[m.VHost], n.from)
 	}
 }

@@ -381,7 +381,14 @@ func idOf(m amqp.Method) amqp.ID {
 // leaveAll closes all channels, and has the connection's exclusive queues deleted. It
 // returns the last of these; nil: it had none.
 func (c *conn) leaveAll(now int64) (last *queue) {
-	for _, n := range sorted(c.channels) {
+	numbers := sorted(c.channels)
+	for _, n := range numbers[min(1, len(numbers)):] { // these are not to get what the ones before them give back
+		ch := c.channels[n]
+		for _, q := range ch.queues {
+			c.broker.send(now, q, &command{op: pause, from: ch.ref()})
+		}
+	}
+	for _, n := range numbers {
 		c.channels[n].leave(now)
 	}
 	clear(c.channels)

@@ -160,13 +160,13 @@ func (ch *channel) deleteExchange(now int64, m *amqp.ExchangeDelete) *amqp.Error
 	return nil
 }
 
-func (v *vhost) removeExchange(x *exchange) {
+func (b *Broker) removeExchange(v *vhost, x *exchange) {
 	delete(v.exchanges, x.name)
-	v.removeBindings(func(b *binding) bool { return b.to == x })
+	b.removeBindings(v, func(other *binding) bool { return other.to == x })
 }
 
 // removeBindings takes bindings away.
-func (v *vhost) removeBindings(which func(*binding) bool) {
+func (b *Broker) removeBindings(v *vhost, which func(*binding) bool) {
 	for _, name := range sorted(v.exchanges) {
 		x := v.exchanges[name]
 		if x == nil {
@@ -175,16 +175,21 @@ func (v *vhost) removeBindings(which func(*binding) bool) {
 		n := len(x.bindings)
 		if x.bindings = slices.DeleteFunc(x.bindings, which); len(x.bindings) < n {
 			x.chosen = nil
-			x.tidy(v)
+			b.tidy(v, x)
 		}
 	}
 }
 
-// tidy takes an exchange away that wants to go with its last binding.
-func (x *exchange) tidy(v *vhost) {
-	if x.autoDelete && len(x.bindings) == 0 {
-		v.removeExchange(x)
+// tidy takes an exchange away that wants to go with its last binding. The journal has only
+// the durable bindings, and so has to be told: who reads it cannot see which one was the last.
+func (b *Broker) tidy(v *vhost, x *exchange) {
+	if !x.autoDelete || len(x.bindings) > 0 || b.journal.isBeingRead() {
+		return
 	}
+	if x.durable && b.disk != nil {
+		b.journal.record(b.now, &exchangeGone{v.name, x.name})
+	}
+	b.removeExchange(v, x)
 }
 
 // change makes a change, and goes on when all nodes know it.

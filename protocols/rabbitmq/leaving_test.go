@@ -26,3 +26,54 @@ func TestClientLeavesWhileItDeclares(t *testing.T) {
 		}
 	}
 }
+
+// What a closing connection gives back does not go to its other channels, each of which
+// would count as a delivery.
+func TestClosingCountsOneDelivery(t *testing.T) {
+	for at := range 2 { // the leader's node, and another
+		w := newWorld(t, Config{Guests: true}, 2)
+		w.run(1_000_000)
+		owner, worker := w.client(0), w.client(at)
+		owner.ask(&amqp.QueueDeclare{Queue: "q", Durable: true, Declared: amqp.Table{{Name: "x-queue-type", Value: "quorum"}, {Name: "x-delivery-limit", Value: 1}}})
+		for channel := uint16(2); channel <= 5; channel++ {
+			worker.say(channel, &amqp.ChannelOpen{})
+			worker.say(channel, &amqp.BasicConsume{Queue: "q"})
+			w.run(100_000)
+		}
+		owner.publish("q", "m")
+		w.run(100_000)
+		worker.say(0, &amqp.ConnectionClose{})
+		w.run(100_000)
+		if got, ok := owner.ask(&amqp.BasicGet{Queue: "q"}).(*amqp.BasicGetOk); !ok || !got.Redelivered {
+			t.Errorf("node %d: the message has not come back", at)
+		}
+	}
+}
+
+// A restart finds a durable auto-delete exchange as it was, though the disk has not heard of
+// its bindings to transient queues.
+func TestAutoDeleteExchangeAfterARestart(t *testing.T) {
+	bind := func(queue string) *amqp.QueueBind { return &amqp.QueueBind{Queue: queue, Exchange: "x"} }
+	for _, c := range []struct {
+		then  []amqp.Method
+		stays bool
+	}{
+		{[]amqp.Method{&amqp.QueueDelete{Queue: "transient"}}, false},
+		{[]amqp.Method{&amqp.QueueUnbind{Queue: "transient", Exchange: "x"}}, false},
+		{[]amqp.Method{bind("durable"), &amqp.QueueUnbind{Queue: "transient", Exchange: "x"}, &amqp.QueueDelete{Queue: "durable"}}, false},
+		{[]amqp.Method{bind("durable"), &amqp.QueueUnbind{Queue: "durable", Exchange: "x"}, bind("durable")}, true},
+	} {
+		w := newWorld(t, Config{}, 1)
+		client := w.client(0)
+		for _, m := range append([]amqp.Method{&amqp.ExchangeDeclare{Exchange: "x", Type: "fanout", Durable: true, AutoDelete: true},
+			&amqp.QueueDeclare{Queue: "transient"}, &amqp.QueueDeclare{Queue: "durable", Durable: true}, bind("transient")}, c.then...) {
+			client.ask(m)
+		}
+		w.run(1_000_000)
+		w.crash(0)
+		w.start(0)
+		if got := w.nodes[0].broker.Exchanges("/"); (len(got) > 0) != c.stays {
+			t.Errorf("after %d methods that end with %v there are the exchanges %v", len(c.then), c.then[len(c.then)-1].ID(), got)
+		}
+	}
+}

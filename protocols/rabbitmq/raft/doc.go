@@ -19,4 +19,7 @@
 // One entry's journey: Propose appends it at the leader, which sends it to the
 // others. When a majority has it on disk, the leader among them or not, it is
 // decided, and every member hears so by Decided, in the order of the log.
+//
+// Left out: a vote is sent while the disk is still writing it down. A member that crashes
+// within that time, and is back during the same election, can vote twice.
 package raft
