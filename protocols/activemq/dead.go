@@ -68,6 +68,14 @@ func (b *Broker) bury(now int64, e *entry, how step, cause string) (done int64) 
 	return done
 }
 
+// watch has a queue swept in time, if a message that begins to wait there can expire.
+func (b *Broker) watch(q *queue, e *entry) {
+	if e.expires > 0 {
+		q.expiring = true
+		b.sweep = min(b.sweep, b.now+sweepMicros)
+	}
+}
+
 // sweepQueue looks for what has expired while it waited for a consumer.
 func (b *Broker) sweepQueue(now int64, q *queue) {
 	if !q.expiring {

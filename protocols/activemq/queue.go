@@ -104,10 +104,7 @@ func (q *queue) add(b *Broker, e *entry) {
 		row = 0
 	}
 	q.rows[row] = append(q.rows[row], e)
-	if e.expires > 0 {
-		q.expiring = true
-		b.sweep = min(b.sweep, b.now+sweepMicros)
-	}
+	b.watch(q, e)
 	b.tell(Event{Kind: Enqueued, Destination: q.is.String(), Message: e.id, Body: e.body})
 	b.markQueue(q)
 }

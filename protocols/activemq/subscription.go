@@ -206,6 +206,7 @@ func (b *Broker) giveBack(s *subscription, all []*entry) {
 		case e.queue != nil && b.queues[e.queue.is] == e.queue:
 			e.queue.given--
 			e.queue.again = append(e.queue.again, e)
+			b.watch(e.queue, e)
 			b.markQueue(e.queue)
 		case e.home != nil:
 			first = append(first, e)
