@@ -69,6 +69,9 @@ func (w *world) whoMissed(lost []int) lab.Text {
 		}
 		return lab.Say("nobody ever finished %d of %d messages: %s", "%[2]d 条消息有 %[1]d 条始终没有处理完：%[3]s", n, sent, numbers)
 	}
+	if !slices.ContainsFunc(lost, func(number int) bool { return !w.became[number].bad }) {
+		return lab.Say("%d of %d messages could not be worked on, and are not in the dead letter queue: %s", "%[2]d 条消息有 %[1]d 条无法处理，也不在死信队列里：%[3]s", n, sent, numbers)
+	}
 	var who []int
 	for i := range w.plan.subscribers {
 		if missedBy(subscriberName(i)) {

@@ -113,3 +113,35 @@ func TestWhatIsGone(t *testing.T) {
 		}
 	}
 }
+
+// What all subscribers refuse has reached them. It is in the dead letter queue once, or not at all.
+func TestSubscribersRefuse(t *testing.T) {
+	const nowhere = "4 of 14 messages could not be worked on, and are not in the dead letter queue: #2 #5 #8 #11"
+	for _, c := range []struct {
+		setting, value, verdict string
+		discarded               float64
+	}{
+		{"ack", "auto", nowhere, 0},
+		{"durable", "false", nowhere, 0},
+		{"persistent", "false", nowhere, 4},
+		{"persistent", "true", "10 of 14 messages were worked on, 4 went to the dead letter queue", 0},
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &ActiveMQ, Seed: 1, Settings: lab.Settings("to", "topic", "refuse", "3", c.setting, c.value), Scripted: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := verdict(p).En; got != c.verdict {
+			t.Errorf("%s: %q, expected %q", c.setting, got, c.verdict)
+		}
+		for _, m := range p.World.Metrics() {
+			if m.Name == "discarded" && m.Value != c.discarded {
+				t.Errorf("%s: %v are thrown away, expected %v", c.setting, m.Value, c.discarded)
+			}
+		}
+		for _, m := range p.Moments() {
+			if strings.Contains(m.Text.En, "not persistent") && c.discarded == 0 {
+				t.Errorf("%s: %s", c.setting, m.Text.En)
+			}
+		}
+	}
+}

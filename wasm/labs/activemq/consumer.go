@@ -135,6 +135,7 @@ func (c *consumer) answer(h *sim.Host, j *delivery) {
 	w, now := c.w, int64(h.Now())
 	answers := w.plan.ack != stomp.AckAuto && c.IsOpen()
 	if refuse := w.plan.refuse; refuse > 0 && j.number >= 0 && j.number%refuse == refuse-1 {
+		w.became[j.number].bad = true
 		h.Note(noteCannot, int64(j.number))
 		c.takeBack(h, j)
 		if answers {

@@ -9,7 +9,7 @@ import (
 
 // ActiveMQ is the lab queue/activemq.
 var ActiveMQ = lab.Lab{
-	ID: "queue/activemq", Version: 4, SameSince: 1,
+	ID: "queue/activemq", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A consumer got nothing of what waited behind the broker's page of 200 messages.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("producers")*v.Int("messages") > 200 }},
@@ -37,6 +37,10 @@ var ActiveMQ = lab.Lab{
 			return v.Time("heartbeat") > 0 && v.Time("heartbeat") < lab.Physics(v).Jitter+2*lab.Physics(v).Delay
 		}},
 		{Version: 4, Touches: partsFromBroker},
+		// A dead letter that a second subscriber had refused counted as thrown away, too.
+		{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Choice("to") == "topic" && v.Int("refuse") > 0 && v.Bool("persistent") && v.Bool("durable") && v.Int("consumers") > 1
+		}},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{

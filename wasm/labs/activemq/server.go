@@ -138,7 +138,7 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 	case activemq.DeadLettered:
 		h.Note(noteBuried, int64(number))
 	case activemq.Discarded:
-		m.discarded = true
+		m.discarded = !w.plan.persistent // or else this is one more copy of a dead letter
 		h.Note(noteDiscarded, int64(number))
 	case activemq.Waits:
 		h.Note(noteWaits, int64(number))

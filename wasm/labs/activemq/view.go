@@ -85,6 +85,9 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteBuried:
 		return text("puts %s into ActiveMQ.DLQ", "把 %s 放进死信队列 ActiveMQ.DLQ")
 	case noteDiscarded:
+		if w.plan.persistent {
+			return text("throws a copy of %s away: a message goes to ActiveMQ.DLQ only once", "丢掉这一份 %s：同一条消息只进一次 ActiveMQ.DLQ")
+		}
 		return text("throws %s away: it is not persistent", "丢掉 %s：它不是持久消息")
 	case noteWaits:
 		return text("has no room for %s, and tells nobody", "没有空间放 %s，也不告诉任何人")

@@ -106,8 +106,10 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 		return w.whyGivenUp(past, number)
 	case b.buried > 0 && !w.isBuried(b):
 		return lab.All(past.Event(w.about(past, nil, number, noteBuried)), w.forgotten(past, number, b.buried))
-	case b.buried > 0 || b.discarded:
-		return past.Event(w.about(past, nil, number, noteBuried, noteDiscarded))
+	case b.buried > 0:
+		return past.Event(w.about(past, nil, number, noteBuried))
+	case b.discarded:
+		return past.Event(w.about(past, nil, number, noteDiscarded))
 	}
 	if waits := w.about(past, nil, number, noteWaits, noteGoesOn); waits != nil && waits.Code == noteWaits && w.push.Step(messages.Keeps, number, 0, waits.At) == nil &&
 		messages.Crash(past, w.broker(), waits.At, past.Now()) == nil {
@@ -310,6 +312,9 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteBuried:
 		return lab.All(cannot(), lab.At(0, "after a NACK, ActiveMQ does not try again", "收到 NACK 后，ActiveMQ 不再重试"))
 	case noteDiscarded:
+		if w.plan.persistent {
+			return lab.All(cannot(), past.Told(w.about(past, e, number, noteBuried)))
+		}
 		return lab.All(cannot(), lab.At(0, "only persistent messages go to ActiveMQ.DLQ", "只有持久消息才会进 ActiveMQ.DLQ").Because(past.Setting("persistent")))
 	case noteWaits:
 		var away lab.Causes

@@ -63,7 +63,8 @@ type became struct {
 	refused   bool     // so the broker has found, as it has come there
 	blamed    bool     // its producer knows that it was refused
 	buried    sim.Time // when it was put into the dead letter queue; 0: never
-	discarded bool     // the broker has thrown it away
+	bad       bool     // a reader could not work on it
+	discarded bool     // the broker has thrown it away, and kept no dead letter
 	answers   int      // that somebody can get
 }
 
