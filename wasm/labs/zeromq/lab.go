@@ -11,13 +11,15 @@ import (
 
 // ZeroMQ is the lab queue/zeromq.
 var ZeroMQ = lab.Lab{
-	ID: "queue/zeromq", Version: 3, SameSince: 1,
+	ID: "queue/zeromq", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before a sender had found its receiver again.
 		{Version: 2, Touches: lab.Mentions("restart")},
 		{Version: 3, Touches: lab.EndedEarly},
 		// A strict REQ's late answer counted as a wrong one, and a REQ that had to wait never asked.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("pattern") == patternNames[reqRep] }},
+		// A run ended while a sender without a queue waited for its connection.
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool { return v.Bool("immediate") && lab.EndedEarly(v, script) }},
 	},
 	Title: lab.Text{En: "ZeroMQ: queues without a broker", Zh: "ZeroMQ：没有代理的消息队列"},
 	Claim: lab.Text{

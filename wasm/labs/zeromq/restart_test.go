@@ -22,3 +22,17 @@ func TestASenderFindsItsReceiversAgain(t *testing.T) {
 		}
 	}
 }
+
+// The run waits for a sender that has no queue yet, as its first connection is slow to come.
+func TestASenderWaitsForItsFirstPeer(t *testing.T) {
+	for _, pattern := range []string{"push-pull", "req-rep"} {
+		p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("pattern", pattern, "immediate", "true", "delay", "400ms")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		if sent := p.World.Metrics()[0]; sent.Value != 12 {
+			t.Errorf("%s ends at %v, with %s %v of 12", pattern, p.Now(), sent.Name, sent.Value)
+		}
+	}
+}

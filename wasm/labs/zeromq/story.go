@@ -63,7 +63,5 @@ func (w *world) drop(number int) {
 	for len(w.dropped) <= number {
 		w.dropped = append(w.dropped, false)
 	}
-	if number >= 0 {
-		w.dropped[number] = true
-	}
+	w.dropped[number] = true
 }

@@ -2,6 +2,7 @@ package zeromq
 
 import (
 	"fmt"
+	"slices"
 
 	"grapevine/protocols/zeromq"
 	"grapevine/wasm/lab"
@@ -166,7 +167,7 @@ func (w *world) over() bool {
 		return false
 	}
 	for i := range w.plan.senders {
-		if n := w.senders.Member(i); w.net.Up(w.senderID(i)) && n != nil && !n.closed && !n.blocked {
+		if n := w.senders.Member(i); w.net.Up(w.senderID(i)) && n != nil && !n.closed && (!n.blocked || w.connects(n)) {
 			return false
 		}
 	}
@@ -176,6 +177,15 @@ func (w *world) over() bool {
 		}
 	}
 	return w.Unread == 0 || !w.underWay()
+}
+
+// connects says whether a sender has yet to meet a program that it reaches, and until then no queue for it.
+func (w *world) connects(n *node) bool {
+	e := n.ends[0]
+	return w.plan.options.Immediate && slices.ContainsFunc(e.socket.Look(), func(p zeromq.Pipe) bool {
+		peer, known := w.peerOf(e, p)
+		return known && p.State != zeromq.Up && lab.Reaches(w.net, w.senderID(n.member), peer)
+	})
 }
 
 // underWay says whether a sender or the proxy has something left for a program that it reaches.

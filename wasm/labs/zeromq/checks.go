@@ -1,0 +1,62 @@
+package zeromq
+
+import (
+	"slices"
+
+	"grapevine/wasm/lab"
+)
+
+func (w *world) checks() []lab.Check {
+	t := &w.tally
+	if w.plan.pattern == reqRep {
+		return []lab.Check{
+			lab.None("asks", lab.Finally, lab.Text{En: "A program can always ask its next question.", Zh: "程序随时都能问下一个问题。"},
+				"questions that the socket did not let out: %d", "套接字不让发出的问题：%d 个", func() int { return len(t.stuck) }).
+				Naming(func() string { return lab.Numbers(t.stuck) }),
+			lab.None("own-answer", lab.Finally, lab.Text{En: "Every answer belongs to the question that was asked last.", Zh: "每个应答都是刚才那个问题的。"},
+				"answers to another question: %d", "答非所问的应答：%d 个", func() int { return len(t.wrong) }).
+				Naming(func() string { return lab.Numbers(t.wrong) }),
+		}
+	}
+	return []lab.Check{
+		{Name: "read", Kind: lab.Finally,
+			Claim: lab.Text{En: "Every message that a socket has taken is read by whom it is meant for.", Zh: "套接字收下的每条消息，该读的都读到了。"},
+			Holds: func() bool { return len(w.unread()) == 0 },
+			Detail: func() lab.Text {
+				unread := w.unread()
+				if len(unread) == 0 {
+					return lab.Say("all %d messages were read", "%d 条消息全部读到", w.Acked)
+				}
+				return lab.Say("%d of %d were not delivered: %s", "%[2]d 条里有 %[1]d 条没有送达：%[3]s", len(unread), len(w.All), lab.Numbers(unread))
+			}},
+		{Name: "exits", Kind: lab.Finally,
+			Claim: lab.Text{En: "Every sender that has not crashed sends all it has, and exits.", Zh: "没有崩溃的发送方，都能发完消息并退出。"},
+			Holds: func() bool { return len(w.hanging()) == 0 },
+			Detail: func() lab.Text {
+				names := w.hanging()
+				held := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+					id, _ := w.net.Named(name)
+					return !w.node(id).closed || w.net.Paused(id)
+				})
+				switch {
+				case len(held) > 0:
+					return lab.Say("programs that cannot exit, as their sockets still have messages: %s", "套接字里还有消息、退不出去的程序：%s", lab.Some(held))
+				case len(names) > 0:
+					return lab.Say("programs that have not come to their end, as they are paused or wait to send: %s", "被暂停或还在等着发送、没有运行完的程序：%s", lab.Some(names))
+				case slices.Contains(w.exited, false):
+					return lab.Text{En: "all that have not crashed have exited", Zh: "没有崩溃的都退出了"}
+				}
+				return lab.Text{En: "all have exited", Zh: "全部退出了"}
+			}},
+	}
+}
+
+// hanging are the senders that are up, and have not exited.
+func (w *world) hanging() (names []string) {
+	for i := range w.plan.senders {
+		if one := w.senders.Member(i); one != nil && w.net.Up(w.senderID(i)) && !w.exited[i] {
+			names = append(names, w.net.Name(w.senderID(i)))
+		}
+	}
+	return names
+}
