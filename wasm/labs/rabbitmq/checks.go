@@ -152,17 +152,48 @@ func (w *world) checkEnds() lab.Check {
 		}}
 }
 
-// checkShared: the consumers all have work, or none has any to spare. Those of several
-// queues have different work, and are not compared.
+// checkShared: the consumers of a queue all have work, or none has any to spare. Those of
+// several queues have different work, and are not compared.
 func (w *world) checkShared() lab.Check {
-	alike := len(w.plan.topology.consumed()) == 1 && len(w.plan.vhosts) == 1
-	return w.sharing.Check(w.net, w.plan.consumers, func(i int) (working, waiting int, ok bool) {
-		c := w.consumers.Member(i)
-		if !alike || c == nil || !c.ready || !w.net.Up(w.consumerID(i)) {
-			return 0, 0, false
+	var hoarder *consumer
+	check := w.sharing.Check(w.net, w.plan.consumers, func(i int) (working, waiting int, ok bool) {
+		if c := w.taker(i); c != nil && hoarder != nil && c.sharesWith(hoarder) {
+			return len(c.jobs), len(c.inbox), true
 		}
-		return len(c.jobs), len(c.inbox), true
+		return 0, 0, false
 	})
+	holds := check.Holds
+	check.Holds = func() bool { hoarder = w.hoarder(); return holds() }
+	if len(w.plan.topology.consumed()) > 1 || len(w.plan.vhosts) > 1 {
+		check.Claim = lab.Text{En: "No consumer stands idle for long while messages wait at another one of the same queue.", Zh: "没有消费者长时间闲着，而消息却在同一队列的另一个消费者那里排队。"}
+	}
+	return check
+}
+
+// taker is a consumer that is up, and that the broker knows; nil: it is not.
+func (w *world) taker(member int) *consumer {
+	if c := w.consumers.Member(member); c != nil && c.ready && w.net.Up(w.consumerID(member)) {
+		return c
+	}
+	return nil
+}
+
+// hoarder is the first consumer at which messages wait while another one of its queue is idle; nil: there is none.
+func (w *world) hoarder() *consumer {
+	for i := range w.plan.consumers {
+		if c := w.taker(i); c != nil && len(c.inbox) > 0 {
+			for j := range w.plan.consumers {
+				if other := w.taker(j); other != nil && len(other.jobs)+len(other.inbox) == 0 && other.sharesWith(c) {
+					return c
+				}
+			}
+		}
+	}
+	return nil
+}
+
+func (c *consumer) sharesWith(other *consumer) bool {
+	return c.vhost == other.vhost && c.queue() == other.queue()
 }
 
 // checkServes: there is always a node that takes clients.

@@ -73,6 +73,14 @@ func TestVerdictsBesideThePresets(t *testing.T) {
 		{"urgent", nil, "exchange default urgent 3 ttl 300ms consumers 1", "each urgent message overtook"},
 		{"urgent", nil, "exchange default urgent 6 length 3 consumers 1 every 150ms", "each urgent message overtook"},
 		{"urgent", []lab.Action{{At: 1200 * sim.Millisecond, Do: "crash consumer/0"}}, "exchange default urgent 3 work 300ms", "each urgent message overtook"},
+		{"urgent", nil, "urgent 3 vhosts 2 producers 2", "each urgent message overtook"},
+		{"urgent", nil, "exchange default urgent 3 vhosts 2 producers 2 consumers 1", "each urgent message overtook"},
+		{"ends", nil, "exchange default type quorum-3 bad 5 refusal requeue work 2s every 200ms", "#4 was delivered over 25 times"},
+		{"ends", nil, "bad 4 refusal requeue messages 4 work 5s", "#3 was delivered over 25 times"},
+		{"kept", nil, "exchange default type quorum-4 bad 3 refusal requeue work 2s consumers 1", "8 of 12 messages were worked on, 4 were thrown away"},
+		{"shared", nil, "consumers 4 prefetch 100 every 20ms late 500ms messages 24", "for over 1.5 s consumer/2 had nothing to do"},
+		{"shared", nil, "consumers 2 prefetch 100 every 20ms exchange direct strays 2", "no consumer stood idle while"},
+		{"kept", crash[:1], "exchange default heartbeat 500ms", "12 of 12 messages were worked on"},
 	} {
 		if got := checked(t, c.check, sim.Forever, c.script, strings.Fields(c.settings)...).Detail.En; !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: %q, expected %q", c.settings, got, c.want)

@@ -99,7 +99,7 @@ func (c *consumer) begin(h *sim.Host) {
 	for len(c.inbox) > 0 && len(c.jobs) == 0 {
 		d := c.inbox[0]
 		c.inbox = slices.Delete(c.inbox, 0, 1)
-		c.w.hastens(&d)
+		c.hastens(&d)
 		work := messages.WorkOf(c.w.plan.work, c.w.plan.slow, c.member)
 		if work == 0 {
 			c.answer(h, &d)

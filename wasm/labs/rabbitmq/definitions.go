@@ -103,3 +103,9 @@ func (s *server) importAll(h *sim.Host, args []string) {
 func importsCorrected(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions("max-length")(v, script) || lab.Mentions("single-active-consumer")(v, script)
 }
+
+// dropsExchange reports whether a script may have an imported exchange go with its last binding,
+// of which the disk did not hear in older versions of the labs.
+func dropsExchange(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions(`"auto_delete":true`)(v, script)
+}

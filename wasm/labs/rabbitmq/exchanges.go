@@ -10,7 +10,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 4, SameSince: 1, Older: neverRecovered,
+	ID: "queue/rabbitmq", Version: 5, SameSince: 1, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -32,6 +32,22 @@ var Exchanges = lab.Lab{
 		// The deliveries of a message from several queues were added up, as if it went round in one.
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Int("bad") > 0 && v.Choice("refusal") == "requeue" && v.Choice("exchange") != "default"
+		}},
+		{Version: 5, Touches: beatsBriefly},
+		{Version: 5, Touches: dropsExchange},
+		// An urgent message seemed to wait for those of another virtual host.
+		{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("urgent") > 0 && v.Int("vhosts") > 1 }},
+		// Where there were several queues, nobody looked whether the consumers of one shared its messages.
+		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
+			ordered := lab.Mentions(" "+orderConsume+" ")(v, script)
+			several := v.Choice("exchange") != "default" || v.Int("vhosts") > 1
+			return (v.Int("prefetch") != 1 || !v.Bool("ack") || len(script) > 0) && (ordered || several && v.Int("consumers") > 2)
+		}},
+		// A run's time was up before bad messages had gone round often enough to be judged.
+		{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool {
+			p := planOf(v)
+			p.takeRefusals(v)
+			return p.circling()+shortTick > p.spare()
 		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
@@ -125,8 +141,8 @@ var Exchanges = lab.Lab{
 	Build: func(v lab.Values, seed uint64) (*lab.World, error) {
 		p := planOf(v)
 		p.brokers, p.late = 1, v.Time("late")
-		p.noAck, p.mandatory = !v.Bool("ack"), v.Bool("mandatory")
-		p.unroutable, p.bad, p.requeue = v.Int("strays"), v.Int("bad"), v.Choice("refusal") == "requeue"
+		p.mandatory, p.unroutable = v.Bool("mandatory"), v.Int("strays")
+		p.takeRefusals(v)
 		arguments := amqp.Table{}
 		set := func(name string, value any) { arguments = append(arguments, amqp.Entry{Name: name, Value: value}) }
 		if ttl := v.Time("ttl"); ttl > 0 {
@@ -182,9 +198,14 @@ func forgottenUnseen(v lab.Values, script []lab.Action) bool {
 func planOf(v lab.Values) plan {
 	return plan{
 		producers: v.Int("producers"), consumers: v.Int("consumers"), messages: v.Int("messages"), every: v.Time("every"), work: v.Time("work"),
-		heartbeat: v.Time("heartbeat"), size: v.Int("size"), prefetch: v.Int("prefetch"), confirms: v.Bool("confirms"), persistent: v.Bool("persistent"), recovers: v.Bool("recovery"),
+		heartbeat: heartbeatOf(v), size: v.Int("size"), prefetch: v.Int("prefetch"), confirms: v.Bool("confirms"), persistent: v.Bool("persistent"), recovers: v.Bool("recovery"),
 		link: lab.Physics(v), cluster: rabbitmq.Config{Name: "rabbit@broker-0"},
 	}
+}
+
+// takeRefusals reads the parameters that say what becomes of bad messages.
+func (p *plan) takeRefusals(v lab.Values) {
+	p.bad, p.requeue, p.noAck, p.quorum = v.Int("bad"), v.Choice("refusal") == "requeue", !v.Bool("ack"), v.Choice("type") != "classic"
 }
 
 var (
@@ -227,7 +248,20 @@ func lateParam() lab.Param {
 
 func heartbeatParam() lab.Param {
 	return lab.SpanParam("heartbeat", 2*sim.Second, 60*sim.Second, lab.Text{En: "Heartbeats", Zh: "心跳"},
-		lab.Text{En: "After how long a silence client and broker ask themselves whether the other is there, in whole seconds. 0: never.", Zh: "客户端与代理多久没有动静就确认对方是否还在，取整秒。0 表示不管。"})
+		lab.Text{En: "After how long a silence client and broker ask themselves whether the other is there, in whole seconds, one at least. 0: never.", Zh: "客户端与代理多久没有动静就确认对方是否还在，取整秒，最少 1 秒。0 表示不管。"})
+}
+
+// heartbeatOf is one second at least, unless it is none: AMQP counts in whole seconds.
+func heartbeatOf(v lab.Values) sim.Time {
+	if beatsBriefly(v, nil) {
+		return sim.Second
+	}
+	return v.Time("heartbeat")
+}
+
+// beatsBriefly says whether the heartbeat is below a second: older versions of the labs had none then.
+func beatsBriefly(v lab.Values, _ []lab.Action) bool {
+	return v.Time("heartbeat") > 0 && v.Time("heartbeat") < sim.Second
 }
 
 func recoveryParam() lab.Param {

@@ -14,7 +14,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 9, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 10, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -47,6 +47,8 @@ var Mirrors = lab.Lab{
 		{Version: 8, Touches: joinsInTrouble},
 		// Who deleted a queue while its master was missing got no answer from the next master's broker.
 		{Version: 9, Touches: lab.Mentions("delete-queue")},
+		{Version: 10, Touches: beatsBriefly},
+		{Version: 10, Touches: dropsExchange},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

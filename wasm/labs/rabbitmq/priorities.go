@@ -46,14 +46,14 @@ func (w *world) sample() lab.Text {
 
 // hurry is an urgent message that waits in a queue, or at a consumer.
 type hurry struct {
-	number int
-	queue  string
-	others int // that were begun since
+	number       int
+	vhost, queue string
+	others       int // that were begun since
 }
 
 // hurry notes how many an urgent message overtakes.
 func (s *server) hurry(h *sim.Host, e *rabbitmq.Event, number int) {
-	s.w.hurries = append(s.w.hurries, hurry{number: number, queue: e.Queue})
+	s.w.hurries = append(s.w.hurries, hurry{number: number, vhost: e.VirtualHost, queue: e.Queue})
 	behind := 0
 	for _, m := range s.broker.Queue(e.VirtualHost, e.Queue) {
 		if other, ok := s.w.Number(m.Body); ok && !m.Given && !s.w.isUrgent(other) {
@@ -72,12 +72,13 @@ func (c *consumer) queues(h *sim.Host, number int) {
 	}
 }
 
-// hastens writes down that a consumer begins to work on a message.
-func (w *world) hastens(d *delivery) {
+// hastens writes down that it begins to work on a message.
+func (c *consumer) hastens(d *delivery) {
+	w := c.w
 	for i := range w.hurries {
 		u := &w.hurries[i]
 		switch {
-		case u.queue != d.queue:
+		case u.vhost != c.vhost || u.queue != d.queue:
 		case u.number == d.number:
 			w.hurries = slices.Delete(w.hurries, i, i+1)
 			return

@@ -172,9 +172,7 @@ func (p *producer) send(h *sim.Host, byHand *letterTo) {
 		return
 	}
 	w.Assume(h.Now(), number)
-	if p.amqp.Publish(now, exchange, to.key, m, w.plan.mandatory) == 0 {
-		w.Settle(h.Now(), number, messages.Failed, 0, -1)
-	}
+	p.amqp.Publish(now, exchange, to.key, m, w.plan.mandatory)
 }
 
 func (p *producer) Wake(h *sim.Host, t sim.Timer) {

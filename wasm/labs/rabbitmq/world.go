@@ -30,6 +30,7 @@ type plan struct {
 	insists                       bool     // producers publish again what was refused
 	bad                           int      // every so-manyth message cannot be worked on; 0: none
 	requeue                       bool     // and goes back then
+	quorum                        bool     // into a quorum queue
 	unroutable                    int      // every so-manyth message has a key that no binding has; 0: none
 	urgent                        int      // every so-manyth message is; 0: none
 	together                      int      // messages make an order; 0: each is for itself
@@ -340,8 +341,28 @@ func (w *world) returns(c *consumer) bool {
 // length bounds how long a run goes on.
 func (w *world) length() sim.Time {
 	p := &w.plan
-	each := p.every + p.work + 2*(p.link.Delay+p.link.Jitter) + 10*sim.Millisecond
-	return sim.Time(p.messages*p.producers)*each + p.arrives(p.consumers) + 20*sim.Second + max(sim.Time(p.cluster.TickMicros), shortTick)
+	return sim.Time(p.messages*p.producers)*(p.every+p.turn()) + p.arrives(p.consumers) + max(p.spare(), p.circling()+shortTick)
+}
+
+// spare is the time that a run has for its faults.
+func (p *plan) spare() sim.Time {
+	return 20*sim.Second + max(sim.Time(p.cluster.TickMicros), shortTick)
+}
+
+// turn is how long a consumer takes for a message, with the ways there and back.
+func (p *plan) turn() sim.Time { return p.work + 2*(p.link.Delay+p.link.Jitter) + 10*sim.Millisecond }
+
+// circling is how long bad messages take to go round maxRounds times. A classic queue gives the
+// same ones again, as many as the prefetch allows; in a quorum queue they all have their rounds.
+func (p *plan) circling() sim.Time {
+	if p.bad == 0 || !p.requeue || p.noAck {
+		return 0
+	}
+	bad := p.messages * p.producers / p.bad
+	if p.prefetch > 0 && !p.quorum {
+		bad = min(bad, p.prefetch)
+	}
+	return sim.Time(bad*maxRounds) * p.turn()
 }
 
 // shortTick is the brokers' patience for which every run has time.
