@@ -89,3 +89,14 @@ func TestWhatIsLost(t *testing.T) {
 		}
 	}
 }
+
+// The brokers have the same disk: over links that take no time, each confirms within a millisecond.
+func TestSameDisks(t *testing.T) {
+	w := newWorld(&messages.Load{Messages: 10, Size: 100, Consumers: 1, Keys: 1, From: begins, Every: 200 * sim.Millisecond, Safe: true}, 1)
+	w.net.Advance(dies, 1<<20)
+	for i, l := range w.lanes {
+		if m := l.All[9]; m.Fate != messages.Acked || m.Settled-m.Sent > sim.Millisecond {
+			t.Errorf("%s confirms a message after %v", systems[i].name, m.Settled-m.Sent)
+		}
+	}
+}

@@ -1,34 +1,16 @@
 package compare
 
 import (
-	"slices"
 	"strings"
 
 	"grapevine/wasm/lab"
-	"grapevine/wasm/labs/kafka"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 4, SameSince: 1,
-	Corrections: []lab.Correction{
-		{Version: 2, Touches: kafka.Corrected},
-		// A run ended before the others had found a node that was back.
-		{Version: 3, Touches: lab.Mentions("restart activemq-broker")}, {Version: 3, Touches: lab.Mentions("restart zeromq")},
-		{Version: 4, Touches: lab.EndedEarly},
-		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool {
-			return kafka.LongWork(v.Time("work") * sim.Time(v.Int("slow")))
-		}},
-		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
-			return kafka.LateCommits(v, script, begins+sim.Time(v.Int("messages")-v.Int("keys"))*v.Time("every"))
-		}},
-		// What a node still kept, or no broker had confirmed, counted as lost. Not so when one of several consumers died at work.
-		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
-			return slices.ContainsFunc(script, func(a lab.Action) bool { return v.Int("consumers") == 1 || !slices.Contains(consumerDies, a) })
-		}},
-	},
+	ID: "queue/compare", Version: 5, SameSince: 5, // before that, the systems had unequal disks and packets
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{
 		En: "Kafka, RabbitMQ, ActiveMQ and ZeroMQ get the same messages, the same consumers and, in many presets, the same fault at the same instant. What is lost, repeated or late depends on who still has a copy.",

@@ -17,7 +17,7 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 		starts: l.From, every: l.Every, work: l.WorkOf, group: func(int) string { return "workers" }, patience: 2 * sim.Second, idle: quickIdle, repeats: true,
 		consume: client.ConsumerConfig{Reset: client.ResetEarliest, SessionMicros: quickSession(l.Link), HeartbeatMicros: int64(700 * sim.Millisecond), RebalanceMicros: int64(5 * sim.Second)},
 		end:     120*sim.Second + sim.Time(l.Messages)*(l.Every+l.WorkOf(0)),
-		link:    l.Link, lane: "kafka-", kinds: laneKinds[:],
+		link:    l.Link, disk: messages.BrokerDisk(), lane: "kafka-", kinds: laneKinds[:],
 	}
 	if l.Safe {
 		p.produce = client.ProducerConfig{Acks: client.AcksAll, Idempotent: true}
