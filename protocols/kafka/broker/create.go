@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"errors"
 	"slices"
 	"strconv"
 
@@ -94,11 +95,14 @@ func (b *Broker) creation() kmsg.Request {
 	return r
 }
 
-// created forgets what was asked for: who still misses it will ask.
+// created forgets what was asked for: who still misses it will ask. It tells of refusals.
 func (b *Broker) created(now int64, r *kmsg.CreateTopicsResponse) {
 	for i := range r.Topics {
-		name := r.Topics[i].Topic
-		b.creating = slices.DeleteFunc(b.creating, func(other string) bool { return other == name })
+		t := &r.Topics[i]
+		b.creating = slices.DeleteFunc(b.creating, func(other string) bool { return other == t.Topic })
+		if err := kerr.ErrorForCode(t.ErrorCode); t.ErrorMessage != nil && err != nil && err != kerr.TopicAlreadyExists && !kerr.IsRetriable(err) {
+			b.tell(Event{Kind: NotCreated, Topic: t.Topic, Err: errors.New(*t.ErrorMessage)})
+		}
 	}
 	if len(b.creating) > 0 {
 		b.again(now, ownCreate, retryMicros)

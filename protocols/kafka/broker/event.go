@@ -33,6 +33,7 @@ const (
 	Failed     // the partition's log failed, or, without a Topic, another file: Err says why
 	Rebalanced // the group Group is in generation Epoch with Count members
 	Declined   // a client's request on Conn is too old to be understood, and was answered so: Err
+	NotCreated // the controller refuses to create Topic on its first use: Err says why. Clients are not told
 )
 
 // Event is what Poll gives. Fields that a Kind does not name are zero.

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"grapevine/protocols/kafka/batch"
+	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/compress"
 	"grapevine/protocols/kafka/kafkatest"
 	"grapevine/protocols/kafka/wire"
@@ -365,5 +366,24 @@ func TestAuthorizedOperations(t *testing.T) {
 	}
 	if got := ask(&kmsg.DescribeTopicPartitionsRequest{}, 0).(*kmsg.DescribeTopicPartitionsResponse).Topics[0].AuthorizedOperations; got != 3576 {
 		t.Errorf("DescribeTopicPartitions: %d", got)
+	}
+}
+
+// Clients hear no more than that such a topic is not there yet; the broker's owner hears why.
+func TestARefusedAutoCreationIsTold(t *testing.T) {
+	told := map[string]string{}
+	c := start(t, kafkatest.Config{Brokers: 3, Settings: quick, Watch: func(_ int64, _ int, e broker.Event) {
+		if e.Kind == broker.NotCreated {
+			told[e.Topic] = e.Err.Error()
+		}
+	}})
+	for _, name := range []string{"my.topic", "my_topic"} {
+		for node := range 3 { // all but the first hear that my.topic exists already
+			c.Dial(node).Send(&kmsg.MetadataRequest{AllowAutoTopicCreation: true, Topics: []kmsg.MetadataRequestTopic{{Topic: &name}}}, 6)
+		}
+		c.Run(second)
+	}
+	if len(told) != 1 || told["my_topic"] != "Topic 'my_topic' collides with existing topic: my.topic" {
+		t.Errorf("told: %v", told)
 	}
 }

@@ -93,6 +93,8 @@ func (b *brokerNode) settle(h *sim.Host) {
 			b.Hangup(h, e.Conn)
 		case broker.Declined:
 			b.advise(e.Err)
+		case broker.NotCreated:
+			b.tellNotCreated(e.Topic, e.Err)
 		default:
 			b.w.told(h, b.member, &e)
 		}

@@ -26,6 +26,13 @@ func (b *brokerNode) advise(why error) {
 	tell.Tell(fmt.Sprintf("%s hangs up on a program: %v", name, why))
 }
 
+// tellNotCreated says why a program waits for a topic in vain: it only hears that there is no leader yet.
+func (b *brokerNode) tellNotCreated(topic string, why error) {
+	if tell := b.w.tell; tell != nil && tell.Tell != nil {
+		tell.Tell(fmt.Sprintf("the topic %s is not created, and programs that use it wait: %v", topic, why))
+	}
+}
+
 // reservedBytes of a disk are kept for indexes and for Kafka's own topics, whose names
 // begin with "__". Without room for metadata, no topic could be deleted to make room.
 const reservedBytes = 8 << 20

@@ -4,4 +4,6 @@ package kafka
 
 func (*brokerNode) advise(error) {}
 
+func (*brokerNode) tellNotCreated(string, error) {}
+
 func (*brokerNode) refusesWrite(string, int) bool { return false }
