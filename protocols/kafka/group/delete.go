@@ -77,6 +77,8 @@ func (c *Coordinator) deleteOffsets(now int64, token uint64, req *kmsg.OffsetDel
 			at := position{t.Topic, p.Partition}
 			_, committed := g.offsets[at]
 			switch {
+			case c.missing(at):
+				answer.ErrorCode = kerr.UnknownTopicOrPartition.Code
 			case subscribed(t.Topic):
 				answer.ErrorCode = kerr.GroupSubscribedToTopic.Code
 			case committed || g.unstable[at] > 0:

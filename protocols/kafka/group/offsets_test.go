@@ -184,7 +184,7 @@ func TestCommitsOnTheirWayAreUnstable(t *testing.T) {
 }
 
 func TestDeleting(t *testing.T) {
-	w := newWorld(t, Config{})
+	w := newWorld(t, Config{Exists: func(topic string, _ int32) bool { return topic != "unknown" }})
 	ids := w.stable(1)
 	ask[*kmsg.OffsetCommitResponse](w, commitReq(1, ids[0], 42))
 	deletion := kmsg.NewPtrDeleteGroupsRequest()
@@ -200,6 +200,7 @@ func TestDeleting(t *testing.T) {
 		return ask[*kmsg.OffsetDeleteResponse](w, r)
 	}
 	expect(t, "a topic in use", del("t").Topics[0].Partitions[0].ErrorCode, kerr.GroupSubscribedToTopic)
+	expect(t, "no topic", del("unknown").Topics[0].Partitions[0].ErrorCode, kerr.UnknownTopicOrPartition)
 	expect(t, "another topic", del("u").Topics[0].Partitions[0].ErrorCode, nil)
 	w.Wait(20 * second)
 	expect(t, "of an empty group", del("t").Topics[0].Partitions[0].ErrorCode, nil)
