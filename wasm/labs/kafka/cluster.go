@@ -39,6 +39,8 @@ type cluster struct {
 	lives    []*brokerNode // of each broker, the last one that has begun
 	surveyed *survey       // the last one
 
+	onFirstAck func(producer int) // nil: nobody wants to know
+
 	asked       bool  // the run is played to answer "why?"
 	lostRecords []int // as lost last found them
 

@@ -159,7 +159,9 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 	switch e.Kind {
 	case client.Acked:
 		l.Settle(h.Now(), int(e.ID), messages.Acked, e.Partition, e.Offset)
-		l.acks[s.member]++
+		if l.acks[s.member]++; l.acks[s.member] == 1 && s.w.onFirstAck != nil {
+			s.w.onFirstAck(s.member)
+		}
 		l.lastAck[s.member] = h.Now()
 		if s.w.unconfirmed() {
 			l.Assumed++ // as by Assume, which would not keep the partition

@@ -16,6 +16,7 @@ type race struct {
 	batch  int
 	first  [2]sim.Time // when each of the producers had its first acknowledgement; 0: not yet
 	before [2]int      // the records of that one: they were written before the clock began
+	setUp  [2]sim.Time // how long each side's disks had worked by then
 }
 
 // acked is how many of a producer's records count as written.
@@ -64,7 +65,7 @@ func (r *race) over() bool {
 
 func (r *race) world() *lab.World {
 	w := r.w
-	w.net.Finished = r.over
+	w.net.Finished, w.onFirstAck = r.over, func(sender int) { r.setUp[sender] = r.worked(sender) }
 	world := w.world(r.checkTenTimes(), r.checkOnDisk())
 	tableDisk := w.tableDisks.Member(0)
 	world.Curves = []lab.Curve{

@@ -17,15 +17,14 @@ func (r *race) metrics() []lab.Metric {
 		fullest = max(fullest, w.disks.Member(i).Bytes())
 	}
 	empty := int64(tableBytes / w.plan.size * w.plan.size) // the table was made before the race
-	share := func(busy sim.Time) float64 { return 100 * min(float64(busy)/float64(max(w.net.Now(), 1)), 1) }
 	return []lab.Metric{
 		{Name: "log_rate", Label: lab.Text{En: "log: records a second", Zh: "日志：每秒记录数"}, Value: float64(r.rate(0))},
 		{Name: "table_rate", Label: lab.Text{En: "table: records a second", Zh: "表：每秒记录数"}, Value: float64(r.rate(1))},
 		{Name: "ratio", Label: lab.Text{En: "the log is so many times as fast", Zh: "日志的速度是表的几倍"}, Value: ratio},
 		{Name: "log_moves", Label: lab.Text{En: "log: moves of the head", Zh: "日志：磁头移动次数"}, Value: float64(l.Seeks)},
 		{Name: "table_moves", Label: lab.Text{En: "table: moves of the head", Zh: "表：磁头移动次数"}, Value: float64(t.Seeks)},
-		{Name: "log_busy", Label: lab.Text{En: "log: disk busy", Zh: "日志：磁盘忙碌"}, Value: share(l.Busy / sim.Time(w.plan.brokers)), Unit: "%"},
-		{Name: "table_busy", Label: lab.Text{En: "table: disk busy", Zh: "表：磁盘忙碌"}, Value: share(t.Busy), Unit: "%"},
+		{Name: "log_busy", Label: lab.Text{En: "log: disk busy", Zh: "日志：磁盘忙碌"}, Value: r.busy(0), Unit: "%"},
+		{Name: "table_busy", Label: lab.Text{En: "table: disk busy", Zh: "表：磁盘忙碌"}, Value: r.busy(1), Unit: "%"},
 		{Name: "log_bytes", Label: lab.Text{En: "log: written to the disk", Zh: "日志：写到盘上"}, Value: float64(l.WriteBytes), Unit: "bytes"},
 		{Name: "table_bytes", Label: lab.Text{En: "table: written to the disk", Zh: "表：写到盘上"}, Value: float64(max(t.WriteBytes-empty, 0)), Unit: "bytes"},
 		{Name: "fullest", Label: lab.Text{En: "log: on the fullest disk", Zh: "日志：最满的磁盘上"}, Value: float64(fullest), Unit: "bytes"},
@@ -33,4 +32,26 @@ func (r *race) metrics() []lab.Metric {
 		{Name: "cached", Label: lab.Text{En: "log: pages read from memory", Zh: "日志：从内存读的页"}, Value: float64(l.CachedReads)},
 		{Name: "read", Label: lab.Text{En: "records read by consumers", Zh: "消费者读到的记录"}, Value: float64(w.history.Reads)},
 	}
+}
+
+// busy is for how many percent of the time a side's disks have worked, since its rate is counted.
+func (r *race) busy(sender int) float64 {
+	began := r.began(sender)
+	if began == 0 {
+		return 0
+	}
+	return 100 * min(float64(max(r.worked(sender)-r.setUp[sender], 0))/float64(max(r.w.net.Now()-began, 1)), 1)
+}
+
+// worked is how long a side's disks have worked so far, on average: without what they have yet to do.
+func (r *race) worked(sender int) (all sim.Time) {
+	disks, count := r.w.disks, r.w.plan.brokers
+	if r.w.writesTable(sender) {
+		disks, count = r.w.tableDisks, 1
+	}
+	for i := range count {
+		d := disks.Member(i)
+		all += d.Stats().Busy - max(d.BusyUntil()-r.w.net.Now(), 0)
+	}
+	return all / sim.Time(count)
 }

@@ -148,3 +148,13 @@ func TestBatchesDoNotHelpTheTable(t *testing.T) {
 		}
 	}
 }
+
+// A disk's busy share is one of the time in which its side writes, without the cluster's start.
+func TestBusyWhileWriting(t *testing.T) {
+	if _, metric := playRace(t, sim.Forever, "partitions", "4", "brokers", "4"); metric("table_busy") < 99 {
+		t.Errorf("the table's disk never rests, and is busy for %.0f%%", metric("table_busy"))
+	}
+	if _, metric := playRace(t, sim.Forever, "time", "50ms"); metric("log_busy") > 1 {
+		t.Errorf("the log's head does not move while it is written, and its disk is busy for %.0f%%", metric("log_busy"))
+	}
+}

@@ -34,6 +34,10 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 			causes = causes.Because(lab.At(0, "consumers read from the disk between the writes", "两次写之间，消费者要从磁盘上读").Because(past.Setting("consumers"), past.Setting("cache")))
 		}
 	}
+	if busy := int(r.busy(0)); causes == nil && busy >= 50 {
+		causes = lab.At(0, "the log waits for its disk, which is busy for %d%% of the time", "日志在等磁盘：磁盘有 %d%% 的时间在忙", busy).
+			Because(lab.If(w.plan.settings.FlushEach, past.Setting("sync"), past.Setting("batch")))
+	}
 	if each := table.Busy / sim.Time(inTable); each < sim.Millisecond {
 		var eased lab.Causes
 		if w.plan.disk.Seek < sim.Millisecond {
