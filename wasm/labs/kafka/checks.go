@@ -11,12 +11,18 @@ import (
 
 // checkKept: what was acknowledged is in its partition's log, at its offset.
 func (w *cluster) checkKept() lab.Check {
-	return lab.Check{Name: "kept", Kind: lab.Finally,
-		Claim: lab.Text{En: "Every record that was acknowledged is still in its partition's log.", Zh: "凡是确认过的记录，都还在分区的日志里。"},
+	claim := lab.Text{En: "Every record that was acknowledged is still in its partition's log.", Zh: "凡是确认过的记录，都还在分区的日志里。"}
+	if w.unconfirmed() {
+		claim = lab.Text{En: "Every record that counts as sent is in its partition's log.", Zh: "凡是算作已发出的记录，都在分区的日志里。"}
+	}
+	return lab.Check{Name: "kept", Kind: lab.Finally, Claim: claim,
 		Holds: func() bool { return w.survey().lost == 0 },
 		Detail: func() lab.Text {
 			s := w.survey()
 			if s.lost == 0 {
+				if s.held != nil {
+					return lab.Say("%d of %d records that count as sent are there", "%[2]d 条算作已发出的记录中，%[1]d 条都在", s.there, w.history.Acked)
+				}
 				if s.replaced > 0 {
 					return lab.Say("%d acknowledged records are there, %d made room for later ones of their keys", "%d 条已确认的记录都在，另有 %d 条让位给了同键的新记录", s.there, s.replaced)
 				}

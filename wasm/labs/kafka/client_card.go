@@ -18,12 +18,18 @@ func (w *cluster) producerRows(s *producerNode) []lab.Row {
 	n := s.producer.Pending()
 	underWay := lab.Row{Label: lab.Text{En: "not acknowledged", Zh: "未确认"}, Form: lab.Gauge,
 		Cells: []lab.Cell{{Text: lab.Plain(fmt.Sprint(n)), Color: lab.Orange, Value: int64(min(n, shown)), Max: shown}}}
+	if w.unconfirmed() {
+		underWay.Label = unsentLabel
+	}
 	rows := []lab.Row{recent, underWay}
 	if w.plan.losses {
 		rows = append(rows, w.lostRow(s))
 	}
 	return rows
 }
+
+// unsentLabel is for a producer's pending records, where it waits for no acknowledgement.
+var unsentLabel = lab.Text{En: "not sent yet", Zh: "还没发出"}
 
 // lostRow shows what a producer was told is written, and is lost.
 func (w *cluster) lostRow(s *producerNode) lab.Row {

@@ -11,9 +11,13 @@ import (
 func fact(label, value lab.Text) lab.Fact { return lab.Fact{Label: label, Value: value} }
 
 func (s *producerNode) facts() []lab.Fact {
+	pending := lab.Text{En: "not acknowledged yet", Zh: "尚未确认"}
+	if s.w.unconfirmed() {
+		pending = unsentLabel
+	}
 	facts := []lab.Fact{
 		lab.NumberFact(lab.Text{En: "records made", Zh: "已产生的记录"}, s.w.history.Made[s.member]),
-		lab.NumberFact(lab.Text{En: "not acknowledged yet", Zh: "尚未确认"}, s.producer.Pending()),
+		lab.NumberFact(pending, s.producer.Pending()),
 	}
 	if id, epoch := s.producer.Identity(); id >= 0 {
 		facts = append(facts, fact(lab.Text{En: "producer ID", Zh: "生产者 ID"}, lab.Say("%d, epoch %d", "%d，纪元 %d", id, epoch)))

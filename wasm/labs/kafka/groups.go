@@ -38,7 +38,7 @@ var Groups = lab.Lab{
 				{Value: string(client.CooperativeSticky), Label: lab.Text{En: "cooperative sticky", Zh: "协作粘性（cooperative sticky）"}},
 			}},
 		lab.SpanParam("session", 2*sim.Second, 60*sim.Second, lab.Text{En: "Session timeout", Zh: "会话超时"},
-			lab.Text{En: "After how long without a heartbeat a member is thought dead. It has to be some six times the network's delay, or longer.", Zh: "多久收不到心跳，就认为成员已经失效。它至少要有网络延迟的六倍左右。"}),
+			lab.Text{En: "After how long without a heartbeat a member is thought dead. It has to be some six times the network's delay, or longer. Less than a second counts as one second.", Zh: "多久收不到心跳，就认为成员已经失效。它至少要有网络延迟的六倍左右。不足一秒的，按一秒算。"}),
 		lab.BoolParam("static", false, lab.Text{En: "Static members", Zh: "静态成员"},
 			lab.Text{En: "Whether members have fixed names: one that restarts within its session gets back what it had, without a rebalance.", Zh: "成员是否有固定的名字：在会话超时之内重启，就拿回原来的分区，不用重新分配。"}),
 		producersParam(1), recordsParam(48), everyParam(250 * sim.Millisecond), workParam(300 * sim.Millisecond), commitParam(commitAfter), sizeParam(20), keysParam(0),

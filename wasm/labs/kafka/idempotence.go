@@ -25,11 +25,11 @@ var Idempotence = lab.Lab{
 		Zh: "确认丢了，生产者就会重发；幂等的生产者给记录编了号，代理只写一次。"},
 	Params: append([]lab.Param{
 		lab.BoolParam("idempotent", true, lab.Text{En: "Idempotent producers", Zh: "幂等生产者"},
-			lab.Text{En: "Whether producers number their records (producer ID, epoch, sequence), and brokers throw away what comes twice.", Zh: "生产者是否给记录编号（生产者 ID、纪元、序号），让代理丢掉重复的。"}),
+			lab.Text{En: "Whether producers number their records (producer ID, epoch, sequence), and brokers throw away what comes twice. With transactions they always do, as in Kafka.", Zh: "生产者是否给记录编号（生产者 ID、纪元、序号），让代理丢掉重复的。使用事务时总是编号，和 Kafka 一样。"}),
 		lab.IntParam("in-flight", 5, 1, 5, lab.Text{En: "Requests under way", Zh: "在途请求数"},
 			lab.Text{En: "How many requests a producer has under way at once.", Zh: "生产者同时可以有多少个请求在路上。"}),
 		lab.IntParam("txn", 0, 0, 100, lab.Text{En: "Records a transaction", Zh: "每个事务的记录数"},
-			lab.Text{En: "How many records make a transaction. 0: there are none.", Zh: "几条记录组成一个事务。0 表示不用事务。"}),
+			lab.Text{En: "How many records make a transaction. 0: there are none. Transactions make producers idempotent.", Zh: "几条记录组成一个事务。0 表示不用事务。使用事务的生产者总是幂等的。"}),
 		lab.ShareParam("aborts", 0, lab.Text{En: "Aborted transactions", Zh: "中止的事务"},
 			lab.Text{En: "The share of transactions that producers take back.", Zh: "有多大比例的事务会被生产者中止。"}),
 		{Name: "isolation", Kind: lab.Choice, Label: lab.Text{En: "Isolation", Zh: "隔离级别"},

@@ -84,3 +84,43 @@ func TestAnAbortInDoubt(t *testing.T) {
 		t.Errorf("%d records are sent, expected all 30", n["sent"])
 	}
 }
+
+// Where producers wait for no acknowledgement, no text says that they have one, or wait for one.
+func TestNothingIsAcknowledged(t *testing.T) {
+	for _, script := range []string{"", "4s crash broker"} {
+		p := played(t, &Replicas, script, "acks", "0", "records", "8")
+		kept := p.Checks()[0]
+		texts := []lab.Text{kept.Check.Claim, kept.Detail}
+		for _, row := range p.World.Card(0).Rows {
+			texts = append(texts, row.Label)
+		}
+		for _, f := range p.World.Inspect(0) {
+			texts = append(texts, f.Label)
+		}
+		for _, text := range texts {
+			if strings.Contains(text.En, "acknowledged") || strings.Contains(text.Zh, "确认") {
+				t.Errorf("%q: %v", script, text)
+			}
+		}
+	}
+}
+
+// Transactions make a producer idempotent, whatever that setting says.
+func TestWhyARepetitionIsKnown(t *testing.T) {
+	p := played(t, &Idempotence, "3.5s cut broker/0 to producer; 6.5s heal broker/0 to producer", "idempotent", "false", "txn", "30")
+	past, repeated := p.Recall(p.Now()), 0
+	for !past.Advance(1 << 20) {
+	}
+	past.World().Net.Journal.Walk(func(e *sim.Event) bool {
+		if lab.Noted(sim.Nobody, noteRepeated)(e) {
+			repeated++
+			if causes := past.WhyEvent(e); causes[len(causes)-1].Text != past.Setting("txn")[0].Text {
+				t.Errorf("at %v the broker knows a repetition, because %s", e.At, causes[len(causes)-1].Text.En)
+			}
+		}
+		return true
+	})
+	if repeated == 0 {
+		t.Error("nothing is sent again")
+	}
+}

@@ -40,7 +40,7 @@ func (w *cluster) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		return lab.All(w.outOfSync(past, e, at), past.Setting("min-insync"))
 	case noteRepeated:
 		if i := slices.IndexFunc(w.history.writes, func(at write) bool { return at.note == e.ID }); i >= 0 {
-			return lab.All(w.sentAgain(past, w.history.writes[i]), past.Setting("idempotent"))
+			return lab.All(w.sentAgain(past, w.history.writes[i]), lab.Or(lab.If(w.plan.txn > 0, past.Setting("txn")), past.Setting("idempotent")))
 		}
 	case noteStarted:
 		return lab.At(e.At, "its oldest segment is older than records are kept", "最旧的日志段已超过保留时间").Because(past.Setting("retention"))
@@ -254,7 +254,11 @@ func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab
 		return causes
 	case role == 'p' && state == stateBusy:
 		if waiting := w.history.Unsettled(member); waiting != nil {
-			return lab.At(w.history.All[waiting[0]].Sent, "it waits for the acknowledgement of #%d", "它在等 #%d 的确认", waiting[0]).Because(past.WhyMessage(waiting[0]))
+			en, zh := "it waits for the acknowledgement of #%d", "它在等 #%d 的确认"
+			if w.unconfirmed() {
+				en, zh = "it has not sent #%d yet", "它还没有发出 #%d"
+			}
+			return lab.At(w.history.All[waiting[0]].Sent, en, zh, waiting[0]).Because(past.WhyMessage(waiting[0]))
 		}
 	case role == 'c' && state == stateBusy:
 		return past.Event(past.Last(nil, lab.Noted(node, noteTaken)))
