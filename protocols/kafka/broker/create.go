@@ -5,23 +5,18 @@ import (
 	"slices"
 	"strconv"
 
-	"grapevine/protocols/kafka/coordinator"
-
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Topics that are created on first use, and FindCoordinator (key 10)
+// Topics that are created on first use
 //
 // Behaviour: a topic that a client may create by asking for it, and the two
 // that coordinators write to, are asked of the active controller; meanwhile the
 // client is told that the topic is unknown or has no leader, or that the coordinator is not
-// available, and asks again. A group's or a transaction's coordinator is the
-// leader of the partition that its id is hashed to.
+// available, and asks again. Why the controller refuses, only the broker's owner hears.
 //
-// Versions: FindCoordinator 0 to 5, in batches from 4 on (KIP-699).
-//
-// Not done: creating a topic when Produce or Fetch ask for it; share groups.
+// Not done: creating a topic when Produce or Fetch ask for it.
 
 // internalTopic is which of the coordinators' topics a topic is, if any.
 type internalTopic uint8
@@ -107,45 +102,4 @@ func (b *Broker) created(now int64, r *kmsg.CreateTopicsResponse) {
 	if len(b.creating) > 0 {
 		b.again(now, ownCreate, retryMicros)
 	}
-}
-
-func (b *Broker) handleFindCoordinator(now int64, k *call, r *kmsg.FindCoordinatorRequest) {
-	answer := r.ResponseKind().(*kmsg.FindCoordinatorResponse)
-	keys := r.CoordinatorKeys
-	if r.Version < 4 {
-		keys = []string{r.CoordinatorKey}
-	}
-	for _, key := range keys {
-		answer.Coordinators = append(answer.Coordinators, b.findCoordinator(now, k, r.CoordinatorType, key))
-	}
-	if r.Version < 4 {
-		c := answer.Coordinators[0]
-		answer.ErrorCode, answer.ErrorMessage, answer.NodeID, answer.Host, answer.Port = c.ErrorCode, c.ErrorMessage, c.NodeID, c.Host, c.Port
-	}
-	b.respond(k, answer)
-}
-
-func (b *Broker) findCoordinator(now int64, k *call, kind int8, key string) kmsg.FindCoordinatorResponseCoordinator {
-	o := kmsg.NewFindCoordinatorResponseCoordinator()
-	o.Key, o.NodeID, o.Port = key, -1, -1
-	name := offsetsTopicName
-	switch kind {
-	case 0:
-	case 1:
-		name = txnTopicName
-	default:
-		o.ErrorCode = kerr.InvalidRequest.Code
-		return o
-	}
-	o.ErrorCode = kerr.CoordinatorNotAvailable.Code
-	t := b.image.Topic(name)
-	if t == nil {
-		b.createOnUse(now, name)
-		return o
-	}
-	state := &t.Partitions[coordinator.PartitionFor(key, int32(len(t.Partitions)))]
-	if a, ok := b.address(state.Leader, k.conn.listener); ok {
-		o.ErrorCode, o.NodeID, o.Host, o.Port = 0, state.Leader, a.Host, int32(a.Port)
-	}
-	return o
 }

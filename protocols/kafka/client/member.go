@@ -94,7 +94,7 @@ func (k *Consumer) notice(err error) {
 	}
 	switch err {
 	case kerr.RebalanceInProgress:
-		k.member.rejoin(k.member.leavingOut(nil))
+		k.member.rejoin(k.member.toRevoke())
 	case kerr.IllegalGeneration, kerr.UnknownMemberID:
 		k.member.expel()
 	case kerr.FencedInstanceID:
@@ -102,11 +102,10 @@ func (k *Consumer) notice(err error) {
 	}
 }
 
-// leavingOut returns what has to be given back before joining again, beside
-// what another member is to have.
-func (m *member) leavingOut(others []TopicPartition) []TopicPartition {
+// toRevoke returns what has to be given back before joining again: nothing by a cooperative member.
+func (m *member) toRevoke() []TopicPartition {
 	if m.cooperative() {
-		return others
+		return nil
 	}
 	return m.k.owned()
 }
@@ -316,7 +315,7 @@ func (m *member) watch() {
 			m.counts[i] = n
 		}
 		if m.counts[i] >= 0 && m.counts[i] != n {
-			m.rejoin(m.leavingOut(nil))
+			m.rejoin(m.toRevoke())
 			return
 		}
 	}

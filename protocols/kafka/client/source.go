@@ -52,7 +52,6 @@ type source struct {
 	fetchAt     int64 // of what is to be fetched: behind all chunks
 	fetchEpoch  int32 // of the record before that
 	leaderEpoch int32 // of the leader that the position was found good with
-	leaderNode  int32
 
 	chunks              []chunk // fetched, not taken
 	bytes               int     // of them
@@ -93,7 +92,7 @@ func (k *Consumer) own(partitions []TopicPartition) {
 			continue
 		}
 		s := &source{topic: k.client.topic(tp.Topic), partition: tp.Partition, next: -1, epoch: -1, done: -1, doneEpoch: -1,
-			committed: -1, sent: -1, fetchAt: -1, fetchEpoch: -1, leaderEpoch: -1, leaderNode: -1, high: -1, stable: -1, start: -1}
+			committed: -1, sent: -1, fetchAt: -1, fetchEpoch: -1, leaderEpoch: -1, high: -1, stable: -1, start: -1}
 		if k.config.Group == "" {
 			k.outOfRange(s) // nothing is committed
 		}
