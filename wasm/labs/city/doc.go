@@ -6,11 +6,11 @@
 // place orders at shops by gRPC; a shop writes each into a queue, by STOMP; a warehouse
 // takes them out and packs them.
 //
-//	lab.go        the lab: parameters, presets, the story
+//	lab.go        the lab: parameters, presets, the story; corrections.go: which older runs have changed
 //	node.go       a node, and its agent
 //	customer.go   shop.go  warehouse.go  queue.go: the trades
 //	order.go      an order's ways, as somebody knows them who sees all nodes
 //	why.go        how it came to that
 //	world.go      the network
-//	view.go       the words; card.go and metrics.go: the pictures and figures
+//	view.go       the words; card.go, metrics.go and checks.go: the pictures, figures and verdicts
 package city

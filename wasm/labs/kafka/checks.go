@@ -44,12 +44,12 @@ func (w *cluster) checkKept() lab.Check {
 // checkStays: what a consumer has read is not taken back.
 func (w *cluster) checkStays() lab.Check {
 	c := lab.None("read-stays", lab.Finally, lab.Text{En: "What a consumer has read stays in the log.", Zh: "消费者读到过的记录，会一直留在日志里。"},
-		"records read and then gone: %d", "读过又消失的记录：%d 条", func() int { return len(w.survey().unread) }).
-		Naming(func() string { return lab.Numbers(w.survey().unread) })
+		"records read and then gone: %d", "读过又消失的记录：%d 条", func() int { return len(w.survey().vanished) }).
+		Naming(func() string { return lab.Numbers(w.survey().vanished) })
 	found := c.Detail
 	c.Detail = func() lab.Text {
-		if s := w.survey(); s.unreadAway > 0 && s.unreadAway == len(s.unread) { // a broker that comes back may still have them
-			return lab.Say("records read and now out of reach: %d (%s); their partitions have no leader", "读过、现在却读不到的记录：%d 条（%s）；它们的分区没有主副本", s.unreadAway, lab.Numbers(s.unread))
+		if s := w.survey(); s.vanishedAway > 0 && s.vanishedAway == len(s.vanished) { // a broker that comes back may still have them
+			return lab.Say("records read and now out of reach: %d (%s); their partitions have no leader", "读过、现在却读不到的记录：%d 条（%s）；它们的分区没有主副本", s.vanishedAway, lab.Numbers(s.vanished))
 		}
 		return found()
 	}

@@ -100,7 +100,7 @@ func (w *cluster) groupName(consumer int) string {
 	if name := w.plan.group(consumer); name != "" {
 		return name
 	}
-	return fmt.Sprintf("consumer-%d", consumer)
+	return clientID(consumer)
 }
 
 func (w *cluster) consumerID(member int) sim.NodeID {

@@ -12,7 +12,7 @@ import (
 // partition has a leader again, and for some time nothing happened. The time
 // is short if all has been read as well.
 func (w *cluster) over() bool {
-	p, l := &w.plan, &w.history
+	p := &w.plan
 	disturbed := sim.Time(0)
 	if script := w.net.Script(); len(script) > 0 {
 		disturbed = script[len(script)-1].At
@@ -27,7 +27,7 @@ func (w *cluster) over() bool {
 	if !w.unread() && (disturbed+p.idle <= w.net.Now() || !p.repeats || !w.owesCommits()) {
 		idle = min(idle, quickEnd+4*beyond(p.link, nearClients))
 	}
-	if p.idle == 0 || max(l.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() || w.awaitsJoin() || w.awaitsTimeout() {
+	if p.idle == 0 || max(w.history.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() || w.awaitsJoin() || w.awaitsTimeout() {
 		return false
 	}
 	for i := range p.producers {

@@ -55,8 +55,8 @@ func lastOf(most int64) func(p *broker.PartitionState) int64 {
 	return func(p *broker.PartitionState) int64 { return p.End - most }
 }
 
-// orderCell is a record by its number.
-func orderCell(r *logRecord) lab.Cell {
+// recordCell is a record by its number.
+func recordCell(r *logRecord) lab.Cell {
 	if r.number < 0 {
 		return lab.Cell{Text: lab.Plain("?"), Color: lab.Grey}
 	}
@@ -71,7 +71,7 @@ func queueRows(w *cluster, b *brokerNode) []lab.Row {
 	rows := w.partitionRows(b, lab.Strip, stripCells,
 		func(p *broker.PartitionState) int64 { return committed(p) - 2 }, // the head of the queue, with two that have left it
 		func(p *broker.PartitionState, r *logRecord) lab.Cell {
-			cell := orderCell(r)
+			cell := recordCell(r)
 			if r.number < 0 {
 				return cell
 			}
@@ -129,7 +129,7 @@ func (w *cluster) workedOn(topic string, part int32, offset int64) bool {
 // for those that are durable.
 func topicRows(w *cluster, b *brokerNode) []lab.Row {
 	rows := w.partitionRows(b, lab.Tail, stripCells, lastOf(stripCells), func(_ *broker.PartitionState, r *logRecord) lab.Cell {
-		cell := orderCell(r)
+		cell := recordCell(r)
 		if r.number >= 0 && w.history.Missing(&w.history.All[r.number]) == 0 {
 			cell.Look = lab.Faded // nobody is left who has not read it
 		}
@@ -253,7 +253,7 @@ func sequenceRows(w *cluster, b *brokerNode) []lab.Row {
 	}
 	first := map[int]int64{} // where a record was seen first; only looked up
 	rows := w.partitionRows(b, lab.Tail, shown, lastOf(shown), func(p *broker.PartitionState, r *logRecord) lab.Cell {
-		cell := orderCell(r)
+		cell := recordCell(r)
 		switch r.marker {
 		case commitMarker:
 			return lab.Cell{Text: lab.Plain("✓"), Color: lab.Blue}

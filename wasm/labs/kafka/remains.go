@@ -2,8 +2,6 @@ package kafka
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
 	"grapevine/protocols/kafka/broker"
 	"grapevine/wasm/lab"
@@ -128,33 +126,22 @@ func (w *cluster) adds(e *sim.Event) lab.Text {
 	case !w.plan.losses:
 	case e.Kind == sim.KindCrash:
 		if role, member := w.split(e.Node); role == 'b' {
-			return name(w.alone(member), "So far it alone has %s, all acknowledged; some may be on their way to the others.", "此刻只有它存着 %s，都已确认；有些可能还在复制途中。")
+			return naming(w.alone(member), "So far it alone has %s, all acknowledged; some may be on their way to the others.", "此刻只有它存着 %s，都已确认；有些可能还在复制途中。")
 		}
 	case e.Code == noteLeads:
 		topic, partition, _ := unpack(e.Value)
 		w.lost() // looks the leader's log through
-		return name(w.history.partition(topic, partition).lost, "Acknowledged before, and not in it: %s.", "确认过、其中却没有的记录：%s。")
+		return naming(w.history.partition(topic, partition).lost, "Acknowledged before, and not in it: %s.", "确认过、其中却没有的记录：%s。")
 	}
 	return lab.Text{}
 }
 
-// name names some records in a sentence, of many the first and the last; no
-// sentence for none.
-func name(numbers []int, en, zh string) lab.Text {
-	const most = 4
-	var names []string
-	for i, number := range numbers {
-		switch {
-		case len(numbers) <= most || i == 0 || i == len(numbers)-1:
-			names = append(names, "#"+strconv.Itoa(number))
-		case i == 1:
-			names = append(names, "…")
-		}
-	}
-	if names == nil {
+// naming is a sentence about some records; none if there are none.
+func naming(numbers []int, en, zh string) lab.Text {
+	if len(numbers) == 0 {
 		return lab.Text{}
 	}
-	return lab.Say(en, zh, strings.Join(names, " "))
+	return lab.Say(en, zh, lab.Numbers(numbers))
 }
 
 // alone are the acknowledged records that a broker has and no other; none if no

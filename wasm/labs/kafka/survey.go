@@ -8,20 +8,20 @@ import (
 // survey is what is found in the logs of the partitions' leaders, at one
 // instant of the run.
 type survey struct {
-	step       uint64 // of the network
-	there      int    // acknowledged records that are at their offset
-	lost       int    // that are not, and were not deleted as too old
-	firstLost  int
-	away       int          // of the lost: their partition has no leader, so nobody can read them
-	unread     []int        // records that a group has read, where something else is now, or nothing
-	unreadAway int          // of those: their partition has no leader
-	copies     []int        // records that a log has once more, for each further time
-	replaced   int          // that compaction took away: later ones with their keys are there
-	deleted    int          // that were deleted as too old, read or not
-	expired    []int        // acknowledged records that were deleted as too old before a group had read them, once for each
-	leaderless []string     // partitions
-	unheld     []int        // where nothing is acknowledged: the lost
-	held       map[int]bool // where nothing is acknowledged: the records in the logs; nil if some log has deleted any
+	step         uint64 // of the network
+	there        int    // acknowledged records that are at their offset
+	lost         int    // that are not, and were not deleted as too old
+	firstLost    int
+	away         int          // of the lost: their partition has no leader, so nobody can read them
+	vanished     []int        // records that a group has read, where something else is now, or nothing
+	vanishedAway int          // of those: their partition has no leader
+	copies       []int        // records that a log has once more, for each further time
+	replaced     int          // that compaction took away: later ones with their keys are there
+	deleted      int          // that were deleted as too old, read or not
+	expired      []int        // acknowledged records that were deleted as too old before a group had read them, once for each
+	leaderless   []string     // partitions
+	unheld       []int        // where nothing is acknowledged: the lost
+	held         map[int]bool // where nothing is acknowledged: the records in the logs; nil if some log has deleted any
 }
 
 // survey looks through the logs, once for each instant that it is asked about.
@@ -123,8 +123,8 @@ func (w *cluster) surveyPartition(s *survey, topic int, name string, part int32)
 				continue
 			}
 			if at, ok := held[int64(offset)]; !ok || at != int(number) {
-				if s.unread = append(s.unread, int(number)); leader == nil {
-					s.unreadAway++
+				if s.vanished = append(s.vanished, int(number)); leader == nil {
+					s.vanishedAway++
 				}
 			}
 		}

@@ -289,8 +289,8 @@ func (w *cluster) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "kept", "read-stays":
 		s := w.survey()
 		number := s.firstLost
-		if name == "read-stays" && s.unread != nil {
-			number = slices.Min(s.unread)
+		if name == "read-stays" && s.vanished != nil {
+			number = slices.Min(s.vanished)
 		}
 		for _, at := range w.writesOf(number) { // whatever else has become of it
 			if b, _ := w.leader(w.plan.topics[at.topic], at.partition); b == nil {

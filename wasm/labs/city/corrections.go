@@ -1,0 +1,43 @@
+package city
+
+import (
+	"slices"
+	"strings"
+
+	"grapevine/wasm/lab"
+)
+
+// misended reports whether version 1 may have ended a run at another time: before a visitor's order
+// or a late call was taken, or only at its limit, for the order of a customer that had crashed.
+func misended(v lab.Values, script []lab.Action) bool {
+	has := func(words string) bool { return lab.Mentions(words)(v, script) }
+	late := lab.EndedEarly(v, nil) || has("heal") || has("lose") || has("slow")
+	return has(" "+orderMore) || has("crash customer") || v.Choice("answer") == "early" && late
+}
+
+// stranded reports whether a node may have lost the queue, or have known of no shop, in a way
+// from which it did not find back in version 1. A single crash cannot do that, unless it is the queue's.
+func stranded(v lab.Values, script []lab.Action) bool {
+	gone := 0
+	for _, a := range script {
+		verb, places, _ := strings.Cut(a.Do, " ")
+		switch {
+		case verb == "pause", verb == "cut", verb == "lose", verb == "slow":
+			return true
+		case verb == "crash" && (places == names[roleShop] || strings.HasPrefix(places, names[roleQueue]) || strings.Contains(places, "-")):
+			return true
+		case verb == "crash", strings.HasSuffix(places, orderLeave):
+			gone++
+		}
+	}
+	return gone > 1 || v.Int("customers") != 2 || v.Int("shops") != 3 || lab.Physics(v).Jitter > 0 || lab.EndedEarly(v, nil)
+}
+
+// opensSoon reports whether a shop may be told to open while it still says goodbye: version 1 ignored that.
+func opensSoon(v lab.Values, script []lab.Action) bool {
+	return slices.ContainsFunc(script, func(join lab.Action) bool {
+		return strings.HasSuffix(join.Do, orderJoin) && slices.ContainsFunc(script, func(leave lab.Action) bool {
+			return strings.HasSuffix(leave.Do, orderLeave) && leave.At <= join.At && join.At < leave.At+8*v.Time("period")
+		})
+	})
+}
