@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"cmp"
+
 	"grapevine/protocols/kafka/client"
 	"grapevine/protocols/kafka/wire"
 	"grapevine/protocols/machine"
@@ -31,6 +33,7 @@ func (w *cluster) drain(h *sim.Host, to *driver.Process[wire.Conn], c *client.Cl
 	}
 }
 
-func (w *cluster) clientConfig(id string, h *sim.Host) client.Config {
-	return client.Config{ClientID: id, Bootstrap: w.bootstrap(), Rand: h.Rand, Wall: w.date.Wall, RequestTimeoutMicros: int64(w.plan.patience), RetryBackoffMicros: int64(w.plan.retry)}
+// clientConfig is that of a client which waits longer than the plan's patience by some slack.
+func (w *cluster) clientConfig(id string, h *sim.Host, slack sim.Time) client.Config {
+	return client.Config{ClientID: id, Bootstrap: w.bootstrap(), Rand: h.Rand, Wall: w.date.Wall, RequestTimeoutMicros: int64(cmp.Or(w.plan.patience, kafkaPatience) + slack), RetryBackoffMicros: int64(w.plan.retry)}
 }

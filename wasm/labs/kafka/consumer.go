@@ -41,7 +41,7 @@ const (
 )
 
 func (r *consumerNode) Start(h *sim.Host) {
-	r.client = client.New(r.w.clientConfig(clientID(r.member), h))
+	r.client = client.New(r.w.clientConfig(clientID(r.member), h, r.w.plan.fetchSlack))
 	r.Process = r.w.clientProcess(h, r.client, r.settle)
 	if joins := r.w.plan.joins; joins != nil && joins(r.member) > h.Now() {
 		h.After(joins(r.member)-h.Now(), timerJoin)

@@ -84,3 +84,9 @@ func earlyJoins(v lab.Values, script []lab.Action) bool { return earlyJoin(v, sc
 func lateCommits(v lab.Values, script []lab.Action) bool {
 	return LateCommits(v, script, busyUntil(v, v.Time("work")))
 }
+
+// bulky reports whether a run has so many bytes for its links that clients may have given up what
+// was still on its way.
+func bulky(v lab.Values, _ []lab.Action) bool {
+	return fetching(lab.Physics(v), v.Int("producers")*v.Int("records"), v.Int("size"), v.Int("partitions")) > 0
+}

@@ -3,7 +3,8 @@ package kafka
 import "grapevine/wasm/sim"
 
 // The timeouts of quick.go are made for short links. Over longer ones no vote and no answer would
-// come in time, where Kafka's own timeouts would do; so they grow with the delay.
+// come in time, where Kafka's own timeouts would do; so they grow with the delay, and with
+// what a link has to carry.
 
 // Up to these delays they stay as they are.
 const (
@@ -35,8 +36,29 @@ func (p *plan) bePatient() {
 	if p.consume.RebalanceMicros > 0 {
 		p.consume.RebalanceMicros += int64(12 * more)
 	}
+	const inFlight = 5 // a producer's requests
+	p.produceSlack, p.fetchSlack = carrying(p.link, int64(min(inFlight, p.records)*p.size)), fetching(p.link, p.producers*p.records, p.size, int(p.settings.Partitions))
 	if p.idle > 0 {
-		p.idle += 40 * more
+		p.idle += 40*more + p.fetchSlack
 	}
-	p.end += 200 * more
+	p.end += 200*more + 10*p.fetchSlack
+}
+
+// carrying is how long a link takes for so many bytes of one connection: a round trip for each
+// window, and another with a timeout for each segment that is lost. It is 0 up to a second,
+// which all timeouts allow for.
+func carrying(link sim.Link, bytes int64) sim.Time {
+	limits, trip := sim.DefaultLimits(), 2*(link.Delay+link.Jitter)
+	lost := bytes / int64(limits.SegmentBytes) * int64(link.Loss) / int64(sim.Certain)
+	takes := sim.Time(bytes/int64(limits.ReceiveBytes))*trip + sim.Time(lost)*(trip+limits.MinRTO)
+	if takes <= sim.Second {
+		return 0
+	}
+	return takes
+}
+
+// fetching is that for the largest answer to a Fetch, which has a megabyte of each partition.
+// A consumer that gave it up would ask for the same again, and never get a record.
+func fetching(link sim.Link, records, size, partitions int) sim.Time {
+	return carrying(link, min(int64(records)*int64(size), int64(partitions)<<20))
 }

@@ -30,3 +30,31 @@ func TestSlowLinks(t *testing.T) {
 		}
 	}
 }
+
+// An answer that takes longer than a client's usual patience is not given up again and again.
+func TestLargeRecordsAreRead(t *testing.T) {
+	for _, c := range []struct {
+		lab      *lab.Lab
+		settings []string
+	}{
+		{&PTP, []string{"size", "50000", "producers", "3"}},
+		{&PTP, []string{"size", "50000", "loss", "10%"}},
+		{&PubSub, []string{"size", "100000", "delay", "200ms"}},
+		{&Kafka, []string{"size", "100000", "late", "15s", "brokers", "1"}},
+		{&Idempotence, []string{"size", "100000", "delay", "200ms"}},
+	} {
+		run := lab.Run{Lab: c.lab, Version: c.lab.Version - 1, Seed: 1, Settings: lab.Settings(c.settings...)}
+		p, _, err := lab.Open(run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for p.Advance(sim.Forever, 1<<20) != sim.Finished {
+		}
+		if sent, acked, read := measure(p, "sent").Value, measure(p, "acked").Value, measure(p, "read").Value; acked != sent || read < sent {
+			t.Errorf("%s %v: of %v records %v are acknowledged, and %v read", c.lab.ID, c.settings, sent, acked, read)
+		}
+		if run.Repeats() {
+			t.Errorf("%s %v: older links get no notice", c.lab.ID, c.settings)
+		}
+	}
+}

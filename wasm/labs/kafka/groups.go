@@ -9,7 +9,7 @@ import (
 
 // Groups is the lab queue/kafka-groups.
 var Groups = lab.Lab{
-	ID: "queue/kafka-groups", Version: 4, SameSince: 1,
+	ID: "queue/kafka-groups", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: Corrected},
 		// A run ended before a long session did.
@@ -20,6 +20,7 @@ var Groups = lab.Lab{
 		}},
 		{Version: 4, Touches: lateCommits},
 		{Version: 4, Touches: earlyJoins},
+		{Version: 5, Touches: bulky},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{

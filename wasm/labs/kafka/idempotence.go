@@ -9,7 +9,7 @@ import (
 
 // Idempotence is the lab queue/idempotence.
 var Idempotence = lab.Lab{
-	ID: "queue/idempotence", Version: 3, SameSince: 1,
+	ID: "queue/idempotence", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: Corrected},
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -18,6 +18,7 @@ var Idempotence = lab.Lab{
 			}
 			return !v.Bool("idempotent") && (len(script) > 0 || v.Ratio("loss") > 0)
 		}},
+		{Version: 4, Touches: bulky},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

@@ -27,6 +27,8 @@ type plan struct {
 	retry    sim.Time // how long clients wait at first before they try again; 0: Kafka's
 	window   int      // how many records a producer has under way at most; 0: maxPending
 
+	produceSlack, fetchSlack sim.Time // how much longer producers and consumers wait, for large requests and answers
+
 	group      func(consumer int) string          // "": it reads alone
 	reads      func(consumer int) []string        // the topics it reads; nil: all
 	joins      func(consumer int) sim.Time        // when it begins; nil: at once

@@ -33,7 +33,7 @@ func (s *producerNode) Start(h *sim.Host) {
 	name := fmt.Sprintf("producer-%d", s.member)
 	s.w.history.Forget(h.Now(), s.member)
 	s.w.forgetTransaction(h.Now(), s.member)
-	to := s.w.clientConfig(name, h)
+	to := s.w.clientConfig(name, h, s.w.plan.produceSlack)
 	if s.w.writesTable(s.member) {
 		to.Bootstrap = []client.Address{{Host: tableHost, Port: insidePort}}
 	}

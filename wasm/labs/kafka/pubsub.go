@@ -11,7 +11,7 @@ import (
 
 // PubSub is the lab queue/pubsub.
 var PubSub = lab.Lab{
-	ID: "queue/pubsub", Version: 3, SameSince: 1,
+	ID: "queue/pubsub", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: Corrected},
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return LongWork(max(v.Time("work"), v.Time("slow"))) }},
@@ -21,6 +21,7 @@ var PubSub = lab.Lab{
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
 			return earlyJoin(v, script, max(v.Time("work"), v.Time("slow")))
 		}},
+		{Version: 4, Touches: bulky},
 	},
 	Title: lab.Text{En: "Publish and subscribe: a copy for everyone", Zh: "发布/订阅（Pub-Sub）：人手一份"},
 	Claim: lab.Text{

@@ -11,12 +11,13 @@ import (
 
 // Replicas is the lab queue/kafka-replicas.
 var Replicas = lab.Lab{
-	ID: "queue/kafka-replicas", Version: 4, SameSince: 1, Older: oneOwnReplica,
+	ID: "queue/kafka-replicas", Version: 5, SameSince: 1, Older: oneOwnReplica,
 	Corrections: []lab.Correction{
 		{Version: 3, Touches: correctedCluster},
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
 			return acksOf(v) != client.AcksAll && (lateRequests(v, script) || v.Choice("faults") == "random")
 		}},
+		{Version: 5, Touches: bulky},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
