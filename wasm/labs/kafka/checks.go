@@ -11,12 +11,18 @@ import (
 
 // checkKept: what was acknowledged is in its partition's log, at its offset.
 func (w *cluster) checkKept() lab.Check {
-	return lab.Check{Name: "kept", Kind: lab.Finally,
-		Claim: lab.Text{En: "Every record that was acknowledged is still in its partition's log.", Zh: "凡是确认过的记录，都还在分区的日志里。"},
+	claim := lab.Text{En: "Every record that was acknowledged is still in its partition's log.", Zh: "凡是确认过的记录，都还在分区的日志里。"}
+	if w.unconfirmed() {
+		claim = lab.Text{En: "Every record that counts as sent is in its partition's log.", Zh: "凡是算作已发出的记录，都在分区的日志里。"}
+	}
+	return lab.Check{Name: "kept", Kind: lab.Finally, Claim: claim,
 		Holds: func() bool { return w.survey().lost == 0 },
 		Detail: func() lab.Text {
 			s := w.survey()
 			if s.lost == 0 {
+				if s.held != nil {
+					return lab.Say("%d of %d records that count as sent are there", "%[2]d 条算作已发出的记录中，%[1]d 条都在", s.there, w.history.Acked)
+				}
 				if s.replaced > 0 {
 					return lab.Say("%d acknowledged records are there, %d made room for later ones of their keys", "%d 条已确认的记录都在，另有 %d 条让位给了同键的新记录", s.there, s.replaced)
 				}
@@ -38,12 +44,12 @@ func (w *cluster) checkKept() lab.Check {
 // checkStays: what a consumer has read is not taken back.
 func (w *cluster) checkStays() lab.Check {
 	c := lab.None("read-stays", lab.Finally, lab.Text{En: "What a consumer has read stays in the log.", Zh: "消费者读到过的记录，会一直留在日志里。"},
-		"records read and then gone: %d", "读过又消失的记录：%d 条", func() int { return len(w.survey().unread) }).
-		Naming(func() string { return lab.Numbers(w.survey().unread) })
+		"records read and then gone: %d", "读过又消失的记录：%d 条", func() int { return len(w.survey().vanished) }).
+		Naming(func() string { return lab.Numbers(w.survey().vanished) })
 	found := c.Detail
 	c.Detail = func() lab.Text {
-		if s := w.survey(); s.unreadAway > 0 && s.unreadAway == len(s.unread) { // a broker that comes back may still have them
-			return lab.Say("records read and now out of reach: %d (%s); their partitions have no leader", "读过、现在却读不到的记录：%d 条（%s）；它们的分区没有主副本", s.unreadAway, lab.Numbers(s.unread))
+		if s := w.survey(); s.vanishedAway > 0 && s.vanishedAway == len(s.vanished) { // a broker that comes back may still have them
+			return lab.Say("records read and now out of reach: %d (%s); their partitions have no leader", "读过、现在却读不到的记录：%d 条（%s）；它们的分区没有主副本", s.vanishedAway, lab.Numbers(s.vanished))
 		}
 		return found()
 	}

@@ -33,7 +33,7 @@ func (s *producerNode) Start(h *sim.Host) {
 	name := fmt.Sprintf("producer-%d", s.member)
 	s.w.history.Forget(h.Now(), s.member)
 	s.w.forgetTransaction(h.Now(), s.member)
-	to := s.w.clientConfig(name, h)
+	to := s.w.clientConfig(name, h, s.w.plan.produceSlack)
 	if s.w.writesTable(s.member) {
 		to.Bootstrap = []client.Address{{Host: tableHost, Port: insidePort}}
 	}
@@ -159,7 +159,9 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 	switch e.Kind {
 	case client.Acked:
 		l.Settle(h.Now(), int(e.ID), messages.Acked, e.Partition, e.Offset)
-		l.acks[s.member]++
+		if l.acks[s.member]++; l.acks[s.member] == 1 && s.w.onFirstAck != nil {
+			s.w.onFirstAck(s.member)
+		}
 		l.lastAck[s.member] = h.Now()
 		if s.w.unconfirmed() {
 			l.Assumed++ // as by Assume, which would not keep the partition
