@@ -157,6 +157,7 @@ func (d *Disk) get(f *file, offset, length int64) Time {
 // wait lets the device do nothing else for a while.
 func (d *Disk) wait(span Time) Time {
 	d.busyUntil = max(d.net.now, d.busyUntil) + span*Time(d.slow)
+	d.stats.Busy += span * Time(d.slow)
 	return d.busyUntil
 }
 

@@ -100,3 +100,21 @@ func TestSameDisks(t *testing.T) {
 		}
 	}
 }
+
+// The systems have the same packets: no producer sends a message of 5,000 bytes in a larger one than another.
+func TestSamePackets(t *testing.T) {
+	w := newWorld(&messages.Load{Messages: 1, Size: 5000, Consumers: 1, Keys: 1, From: begins}, 1)
+	largest := map[*messages.Lane]int{}
+	w.net.Journal.OnEvent = func(e *sim.Event) {
+		if e.Kind == sim.KindSend {
+			l, _ := w.lane(e.Node)
+			largest[l] = max(largest[l], int(e.Size))
+		}
+	}
+	w.net.Advance(dies, 1<<20)
+	for i, l := range w.lanes {
+		if largest[l] == 0 || largest[l] != largest[w.lanes[0]] {
+			t.Errorf("the largest packet of %s has %d bytes, and Kafka's %d", systems[i].name, largest[l], largest[w.lanes[0]])
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -156,5 +157,19 @@ func TestBusyWhileWriting(t *testing.T) {
 	}
 	if _, metric := playRace(t, sim.Forever, "time", "50ms"); metric("log_busy") > 1 {
 		t.Errorf("the log's head does not move while it is written, and its disk is busy for %.0f%%", metric("log_busy"))
+	}
+}
+
+// A disk that makes sure of a write is busy, and "why?" does not blame the network for that.
+func TestSyncsAreTheDisksWork(t *testing.T) {
+	p, metric := playRace(t, sim.Forever, "sync", "true")
+	if metric("log_busy") < 90 {
+		t.Errorf("the log's disk is busy for %.0f%%", metric("log_busy"))
+	}
+	past := p.Recall(p.Now())
+	for !past.Advance(1 << 20) {
+	}
+	if why := past.World().Why.Check(past, "ten-times"); !strings.HasPrefix(why[0].Text.En, "the log waits for its disk") {
+		t.Errorf("the log is slow, because %s", why[0].Text.En)
 	}
 }

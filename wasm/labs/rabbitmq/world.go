@@ -106,8 +106,8 @@ func join(net *sim.Network, p plan) *world {
 	marks := lab.TransportMarks(kindTransport)
 	w.producers.Marks, w.servers.Marks, w.consumers.Marks = marks, marks, marks
 	w.producers.Kinds, w.servers.Kinds, w.consumers.Kinds = p.kinds, p.kinds, p.kinds
-	for _, limits := range [...]*sim.Limits{&w.producers.Limits, &w.servers.Limits, &w.consumers.Limits} {
-		limits.SegmentBytes = jumboBytes
+	if p.lane == "" { // systems that are compared have the same packets
+		w.producers.Limits.SegmentBytes, w.servers.Limits.SegmentBytes, w.consumers.Limits.SegmentBytes = jumboBytes, jumboBytes, jumboBytes
 	}
 	producers := w.net.AddRole(p.lane+"producer", p.producers, w.producers)
 	brokers := w.net.AddRole(p.lane+"broker", p.brokers, w.servers)
