@@ -311,3 +311,12 @@ func TestWhatWasNotMeasuredIsSaidSo(t *testing.T) {
 		t.Error(out)
 	}
 }
+
+// A check that is still open where the run is stopped has neither held nor failed.
+func TestTableLeavesOpenChecksEmpty(t *testing.T) {
+	for line, want := range map[string]string{quick + " -csv": ",true,true,true\r\n", failing + " -csv -until 1ms": ",,,true\r\n"} {
+		if status, out, _ := run(t, line); status != 0 || !strings.HasSuffix(out, want) {
+			t.Errorf("%s: status %d, expected 0 and a row that ends in %q:\n%s", line, status, want, out)
+		}
+	}
+}

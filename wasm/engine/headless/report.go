@@ -132,7 +132,11 @@ func (rep *report) row(first bool) []byte {
 		names, cells = append(names, m.Name), append(cells, strconv.FormatFloat(m.Value, 'g', 10, 64))
 	}
 	for _, c := range rep.Checks {
-		names, cells = append(names, c.Name), append(cells, strconv.FormatBool(c.OK))
+		cell := strconv.FormatBool(c.OK)
+		if rep.isOpen(c) {
+			cell = ""
+		}
+		names, cells = append(names, c.Name), append(cells, cell)
 	}
 	if !first {
 		return export.Row(nil, cells...)
@@ -189,7 +193,7 @@ func (r *request) cutOff(rep *report, finished bool) string {
 		return fmt.Sprintf("%d of the script's actions did not happen: the run was stopped at %v, and \"%s\" comes after that", len(rep.Undone), now, rep.Undone[0])
 	case r.Wait && r.until == r.Until && finished && now < r.until:
 		return fmt.Sprintf("the link leads to %v, and the run was over at %v", r.until, now)
-	case r.Wait && r.until == r.Until && !r.digest && slices.ContainsFunc(rep.Checks, func(c check) bool { return c.Detail == stoppedAt(now) }):
+	case r.Wait && r.until == r.Until && !r.digest && slices.ContainsFunc(rep.Checks, rep.isOpen):
 		return fmt.Sprintf("the link stops at %v, where not all checks are decided; for a verdict on the whole run, add -until 99h", now)
 	}
 	return ""
@@ -199,6 +203,9 @@ func (r *request) cutOff(rep *report, finished bool) string {
 func stoppedAt(now sim.Time) string {
 	return fmt.Sprintf("not decided: stopped at %v, before the run's end", now)
 }
+
+// isOpen reports whether a check was not decided where the run was stopped.
+func (rep *report) isOpen(c check) bool { return c.Detail == stoppedAt(sim.Time(rep.TimeUS)) }
 
 func (r *request) untilFlag() string {
 	if r.until == sim.Forever {
