@@ -76,6 +76,12 @@ func (r *Request) setActions(text string) (err error) {
 		return nil
 	}
 	r.Run.Script, err = api.ParseActions(text)
+	for i, a := range r.Run.Script {
+		// Only a '#' that stands alone: here an order's value may have one in it.
+		if do := withoutComment(a.Do); strings.HasSuffix(do, " ") && strings.HasPrefix(a.Do[len(do):]+" ", "# ") {
+			r.Run.Script[i].Do = strings.TrimSpace(do)
+		}
+	}
 	return err
 }
 
