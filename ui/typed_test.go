@@ -43,6 +43,8 @@ func TestFieldsTakeWhatIsTyped(t *testing.T) {
 	for _, c := range []struct{ param, text, want string }{
 		{"n", "1,5", "is not a whole number"},
 		{"loss", "1,5", "is not a percentage"},
+		{"loss", "0,100", "is not a percentage"},
+		{"loss", ",100", "is not a percentage"},
 		{"period", "1.5us", "is not a duration"},
 		{"period", "1.5", "is not a duration"},
 	} {

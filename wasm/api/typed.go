@@ -61,6 +61,9 @@ func compact(word string) string {
 func Value(text string) string {
 	text = Bare(compact(text))
 	groups := strings.Split(text, ",")
+	if groups[0] == "" || groups[0][0] == '0' { // "0,100" has a decimal comma
+		return text
+	}
 	for i, group := range groups {
 		if strings.Trim(group, "0123456789") != "" || len(group) != 3 && (i > 0 || len(group) > 3) {
 			return text
