@@ -167,12 +167,12 @@ export async function findPlatform(version) {
   let /** @type {number | undefined} */ usual;
   if (needsNetwork) askServer().then((status) => (usual ??= status));
   /** Lists an answer, for the reports that teachers read. @param {Answer} answer */
-  function list({ question, text, number, right }) {
+  function list({ question, text, number, right, guess }) {
     const entry = `cmi.interactions.${call("GetValue", "cmi.interactions._count") || question - 1}`; // some do not count
     call("SetValue", `${entry}.id`, `question-${question}`);
     call("SetValue", `${entry}.type`, "choice");
     call("SetValue", `${entry}.${isNew ? "learner" : "student"}_response`, number);
-    call("SetValue", `${entry}.result`, right ? "correct" : isNew ? "incorrect" : "wrong");
+    call("SetValue", `${entry}.result`, guess ? "neutral" : right ? "correct" : isNew ? "incorrect" : "wrong");
     if (isNew) call("SetValue", `${entry}.description`, text.slice(0, 250));
   }
   /** Says whether the object has taken the answers. A finished lesson stays finished, and its score does not fall. @param {string} saved @param {Mark} mark */

@@ -32,15 +32,18 @@ export const joinAnswers = (first, others) => first.padEnd(others.length, "0").r
 /** @param {string} answers */
 export const countAnswers = (answers) => answers.replaceAll("0", "").length;
 
+/** A question whose answer begins with choices, and their lines: as ui/markdown.go reads it. */
+const withChoices = /^\?\?\? .*\n\s*?^( {4}- \[.*(?:\n {4}(?:- | {2} *\S).*)*)/gm;
+
 /**
- * The right choices of a lesson's questions, by their places. A question without a right choice is left out.
+ * The right choices of a lesson's questions, by their places: a digit for each, as in
+ * the answers. It is 0 where no choice is right.
  * @param {string} lesson in Markdown
  */
 export function rightChoices(lesson) {
-  const questions = lesson.split(/^\?\?\? /m).slice(1);
-  return questions
-    .map((question) => [...question.matchAll(/^ {4}- \[([ x])\] /gim)].findIndex(([, mark]) => mark !== " ") + 1)
-    .filter((place) => place > 0)
+  return [...lesson.replaceAll("\r\n", "\n").matchAll(withChoices)]
+    .map(([, choices]) => choices.split(/^ {4}- /m).findIndex((choice) => /^\[x\] /i.test(choice)))
+    .map((place) => Math.max(place, 0))
     .join("");
 }
 
@@ -52,8 +55,9 @@ export function rightChoices(lesson) {
 export function judge(answers, right, { graded, played, pass }) {
   if (right === "") return { done: played };
   const done = countAnswers(answers) >= right.length;
-  if (!graded || !countAnswers(answers)) return { done }; // to have looked in is no 0 in the gradebook
-  const share = [...right].filter((choice, i) => answers[i] === choice).length / right.length;
+  const points = countAnswers(right);
+  if (!graded || !points || !countAnswers(answers)) return { done }; // to have looked in is no 0 in the gradebook
+  const share = [...right].filter((choice, i) => choice !== "0" && answers[i] === choice).length / points;
   // Rounded before it is judged: a platform refuses a "failed" whose score reaches its pass mark.
   const score = Number(share.toFixed(4));
   return { done, score, passed: done && !isNaN(pass) ? score >= pass : undefined };

@@ -24,6 +24,21 @@ test("the right choices are those of the questions that have some", () => {
   assert.equal(rightChoices("# None\n\n??? A guess?\n    Its answer.\n"), "");
 });
 
+test("a question without a right choice keeps its place, is answered like the others, and gives no points", () => {
+  const right = rightChoices(`??? Do you like it?\r\n    - [ ] Yes\r\n    - [ ] No\r\n\r\n${lesson}`);
+  assert.equal(right, "021");
+  const graded = { graded: true, played: false, pass: 0.6 };
+  assert.deepEqual(judge("121", right, graded), { done: true, score: 1, passed: true });
+  assert.deepEqual(judge("02", right, graded), { done: false, score: 0.5, passed: undefined });
+  assert.deepEqual(judge("12", "00", graded), { done: true });
+});
+
+test("choices are counted as the page shows them", () => {
+  assert.equal(rightChoices("??? What was done?\n    All this:\n\n    - [x] Sent\n"), "", "an answer that opens with a click");
+  assert.equal(rightChoices("??? Who?\n\n    - [ ] One\n      of them\n    - Two\n    - [X] All\n"), "3");
+  assert.equal(rightChoices("??? Who?\n    - [ ] One\n    - [ ] Two\n\n    Done:\n\n    - [x] Sent\n"), "0");
+});
+
 test("a standing comes back as it was kept, and nonsense is none", () => {
   for (const standing of [{ answers: "", done: false }, { answers: "201", done: false }, { answers: "21", done: true }]) {
     assert.deepEqual(readStanding(writeStanding(standing)), standing);

@@ -10,6 +10,7 @@
  * @property {number} number of the choice, from 1
  * @property {string} choice its text
  * @property {boolean} right
+ * @property {boolean} [guess] none of its choices is right
  */
 
 const cmi5 = "https://w3id.org/xapi/cmi5/context";
@@ -80,7 +81,7 @@ export function speaker(records, run, title) {
       );
     },
     /** @param {Answer} answer */
-    answered({ question, text, number, choice, right }) {
+    answered({ question, text, number, choice, right, guess }) {
       const response = String(number);
       const definition = {
         type: "http://adlnet.gov/expapi/activities/cmi.interaction",
@@ -89,7 +90,7 @@ export function speaker(records, run, title) {
         choices: [{ id: response, description: { [lang]: choice } }],
       };
       const object = { objectType: "Activity", id: `${id}${id.includes("#") ? "&" : "#"}question=${question}`, definition };
-      return state("answered", { success: right, response }, { object, categories: [] });
+      return state("answered", { ...(!guess && { success: right }), response }, { object, categories: [] });
     },
   };
 }

@@ -86,11 +86,12 @@ func question(text, answer []*Node) *Node {
 	if len(answer) == 0 || answer[0].Tag != "ul" || !strings.HasPrefix(answer[0].Children[0].Children[0].Text, "[") {
 		return el("details.question", el("summary", text), el("div", answer))
 	}
+	found := false
 	for _, choice := range answer[0].Children {
 		mark, words, _ := strings.Cut(choice.Children[0].Text, "] ")
 		choice.Children[0].Text = words
-		if mark == "[x" || mark == "[X" {
-			choice.Key = "right"
+		if !found && (mark == "[x" || mark == "[X") {
+			choice.Key, found = "right", true
 		}
 	}
 	return el("fieldset.question", el("legend", text), answer[0], el("div", answer[1:]))

@@ -184,3 +184,11 @@ func choices(t *testing.T, file string) string {
 	}
 	return strings.Join(all, " ")
 }
+
+// The page says what the mark counts: rightChoices in public/standing.js takes the first.
+func TestOneChoiceIsRight(t *testing.T) {
+	choices := markdown("??? Who?\n    - [x] One\n    - [x] All\n")[0].Children[1].Children
+	if choices[0].Key != "right" || choices[1].Key != "" {
+		t.Errorf("the choices are %q and %q, expected only the first to be right", choices[0].Key, choices[1].Key)
+	}
+}
