@@ -9,7 +9,7 @@
 
 import { fill, say } from "./draw/theme.js";
 
-/** @typedef {{lab: string, settings: Map<string, string>, parts: string[], line: number}} Goal */
+/** @typedef {{lab: string, version: number, settings: Map<string, string>, parts: string[], line: number}} Goal */
 /**
  * @typedef {object} Section what stands below a heading
  * @property {string} heading with its signs
@@ -31,7 +31,7 @@ import { fill, say } from "./draw/theme.js";
  */
 /**
  * @typedef {object} Run as the engine has reported it
- * @property {{lab: string, run: {params?: Setting[] | null}, values: Setting[]} | null} opened
+ * @property {{lab: string, run: {version?: number, params?: Setting[] | null}, values: Setting[]} | null} opened
  * @property {{now: number, finished: boolean, checks?: {name: string, state: string}[] | null} | null} status
  * @property {{at: number}[]} moments
  */
@@ -98,7 +98,7 @@ function readSection(heading, lines, first, mistakes) {
     const [, lab, query, parts] = goalLink.exec(line) ?? [];
     if (parts && section.goal) mistakes.push({ line: first + i, text: say(words.oneGoal) });
     else if (parts && !heading) mistakes.push({ line: first + i, text: say(words.noHeading) });
-    else if (parts) section.goal = { lab, settings: settingsOf(query), parts: parts.split(",").map((part) => part.trim()), line: first + i };
+    else if (parts) section.goal = { lab, ...settingsOf(query), parts: parts.split(",").map((part) => part.trim()), line: first + i };
     if (!asks(i)) return;
     if (question < 0 && !section.goal) question = i;
     const marks = choicesOf(lines, i).map((choice) => choice.slice(0, 3));
@@ -118,7 +118,7 @@ function readSection(heading, lines, first, mistakes) {
     question: lines[question].slice(4),
     choices: choices.map((choice) => choice.slice(4)),
     right: choices.findIndex((choice) => choice.startsWith("[x]")),
-    why: told.slice(told.findIndex((line) => !line.trim())).map((line) => line.slice(4)),
+    why: told.slice([...told, ""].findIndex((line) => !line.trim())).map((line) => line.slice(4)),
     after: lines.slice(end),
   };
 }
@@ -127,17 +127,18 @@ function readSection(heading, lines, first, mistakes) {
 function choicesOf(lines, question) {
   /** @type {string[]} */
   const choices = [];
-  for (let i = question + 1; lines[i]?.trim(); i++) {
+  for (let i = question + 1; /^ +\S/.test(lines[i] ?? ""); i++) {
     if (lines[i].startsWith("    - ")) choices.push(lines[i].slice(6).replace(/^\[X\]/, "[x]"));
     else choices.push(`${choices.pop()} ${lines[i].trim()}`);
   }
   return choices;
 }
 
-/** @param {string} query of a link */
+/** A link's parameters, and the lab's version that it is of, as api.ReadLink has it. @param {string} query */
 function settingsOf(query) {
   const own = ["seed", "v", "do", "t"]; // of every link: no parameters
-  return new Map([...new URLSearchParams(query.split("#")[0])].filter(([name]) => !own.includes(name)));
+  const all = new URLSearchParams(query.split("#")[0]);
+  return { version: Number(all.get("v") ?? (all.has("seed") ? 1 : Infinity)), settings: new Map([...all].filter(([name]) => !own.includes(name))) };
 }
 
 /** The steps of a path. @param {Path} path */
@@ -152,7 +153,23 @@ export function reached(goal, run) {
   if (!run.opened || !run.status || run.opened.lab !== goal.lab || !goal.parts.every((part) => shows(part, run).seen)) return false;
   const named = goal.parts.map((part) => part.split("=")[0]);
   const changed = new Map((run.opened.run.params ?? []).map(({ name, value }) => [name, value]));
-  return run.opened.values.every(({ name, value }) => named.includes(name) || (goal.settings.get(name) ?? value) === value && (goal.settings.has(name) || !changed.has(name)));
+  // A link of an older version of the lab may mean defaults that it does not name.
+  const older = goal.version < (run.opened.run.version ?? 0);
+  return run.opened.values.every(({ name, value }) => {
+    const written = goal.settings.get(name);
+    return named.includes(name) || (written === undefined ? older || !changed.has(name) : meaning(written) === meaning(value));
+  });
+}
+
+/** @type {Record<string, number>} in millionths: of a second, or of all */
+const units = { "": 1e6, "%": 1e4, us: 1, µs: 1, ms: 1e3, s: 1e6, m: 60e6, h: 3600e6 };
+
+/** A setting's value, alike for all the ways to write it: 1s and 1000ms, 10% and 0.1, on and true. @param {string} value */
+function meaning(value) {
+  const text = value.replaceAll(" ", "").toLowerCase().replace(/^(true|on)$/, "1").replace(/^(false|off)$/, "0");
+  const parts = [...text.matchAll(/([\d.]+)([uµm]s|[smh%]|$)/gy)];
+  if (parts.map(([part]) => part).join("") !== text) return text;
+  return Math.round(parts.reduce((sum, [, number, unit]) => sum + Number(number) * units[unit], 0));
 }
 
 /** Whether a part of a goal is to be seen in a run, and whether it could be. @param {string} part @param {Run} run */
@@ -160,7 +177,7 @@ function shows(part, { opened, status, moments }) {
   const [, name, value] = /^([^= ]+)=(.*)$/.exec(part) ?? [];
   if (name) {
     const is = opened?.values.find((setting) => setting.name === name)?.value;
-    return { seen: value === is || value === "*", known: is !== undefined };
+    return { seen: value === "*" || (is !== undefined && meaning(value) === meaning(is)), known: is !== undefined };
   }
   const [what, state] = part.split(" ");
   const check = status?.checks?.find((one) => one.name === what);

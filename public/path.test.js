@@ -73,6 +73,25 @@ test("a goal can be a moment, the end, and a setting that the visitor changes", 
   assert.equal(reached(first("end, commit=*"), run({ commit: "never" }, over)), true);
 });
 
+test("a setting may be written in any way that the lab reads", () => {
+  for (const [written, is, same] of /** @type {[string, string, boolean][]} */ ([
+    ["1000ms", "1s", true], ["90s", "1m30s", true], ["300us", "300µs", true], ["0", "0s", true], ["0.07", "7%", true], ["on", "true", true], ["Pull", "pull", true],
+    ["1ms", "1s", false], ["1", "1%", false], ["off", "true", false], ["push", "pull", false],
+  ])) {
+    const [inLink, inGoal] = [`?x=${written} "moment 1"`, ` "x=${written}"`].map((rest) => stepsOf(readPath(`# A\n[b](#queue/ptp${rest})`, isLab))[0].goal);
+    for (const goal of [inLink, inGoal]) assert.equal(goal && reached(goal, run({ x: is })), same, `${written} and ${is}`);
+  }
+});
+
+test("a link of an older version shows its goal with the defaults of that version", () => {
+  const { opened, ...rest } = run({ records: "5" });
+  const played = { opened: { ...opened, run: { ...opened.run, version: 2 } }, ...rest };
+  for (const [query, shown] of Object.entries({ "seed=1&v=1": true, "seed=1": true, "seed=1&v=2": false, "": false, "records=6&v=1": false })) {
+    const { goal } = stepsOf(readPath(`# A\n[b](#queue/ptp?${query} "moment 1")`, isLab))[0];
+    assert.equal(goal && reached(goal, played), shown, query);
+  }
+});
+
 test("a guess comes first, then the run, then the answer", () => {
   const path = readPath(lesson, isLab);
   assert.deepEqual(path.mistakes, []);
@@ -91,6 +110,11 @@ test("a guess comes first, then the run, then the answer", () => {
 
   const done = writePath(path, { done: 2, guess: -1, before: null });
   assert.match(done, /\?\?\? ✓ Who gets it\?\n {4}[^]*\?\?\? ✓ Repair it[^]*# Well done/);
+});
+
+test("a link may follow the choices at once", () => {
+  const [{ choices, why, after }] = stepsOf(readPath('# A\n??? Who?\n    - [x] One\n    - [ ] All\n[b](#queue/ptp "end")', isLab));
+  assert.deepEqual([choices, why, after], [["One", "All"], [], ['[b](#queue/ptp "end")']]);
 });
 
 test("a mistake is told with its line", () => {
