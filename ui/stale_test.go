@@ -194,3 +194,19 @@ func TestComparedActions(t *testing.T) {
 		t.Errorf("expected cut c now and cut b before: %s", got)
 	}
 }
+
+// The engine compares what nodes do and say. Two runs in which that is alike may still differ in
+// what was measured, such as the bytes sent.
+func TestComparedFiguresAlone(t *testing.T) {
+	m := New(English, Light)
+	m.Before = "gossip/spread?seed=1"
+	few, many := []api.Metric{{Name: "bytes", Value: 15}}, []api.Metric{{Name: "bytes", Value: 70}}
+	m.Compared = &api.Compared{Over: true, HereMetrics: few, ThereMetrics: many}
+	if got := viewCompared(&m).HTML(); strings.Contains(got, "Both go alike") || !strings.Contains(got, "<td>15</td><td>70</td>") {
+		t.Errorf("expected the figures that differ, got %s", got)
+	}
+	m.Compared.ThereMetrics = few
+	if got := viewCompared(&m).HTML(); !strings.Contains(got, wAlike.En) {
+		t.Errorf("expected that both go alike, got %s", got)
+	}
+}

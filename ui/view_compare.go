@@ -28,18 +28,20 @@ func viewCompared(m *Model) *Node {
 	case !c.Over:
 		section.add(el("p.quiet", Attr{"key", "ask"}, m.say(wComparing)))
 		return section
-	case c.Here == nil && c.There == nil:
-		section.add(el("p", Attr{"key", "ask"}, m.say(wAlike)))
-		return section
 	}
-	at := parted(c)
-	section.add(
-		el("p", Attr{"key", "until"}, m.say(wAlikeUntil), " ", m.instant("number", at), m.say(wFullStop)),
-		el("dl.memory", Attr{"key", "first"}, el("dt", m.say(wHere)), el("dd", m.eventText(c.Here, m.Status.Script, m.BeforeScript)),
-			el("dt", m.say(wBefore)), el("dd", m.eventText(c.There, m.BeforeScript, m.Status.Script))))
 	before, _ := api.ReadLink(m.Before)
 	rows := differences(m.outcomes(m.value("delay"), c.HereChecks, c.HereMetrics),
 		m.outcomes(valueIn(before.Run, api.Param{Name: "delay"}), c.ThereChecks, c.ThereMetrics))
+	// Packets are not compared, so figures may differ where no instant is known.
+	if at := parted(c); at >= 0 {
+		section.add(
+			el("p", Attr{"key", "until"}, m.say(wAlikeUntil), " ", m.instant("number", at), m.say(wFullStop)),
+			el("dl.memory", Attr{"key", "first"}, el("dt", m.say(wHere)), el("dd", m.eventText(c.Here, m.Status.Script, m.BeforeScript)),
+				el("dt", m.say(wBefore)), el("dd", m.eventText(c.There, m.BeforeScript, m.Status.Script))))
+	} else if len(rows.Children) == 0 {
+		section.add(el("p", Attr{"key", "ask"}, m.say(wAlike)))
+		return section
+	}
 	section.add(el("table.metrics", Attr{"key", "table"}, el("thead", el("tr", el("th"), el("th", Attr{"scope", "col"}, m.say(wHere)), el("th", Attr{"scope", "col"}, m.say(wBefore)))), rows),
 		el("p", Attr{"key", "open"}, el("a", attr("href", "#"+m.Before), m.say(wOpenBefore))))
 	return section
