@@ -206,7 +206,7 @@ var (
 	wWhatBecame   = api.Text{En: "What became of #%d", Zh: "#%d 的经历"}
 	wAhead        = api.Text{En: "Still to come:", Zh: "之后才发生的："}
 	wWhatBecameAt = api.Text{En: "#%d at %s", Zh: "#%d 在 %s 的经历"}
-	wStorySince   = api.Text{En: "The journal has room back to %s. For what came before, go back in time.", Zh: "日志只存得下 %s 以后的事。要看更早的，请把时间拖回去。"}
+	wStorySince   = api.Text{En: "The journal has room back to %s. For what came before, go back in time.", Zh: "事件记录只存得下 %s 以后的事。要看更早的，请把时间拖回去。"}
 	wNoStory      = api.Text{En: "Until now nobody speaks of #%d.", Zh: "到这一刻为止，还没有 #%d 的记录。"}
 	wVisit        = api.Text{En: "Go to this instant", Zh: "跳到这一刻"}
 	wTrace        = api.Text{En: "What became of it", Zh: "看它的经历"}
@@ -286,13 +286,13 @@ var (
 	wNotCopied    = api.Text{En: "Copying was not allowed: select the text and copy it yourself.", Zh: "浏览器不允许复制，请选中文字自行复制。"}
 
 	wFiles        = api.Text{En: "As files", Zh: "保存为文件"}
-	wFilesIs      = api.Text{En: "The picture as it stands, or the next ten seconds of it; what was measured, for a spreadsheet; the journal, for ShiViz.", Zh: "当前画面，或接下来十秒的录像；测量数据可用电子表格打开；事件日志可用 ShiViz 查看。"}
+	wFilesIs      = api.Text{En: "The picture as it stands, or the next ten seconds of it; what was measured, for a spreadsheet; the journal, for ShiViz.", Zh: "当前画面，或接下来十秒的录像；测量数据可用电子表格打开；事件记录可用 ShiViz 查看。"}
 	wFilePNG      = api.Text{En: "Picture (PNG)", Zh: "图片（PNG）"}
 	wFileSVG      = api.Text{En: "Picture (SVG)", Zh: "矢量图（SVG）"}
 	wFileWebM     = api.Text{En: "Film (WebM)", Zh: "录像（WebM）"}
 	wFileMeasures = api.Text{En: "Measures (CSV)", Zh: "测量值（CSV）"}
 	wFileCurves   = api.Text{En: "Curves (CSV)", Zh: "曲线（CSV）"}
-	wFileJournal  = api.Text{En: "Journal (ShiViz)", Zh: "日志（ShiViz）"}
+	wFileJournal  = api.Text{En: "Journal (ShiViz)", Zh: "事件记录（ShiViz）"}
 	wFilming      = api.Text{En: "Filming for ten seconds…", Zh: "正在录制，共十秒……"}
 	wNotSaved     = api.Text{En: "This browser cannot make such a file of this lab.", Zh: "这个浏览器无法把本实验存成这种文件。"}
 

@@ -123,7 +123,7 @@ func (p *Past) Journalled(e *sim.Event) Causes {
 }
 
 // forgotten stands for a cause that the journal has lost.
-var forgotten = Causes{{Text: Text{En: "of something that lies further back than the journal reaches", Zh: "更早的事，日志里已经查不到了"}}}
+var forgotten = Causes{{Text: Text{En: "of something that lies further back than the journal reaches", Zh: "更早的事，事件记录里已经查不到了"}}}
 
 // noteOf is the last that a node said on account of an event, before another one.
 func (p *Past) noteOf(step *sim.Event, before sim.EventID) (note *sim.Event) {
