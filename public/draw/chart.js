@@ -252,8 +252,8 @@ export function flow(widths, left, right) {
   });
 }
 
-/** @param {number} yMax */
-const yTicks = (yMax) => [0, yMax / 2, yMax];
+/** Whole numbers, for curves count. @param {number} yMax */
+export const yTicks = (yMax) => [...new Set([0, Math.floor(yMax / 2), yMax])];
 
 /** The smallest of 1, 2, 5, 10, ... that is not below x. @param {number} x */
 export function niceStep(x) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { eventful, flow, niceStep } from "./chart.js";
+import { eventful, flow, niceStep, yTicks } from "./chart.js";
 import { Deaths, nearestFlight, placeOf, progress } from "./flights.js";
 import { neighbourInDirection, nodeAt } from "./hands.js";
 import { placeLabels } from "./labels.js";
@@ -220,4 +220,8 @@ test("in a tree around its root on a phone, no name lies on a node", () => {
     const middle = x + (align === "left" ? w / 2 : align === "right" ? -w / 2 : 0);
     plan.x.forEach((_, i) => assert.ok(Math.max(Math.abs(plan.x[i] - middle) - w / 2, Math.abs(plan.y[i] - y) - 6) >= plan.r, `${text} lies on node ${i}`));
   }
+});
+
+test("curves count, so the ticks beside them are whole numbers", () => {
+  assert.deepEqual([1, 5, 30].map(yTicks), [[0, 1], [0, 2, 5], [0, 15, 30]]);
 });
