@@ -11,6 +11,7 @@ import { decodeBulk, frameName } from "./draw/frames.js";
 import { Stage } from "./draw/stage.js";
 import { language } from "./draw/theme.js";
 import { keepEarlyClick } from "./early.js";
+import { download } from "./element.js";
 import { catalogue, compiled, StartError } from "./engine.js";
 import { noteFlying } from "./flying.js";
 import "./gestures.js";
@@ -160,6 +161,8 @@ const grapevine = {
     if (!response.ok) throw new Error(name);
     return response.text();
   },
+  /** @param {string} name @param {Uint8Array<ArrayBuffer>} bytes */
+  saveFile: (name, bytes) => download(name, new Blob([bytes])),
   /** @param {string} kind @param {string} title */
   async savePicture(kind, title) {
     /** @type {typeof import("./pictures.js")} */

@@ -44,7 +44,7 @@ func (p *page) do(e Effect) {
 	case SavePicture:
 		await(p.glue.Call("savePicture", e.Kind, e.Title), func(done js.Value, ok bool) { p.send(Saved{e.Kind, ok && done.Bool()}) })
 	case SaveFile:
-		saveFile(e.File.Name, e.File.Bytes)
+		p.glue.Call("saveFile", e.File.Name, toArray(e.File.Bytes))
 	case SelectOnStage:
 		if stage := p.glue.Get("stage"); stage.Truthy() {
 			stage.Call("select", map[string]any{"node": e.Node, "second": e.Second, "packet": float64(e.Packet), "message": e.Message, "way": e.Way})

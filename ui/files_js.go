@@ -18,14 +18,3 @@ func (p *page) chooseFile() {
 	})
 	input.Call("click")
 }
-
-// saveFile puts a file among the visitor's downloads.
-func saveFile(name string, bytes []byte) {
-	url := js.Global().Get("URL")
-	address := url.Call("createObjectURL", js.Global().Get("Blob").New([]any{toArray(bytes)}))
-	link := js.Global().Get("document").Call("createElement", "a")
-	link.Set("href", address)
-	link.Set("download", name)
-	link.Call("click")
-	url.Call("revokeObjectURL", address)
-}

@@ -14,10 +14,12 @@ import (
 	"grapevine/tests/e2e/browser"
 )
 
+// caught keeps the file that the page saves.
+const caught = `URL.createObjectURL = (saved) => ((globalThis.saved = saved), "data:,")`
+
 // TestPackedHere: the package that the Share panel saves has in it what that of the
 // command has, which stands beside the button, also after a lab of another program.
 func TestPackedHere(t *testing.T) {
-	const caught = `URL.createObjectURL = (saved) => ((globalThis.saved = saved), "data:,")`
 	for _, link := range []string{"gossip/rumor", "rpc/grpc?calls=2&seed=7&v=2&do=1s+crash+server/0"} {
 		tab := chromium(t).OpenView(browser.Serve(t)+"#gossip/rumor", browser.View{Before: caught})
 		tab.Wait(plays)
@@ -60,6 +62,15 @@ func TestPackedHere(t *testing.T) {
 			t.Errorf("%s: %d files, expected %d", link, len(got), len(want))
 		}
 	}
+}
+
+// TestTableIsSaved: a file that the engine makes comes among the downloads.
+func TestTableIsSaved(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#gossip/rumor", browser.View{Before: caught})
+	opened(tab, "gossip/rumor")
+	tab.Click("#tab-share")
+	tab.ClickOn(`[...document.querySelectorAll("#panel button")].find((b) => b.textContent === "Measures (CSV)")`)
+	tab.Wait(`globalThis.saved?.text().then((text) => (globalThis.table = text)), globalThis.table?.startsWith("name,measure,value,unit")`)
 }
 
 // TestShareByALesson: the panel is whole also where a lesson's link has opened it.
