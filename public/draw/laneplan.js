@@ -93,12 +93,19 @@ export function lanesPlan(scene, wanted, w, h, scale, abreast = 1) {
       }
     }
   }
+  /** Each lane's name comes down to its first node, or it would seem to be of the lane above. @param {(node: number) => number} half of a node's height */
+  const lowered = (half) => captions.map((name, l) => {
+    const { first } = scene.roles[lanes[l].roles[0]];
+    return { ...name, y: Math.max(name.y, y[first] - half(first) - ((caption + between) / 2) * scale) };
+  });
   if (smallest < 30 * scale || Math.min(...widths) < 60 * scale) {
+    const r = Math.max(3, Math.min(8 * scale, smallest / 2));
     const names = abreast === 1 && smallest >= 22 * scale ? nameSides(scene) : { lx: null, ly: null };
-    return { x, y, r: Math.max(3, Math.min(8 * scale, smallest / 2)), spacing: smallest, ...names, captions, grid: null, cards: null };
+    // Abreast, a name is wider than its lane's first column.
+    return { x, y, r, spacing: smallest, ...names, captions: abreast > 1 ? captions : lowered(() => r), grid: null, cards: null };
   }
   const lines = { tall: false, bands: lanes.map(({ roles }) => roles), lines: lanes.map(() => 1), zoom: 1, gap: between };
-  return { x, y, r: 0, spacing: 1000, lx: null, ly: null, captions, grid: null, cards: { w: cw, h: ch, ways: [], zoom: 1, stageW: w, stageH: h, lines } };
+  return { x, y, r: 0, spacing: 1000, lx: null, ly: null, captions: lowered((node) => ch[node] / 2), grid: null, cards: { w: cw, h: ch, ways: [], zoom: 1, stageW: w, stageH: h, lines } };
 }
 
 /** Where the dots' names stand: below a single one, and to the left of those that stand above one another. @param {Scene} scene */

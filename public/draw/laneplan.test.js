@@ -66,3 +66,14 @@ test("on a small phone the dots have the names that their cards would have", () 
   const names = placeLabels(/** @type {any} */ ({ measureText: (/** @type {string} */ text) => ({ width: 7 * text.length }) }), lanes, plan, 13, 375);
   assert.deepEqual(names.slice(4, 8).map(({ text }) => text), ["producer/0", "broker/0", "consumer/0", "consumer/1"]);
 });
+
+test("a lane's name stands just above its first node", () => {
+  const lanes = { ...scene, nodes: 16, roles: four };
+  for (const h of [350, 700]) {
+    const { y, r, cards, captions } = lanesOnScreen(lanes, four.map(() => ({ w: 150, whole: 90, h: 60 })), 375, h, 1);
+    captions.forEach((name, l) => {
+      const gap = y[4 * l] - (cards ? cards.h[4 * l] / 2 : r) - name.y;
+      assert.ok(gap >= 7 && gap <= 13, `${name.text} is ${gap} above it, on a stage ${h} high`);
+    });
+  }
+});
