@@ -10,13 +10,23 @@ import (
 // TestVerdictIsWhole: the longest verdict, and what it offers, is all to be seen on phones.
 func TestVerdictIsWhole(t *testing.T) {
 	site := browser.Serve(t)
-	for _, view := range []browser.View{{Width: 390, Height: 844, Phone: true}, {Width: 320, Height: 640, Phone: true}} {
+	for _, view := range []browser.View{{Width: 375, Height: 667, Phone: true}, {Width: 320, Height: 640, Phone: true}} {
 		tab := chromium(t).OpenView(site+"?lang=en#own/counter", view)
 		opened(tab, "own/counter")
 		live.Attach(t, tab).Finish()
 		tab.Wait(`document.querySelector("#caption .answer") && document.querySelector("#caption").textContent.includes("When was it decided?")`)
-		if cut := browser.Eval[int](tab, `Math.max(...["#caption", "#caption p"].map((s) => document.querySelector(s)).map((e) => e.scrollHeight - e.clientHeight))`); cut > 2 {
-			t.Errorf("on a phone %d pixels wide, %d pixels of the verdict are cut off", view.Width, cut)
+		panels := []string{"", "inspect", "measures"}
+		if view.Width < 375 {
+			panels = panels[:1] // above a sheet it scrolls there
+		}
+		for _, panel := range panels {
+			if panel != "" {
+				tab.Click("#tab-" + panel)
+				tab.Wait(`document.documentElement.dataset.panel === "` + panel + `"`)
+			}
+			if cut := browser.Eval[int](tab, `Math.max(...["#caption", "#caption p"].map((s) => document.querySelector(s)).map((e) => e.scrollHeight - e.clientHeight))`); cut > 2 {
+				t.Errorf("on a phone %d pixels wide, with the panel %q, %d pixels of the verdict are cut off", view.Width, panel, cut)
+			}
 		}
 		tab.Close()
 	}
