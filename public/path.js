@@ -167,7 +167,7 @@ const units = { "": 1e6, "%": 1e4, us: 1, µs: 1, ms: 1e3, s: 1e6, m: 60e6, h: 3
 /** A setting's value, alike for all the ways to write it: 1s and 1000ms, 10% and 0.1, on and true. @param {string} value */
 function meaning(value) {
   const text = value.replaceAll(" ", "").toLowerCase().replace(/^(true|on)$/, "1").replace(/^(false|off)$/, "0");
-  const parts = [...text.matchAll(/([\d.]+)([uµm]s|[smh%]|$)/gy)];
+  const parts = [...text.matchAll(/(\d*\.?\d+)([uµm]s|[smh%]|$)/gy)];
   if (parts.map(([part]) => part).join("") !== text) return text;
   return Math.round(parts.reduce((sum, [, number, unit]) => sum + Number(number) * units[unit], 0));
 }

@@ -75,7 +75,7 @@ test("a goal can be a moment, the end, and a setting that the visitor changes", 
 
 test("a setting may be written in any way that the lab reads", () => {
   for (const [written, is, same] of /** @type {[string, string, boolean][]} */ ([
-    ["1000ms", "1s", true], ["90s", "1m30s", true], ["300us", "300µs", true], ["0", "0s", true], ["0.07", "7%", true], ["on", "true", true], ["Pull", "pull", true],
+    ["1000ms", "1s", true], ["90s", "1m30s", true], ["300us", "300µs", true], ["0", "0s", true], ["0.07", "7%", true], ["on", "true", true], ["Pull", "pull", true], ["3.1.1", "3.1.1", true],
     ["1ms", "1s", false], ["1", "1%", false], ["off", "true", false], ["push", "pull", false],
   ])) {
     const [inLink, inGoal] = [`?x=${written} "moment 1"`, ` "x=${written}"`].map((rest) => stepsOf(readPath(`# A\n[b](#queue/ptp${rest})`, isLab))[0].goal);
