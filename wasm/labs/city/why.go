@@ -154,7 +154,7 @@ func (w *world) unfound(past *lab.Past, node sim.NodeID, at sim.Time) (causes la
 		})
 		if news == nil {
 			causes = lab.All(causes, lab.At(born, "no gossip has told %s yet whom to turn to", "Gossip 还没有告诉 %s 该找谁", w.net.Name(node)).
-				Because(lab.Or(past.Between(node, other, born, at), lab.If(at-born > w.plan.period, past.Setting("period")))))
+				Because(lab.Or(past.Between(node, other, born, at), lab.If(at-born > min(w.plan.period, w.plan.starts), past.Setting("period")))))
 		} else if news.Code != noteFinds {
 			causes = lab.All(causes, past.Event(news))
 		}

@@ -115,14 +115,19 @@ func (s search) isIn(kind uint16, packet sim.EventID) bool {
 	return s.carries(uint8(kind), payload)
 }
 
-// mostlyLost says so if half of all copies were, whomever they were for.
+// mostlyLost says so if half of all copies were, whomever they were for. Its cause is that
+// of the last loss of the commonest kind.
 func (s search) mostlyLost() lab.Causes {
 	var last *sim.Event
 	all, lost := 0, 0
+	alike := map[sim.Why]int{} // only looked up
 	s.past.World().Net.Journal.WalkOn(0, func(e *sim.Event) {
 		if (e.Kind == sim.KindDrop || e.Kind == sim.KindDeliver) && e.At >= s.since && s.isIn(e.Code, e.Cause) {
 			if all++; e.Kind == sim.KindDrop {
-				lost, last = lost+1, e
+				lost++
+				if alike[e.Why]++; last == nil || alike[e.Why] >= alike[last.Why] {
+					last = e
+				}
 			}
 		}
 	})

@@ -58,8 +58,12 @@ func (g *group) unanswered(past *lab.Past, e *sim.Event) lab.Causes {
 	if e.Code != noteAsks {
 		asks = past.Last(e, lab.Noted(e.Node, noteAsks))
 	}
-	if asks == nil || asks.Value != e.Value || e.Value >= int64(len(g.names)) {
+	if e.Value >= int64(len(g.names)) {
 		return nil
+	}
+	if asks == nil || asks.Value != e.Value {
+		return lab.At(e.At, "the probe runs out before %s has read an ack or asked others", "%s 还没读到应答，也没来得及请别的成员，探测就到期了", g.net.Name(e.Node)).
+			OnlyBecause(past.Stopped(e.Node, e.At-1, e.At))
 	}
 	timeout := sim.Time(g.config.TimeoutMicros)
 	direct := between(past, e.Node, node, max(asks.At-timeout, 0), e.At)
