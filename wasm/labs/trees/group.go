@@ -10,7 +10,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// maxMessages is how many can be broadcast: a node's Heard has a bit for each.
+// maxMessages is how many can be broadcast: node.heard has a bit for each.
 const maxMessages = 63
 
 // group is the nodes of gossip/trees, and what somebody knows who sees them all.
