@@ -85,6 +85,11 @@ func (c *clientNode) Data(h *sim.Host, s *sim.Stream) {
 	p := s.User.(*conn)
 	p.Read(h)
 	p.Flush(h)
+	for _, t := range c.tasks {
+		if t.step == taskCalling && t.due[hasRead] != never {
+			c.w.tally.waits(t.place, t.call.Unread())
+		}
+	}
 	c.arm(h)
 }
 

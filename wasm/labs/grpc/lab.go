@@ -137,6 +137,7 @@ var presets = []lab.Preset{
 		Settings: lab.Settings("kind", "unary", "tasks", "1", "deadline", "0s"),
 		Script:   cutBetweenCalls},
 	{ID: "too-many-pings", Label: lab.Text{En: "A PING every second, at a real server", Zh: "每秒一次 PING，遇到真实的服务器"},
+		Fails: "none-lost", Remedy: "keepalive=300s",
 		Settings: lab.Settings("kind", "unary", "calls", "2", "tasks", "1", "work", "8s", "deadline", "0s", "pings", "300s")},
 	{ID: "cut-unnoticed", Label: lab.Text{En: "The link is cut, nobody notices", Zh: "链路断了，没人发现"}, Fails: "nobody-hangs", Remedy: "keepalive=1s",
 		Settings: lab.Settings("kind", "unary", "tasks", "1", "deadline", "0s", "keepalive", "0s"),

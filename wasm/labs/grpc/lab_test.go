@@ -144,3 +144,23 @@ func TestKeepaliveShorterThanTheHandshake(t *testing.T) {
 		}
 	}
 }
+
+// Bytes count when they come: a call may end before its reader is through with the first message.
+func TestAReaderIsFloodedThoughItsCallEnds(t *testing.T) {
+	for _, settings := range [][]lab.Setting{
+		lab.Settings("kind", "server", "messages", "60", "read", "3s"),
+		lab.Settings("kind", "client", "messages", "60", "work", "3s", "gap", "0s"),
+	} {
+		if got := troubles(t, settings); !slices.Contains(got, "not-flooded") {
+			t.Errorf("%v: %v, expected not-flooded among them", settings, got)
+		}
+	}
+}
+
+// A server that ends a connection itself loses the calls on it, too.
+func TestTooManyPingsLoseCalls(t *testing.T) {
+	got := troubles(t, lab.Settings("kind", "unary", "calls", "2", "work", "8s", "deadline", "0s", "pings", "300s"))
+	if !slices.Equal(got, []string{"none-lost"}) {
+		t.Errorf("%v, expected none-lost", got)
+	}
+}

@@ -69,7 +69,7 @@ func (w *world) checks() []lab.Check {
 		lab.None("both-agree", lab.Always, lab.Text{En: "Client and server agree on whether a call succeeded.", Zh: "一次调用成功与否，客户端和服务器看法一致。"},
 			"calls that they see differently: %d", "有 %d 个调用两端看法不同", func() int { return len(t.disagree) }).
 			Naming(func() string { return lab.Numbers(t.disagree) }),
-		{Name: "not-flooded", Kind: lab.Always,
+		{Name: "not-flooded", Kind: lab.Always, Counts: true,
 			Claim: lab.Text{En: "At no reader do more than 500 bytes of a call wait unread.", Zh: "任何一次调用，积压未读的数据都不超过 500 字节。"},
 			Holds: func() bool { return t.unread <= maxUnreadBytes },
 			Detail: func() lab.Text {

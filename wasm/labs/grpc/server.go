@@ -72,6 +72,11 @@ func (k *serverNode) Data(h *sim.Host, s *sim.Stream) {
 	p := s.User.(*conn)
 	p.Read(h)
 	p.Flush(h)
+	for i := range k.jobs {
+		if j := &k.jobs[i]; j.working {
+			k.w.tally.waits(j.place, j.call.Unread())
+		}
+	}
 	k.settle(h, p)
 	k.arm(h)
 }
@@ -200,7 +205,6 @@ func (k *serverNode) worked(h *sim.Host, j *job) {
 	p := j.conn
 	j.working, j.due = false, never
 	if j.call.State() != grpc.Over {
-		k.w.tally.waits(j.place, j.call.Unread())
 		k.handle(h, j, grpc.Event{Kind: grpc.Received, Call: j.call, Message: j.message})
 		if j.call.Queued() == 0 {
 			j.call.Resume() // else the service waits for Writable

@@ -244,7 +244,6 @@ func (c *clientNode) received(h *sim.Host, t *task, message []byte) {
 // react answers a message that was read: a haggler offers a tenth less than
 // the shop asks, and at last what it asks.
 func (c *clientNode) react(h *sim.Host, t *task) {
-	c.w.tally.waits(t.place, t.call.Unread())
 	if t.kind != bothStream {
 		return
 	}

@@ -261,9 +261,9 @@ func (w *world) end(now sim.Time, place int, code grpc.Code) {
 		w.late = c.number
 	}
 	w.compare(c)
-	// What a server has taken on, and then not ended, is lost. Of a crash the client may
-	// learn nothing before its deadline.
-	if c.seen && !c.ruled && (code == grpc.Unavailable || w.crashed(c)) {
+	// What a server has taken on, and then not ended or only with the connection, is lost.
+	// Of a crash the client may learn nothing before its deadline.
+	if c.ruling == grpc.Unavailable || c.seen && !c.ruled && (code == grpc.Unavailable || w.crashed(c)) {
 		t.lost = append(t.lost, c.number)
 	}
 }
