@@ -11,8 +11,8 @@ func (w *world) checks() []lab.Check {
 	if w.plan.pattern == reqRep {
 		return []lab.Check{
 			lab.None("asks", lab.Finally, lab.Text{En: "A program can always ask its next question.", Zh: "程序随时都能问下一个问题。"},
-				"questions that the socket did not let out: %d", "套接字不让发出的问题：%d 个", func() int { return len(t.stuck) }).
-				Naming(func() string { return lab.Numbers(t.stuck) }),
+				"questions that the socket did not let out: %d", "套接字不让发出的问题：%d 个", func() int { return len(w.unasked()) }).
+				Naming(func() string { return lab.Numbers(w.unasked()) }),
 			lab.None("own-answer", lab.Finally, lab.Text{En: "Every answer belongs to the question that was asked last.", Zh: "每个应答都是刚才那个问题的。"},
 				"answers to another question: %d", "答非所问的应答：%d 个", func() int { return len(t.wrong) }).
 				Naming(func() string { return lab.Numbers(t.wrong) }),
@@ -49,6 +49,17 @@ func (w *world) checks() []lab.Check {
 				return lab.Text{En: "all have exited", Zh: "全部退出了"}
 			}},
 	}
+}
+
+// unasked are the questions that a socket has refused, and those that still wait for a peer with room.
+func (w *world) unasked() []int {
+	numbers := slices.Clone(w.tally.stuck)
+	for i := range w.plan.senders {
+		if one := w.senders.Member(i); one != nil && w.net.Up(w.senderID(i)) && one.blocked {
+			numbers = append(numbers, one.number)
+		}
+	}
+	return numbers
 }
 
 // hanging are the senders that are up, and have not exited.

@@ -20,6 +20,10 @@ var ZeroMQ = lab.Lab{
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("pattern") == patternNames[reqRep] }},
 		// A run ended while a sender without a queue waited for its connection.
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool { return v.Bool("immediate") && lab.EndedEarly(v, script) }},
+		// A question that waited for a peer to the end counted as asked.
+		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Choice("pattern") == patternNames[reqRep] && (v.Bool("immediate") || v.Bool("relaxed") && v.Int("hwm") < v.Int("messages"))
+		}},
 	},
 	Title: lab.Text{En: "ZeroMQ: queues without a broker", Zh: "ZeroMQ：没有代理的消息队列"},
 	Claim: lab.Text{

@@ -53,3 +53,15 @@ func TestWhyASenderHasNotExited(t *testing.T) {
 		}
 	}
 }
+
+// A question that waits for a peer to the end was not asked either.
+func TestAREQWithoutAPeerCannotAsk(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("pattern", "req-rep", "immediate", "true"), Script: []lab.Action{{At: sim.Millisecond, Do: "crash rep"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	if asks, want := p.Checks()[0], "questions that the socket did not let out: 1 (#0)"; asks.State != lab.Failed || asks.Detail.En != want {
+		t.Errorf("%q, expected %q", asks.Detail.En, want)
+	}
+}
