@@ -45,15 +45,24 @@ func (w *world) checkLost(name string, claim lab.Text, find func() []int) lab.Ch
 		Detail: func() lab.Text {
 			switch lost := find(); {
 			case len(lost) > 0:
-				return and(w.whoMissed(lost), w.unheard(), "; %d more got no receipt", "；另有 %d 条没有收到回执")
+				return w.andHangsUp(and(w.whoMissed(lost), w.unheard(), "; %d more got no receipt", "；另有 %d 条没有收到回执"))
 			case len(w.lost()) > 0: // only the queue's consumers lack some
 				return lab.Text{En: "no subscriber missed a message", Zh: "没有订阅者漏掉消息"}
 			}
-			return w.ended()
+			return w.andHangsUp(w.ended())
 		}}
 }
 
-// whoMissed says what became of lost messages, and who never got them.
+// andHangsUp goes on with a sentence if no connection can last: the broker waits two heart-beats
+// for a client's first word, which takes a round trip.
+func (w *world) andHangsUp(text lab.Text) lab.Text {
+	if beat := w.plan.heartbeat; beat < sim.Millisecond || beat >= w.plan.link.Delay {
+		return text
+	}
+	return lab.Text{En: text.En + "; the delay is longer than the heart-beats allow, so the broker hangs up on everybody", Zh: text.Zh + "；延迟超过了心跳允许的时间，代理会断开每个连接"}
+}
+
+// whoMissed says what became of lost messages, and who never finished them.
 func (w *world) whoMissed(lost []int) lab.Text {
 	numbers, n, sent := lab.Numbers(lost), len(lost), len(w.All)
 	missedBy := func(group string) bool {
@@ -79,9 +88,9 @@ func (w *world) whoMissed(lost []int) lab.Text {
 		}
 	}
 	if len(who) == 1 {
-		return lab.Say("%d of %d messages never reached subscriber/%d: %s", "%[2]d 条消息有 %[1]d 条没有送到 subscriber/%[3]d：%[4]s", n, sent, who[0], numbers)
+		return lab.Say("subscriber/%d never finished %d of %d messages: %s", "%[3]d 条消息里，subscriber/%[1]d 有 %[2]d 条始终没有处理完：%[4]s", who[0], n, sent, numbers)
 	}
-	return lab.Say("%d of %d messages did not reach every subscriber: %s", "%[2]d 条消息有 %[1]d 条没有送到每个订阅者：%[3]s", n, sent, numbers)
+	return lab.Say("%d of %d messages were not finished by every subscriber: %s", "%[2]d 条消息有 %[1]d 条不是每个订阅者都处理完了：%[3]s", n, sent, numbers)
 }
 
 // given are the queue's messages that consumers have and have not acknowledged.
@@ -98,6 +107,8 @@ func (w *world) ended() lab.Text {
 	done := w.done()
 	text := lab.Say("all %d messages were worked on", "%d 条消息全部处理完", done)
 	switch {
+	case len(w.All) == 0:
+		text = lab.Text{En: "no message was sent", Zh: "没有发出任何消息"}
 	case done < len(w.All):
 		text = lab.Say("%d of %d messages were worked on", "%[2]d 条消息处理了 %[1]d 条", done, len(w.All))
 	case w.plan.subscribers > 0:
@@ -201,23 +212,25 @@ func (w *world) count(is func(b *became) bool) (n int) {
 	return n
 }
 
-// checkPrompt: the broker has room for what is sent.
-func (w *world) checkPrompt() lab.Check {
-	longest := func() sim.Time {
-		if w.stuck > 0 {
-			return max(w.longest, w.net.Now()-w.since)
-		}
-		return w.longest
+// fullFor is the longest time in which messages have waited for memory, and the broker has taken none.
+func (w *world) fullFor() sim.Time {
+	if w.stuck > 0 && w.net.Up(w.broker()) {
+		return max(w.longest, w.net.Now()-w.since)
 	}
+	return w.longest
+}
+
+// checkPrompt: a broker that is full soon has room again. Who waits behind others waits longer.
+func (w *world) checkPrompt() lab.Check {
 	return lab.Check{Name: "room", Kind: lab.Always,
-		Claim: lab.Text{En: "The broker has room for every message within 1.5 seconds.", Zh: "每条消息最多等 1.5 秒，代理就有空间放它。"},
-		Holds: func() bool { return longest() <= messages.Tolerated },
+		Claim: lab.Text{En: "A broker whose memory is full has room again within 1.5 seconds.", Zh: "代理的内存满了，1.5 秒内就能腾出空间。"},
+		Holds: func() bool { return w.fullFor() <= messages.Tolerated },
 		Detail: func() lab.Text {
-			switch t := messages.Rounded(longest()); {
-			case longest() > messages.Tolerated:
+			switch t := messages.Rounded(w.fullFor()); {
+			case w.fullFor() > messages.Tolerated:
 				return lab.Say("for over %v the broker's memory was full: it took no message, and told no producer why", "代理的内存满了 %v 以上：它不再接收消息，也没有告诉生产者原因", messages.Tolerated)
 			case t > 0:
-				return lab.Say("no message waited for room at the broker longer than %v", "消息等代理腾出空间，最久 %v", t)
+				return lab.Say("the broker's memory was full for %v at a stretch at most", "代理的内存每次最多满 %v", t)
 			}
 			return lab.Text{En: "the broker had room for every message at once", Zh: "代理一直有空间放新消息"}
 		}}

@@ -27,7 +27,7 @@ func TestVerdicts(t *testing.T) {
 		preset, want string
 	}{
 		{&Patterns, "", "the queue gave each of its 10 messages to one consumer, the topic gave every subscriber a copy"},
-		{&Patterns, "away", "6 of 10 messages never reached subscriber/0: #2 … #7"},
+		{&Patterns, "away", "subscriber/0 never finished 6 of 10 messages: #2 … #7"},
 		{&ActiveMQ, "", "all 14 messages were worked on"},
 		{&ActiveMQ, "bad", "11 of 14 messages were worked on, 3 went to the dead letter queue"},
 		{&ActiveMQ, "nowhere", "the broker threw away 3 of 14 messages, which a consumer had refused: #3 #7 #11"},
@@ -36,7 +36,7 @@ func TestVerdicts(t *testing.T) {
 		{&ActiveMQ, "full", "for over 1.5 s the broker's memory was full: it took no message, and told no producer why"},
 		{&ActiveMQ, "unheard", "the broker refused 2 of 14 messages, and their producer cannot tell which: #4 #9"},
 		{&ActiveMQ, "away", "every subscriber got all 14 messages"},
-		{&ActiveMQ, "missed", "12 of 14 messages never reached subscriber/0: #1 … #12"},
+		{&ActiveMQ, "missed", "subscriber/0 never finished 12 of 14 messages: #1 … #12"},
 		{&ActiveMQ, "silent", "the broker gave #4 to a consumer, and still waits for an answer"},
 		{&ActiveMQ, "twice", "#4 was answered twice: the answer was out, and the ACK was not"},
 		{&ActiveMQ, "aborted", "6 messages were answered, each once"},
@@ -101,7 +101,7 @@ func TestWhatIsGone(t *testing.T) {
 		{"refuse 4", crash, "11 of 14 messages were worked on, 3 went to the dead letter queue", "among the dead letters", 14},
 		{"refuse 4 store false", crash, "nobody ever finished 3 of 14 messages: #3 #7 #11", "lost: the broker does not have it", 14},
 		{"refuse 4 store false", crash[:1], "nobody ever finished 3 of 14 messages: #3 #7 #11", "lost: the broker does not have it", 14},
-		{"to topic durable false", leaves, "12 of 14 messages never reached subscriber/0: #1 … #12", "worked on by some, and lost for others", 14},
+		{"to topic durable false", leaves, "subscriber/0 never finished 12 of 14 messages: #1 … #12", "worked on by some, and lost for others", 14},
 		{"receipts false", nil, "all 14 messages were worked on", "worked on", 0},
 	} {
 		p, _, err := lab.Open(lab.Run{Lab: &ActiveMQ, Seed: 1, Settings: lab.Settings(strings.Fields(c.settings)...), Scripted: true, Script: c.script})
@@ -142,6 +142,51 @@ func TestSubscribersRefuse(t *testing.T) {
 			if strings.Contains(m.Text.En, "not persistent") && c.discarded == 0 {
 				t.Errorf("%s: %s", c.setting, m.Text.En)
 			}
+		}
+	}
+}
+
+// play opens a lab with settings, "name value ...", and no script but this.
+func play(t *testing.T, l *lab.Lab, settings string, script ...lab.Action) *lab.Play {
+	t.Helper()
+	p, faults, err := lab.Open(lab.Run{Lab: l, Seed: 1, Settings: lab.Settings(strings.Fields(settings)...), Scripted: true, Script: script})
+	if err != nil || len(faults) > 0 {
+		t.Fatal(err, faults)
+	}
+	return p
+}
+
+// The check "room" times the full memory, not the messages: here the last of them waits for seconds.
+func TestHowLongTheMemoryIsFull(t *testing.T) {
+	for do, want := range map[string]string{
+		"crash consumer/1": "the broker's memory was full for 1.08 s at a stretch at most",
+		"crash broker/0":   "the broker's memory was full for 400 ms at a stretch at most",
+		"crash producer/0": "the broker's memory was full for 830 ms at a stretch at most",
+	} {
+		p := play(t, &ActiveMQ, "memory 8 size 1000 every 50ms work 1s", lab.Action{At: sim.Second, Do: do})
+		playTo(p, sim.Forever)
+		if room := p.Checks()[3]; room.State != lab.Held || room.Detail.En != want {
+			t.Errorf("%s: %q, expected %q", do, room.Detail.En, want)
+		}
+	}
+}
+
+// On a slow network, queue/patterns fits its heart-beats to it; queue/activemq has them set, and says what is wrong.
+func TestASlowNetwork(t *testing.T) {
+	const hangsUp = "; the delay is longer than the heart-beats allow, so the broker hangs up on everybody"
+	for _, c := range []struct {
+		lab            *lab.Lab
+		settings, want string
+	}{
+		{&Patterns, "delay 400ms", "the queue gave each of its 10 messages to one consumer, the topic gave every subscriber a copy"},
+		{&Patterns, "delay 10s", "the queue gave each of its 10 messages to one consumer, the topic gave every subscriber a copy"},
+		{&ActiveMQ, "delay 1s", "0 of 14 messages were worked on, 14 got no receipt" + hangsUp},
+		{&ActiveMQ, "heartbeat 10ms receipts false", "nobody ever finished 14 of 14 messages: #0 … #13" + hangsUp},
+		{&ActiveMQ, "delay 1s heartbeat 0s", "all 14 messages were worked on"},
+		{&ActiveMQ, "loss 100%", "no message was sent"},
+	} {
+		if got := verdict(play(t, c.lab, c.settings)).En; got != c.want {
+			t.Errorf("%s %s: %q, expected %q", c.lab.ID, c.settings, got, c.want)
 		}
 	}
 }

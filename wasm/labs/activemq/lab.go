@@ -41,6 +41,11 @@ var ActiveMQ = lab.Lab{
 		{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Choice("to") == "topic" && v.Int("refuse") > 0 && v.Bool("persistent") && v.Bool("durable") && v.Int("consumers") > 1
 		}},
+		// The memory of a broker that had crashed counted as full.
+		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
+			most := 2 * int64(v.Int("producers")*v.Int("messages")) * int64(v.Int("size")+1024) // bytes, with answers and what the broker adds
+			return most >= int64(v.Int("memory"))<<10 && lab.Mentions("crash broker")(v, script)
+		}},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{
@@ -78,7 +83,7 @@ var ActiveMQ = lab.Lab{
 			lab.Text{En: "Whether the broker keeps a topic's messages for subscribers that are away.", Zh: "订阅者不在时，代理是否替它保留主题的消息。"}),
 		lab.SpanParam("late", 0, 60*sim.Second, lab.Text{En: "One after another", Zh: "先后到来"},
 			lab.Text{En: "How much later each consumer comes than the one before.", Zh: "每个消费者比前一个晚来多久。"}),
-		lab.SpanParam("heartbeat", 500*sim.Millisecond, 60*sim.Second, lab.Text{En: "Heart-beats", Zh: "心跳"},
+		lab.SpanParam("heartbeat", usualBeat, 60*sim.Second, lab.Text{En: "Heart-beats", Zh: "心跳"},
 			lab.Text{En: "How often both ends say that they are there. 0: never, and who has crashed is not missed.", Zh: "双方多久报一次平安。0 表示不报，这样谁崩溃了也没人发现。"}),
 		lab.BoolParam("store", true, lab.Text{En: "Store", Zh: "存储"},
 			lab.Text{En: "Whether the broker has a disk (persistent=\"true\" in activemq.xml).", Zh: "代理是否有磁盘（activemq.xml 里的 persistent=\"true\"）。"}),
@@ -151,6 +156,9 @@ var ActiveMQ = lab.Lab{
 		return w.world(append(checks, w.checkWorked(), w.checkKnown(), w.checkShared(), w.checkPrompt())...), nil
 	},
 }
+
+// usualBeat is the time between heart-beats.
+const usualBeat = 500 * sim.Millisecond
 
 var (
 	leaves   = []lab.Action{{At: 1500 * sim.Millisecond, Do: "crash subscriber/0"}, {At: 4 * sim.Second, Do: "restart subscriber/0"}}

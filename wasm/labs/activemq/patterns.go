@@ -9,7 +9,7 @@ import (
 
 // Patterns is the lab queue/patterns.
 var Patterns = lab.Lab{
-	ID: "queue/patterns", Version: 3, SameSince: 1,
+	ID: "queue/patterns", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before its readers had found the broker again.
 		{Version: 2, Touches: lab.Mentions("restart broker")},
@@ -17,6 +17,8 @@ var Patterns = lab.Lab{
 		// What waited for the queue's consumers counted against the topic.
 		{Version: 3, Touches: lab.Mentions("consumer")},
 		{Version: 3, Touches: partsFromBroker},
+		// On a slow network the broker hung up on everybody, for want of heart-beats.
+		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return fittingBeat(lab.Physics(v)) > usualBeat }},
 	},
 	Title: lab.Text{En: "Queue and topic: one taker, or a copy for each", Zh: "队列与主题：一人处理，还是人手一份"},
 	Claim: lab.Text{
@@ -41,11 +43,17 @@ var Patterns = lab.Lab{
 	States: nodeStates, Signs: []lab.Sign{signWaits, signGiven, signCopies, signWorks, signDone, signLost}, Kinds: packetKinds, Layout: "fork", SpeedPermille: 300,
 	Orders: ActiveMQ.Orders,
 	Build: func(v lab.Values, seed uint64) (*lab.World, error) {
+		beat := fittingBeat(lab.Physics(v))
 		w := build(seed, plan{
-			producers: 1, consumers: v.Int("consumers"), subscribers: v.Int("subscribers"), messages: v.Int("messages"), every: v.Time("every"), work: v.Time("work"), heartbeat: 500 * sim.Millisecond, size: 20,
+			producers: 1, consumers: v.Int("consumers"), subscribers: v.Int("subscribers"), messages: v.Int("messages"), every: v.Time("every"), work: v.Time("work"), heartbeat: beat, size: 20,
 			ack: stomp.AckIndividual, persistent: true, receipts: true, durable: v.Bool("durable"), store: true, prefetch: 1, workers: 1,
 			memory: laneMemory, version: "1.2", link: lab.Physics(v),
 		})
-		return w.world(w.checkOnce(), w.checkCopies()), nil
+		world := w.world(w.checkOnce(), w.checkCopies())
+		world.End += 5 * (beat - usualBeat) // on such a link it takes long to begin, too
+		return world, nil
 	},
 }
+
+// fittingBeat is a time between heart-beats with which connections last on a link.
+func fittingBeat(link sim.Link) sim.Time { return max(usualBeat, 2*(link.Delay+link.Jitter)) }

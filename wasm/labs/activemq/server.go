@@ -70,6 +70,7 @@ func (s *server) Wake(h *sim.Host, t sim.Timer) {
 }
 
 func (s *server) settle(h *sim.Host) {
+	s.w.longest = s.w.fullFor()
 	for e, ok := s.broker.Poll(); ok; e, ok = s.broker.Poll() {
 		switch e.Kind {
 		case activemq.Send:
@@ -143,7 +144,6 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 	case activemq.Waits:
 		h.Note(noteWaits, int64(number))
 	case activemq.GoesOn:
-		w.longest = max(w.longest, h.Now()-w.since)
 		w.since = h.Now()
 		h.Note(noteGoesOn, int64(number))
 	}

@@ -52,8 +52,8 @@ type world struct {
 	twice   int        // the first of the queue's messages that was worked on again; -1: none
 	outside *lab.World // this one, if programs outside take part
 	stuck   int        // messages that wait for the broker's memory
-	since   sim.Time
-	longest sim.Time // that one had to wait
+	since   sim.Time   // when they began to, or the broker last took one of them
+	longest sim.Time   // see fullFor
 	sharing messages.Sharing
 }
 
