@@ -29,7 +29,8 @@ import (
 // begin anew in a new epoch (KIP-360). An idempotent producer gives itself the
 // epoch; a transactional one asks the coordinator for it, when it has aborted.
 // Other partitions go over to the new epoch once nothing of the old one is
-// under way there.
+// under way there. Batches behind one that was given up may have been written
+// too: they keep their numbers until the leader takes or refuses them.
 
 // identity is a producer's ID and epoch.
 type identity struct {
@@ -49,6 +50,7 @@ type series struct {
 	outstanding []*outgoing // numbered and not settled, in order
 	known       bool        // the leader has taken one of these numbers
 	broken      bool        // begin anew once nothing is on the wire
+	unsure      bool        // begin anew once nothing is outstanding
 }
 
 // sequenceLost says whether an error means that a leader does not agree with a
@@ -66,6 +68,8 @@ func (p *Producer) inOrder(b *outgoing) bool {
 		return false
 	case b.sequence >= 0: // sent before: nothing goes before all older ones are settled
 		return s.outstanding[0] == b
+	case s.unsure:
+		return false
 	case p.identity.id < 0:
 		p.identify()
 		return false
@@ -96,6 +100,9 @@ func (p *Producer) drop(b *outgoing) {
 
 // heal begins a partition's numbers anew, if they are broken and it is time.
 func (p *Producer) heal(g *target) {
+	if s := &g.series; s.unsure && len(s.outstanding) == 0 {
+		s.broken = true
+	}
 	if !g.series.broken || len(g.flying) > 0 || p.fatal != nil {
 		return
 	}

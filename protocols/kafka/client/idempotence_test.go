@@ -146,3 +146,31 @@ func TestEpochsRunOut(t *testing.T) {
 		t.Errorf("%+v, %s", s.p.identity, s.values(0))
 	}
 }
+
+// When a batch is given up, the one behind it is in the log once, whether the leader had both or neither.
+func TestTheBatchBehindOneGivenUp(t *testing.T) {
+	for written, want := range map[bool]string{true: "0 1 2 3", false: "0 2 3"} {
+		s := newSender(t, ProducerConfig{Acks: AcksAll, Idempotent: true, DeliveryTimeoutMicros: 10_000_000})
+		check := sequenced()
+		s.answers[0] = check
+		s.send(0, 1)
+		s.settle()
+		s.answers[0] = func(a *asked) kmsg.Response {
+			if written {
+				check(a)
+			}
+			return nil
+		}
+		s.send(0, 1)
+		s.run(s.now + 5_000_000)
+		s.send(0, 1)
+		s.until("the first is given up", func() bool { return len(s.failed) == 1 })
+		s.answers[0] = check
+		s.end(0)
+		s.send(0, 1)
+		s.settle()
+		if got := s.values(0); got != want || len(s.failed) != 1 {
+			t.Errorf("written %v: the log has %q, expected %q; given up: %v", written, got, want, s.failed)
+		}
+	}
+}

@@ -86,7 +86,8 @@ func (p *Producer) giveUp(b *outgoing, err error) {
 	}
 	p.settle(b)
 	if b.sequence >= 0 { // it may have been written or not: what would the next one's number be?
-		b.target.series.broken = true
+		b.target.series.unsure = true
+		b.target.series.broken = b.target.series.broken || p.txn.on()
 		p.txn.bump = true
 	}
 	if !b.onWire {

@@ -25,7 +25,7 @@ func (t *txn) identify() {
 		for _, name := range p.names() {
 			for _, g := range p.topics[name].targets {
 				if g != nil {
-					g.series.broken = false
+					g.series.broken, g.series.unsure = false, false
 				}
 			}
 		}

@@ -90,3 +90,26 @@ func lateCommits(v lab.Values, script []lab.Action) bool {
 func bulky(v lab.Values, _ []lab.Action) bool {
 	return fetching(lab.Physics(v), v.Int("producers")*v.Int("records"), v.Int("size"), v.Int("partitions")) > 0
 }
+
+// renumbered is the Touches for runs in which an idempotent producer may have given a batch up
+// after two minutes, and sent the next ones under new numbers: a fault lasts, or losses are heavy.
+// Where the only broker is gone for good, nobody got them.
+func renumbered(several bool) func(lab.Values, []lab.Action) bool {
+	return func(v lab.Values, script []lab.Action) bool {
+		return v.Ratio("loss") >= sim.Certain/5 || slices.ContainsFunc(script, func(a lab.Action) bool {
+			verb, who, _ := strings.Cut(a.Do, " ")
+			undo, fault := undoes[verb]
+			if !fault || strings.HasPrefix(who, "consumer") {
+				return false
+			}
+			end := slices.IndexFunc(script, func(b lab.Action) bool { return b.At >= a.At && (b.Do == undo || b.Do == undo+" "+who) })
+			if end < 0 {
+				return several || verb == "slow" || verb == "lose"
+			}
+			return script[end].At > a.At+60*sim.Second
+		})
+	}
+}
+
+// undoes is the action that ends a fault.
+var undoes = map[string]string{"crash": "restart", "pause": "resume", "cut": "heal", "slow": "heal", "lose": "heal"}

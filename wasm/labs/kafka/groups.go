@@ -21,6 +21,7 @@ var Groups = lab.Lab{
 		{Version: 4, Touches: lateCommits},
 		{Version: 4, Touches: earlyJoins},
 		{Version: 5, Touches: bulky},
+		{Version: 5, Touches: renumbered(false)},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{

@@ -19,6 +19,7 @@ var Idempotence = lab.Lab{
 			return !v.Bool("idempotent") && (len(script) > 0 || v.Ratio("loss") > 0)
 		}},
 		{Version: 4, Touches: bulky},
+		{Version: 4, Touches: renumbered(false)},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

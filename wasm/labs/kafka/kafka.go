@@ -25,6 +25,7 @@ var Kafka = lab.Lab{
 			return v.Int("own-replicas") == 1 && lab.Mentions("restart broker")(v, script)
 		}},
 		{Version: 5, Touches: bulky},
+		{Version: 5, Touches: renumbered(true)},
 	},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{

@@ -14,6 +14,7 @@ var PTP = lab.Lab{
 		{Version: 2, Touches: Corrected},
 		{Version: 3, Touches: longOrUncommitted}, {Version: 3, Touches: lateCommits}, {Version: 3, Touches: earlyJoins},
 		{Version: 4, Touches: bulky},
+		{Version: 4, Touches: renumbered(false)},
 	},
 	Title: lab.Text{En: "Point to point: one taker for each message", Zh: "点对点（PTP）：每条消息只由一个消费者处理"},
 	Claim: lab.Text{

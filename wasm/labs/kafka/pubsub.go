@@ -22,6 +22,7 @@ var PubSub = lab.Lab{
 			return earlyJoin(v, script, max(v.Time("work"), v.Time("slow")))
 		}},
 		{Version: 4, Touches: bulky},
+		{Version: 4, Touches: renumbered(false)},
 	},
 	Title: lab.Text{En: "Publish and subscribe: a copy for everyone", Zh: "发布/订阅（Pub-Sub）：人手一份"},
 	Claim: lab.Text{

@@ -18,6 +18,9 @@ var Replicas = lab.Lab{
 			return acksOf(v) != client.AcksAll && (lateRequests(v, script) || v.Choice("faults") == "random")
 		}},
 		{Version: 5, Touches: bulky},
+		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
+			return acksOf(v) == client.AcksAll && renumbered(true)(v, script)
+		}},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{

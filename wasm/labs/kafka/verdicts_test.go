@@ -124,3 +124,15 @@ func TestWhyARepetitionIsKnown(t *testing.T) {
 		t.Error("nothing is sent again")
 	}
 }
+
+// A leader that has lost its followers writes batches, and acknowledges none. When their producer
+// gives the oldest up, the next must not come to that leader under new numbers.
+func TestGivingUpWritesNothingTwice(t *testing.T) {
+	for _, script := range []string{"5s crash broker/0-1", "5s pause broker/0-1", "8s crash broker/1-2"} {
+		for _, s := range played(t, &Replicas, script).Checks() {
+			if s.Check.Name == "no-copies" && s.Detail.En != "" {
+				t.Errorf("%s: %s", script, s.Detail.En)
+			}
+		}
+	}
+}
