@@ -18,7 +18,7 @@ type survey struct {
 	copies       []int        // records that a log has once more, for each further time
 	replaced     int          // that compaction took away: later ones with their keys are there
 	deleted      int          // that were deleted as too old, read or not
-	expired      []int        // acknowledged records that were deleted as too old before a group had read them, once for each
+	expired      []int        // acknowledged records that were deleted as too old before a group had read them
 	leaderless   []string     // partitions
 	unheld       []int        // where nothing is acknowledged: the lost
 	held         map[int]bool // where nothing is acknowledged: the records in the logs; nil if some log has deleted any
@@ -94,10 +94,8 @@ func (w *cluster) surveyPartition(s *survey, topic int, name string, part int32)
 		}
 		if leader != nil && o.Offset < state.Start {
 			s.deleted++
-			for g := range l.Groups {
-				if o.ReadBy[g] == 0 {
-					s.expired = append(s.expired, number)
-				}
+			if l.Missing(o) > 0 {
+				s.expired = append(s.expired, number)
 			}
 			continue
 		}

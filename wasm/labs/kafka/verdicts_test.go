@@ -46,6 +46,7 @@ func TestWhatChecksFind(t *testing.T) {
 		{"a transaction that takes too long", &Idempotence, dirty, "", "only-committed", "records read and taken back: 21 (#0 … #20)"},
 		{"all brokers down", &Replicas, []string{"records", "4"}, "8s crash broker", "read-stays", "records read and now out of reach: 4 (#0 #1 #2 #3); their partitions have no leader"},
 		{"no acknowledgement", &PubSub, []string{"delay", "300ms"}, "5.92s crash producer/0", "all-read", "no record was acknowledged"},
+		{"two groups come too late", &Kafka, []string{"groups", "2", "late", "20s", "retention", "4s", "segment", "500"}, "", "read-in-time", "records deleted unread: 60 (#0 … #59)"},
 	} {
 		found := "no such check"
 		for _, s := range played(t, c.lab, c.script, c.settings...).Checks() {
