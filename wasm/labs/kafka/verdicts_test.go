@@ -46,6 +46,7 @@ func TestWhatChecksFind(t *testing.T) {
 		{"a transaction that takes too long", &Idempotence, dirty, "", "only-committed", "records read and taken back: 21 (#0 … #20)"},
 		{"all brokers down", &Replicas, []string{"records", "4"}, "8s crash broker", "read-stays", "records read and now out of reach: 4 (#0 #1 #2 #3); their partitions have no leader"},
 		{"no acknowledgement", &PubSub, []string{"delay", "300ms"}, "5.92s crash producer/0", "all-read", "no record was acknowledged"},
+		{"two groups come too late", &Kafka, []string{"groups", "2", "late", "20s", "retention", "4s", "segment", "500"}, "", "read-in-time", "records deleted unread: 60 (#0 … #59)"},
 	} {
 		found := "no such check"
 		for _, s := range played(t, c.lab, c.script, c.settings...).Checks() {
@@ -122,5 +123,17 @@ func TestWhyARepetitionIsKnown(t *testing.T) {
 	})
 	if repeated == 0 {
 		t.Error("nothing is sent again")
+	}
+}
+
+// A leader that has lost its followers writes batches, and acknowledges none. When their producer
+// gives the oldest up, the next must not come to that leader under new numbers.
+func TestGivingUpWritesNothingTwice(t *testing.T) {
+	for _, script := range []string{"5s crash broker/0-1", "5s pause broker/0-1", "8s crash broker/1-2"} {
+		for _, s := range played(t, &Replicas, script).Checks() {
+			if s.Check.Name == "no-copies" && s.Detail.En != "" {
+				t.Errorf("%s: %s", script, s.Detail.En)
+			}
+		}
 	}
 }
