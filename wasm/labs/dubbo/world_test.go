@@ -1,6 +1,7 @@
 package dubbo
 
 import (
+	"math"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -64,6 +65,15 @@ func TestLeasesOutlastSlowLinks(t *testing.T) {
 		p.Advance(sim.Forever, 1<<20)
 		if placed := p.World.Metrics()[1]; placed.Value != 20 {
 			t.Errorf("delay=%s: %s is %v, expected 20", delay, placed.Name, placed.Value)
+		}
+	}
+}
+
+// Where no order goes well, the slowest of them did not take 0 s.
+func TestNoReceiptHasNoTime(t *testing.T) {
+	for _, m := range played(t, nil, "slow", "3", "calls", "1").Metrics() {
+		if m.Name == "t_worst" && !math.IsNaN(m.Value) {
+			t.Errorf("t_worst is %v, expected that it is not measured", m.Value)
 		}
 	}
 }

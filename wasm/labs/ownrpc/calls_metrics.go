@@ -1,6 +1,8 @@
 package ownrpc
 
 import (
+	"math"
+
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -8,10 +10,7 @@ import (
 // metrics are those of every lab about calls.
 func (w *calls) metrics() []lab.Metric {
 	t := &w.tally
-	mean := float64(0)
-	if t.returned > 0 {
-		mean = float64(t.waited) / float64(t.returned)
-	}
+	mean, worst := callTimes(t.returned, t.waited, t.worst)
 	all := []lab.Metric{
 		{Name: "calls", Label: lab.Text{En: "calls begun", Zh: "发起的调用"}, Value: float64(t.begun)},
 		{Name: "returned", Label: lab.Text{En: "calls that returned", Zh: "成功返回的调用"}, Value: float64(t.returned)},
@@ -23,7 +22,7 @@ func (w *calls) metrics() []lab.Metric {
 		{Name: "repeated", Label: lab.Text{En: "answered from the duplicate table", Zh: "由去重表应答的次数"}, Value: float64(t.repeated)},
 		{Name: "ignored", Label: lab.Text{En: "duplicates ignored while the call ran", Zh: "执行期间忽略的重复请求"}, Value: float64(t.ignored)},
 		{Name: "t_call", Label: lab.Text{En: "a call takes, on average", Zh: "一次调用平均用时"}, Value: mean, Unit: "us"},
-		{Name: "t_worst", Label: lab.Text{En: "the slowest call took", Zh: "最慢的一次用时"}, Value: float64(t.worst), Unit: "us"},
+		{Name: "t_worst", Label: lab.Text{En: "the slowest call took", Zh: "最慢的一次用时"}, Value: worst, Unit: "us"},
 		{Name: "held", Label: lab.Text{En: "messages that were held up", Zh: "被耽搁的消息"}, Value: float64(t.held)},
 		{Name: "t_held", Label: lab.Text{En: "the longest was held up for", Zh: "最久耽搁了"}, Value: float64(t.heldWorst), Unit: "us"},
 		{Name: "messages", Label: lab.Text{En: "packets sent", Zh: "发送的数据包数"}, Value: float64(w.net.Journal.Count(sim.KindSend))},
@@ -33,6 +32,14 @@ func (w *calls) metrics() []lab.Metric {
 		all = append(all, lab.Metric{Name: "counter", Label: lab.Text{En: "the counters stand at", Zh: "计数器的值"}, Value: float64(w.counted())})
 	}
 	return all
+}
+
+// callTimes are the mean and the longest time of so many calls that returned; of none, they are not measured.
+func callTimes(returned int, sum, longest sim.Time) (mean, worst float64) {
+	if returned == 0 {
+		return math.NaN(), math.NaN()
+	}
+	return float64(sum) / float64(returned), float64(longest)
 }
 
 // counted is the sum of the servers' counters.

@@ -4,14 +4,14 @@ import "grapevine/wasm/lab"
 
 func (w *registryWorld) metrics() []lab.Metric {
 	t := &w.tally
-	mean, busiest, answered := float64(0), 0, 0
+	busiest, answered := 0, 0
 	for _, n := range t.byServer {
 		busiest = max(busiest, n)
 		answered += n
 	}
+	mean, worst := callTimes(answered, t.waited, t.worst)
 	share := float64(0)
 	if answered > 0 {
-		mean = float64(t.waited) / float64(answered)
 		share = float64(busiest) / float64(answered)
 	}
 	return []lab.Metric{
@@ -24,7 +24,7 @@ func (w *registryWorld) metrics() []lab.Metric {
 		{Name: "t_dead", Label: lab.Text{En: "called the longest after its crash", Zh: "崩溃后多久还有人调用"}, Value: float64(t.deadFor), Unit: "us"},
 		{Name: "t_oldest", Label: lab.Text{En: "the oldest list that was gone by", Zh: "用过的最旧列表"}, Value: float64(t.oldest), Unit: "us"},
 		{Name: "t_call", Label: lab.Text{En: "a call takes, on average", Zh: "一次调用平均用时"}, Value: mean, Unit: "us"},
-		{Name: "t_worst", Label: lab.Text{En: "the slowest call took", Zh: "最慢的一次用时"}, Value: float64(t.worst), Unit: "us"},
+		{Name: "t_worst", Label: lab.Text{En: "the slowest call took", Zh: "最慢的一次用时"}, Value: worst, Unit: "us"},
 		{Name: "busiest", Label: lab.Text{En: "the busiest server's share", Zh: "最忙服务器的份额"}, Value: share, Unit: "ratio"},
 		{Name: "moved", Label: lab.Text{En: "users that changed servers at once", Zh: "一次变更中换了服务器的用户"}, Value: float64(t.movedMost)},
 		{Name: "asks", Label: lab.Text{En: "messages to and from the registry", Zh: "与注册中心的往来消息"}, Value: float64(t.asks)},

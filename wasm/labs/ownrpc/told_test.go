@@ -2,6 +2,8 @@ package ownrpc
 
 import (
 	"fmt"
+	"math"
+	"slices"
 	"strings"
 	"testing"
 
@@ -170,5 +172,18 @@ func TestAFullTableIsTold(t *testing.T) {
 	p = played(t, &Semantics, lab.Settings("attempts", "1", "calls", "1", "clients", "1", "loss", "100%"), sim.Forever)
 	if detail := p.Checks()[1].Detail.En; strings.Contains(detail, "table") {
 		t.Errorf("the table is empty, and the verdict is %q", detail)
+	}
+}
+
+// Where nothing was answered, no answer took 0 s.
+func TestNoAnswerHasNoTime(t *testing.T) {
+	for l, names := range map[*lab.Lab][]string{&Call: {"t_call", "t_worst"}, &Registry: {"t_call", "t_worst"}, &IO: {"p50_loop", "p99_loop"}} {
+		for _, loss := range []string{"0%", "100%"} {
+			for _, m := range played(t, l, lab.Settings("loss", loss), 5*sim.Second).World.Metrics() {
+				if slices.Contains(names, m.Name) && math.IsNaN(m.Value) != (loss == "100%") {
+					t.Errorf("%s, loss=%s: %s is %v", l.ID, loss, m.Name, m.Value)
+				}
+			}
+		}
 	}
 }
