@@ -59,6 +59,7 @@ func Compare(writer *Schema, wrote Value, reader *Schema, reading Reading) []Out
 			if o.Result == Kept && o.Wrote.String() != o.Got.String() && !o.Wrote.isZero() {
 				o.Result = Defaulted
 			}
+		case got.Type == Text && isNumber(o.Wrote.Type) && got.Text == o.Wrote.String(): // the same number, as a text
 		case got.String() != o.Wrote.String():
 			o.Result = Wrong
 		}

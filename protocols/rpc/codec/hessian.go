@@ -3,6 +3,7 @@ package codec
 import (
 	"errors"
 	"slices"
+	"strconv"
 
 	"grapevine/protocols/dubbo/hessian"
 	"grapevine/protocols/field"
@@ -14,7 +15,8 @@ import (
 //
 // Behaviour: all fields are written, what is absent as null. A field that the reader's
 // class does not have is skipped; a value that is not of the field's type is an error,
-// but for null, which is the default.
+// but for null, which is the default, and a number for a text, which Java takes as its digits
+// (Hessian2Input.readString).
 // Versions: there is one wire format.
 // Not done: unsigned numbers, which Java does not have: all are longs.
 
@@ -105,6 +107,8 @@ func (w *hessianWalk) value(d *Def, got hessian.Value) Value {
 	case isNumber && got.Kind == hessian.IntKind:
 		v.Bits = uint64(got.Number())
 		return v
+	case d.Type == Text && (got.Kind == hessian.IntKind || got.Kind == hessian.LongKind):
+		return Value{Type: Text, Text: strconv.FormatInt(got.Number(), 10)}
 	case d.Type == List && got.Kind == hessian.ListKind:
 		for _, item := range got.Items {
 			one := w.value(d.element(), item)

@@ -13,7 +13,15 @@ const maxCalls = 1000
 // Codec is the lab rpc/codec: one call's arguments in several formats, side by
 // side, and what becomes of them when only one of two programs was updated.
 var Codec = lab.Lab{
-	ID: "rpc/codec", Version: 2, SameSince: 1, Older: []lab.OldDefault{{Version: 1, Setting: lab.Setting{Name: "format", Value: "all"}}},
+	ID: "rpc/codec", Version: 3, SameSince: 1, Older: []lab.OldDefault{{Version: 1, Setting: lab.Setting{Name: "format", Value: "all"}}},
+	Corrections: []lab.Correction{
+		// Hessian 2 refused a number for a text.
+		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Choice("change") == "retype" && (v.Choice("format") == "hessian" || v.Choice("format") == "frameworks")
+		}},
+		// A client that crashed during its last call made one more.
+		{Version: 3, Touches: lab.Mentions("restart client")},
+	},
 	Title: lab.Text{En: "Serialization: structures as bytes", Zh: "序列化：结构体怎样变成字节"},
 	Claim: lab.Text{
 		En: "The same order as gRPC, Thrift, Dubbo and others write it: how many bytes it takes, and what a reader makes of it whose schema is older or newer.",

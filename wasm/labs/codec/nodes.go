@@ -36,8 +36,8 @@ const (
 )
 
 func (c *writer) Start(h *sim.Host) {
-	pair := &c.w.pairs[c.member]
-	if pair.finished {
+	if len(c.w.pairs[c.member].orders) >= c.w.plan.calls { // its last call was made in an earlier life
+		c.next(h)
 		return
 	}
 	h.After(0, timerWrite)

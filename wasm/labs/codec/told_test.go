@@ -120,3 +120,22 @@ func TestDoublesAndVersionsAreToldApart(t *testing.T) {
 		}
 	}
 }
+
+// Java's Hessian reads a long into a String, and refuses a string for a long.
+func TestHessianReadsANumberAsText(t *testing.T) {
+	for first, want := range map[string]string{"servers": "read as it was meant", "clients": "refused"} {
+		p := played(t, lab.Settings("format", "hessian", "change", "retype", "first", first), sim.Forever)
+		if fate := p.World.Trace(6).Fate.En; !strings.HasPrefix(fate, want) {
+			t.Errorf("first=%s: #6 is %q, expected %q", first, fate, want)
+		}
+	}
+}
+
+// A client that crashes during its last call makes no further one.
+func TestARestartAddsNoOrder(t *testing.T) {
+	p := played(t, lab.Settings("format", "json", "calls", "1"), sim.Forever,
+		lab.Action{At: 100 * sim.Millisecond, Do: "crash client/0"}, lab.Action{At: sim.Second, Do: "restart client/0"})
+	if sent := p.World.Metrics()[0]; sent.Value != 1 || p.CutOff() {
+		t.Errorf("%s: %v, cut off: %v; expected 1, and an end", sent.Name, sent.Value, p.CutOff())
+	}
+}
