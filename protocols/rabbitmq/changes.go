@@ -121,7 +121,11 @@ func (m *queueMade) apply(b *Broker, now int64) {
 	}
 	if isNew && b.standing == running && q.synced == 0 {
 		q.synced = only(q.leader)
-		b.addMirrors(now, q)
+		if b.addMirrors(now, q); q.leader == b.self && !q.isQuorum() {
+			for _, node := range q.mirrors {
+				q.process.founders |= only(node)
+			}
+		}
 	}
 }
 

@@ -183,12 +183,17 @@ func (b *Broker) accompany(now int64, l *link, q *queue, has []uint64) {
 		}
 	}
 	l.say(&keep{follow{q.number, b.version, packIDs(counts)}})
+	for _, id := range sorted(p.unconfirmed) {
+		if f == nil && !p.has(id) { // it has come and gone before the mirror followed
+			b.safe(q, id, l.node)
+		}
+	}
 	if f == nil || f.missing == 0 { // otherwise it lacks the same as before
 		f = &follower{p.lastID, len(all)}
 		p.followers[l.node] = f
 	}
 	switch {
-	case q.synced.has(l.node) || older == 0 || q.policy.SyncAutomatically || q.isStream():
+	case (q.synced | p.founders).has(l.node) || older == 0 || q.policy.SyncAutomatically || q.isStream():
 		b.complete(q, l.node)
 	case older < f.missing: // what is newer than its oldest it is to have without a gap
 		l.sayEntries(q, all[older:f.missing])
@@ -289,6 +294,7 @@ func (b *Broker) unfollowed(q *queue, node int) {
 	p := q.process
 	p.followers[node] = nil
 	p.fellows &^= only(node)
+	p.founders &^= only(node)
 	for _, id := range sorted(p.unconfirmed) {
 		u := p.unconfirmed[id]
 		if !u.waits.has(node) {

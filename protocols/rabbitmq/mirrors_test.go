@@ -130,3 +130,41 @@ func TestLateMirrorOutlastsItsMaster(t *testing.T) {
 		t.Errorf("the mirror has %+v, expected the new message", has)
 	}
 }
+
+// Two clients declare the same queue. The second is answered at once, and publishes before the
+// mirrors have heard of the queue.
+func TestFirstMirrorsMissNothing(t *testing.T) {
+	w := mirroredCluster(t)
+	c, d := w.client(0), w.client(0)
+	d.ask(&amqp.ConfirmSelect{})
+	c.say(1, &amqp.QueueDeclare{Queue: "q", Durable: true})
+	d.say(1, &amqp.QueueDeclare{Queue: "q", Durable: true, NoWait: true})
+	d.publish("q", "precious")
+	for len(d.hear()) == 0 {
+		w.run(delayMicros / 2)
+	}
+	w.crash(0)
+	w.run(5_000_000)
+	if got := w.client(2).ask(&amqp.BasicGet{Queue: "q"}); got.ID() != (&amqp.BasicGetOk{}).ID() {
+		t.Errorf("the new master says %v, expected the message that was confirmed", got.ID())
+	}
+}
+
+// A new master's message is consumed before the other mirror follows, which so never gets it.
+func TestWhatNoMirrorGetsIsConfirmed(t *testing.T) {
+	w := mirroredCluster(t)
+	w.client(0).ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c, d := w.client(1), w.client(1)
+	c.ask(&amqp.BasicConsume{Queue: "q", NoAck: true})
+	d.ask(&amqp.ConfirmSelect{})
+	w.run(100_000)
+	w.crash(0)
+	for w.nodes[1].broker.Queues("/")[0].Leader != 1 {
+		w.run(delayMicros / 2)
+	}
+	d.publish("q", "brief")
+	w.run(5_000_000)
+	if all := d.hear(); len(all) != 1 || all[0].ID() != (&amqp.BasicAck{}).ID() {
+		t.Errorf("the publisher heard %v, expected a confirm", all)
+	}
+}

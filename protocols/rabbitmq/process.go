@@ -38,6 +38,9 @@ type process struct {
 	// have followed as well. Later ids it gives out itself, and they may have them for other messages.
 	inherited uint64
 	fellows   nodeSet
+	// founders are the mirrors that were made with the queue. They get all, however late they follow:
+	// RabbitMQ's queue takes no message before they are there.
+	founders nodeSet
 
 	notice notice // is used again and again
 }
@@ -402,7 +405,7 @@ func (p *process) settle(now int64, c *command) {
 // lead makes a mirror the master. What its old master had delivered comes again.
 func (p *process) lead(now int64) {
 	if !p.leading {
-		p.leading, p.used = true, now
+		p.leading, p.used, p.founders = true, now, 0
 		p.unconfirmed, p.followers = map[uint64]unconfirmed{}, make([]*follower, p.host.size())
 		if p.inherited, p.fellows = p.lastID, 0; p.follows {
 			for _, node := range p.queue.mirrors {

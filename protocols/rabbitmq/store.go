@@ -21,8 +21,8 @@ func (b *Broker) stored(p *process, e *entry, from ref, seq uint64) (now bool) {
 		return false
 	}
 	b.used += e.msg.size()
-	waits := q.synced &^ only(b.self) // one that is gone counts until all know that
-	var record []byte                 // the disk and all mirrors get the same
+	waits := (q.synced | p.founders) &^ only(b.self) // one that is gone counts until all know that
+	var record []byte                                // the disk and all mirrors get the same
 	if e.kept = b.keeps(q, e.msg); e.kept {
 		record = b.journal.store(q, e)
 		waits |= only(b.self)
