@@ -65,7 +65,7 @@ func (w *world) ended() lab.Text {
 		{inQueue, ", %d lie in a queue", "，%d 条在队列里"}, {dead, ", %d are among the dead letters", "，%d 条在死信队列里"},
 		{returned, ", %d came back", "，%d 条被退回"}, {unroutable, ", %d reached no queue", "，%d 条没有进任何队列"},
 		{dropped, ", %d were thrown away", "，%d 条被丢掉"}, {refused, ", %d were refused", "，%d 条被拒绝"},
-		{rolledBack, ", %d were rolled back", "，%d 条被回滚"},
+		{rolledBack, ", %d were rolled back", "，%d 条被回滚"}, {onItsWay, ", %d have not reached a queue yet", "，%d 条还没有到达队列"},
 	} {
 		if n := w.count(other.is); n > 0 {
 			more := lab.Say(other.en, other.zh, n)
@@ -203,7 +203,10 @@ func (w *world) checkServes() lab.Check {
 		Holds: func() bool {
 			serves := false
 			w.eachBroker(func(_ int, b *rabbitmq.Broker) { serves = serves || b.Serves() })
-			if w.everUp = w.everUp || serves; serves || !w.everUp {
+			if w.everUp = w.everUp || serves; !w.everUp { // to begin they have all the time of the run
+				return !w.hasEnded()
+			}
+			if serves {
 				w.apartAt = sim.Forever
 				return true
 			}
@@ -212,6 +215,12 @@ func (w *world) checkServes() lab.Check {
 			return w.apart <= messages.Tolerated
 		},
 		Detail: func() lab.Text {
+			if !w.everUp && sim.Time(w.plan.cluster.TickMicros) < 2*w.plan.link.Delay {
+				return lab.Text{En: "no broker has begun to serve: they give one another up before an answer can come", Zh: "没有一个代理开始提供服务：应答还没到，它们就判定对方失联了"}
+			}
+			if !w.everUp {
+				return lab.Text{En: "no broker has begun to serve: they have not all found one another", Zh: "没有一个代理开始提供服务：它们没能全部互相连上"}
+			}
 			up := false
 			for i := range w.plan.brokers {
 				up = up || w.net.Up(w.broker(i))

@@ -35,6 +35,9 @@ var Exchanges = lab.Lab{
 		}},
 		{Version: 5, Touches: beatsBriefly},
 		{Version: 5, Touches: dropsExchange},
+		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("type") != "classic" && lab.Mentions("broker")(v, script) && inheritsUnseen(v, script)
+		}},
 		// An urgent message seemed to wait for those of another virtual host.
 		{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("urgent") > 0 && v.Int("vhosts") > 1 }},
 		// Where there were several queues, nobody looked whether the consumers of one shared its messages.

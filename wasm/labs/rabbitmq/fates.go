@@ -203,6 +203,7 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 			w.regrouped = h.Now()
 		}
 		w.push.Add(messages.Leads, h.Self(), sim.Nobody, 0, w.queue(e.Queue))
+		s.inherit(h, e.Queue)
 		w.lose(h, s.member, noteLostMirror)
 	case rabbitmq.Synchronised:
 		if e.Node == s.member {
@@ -228,6 +229,19 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 		if number, ok := w.Number(e.Body); ok {
 			w.Changed = h.Now()
 			s.passed(h, e, number)
+		}
+	}
+}
+
+// inherit writes down what a quorum queue has only from its new leader on: the former one had it
+// in the log, and did not see it decided.
+func (s *server) inherit(h *sim.Host, queue string) {
+	w := s.w
+	for _, vhost := range w.plan.vhosts {
+		for _, m := range s.broker.Queue(vhost, queue) {
+			if number, ok := w.Number(m.Body); ok && queue != deadQueue && w.became[number].queues>>w.queue(queue)&1 == 0 {
+				s.passed(h, &rabbitmq.Event{Kind: rabbitmq.Enqueued, VirtualHost: vhost, Queue: queue, Body: m.Body}, number)
+			}
 		}
 	}
 }

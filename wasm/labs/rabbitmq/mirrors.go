@@ -49,6 +49,13 @@ var Mirrors = lab.Lab{
 		{Version: 9, Touches: lab.Mentions("delete-queue")},
 		{Version: 10, Touches: beatsBriefly},
 		{Version: 10, Touches: dropsExchange},
+		// A new queue's mirrors lacked what came before they followed, and what was gone by then was never confirmed.
+		{Version: 10, Touches: outrunsMirrors},
+		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("queue") == "quorum" && inheritsUnseen(v, script)
+		}},
+		// A cluster that never began counted as one that had always served.
+		{Version: 10, Touches: mayNeverBegin},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
@@ -174,6 +181,30 @@ func joinsInTrouble(v lab.Values, script []lab.Action) bool {
 		ofClients := !strings.Contains(a.Do, "broker") && (strings.Contains(a.Do, "producer") || strings.Contains(a.Do, "consumer"))
 		return !ofClients && !slices.Contains(masterCrashes, a)
 	})
+}
+
+// isUneven says whether some packets take longer than others.
+func isUneven(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	return link.Loss > 0 || link.Jitter > 0 || link.Reorder > 0 ||
+		slices.ContainsFunc([]string{"slow", "lose", "reorder"}, func(verb string) bool { return lab.Mentions(verb)(v, script) })
+}
+
+// outrunsMirrors says whether a message may reach a master before a mirror follows that.
+func outrunsMirrors(v lab.Values, script []lab.Action) bool {
+	return v.Choice("queue") == "mirrored" && (v.Int("producers") > 2 || isUneven(v, script))
+}
+
+// inheritsUnseen says whether a quorum queue's next leader may have a message that nobody publishes
+// again: it counted as lost, or as refused.
+func inheritsUnseen(v lab.Values, script []lab.Action) bool {
+	return !v.Bool("confirms") || lab.Mentions("producer")(v, script)
+}
+
+// mayNeverBegin says whether something may keep the brokers from finding one another at first.
+func mayNeverBegin(v lab.Values, script []lab.Action) bool {
+	delay := v.Time("delay")
+	return isUneven(v, script) || v.Time("tick") <= tickDelays*delay || len(script) > 0 && script[0].At <= 10*delay
 }
 
 // The settings of the presets, in their order.

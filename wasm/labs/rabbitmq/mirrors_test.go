@@ -64,3 +64,31 @@ func TestLinksOfVersion7(t *testing.T) {
 		}
 	}
 }
+
+func TestVerdictsOfTheCluster(t *testing.T) {
+	const crash = "2400ms crash broker/0; 6s restart broker/0"
+	for _, c := range []struct {
+		settings, script, check string
+		state                   lab.CheckState
+		says                    string
+	}{
+		{"brokers=2 producers=3", crash, "kept", lab.Held, "48 of 48 messages were worked on"},
+		{"producers=10", crash, "kept", lab.Held, "160 of 160 messages were worked on"},
+		{"queue=quorum confirms=false", crash, "kept", lab.Failed, "5 of 16 messages were published without a confirm and are gone: #11 … #15"},
+		{"queue=quorum confirms=false", "2400ms crash broker/0; 2400ms crash consumer", "kept", lab.Failed, "5 of 16 messages were published without a confirm and are gone: #11 … #15"},
+		{"tick=0s", crash, "serves", lab.Failed, "no broker has begun to serve: they give one another up before an answer can come"},
+		{"tick=2s", "0s crash broker/2", "serves", lab.Failed, "no broker has begun to serve: they have not all found one another"},
+	} {
+		p := opened(t, &Mirrors, c.settings, c.script)
+		playTo(p, sim.Forever)
+		for _, s := range p.Checks() {
+			if s.Check.Name == c.check && (s.State != c.state || s.Detail.En != c.says) {
+				t.Errorf("%s, %s: %s is %v: %s; expected %v: %s", c.settings, c.script, c.check, s.State, s.Detail.En, c.state, c.says)
+			}
+		}
+		old := lab.Run{Lab: &Mirrors, Version: 9, Settings: p.Values.Settings(false)}
+		if old.Script, old.Scripted = p.Script(); old.Repeats() {
+			t.Errorf("%s, %s: a link of version 9 gets no notice", c.settings, c.script)
+		}
+	}
+}
