@@ -362,7 +362,7 @@ func policyKnows(e amqp.Entry) bool {
 		return true
 	}
 	for _, a := range queueArguments {
-		if a.name == "x-"+e.Name && a.set != nil {
+		if a.name == "x-"+e.Name {
 			return a.set(&settings{}, e.Value) == ""
 		}
 	}
