@@ -65,7 +65,7 @@ func (w *world) ended() lab.Text {
 		{inQueue, ", %d lie in a queue", "，%d 条在队列里"}, {dead, ", %d are among the dead letters", "，%d 条在死信队列里"},
 		{returned, ", %d came back", "，%d 条被退回"}, {unroutable, ", %d reached no queue", "，%d 条没有进任何队列"},
 		{dropped, ", %d were thrown away", "，%d 条被丢掉"}, {refused, ", %d were refused", "，%d 条被拒绝"},
-		{rolledBack, ", %d were rolled back", "，%d 条被回滚"}, {onItsWay, ", %d have not reached a queue yet", "，%d 条还没有到达队列"},
+		{rolledBack, ", %d were rolled back", "，%d 条被回滚"}, {onItsWay, ", %d have not arrived", "，%d 条没有送到"},
 	} {
 		if n := w.count(other.is); n > 0 {
 			more := lab.Say(other.en, other.zh, n)

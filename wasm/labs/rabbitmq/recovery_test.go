@@ -70,8 +70,8 @@ func TestTheClusterRecovers(t *testing.T) {
 // A quorum queue's leader that is left alone confirms and delivers nothing, until another is back.
 func TestAMinorityDoesNotServe(t *testing.T) {
 	for script, want := range map[string]string{
-		"1s send broker/1 stop; 1.5s send broker/2 stop":                         "0 of 16 messages were worked on, 4 lie in a queue, 12 have not reached a queue yet",
-		"1s crash broker/1; 1.5s crash broker/2":                                 "0 of 16 messages were worked on, 4 lie in a queue, 12 have not reached a queue yet",
+		"1s send broker/1 stop; 1.5s send broker/2 stop":                         "0 of 16 messages were worked on, 4 lie in a queue, 12 have not arrived",
+		"1s crash broker/1; 1.5s crash broker/2":                                 "0 of 16 messages were worked on, 4 lie in a queue, 12 have not arrived",
 		"1s send broker/1 stop; 1.5s send broker/2 stop; 8s send broker/2 start": "16 of 16 messages were worked on",
 		"4s crash broker/1; 4s crash broker/2; 20s restart broker/1":             "16 of 16 messages were worked on",
 	} {
