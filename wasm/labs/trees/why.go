@@ -65,7 +65,7 @@ func (g *group) whyHas(past *lab.Past, node sim.NodeID, number plumtree.Number) 
 	const most = 4 // hops that are told one by one
 	events := way(g.arrivals(past, number), node)
 	if events == nil {
-		return lab.At(g.messages[number].at, "#%d is broadcast, and the journal no longer knows its way", "#%d 发出；它走过的路，日志里已经查不到了", number)
+		return lab.At(g.messages[number].at, "#%d is broadcast, and the journal no longer knows its way", "#%d 发出；它走过的路，事件记录里已经查不到了", number)
 	}
 	causes, events = past.Told(events[len(events)-1]), events[:len(events)-1]
 	for i, e := range events[:min(len(events), most)] {
