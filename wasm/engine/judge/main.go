@@ -209,6 +209,8 @@ func broken(p *lab.Play) (all []lab.Standing) {
 // nodeNames are those of the lab's texts. The program knows n/3 as n3.
 var nodeNames = regexp.MustCompile(`\b([cn])/(\d+)\b`)
 
+func asProgramsSay(text string) string { return nodeNames.ReplaceAllString(text, "$1$2") }
+
 // verdict prints what was measured and which checks held, in plain words.
 func verdict(out io.Writer, p *lab.Play, program []string) error {
 	var b strings.Builder
@@ -225,8 +227,8 @@ func verdict(out io.Writer, p *lab.Play, program []string) error {
 	}
 	for _, c := range p.Checks() {
 		fmt.Fprintf(&b, "  %-9s %s\n", c.State, c.Check.Claim.En)
-		if c.State == lab.Failed && c.Detail.En != "" {
-			fmt.Fprintf(&b, "  %-9s %s\n", "", nodeNames.ReplaceAllString(c.Detail.En, "$1$2"))
+		if c.Detail.En != "" { // one that holds may say what it has left out
+			fmt.Fprintf(&b, "  %-9s %s\n", "", asProgramsSay(c.Detail.En))
 		}
 	}
 	wrong := broken(p)

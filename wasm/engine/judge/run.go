@@ -38,6 +38,7 @@ type run struct {
 	acted    int           // how many of the script's actions have happened
 	problem  error         // why the program could not be run
 	broken   bool          // a program did what none may
+	warned   bool          // of a request without an answer
 }
 
 func newRun(program []string, errs io.Writer) *run {
@@ -72,6 +73,7 @@ func (r *run) play(ctx context.Context) error {
 		halt := r.lab.Advance(until, stepsAtOnce)
 		begun = begun || r.outside.Starting() < 0
 		r.follow()
+		r.warnOfSilence()
 		if r.problem != nil {
 			return r.problem
 		}
@@ -109,6 +111,14 @@ func (r *run) follow() {
 			}
 			p.held = nil
 		}
+	}
+}
+
+// warnOfSilence tells of the first request without an answer. If all others wait as long, the verdict is minutes away.
+func (r *run) warnOfSilence() {
+	if said := r.outside.Silence(); said != "" && !r.warned {
+		r.warned = true
+		fmt.Fprintf(r.errs, "judge: %s. The run goes on; each such request holds its client up\n", asProgramsSay(said))
 	}
 }
 

@@ -23,6 +23,7 @@ type clients struct {
 	waited sim.Time // for faults to end
 	gaveUp bool     // and they have not
 	silent fault
+	first  lab.Text // the first silence, also where no check minds it
 
 	topology []byte // who is beside whom, as the nodes are told
 }
@@ -205,9 +206,13 @@ func (r *clients) end(ctx *sim.Ctx, c *client, f fate) {
 		r.w.ops[o.number-1] = *o
 		ctx.Note([...]uint16{answered: noteAnswer, refused: noteRefused, unknown: noteSilence}[f], int64(o.number))
 	}
+	silent := f == unknown && o.answer == nil && !r.w.excused(o) && !r.w.mayWait(o)
+	if silent && r.first.En == "" {
+		r.first = r.w.silence(o)
+	}
 	if a := r.w.availability; a != nil {
 		a.told(r.w, o)
-	} else if f == unknown && o.answer == nil && !r.w.excused(o) && !r.w.mayWait(o) {
+	} else if silent {
 		r.silent.show(o, r.w.silence(o))
 	}
 	if o.number == 0 && f != unknown {

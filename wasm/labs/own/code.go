@@ -115,7 +115,7 @@ func mistakeInWords(m *script.Mistake) lab.Text {
 	if m.Line > 0 {
 		zh = fmt.Sprintf("第 %d 行：%s", m.Line, zh)
 	}
-	more := instead(m.Text)
+	more := instead(m)
 	return lab.Text{En: "has a mistake in its code: " + m.Error() + more.En, Zh: "代码出错：" + zh + more.Zh}
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/script"
 )
 
 // What a mistake says of itself helps little where code was written for another place, or
@@ -20,6 +21,8 @@ var (
 	module = regexp.MustCompile(`^\s*(import|export)\b`)
 	typed  = regexp.MustCompile(`^\s*(interface|type|enum|declare)\s+\w|(const|let|var)\s+\w+\s*:|\(\s*\w+\??\s*:|\)\s*:\s*\w[\w<>\[\]| ]*(=>|\{)|\w<[\w\[\], ]+>\(|\bas\s+(any|const|unknown|string|number)\b`)
 	nobody = regexp.MustCompile(`^ReferenceError: (\w+) is not defined$`)
+	awaits = regexp.MustCompile(`\bawait\s+([\w\[])`)
+	noCall = regexp.MustCompile(`^TypeError: (Value is not an object|Not a function)`)
 )
 
 const fence = "```"
@@ -34,6 +37,15 @@ func fenced(lines []string) bool {
 	return false
 }
 
+// lacksAsync reports whether a line's await is all that is wrong with it.
+func lacksAsync(lines []string, number int) bool {
+	if !awaits.MatchString(lines[number-1]) {
+		return false
+	}
+	_, err := script.Compile(awaits.ReplaceAllString(strings.Join(lines, "\n"), "$1"))
+	return err == nil
+}
+
 // hint says more of a line that cannot be read.
 func hint(lines []string, number int) lab.Text {
 	line := lines[number-1]
@@ -44,6 +56,8 @@ func hint(lines []string, number int) lab.Text {
 		return lab.Text{En: ". #! begins a whole program, such as one saved for Maelstrom: here only your own part of it is needed", Zh: "。#! 是完整程序的开头，例如为 Maelstrom 保存的程序；这里只需要你自己写的那部分"}
 	case module.MatchString(line):
 		return lab.Text{En: ". There are no modules here: leave out import and export", Zh: "。这里没有模块，请去掉 import 和 export"}
+	case lacksAsync(lines, number):
+		return lab.Text{En: ". await works only in a function with async before it: async (body) => ...", Zh: "。await 只能用在前面写了 async 的函数里：async (body) => ..."}
 	case typed.MatchString(line):
 		return lab.Text{En: ". It looks like TypeScript: JavaScript has no types", Zh: "。这像是 TypeScript，而 JavaScript 不写类型"}
 	case strings.ContainsAny(line, unseen):
@@ -63,10 +77,13 @@ func hint(lines []string, number int) lab.Text {
 var here = map[string]string{"console": "log(...)", "setTimeout": "after(ms, f)", "setInterval": "every(ms, f)", "Date": "now()", "performance": "now()", "crypto": "Math.random()",
 	"fetch": "rpc(to, body)", "require": "on(type, f)", "process": "on(type, f)"}
 
-// instead says what to write for a name that is not there.
-func instead(mistake string) lab.Text {
-	if found := nobody.FindStringSubmatch(mistake); found != nil && here[found[1]] != "" {
+// instead says what to write for a name that is not there, or for a function that is none.
+func instead(m *script.Mistake) lab.Text {
+	if found := nobody.FindStringSubmatch(m.Text); found != nil && here[found[1]] != "" {
 		return lab.Say(". Here it is %s", "。这里用 %s", here[found[1]])
+	}
+	if m.Line == 0 && noCall.MatchString(m.Text) { // no line of the code has called it
+		return lab.Text{En: ". on, after and every need a function: write () => f(), not f()", Zh: "。on、after 和 every 要的是函数：请写 () => f()，不要写 f()"}
 	}
 	return lab.Text{}
 }

@@ -60,6 +60,9 @@ func (w *world) onceAsked(check lab.Check, end sim.Time) lab.Check {
 			return lab.Text{En: "not judged: c/0, who asks the nodes at the end, does not run", Zh: "无法判定：最后要由 c/0 去问各个节点，可它没在运行"}
 		case w.clients.stuck() >= 0:
 			return lab.Say("not judged: c/%d has crashed with a request open, and c/0 waits for its end", "无法判定：c/%d 崩溃时还有请求没结束，c/0 一直在等它", w.clients.stuck())
+		case w.net.Now() >= end && w.plan.every*sim.Time(w.plan.clients)/2 >= w.plan.timeout: // no answer is as slow as a client's pause
+			return lab.Say("not judged: the time was up after %d of %d requests, while clients paused. Choose less time between them",
+				"无法判定：时间到了，客户端还在等待下一轮，%[2]d 个请求发了 %[1]d 个。请缩短请求间隔", len(w.ops), w.plan.ops)
 		case w.net.Now() >= end:
 			return lab.Say("not judged: the time was up after %d of %d requests. Choose fewer, or more time between them",
 				"无法判定：时间到了，%[2]d 个请求只发了 %[1]d 个。请减少请求数，或加大请求间隔", len(w.ops), w.plan.ops)

@@ -183,6 +183,9 @@ func (o *Outside) Starting() int { return o.w.starting() }
 // Greeting is what a node's program has to answer before: "init" or "topology"; "": nothing.
 func (o *Outside) Greeting(node int) string { return o.w.waits[node].String() }
 
+// Silence tells of the first request that has got no answer, without a fault that excuses it; "": there is none.
+func (o *Outside) Silence() string { return o.w.clients.first.En }
+
 // Say takes a line that a node's program has written: it is sent at once. An error says
 // what is wrong with the line.
 func (o *Outside) Say(node int, line []byte) error {

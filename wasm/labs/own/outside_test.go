@@ -148,3 +148,20 @@ func TestLatencyOutside(t *testing.T) {
 		}
 	}
 }
+
+// Who never gets to a log's end would be polled for six minutes of real time.
+func TestPollsThatGetNoFurther(t *testing.T) {
+	for _, list := range []string{`[[0,1]]`, `[1,2]`} {
+		polls := 0
+		names := playOutside(t, logLab, nil, lab.Settings("nodes", "1", "clients", "1", "ops", "1"), func(_ sim.Time, _ int, kind string) string {
+			if kind != "poll" {
+				return `{"type":"error","code":13}`
+			}
+			polls++
+			return `{"type":"poll_ok","msgs":{"0":` + list + `}}`
+		})
+		if polls > 3 || !strings.Contains(names, "offsets") {
+			t.Errorf("%s: %d polls, and these checks fail: %s; expected 3 at most, and offsets", list, polls, names)
+		}
+	}
+}

@@ -27,12 +27,24 @@ func (o *overwrites) withheld(value int, node string, since sim.Time) bool {
 	})
 }
 
+// olderPart is a key of which a node has got an older value since an instant; "": there is none.
+func (o *overwrites) olderPart(node string, since sim.Time) string {
+	for _, v := range o.all {
+		if at, read := v.older[node]; read && at >= since {
+			return v.key
+		}
+	}
+	return ""
+}
+
 // versions are what a key has had, one after the other.
 type versions struct {
+	key    string
 	values [][]byte
 	by     []*op               // whose request made it; nil: nobody can tell
 	seen   map[string]int      // by node: the latest that it has read or written; only looked up
 	read   map[string]sim.Time // by node: when it last has read; only looked up
+	older  map[string]sim.Time // the same, for reads that did not get the newest value
 }
 
 // latest is the last of them that has this value; -1: none has.
@@ -63,7 +75,7 @@ func (o *overwrites) hear(s *service, now sim.Time, from string, body, answer []
 	}
 	v := o.keys[string(asked.Key)]
 	if v == nil {
-		v = &versions{seen: map[string]int{}, read: map[string]sim.Time{}}
+		v = &versions{key: string(asked.Key), seen: map[string]int{}, read: map[string]sim.Time{}, older: map[string]sim.Time{}}
 		o.keys[string(asked.Key)], o.all = v, append(o.all, v)
 	}
 	last := len(v.values) - 1
@@ -74,7 +86,9 @@ func (o *overwrites) hear(s *service, now sim.Time, from string, body, answer []
 	case "read":
 		v.read[from] = now
 		if i := v.latest(got.Value); i >= 0 { // it may be an old one
-			v.seen[from] = i
+			if v.seen[from] = i; i < last {
+				v.older[from] = now
+			}
 		}
 		return
 	case "cas":

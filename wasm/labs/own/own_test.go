@@ -316,6 +316,7 @@ func TestPlaces(t *testing.T) {
 		"import fs from 'fs'":                     "line 1 of the code: Unexpected reserved word. There are no modules here: leave out import and export",
 		"const seen: Set<number> = new Set()":     "line 1 of the code: Unexpected token :. It looks like TypeScript: JavaScript has no types",
 		"on('x', (body: Body) => {})":             "line 1 of the code: Unexpected token :. It looks like TypeScript: JavaScript has no types",
+		"on('x', () => {\nawait rpc(me, {})\n})":  "line 2 of the code: Unexpected identifier. await works only in a function with async before it: async (body) => ...",
 		"log([…nodes])":                           "line 1 of the code: Unexpected token ILLEGAL. It has …; code needs ...",
 		"log(\u200bme)":                           "line 1 of the code: Unexpected token ILLEGAL. It has a sign that cannot be seen: type the line anew",
 	} {

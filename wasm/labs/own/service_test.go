@@ -54,3 +54,24 @@ func TestLostInThePast(t *testing.T) {
 		t.Errorf("lost %v of %s, expected #2, which made 13, and no new value", o.lost, o.all[0].values)
 	}
 }
+
+// Who adds up a key of each node may get an older value of any of them.
+func TestOlderPart(t *testing.T) {
+	const code = `let own = 0;
+on("add", (body) => rpc("seq-kv", { type: "write", key: me, value: (own += body.delta) }).then(() => ({ type: "add_ok" })));
+on("read", async () => {
+  let value = 0;
+  for (const key of nodes) value += (await rpc("seq-kv", { type: "read", key }).catch(() => ({ value: 0 }))).value;
+  return { type: "read_ok", value };
+});`
+	wrong := 0
+	for seed := uint64(1); seed <= 10; seed++ {
+		_, details := failed(play(t, lab.Run{Lab: &counterLab.Lab, Seed: seed, Script: []lab.Action{{Do: "send n program " + pack(code)}}}))
+		if wrong += len(details); details != nil && !strings.Contains(details[0], `The service gave it an older value of the key "n`) {
+			t.Errorf("seed %d: %s", seed, details[0])
+		}
+	}
+	if wrong == 0 {
+		t.Error("no run has a wrong sum")
+	}
+}

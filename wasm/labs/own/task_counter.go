@@ -71,8 +71,14 @@ func (t *counter) checks() []lab.Check {
 		if !t.short {
 			return said
 		}
-		if why.En == "" && t.overwrites.withheld(t.sum, t.w.idOf(t.w.nodeID(t.wrong.clue.shownBy.node)), t.wrong.clue.shownBy.began) {
+		read := t.wrong.clue.shownBy
+		node := t.w.idOf(t.w.nodeID(read.node))
+		switch key := t.overwrites.olderPart(node, read.began); {
+		case why.En != "":
+		case t.overwrites.withheld(t.sum, node, read.began):
 			why = lab.Say(". The service has %d: it gave an older value, as it may", "。服务里已经是 %d：它给出了旧值，而这是允许的", t.sum)
+		case key != "":
+			why = lab.Say(". The service gave it an older value of the key %s, as it may", "。服务给它的是键 %s 的旧值，而这是允许的", key)
 		}
 		return lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh}
 	}

@@ -133,6 +133,9 @@ func (t *logs) last(_ int, before *op) any {
 		key := logKey(i)
 		if list := got[key]; len(list) > 0 {
 			next.Offsets[key] = list[len(list)-1][0] + 1
+			if next.Offsets[key] <= asked[key] && t.w.plan.programs != nil {
+				return nil // the check "offsets" has failed, and nobody is to wait minutes for that verdict
+			}
 			// Polls that get no further go on until the run's time is up: never, if they take none.
 			more = more || next.Offsets[key] > asked[key] || before.ended > before.began
 		}

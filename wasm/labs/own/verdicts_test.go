@@ -167,3 +167,22 @@ func TestSilenceOfProgramsOutside(t *testing.T) {
 		}
 	}
 }
+
+// A timer that is given a function's result says what it wants.
+func TestTimerWithoutFunction(t *testing.T) {
+	for _, timer := range []string{`after(100, log("too early"))`, `every(100, (async () => {})())`} {
+		code := program("echo.answer") + timer
+		_, details := failed(play(t, lab.Run{Lab: &echoLab.Lab, Seed: 1, Script: []lab.Action{{Do: "send n program " + pack(code)}}}))
+		if len(details) != 1 || !strings.Contains(details[0], "on, after and every need a function") {
+			t.Errorf("%s: %v", timer, details)
+		}
+	}
+}
+
+// Where clients' own pauses use the time up, more time between requests is no remedy.
+func TestTimeIsUpByPauses(t *testing.T) {
+	_, details := failed(play(t, lab.Run{Lab: &broadcastLab.Lab, Seed: 1, Settings: lab.Settings("program", "answer", "every", "1m", "ops", "4")}))
+	if len(details) != 1 || !strings.HasSuffix(details[0], "Choose less time between them") {
+		t.Errorf("%v", details)
+	}
+}
