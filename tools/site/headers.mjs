@@ -45,6 +45,9 @@ export function writeHeaders(files, versions, forOthers) {
 
 /**
  * What a page may load and run: what is the site's own, and what stands in the page.
+ *
+ * Any page may hold a lab, so there is no frame-ancestors: its * leaves out pages from a
+ * disk, and those of apps, which have schemes of their own (vscode-webview:, capacitor:).
  * @param {string} page @param {string} name
  */
 function policy(page, name) {
@@ -61,7 +64,6 @@ function policy(page, name) {
     // A course that opens launch.html names the record store in its address (cmi5): any host may be one.
     // So may any have the lesson that index.html's address names.
     ...(["launch.html", "index.html"].includes(name) ? ["connect-src *"] : []),
-    "frame-ancestors * file:", // a lab may stand in any page, also in one opened from a disk
   ];
   return `Content-Security-Policy: ${allowed.join("; ")}`;
 }

@@ -93,7 +93,7 @@ test("the site's file says with which headers a file comes", async () => {
   const hash = createHash("sha256").update("run()").digest("base64");
   for (const [path, header, value] of /** @type {const} */ ([
     ["/", "content-security-policy", `script-src 'self' 'wasm-unsafe-eval' 'sha256-${hash}';`],
-    ["/index.html", "content-security-policy", "frame-ancestors *"],
+    ["/index.html", "content-security-policy", "default-src 'self'"],
     ["/?lang=zh", "cache-control", "no-cache"],
     ["/draw/stage.js", "cache-control", "public, max-age=31536000, immutable"],
     ["/draw/none.js", "cache-control", "no-cache"],
@@ -106,6 +106,11 @@ test("the site's file says with which headers a file comes", async () => {
   }
   assert.equal((await ask("/draw/stage.js")).headers["access-control-allow-origin"], undefined);
   assert.equal((await ask("/_headers")).status, 404);
+});
+
+test("any page may hold a lab, also one of an app such as VS Code", () => {
+  const site = new Map(["index.html", "embed.html", "launch.html"].map((name) => [name, Buffer.from("")]));
+  assert.doesNotMatch(writeHeaders(site, [], new Set()), /frame-ancestors|x-frame-options/i);
 });
 
 test("the site is only read", async () => {
