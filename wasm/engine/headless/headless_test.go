@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -308,6 +309,13 @@ func TestUsageNamesEveryFlag(t *testing.T) {
 
 func TestWhatWasNotMeasuredIsSaidSo(t *testing.T) {
 	if _, out, _ := run(t, "queue/compare -until 1ms"); strings.Contains(out, "NaN") || !strings.Contains(out, "kafka_bytes    not measured\n") {
+		t.Error(out)
+	}
+}
+
+func TestLargeNumbersAreWrittenOut(t *testing.T) {
+	_, out, _ := run(t, "gossip/rumor n=40000")
+	if !regexp.MustCompile(`bytes +\d{7,} bytes\n`).MatchString(out) {
 		t.Error(out)
 	}
 }

@@ -57,6 +57,8 @@ func writeText(out io.Writer, p *lab.Play, rep *report) {
 			fmt.Fprintf(out, "  %-14s not measured\n", m.Name)
 		case m.Unit == "us":
 			fmt.Fprintf(out, "  %-14s %v\n", m.Name, sim.Time(m.Value))
+		case math.Abs(m.Value) >= 1e5: // six digits would need an exponent soon
+			fmt.Fprintf(out, "  %-14s %.0f %s\n", m.Name, m.Value, m.Unit)
 		default:
 			fmt.Fprintf(out, "  %-14s %.6g %s\n", m.Name, m.Value, m.Unit)
 		}
