@@ -2,7 +2,7 @@
 // a bar across its middle. If only one direction is cut, an arrow runs into the bar.
 // A partition cuts hundreds of pairs: a line runs between the halves. Where they
 // are not side by side, each node has one short stub with a bar, pointing to where
-// its messages no longer get. A chosen node has its lines.
+// its messages no longer get. A chosen node has its lines, if the picture has all pairs.
 
 import { rimOf, traceWay, wayLength, wayOf, wayX, wayY } from "./ways.js";
 
@@ -17,13 +17,13 @@ export function drawCuts(c, view) {
   if (count === 0) return;
   c.strokeStyle = view.theme.color("pink");
   c.lineWidth = 1.5;
-  if (count <= maxLines) drawLines(c, view, -1);
+  if (count + view.picture.cuts_hidden <= maxLines) drawLines(c, view, -1);
   else if (!view.plan.grid) drawStubs(c, view);
 }
 
 /** The lines that drawCuts left out, of one node. @param {CanvasRenderingContext2D} c @param {View} view @param {number} node */
 export function drawCutsOf(c, view, node) {
-  if (view.picture.cut_from.length <= maxLines) return;
+  if (view.picture.cut_from.length <= maxLines || view.picture.cuts_hidden > 0) return;
   c.strokeStyle = view.theme.color("pink");
   c.lineWidth = 1;
   drawLines(c, view, node);

@@ -76,7 +76,8 @@ type Picture struct {
 	// Hidden is how many more are in flight than the columns hold.
 	Hidden int `cbor:"hidden"`
 	// CutFrom and CutTo are directed pairs of nodes between which a rule
-	// drops everything, at most 2,000 pairs; CutsHidden counts the rest.
+	// drops everything. Of more than 2,000 pairs they have one for each sender
+	// of a rule, up to that number; CutsHidden counts the rest.
 	CutFrom    Uint32s `cbor:"cut_from"`
 	CutTo      Uint32s `cbor:"cut_to"`
 	CutsHidden int     `cbor:"cuts_hidden"`

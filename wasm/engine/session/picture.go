@@ -1,6 +1,8 @@
 package session
 
 import (
+	"slices"
+
 	"grapevine/wasm/api"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -64,31 +66,35 @@ func (s *Session) states() api.Uint8s {
 	return s.column
 }
 
-// addCuts lists the pairs of nodes between which nothing gets through.
+// addCuts lists the pairs of nodes between which nothing gets through. Of too many it lists
+// one for each sender: all that are cut off are to look so, not only the first.
 func addCuts(p *api.Picture, rules []sim.Rule) {
-	for _, r := range rules {
-		if r.Verdict.Drop == sim.Alive {
-			continue
-		}
-		for i := range r.From.Count {
-			if len(p.CutFrom) >= maxCuts {
-				p.CutsHidden += int(uint64(r.From.Count-i) * uint64(r.To.Count))
-				break
+	cuts := slices.DeleteFunc(slices.Clone(rules), func(r sim.Rule) bool { return r.Verdict.Drop == sim.Alive || pairsOf(r) == 0 })
+	all := 0
+	for _, r := range cuts {
+		all += pairsOf(r)
+	}
+	for _, r := range cuts {
+		for from := r.From.First; r.From.Has(from) && len(p.CutFrom) < maxCuts; from++ {
+			receivers := r.To
+			if all > maxCuts {
+				receivers = sim.Span{First: r.To.First + sim.NodeID(r.To.Count/2), Count: 1}
 			}
-			for j := range r.To.Count {
-				from, to := r.From.First+sim.NodeID(i), r.To.First+sim.NodeID(j)
-				if from == to {
-					continue
+			for to := receivers.First; receivers.Has(to); to++ {
+				if from != to {
+					p.CutFrom, p.CutTo = append(p.CutFrom, uint32(from)), append(p.CutTo, uint32(to))
 				}
-				if len(p.CutFrom) >= maxCuts {
-					p.CutsHidden++
-					continue
-				}
-				p.CutFrom = append(p.CutFrom, uint32(from))
-				p.CutTo = append(p.CutTo, uint32(to))
 			}
 		}
 	}
+	p.CutsHidden = all - len(p.CutFrom)
+}
+
+// pairsOf is between how many senders and receivers a rule holds; nobody is cut off from itself.
+func pairsOf(r sim.Rule) int {
+	from, to := int(r.From.First), int(r.To.First)
+	both := min(from+int(r.From.Count), to+int(r.To.Count)) - max(from, to)
+	return int(r.From.Count)*int(r.To.Count) - max(both, 0)
 }
 
 // isCopy is 1 for a packet that the network made of another, in worlds small

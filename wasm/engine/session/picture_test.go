@@ -88,8 +88,8 @@ func TestPictureLimits(t *testing.T) {
 	if flights := column(t, f, "id"); flights != maxFlights || flights+int(f["hidden"].(uint64)) != in {
 		t.Errorf("%d flights and %v hidden of %d", flights, f["hidden"], in)
 	}
-	if cuts := column(t, f, "cut_from"); cuts != maxCuts || cuts+int(f["cuts_hidden"].(uint64)) != 2*100*900 {
-		t.Errorf("%d cuts and %v hidden, there are %d", cuts, f["cuts_hidden"], 2*100*900)
+	if cuts := column(t, f, "cut_from"); cuts != 1000 || cuts+int(f["cuts_hidden"].(uint64)) != 2*100*900 {
+		t.Errorf("%d cuts and %v hidden, expected one for each node of %d", cuts, f["cuts_hidden"], 2*100*900)
 	}
 	if !latest[api.Status](p).Cut {
 		t.Error("the status says of no cut")
