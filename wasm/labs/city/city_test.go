@@ -210,3 +210,21 @@ func TestInspectSpeaksChinese(t *testing.T) {
 		t.Errorf("%q", said)
 	}
 }
+
+// On slow links word of the shops comes late. A shop's crash or the period has no part in that.
+func TestWhyGossipIsLate(t *testing.T) {
+	for _, delay := range []string{"2s", "5s"} {
+		p := play(t, lab.Run{Lab: &Shop, Seed: 2, Settings: lab.Settings("delay", delay)})
+		at := slices.IndexFunc(p.Checks(), func(s lab.Standing) bool { return s.Check.Name == "answered" })
+		past := p.Recall(p.Checks()[at].At)
+		past.Advance(1 << 22)
+		said := past.WhyCheck(at).Clauses()
+		if len(said) < 2 || !strings.Contains(said[0].Text.En, "no gossip") || !strings.Contains(said[1].Text.En, "Delay") {
+			t.Errorf("delay=%s: %+v", delay, said)
+		}
+		// The call that is made at last goes unanswered for the same reason.
+		if delay == "2s" && !slices.ContainsFunc(said, func(c lab.Clause) bool { return strings.Contains(c.Text.En, "to the shop and back") }) {
+			t.Errorf("delay=%s: %+v", delay, said)
+		}
+	}
+}

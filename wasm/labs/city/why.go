@@ -141,21 +141,28 @@ func (w *world) misinformed(past *lab.Past, node sim.NodeID) lab.Causes {
 		Because(w.unfound(past, node, past.Now()), past.Setting("period"))
 }
 
-// unfound is why a node knows nobody at an instant who has what it needs.
+// unfound is why a node knows nobody at an instant who has what it needs; nil if it knows one.
 func (w *world) unfound(past *lab.Past, node sim.NodeID, at sim.Time) (causes lab.Causes) {
 	role, born := roleQueue, messages.Started(past, node, at)
 	if w.roleOf(node) == roleCustomer {
 		role = roleShop
+	}
+	pace := past.Setting("period")
+	if link := w.plan.link; 4*(link.Delay+link.Jitter) > w.plan.period { // the ways until a list has come
+		pace = orders.Way{Past: past, Link: link}.Length()
 	}
 	const most = 3
 	for other := w.first[role]; other < min(w.first[role+1], w.first[role]+most); other++ {
 		news := past.Last(nil, func(e *sim.Event) bool {
 			return e.At >= born && e.At <= at && e.Value == int64(other) && lab.Noted(node, noteFinds, noteAvoids, noteParts)(e)
 		})
-		if news == nil {
+		switch {
+		case news == nil:
 			causes = lab.All(causes, lab.At(born, "no gossip has told %s yet whom to turn to", "Gossip 还没有告诉 %s 该找谁", w.net.Name(node)).
-				Because(lab.Or(past.Between(node, other, born, at), lab.If(at-born > min(w.plan.period, w.plan.starts), past.Setting("period")))))
-		} else if news.Code != noteFinds {
+				Because(lab.Or(past.Between(node, other, born, at), lab.If(at-born > min(w.plan.period, w.plan.starts), pace))))
+		case news.Code == noteFinds:
+			return nil
+		default:
 			causes = lab.All(causes, past.Event(news))
 		}
 	}
@@ -311,6 +318,10 @@ func (w *world) unanswered(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	if causes == nil {
 		causes = w.push.Hindered(past, e.Node, shop, call.At, e.At)
 	}
+	if link := w.plan.link; causes == nil && 4*(link.Delay+link.Jitter) >= w.plan.timeout { // with a new connection
+		causes = lab.At(0, "the ways to the shop and back can take longer than the customer waits", "往返商店的用时可能超过顾客等待的时间").
+			Because(orders.Way{Past: past, Link: link}.Length())
+	}
 	if past.Stopped(shop, call.At, call.At) != nil {
 		causes = lab.All(causes, lab.At(call.At, "no gossip has told it of that yet", "Gossip 还没有把这件事告诉它").Because(past.Setting("period")))
 	}
@@ -372,5 +383,6 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	}
 	o := &w.book.All[n]
 	customer, at := sim.NodeID(o.Client), min(o.Begun+orders.MaxWait, past.Now())
-	return lab.Or(past.Stopped(customer, o.Begun, at), w.unfound(past, customer, at), past.Event(last(past, nil, n, noteAgain, noteFailed)), w.whyOrder(past, n+1))
+	return lab.Or(past.Stopped(customer, o.Begun, at), w.unfound(past, customer, at),
+		lab.All(w.unfound(past, customer, o.Begun), lab.Or(past.Event(last(past, nil, n, noteAgain, noteFailed)), w.whyOrder(past, n+1))))
 }
