@@ -86,7 +86,8 @@ func (w *registryWorld) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	keeper := w.registryID()
 	switch e.Code {
 	case noteExpired:
-		return lab.At(e.At, "no heartbeat has come for a whole lease", "整整一个租约期都没有收到心跳").Because(past.Silence(keeper, w.serverID(int(e.Value)), e.At), past.Setting("lease"))
+		return lab.At(e.At, "no heartbeat has come for a whole lease", "整整一个租约期都没有收到心跳").
+			Because(lab.Or(past.Silence(keeper, w.serverID(int(e.Value)), e.At), w.firstBeatLate(past, e)), past.Setting("lease"))
 	case noteStanding:
 		if e.Value&0xff == int64(registry.Doubtful) {
 			return past.Silence(e.Node, keeper, e.At)
@@ -111,6 +112,17 @@ func (w *registryWorld) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		return past.Event(w.lastChange(past, e, 0))
 	}
 	return nil
+}
+
+// firstBeatLate says so if a lease has ended that was too short for the server's first heartbeat.
+func (w *registryWorld) firstBeatLate(past *lab.Past, expired *sim.Event) lab.Causes {
+	listed := past.Last(expired, orders.About(w.registryID(), int(expired.Value), noteListed))
+	if listed == nil || expired.At > listed.At+w.plan.lease {
+		return nil
+	}
+	return lab.At(listed.At, "the server waits for the answer to its registration, and then for the time of its first heartbeat: that arrives too late",
+		"服务器要等注册得到应答，再过一个心跳间隔才发第一次心跳，送到时已经晚了").
+		Because(past.Setting("heartbeat"), orders.Way{Past: past, Link: w.plan.link}.Length())
 }
 
 // lastChange is the note, up to an event, with which a client's list came to have this length.

@@ -187,3 +187,17 @@ func TestNoAnswerHasNoTime(t *testing.T) {
 		}
 	}
 }
+
+// A lease can be too short for the first heartbeat, though it is longer than the time between two.
+func TestWhyTheFirstHeartbeatIsLate(t *testing.T) {
+	p := played(t, &Registry, lab.Settings("lease", "2s", "heartbeat", "600ms", "delay", "700ms"), sim.Forever)
+	at := slices.IndexFunc(p.Checks(), func(s lab.Standing) bool { return s.Check.Name == "addresses" })
+	past := p.Recall(p.Checks()[at].At)
+	past.Advance(1 << 22)
+	said := fmt.Sprint(past.WhyCheck(at).Clauses())
+	for _, cause := range []string{"first heartbeat", "“Heartbeat”", "“Delay”", "“Lease”"} {
+		if !strings.Contains(said, cause) {
+			t.Errorf("%s is missing in %s", cause, said)
+		}
+	}
+}
