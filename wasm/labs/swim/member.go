@@ -1,6 +1,9 @@
 package swim
 
 import (
+	"slices"
+	"strings"
+
 	"grapevine/protocols/swim"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/lab"
@@ -39,6 +42,7 @@ type member struct {
 	busy  bool
 	illAt sim.Time // when it was last overloaded
 	inbox []letter
+	next  string // the name under which it joins again once it has gone; "": it stays away
 }
 
 type letter struct {
@@ -108,13 +112,18 @@ func (m *member) Accepts(args []string) error {
 func (m *member) Order(h *sim.Host, args []string) {
 	g := m.group
 	switch in := g.joined[h.Self()]; {
-	case args[0] == "join" && !in:
+	case args[0] == "join":
 		name := g.net.Name(h.Self())
 		if len(args) == 2 {
 			name = args[1]
 		}
-		m.join(h, name)
+		if !in {
+			m.join(h, name)
+		} else if m.swim.Of(g.names[h.Self()]).State == swim.Left {
+			m.next = name
+		}
 	case args[0] == "leave" && in:
+		m.next = ""
 		h.Note(noteLeaves, int64(h.Self()))
 		m.swim.Leave(int64(h.Now()))
 		m.settle(h)
@@ -128,6 +137,15 @@ func (m *member) Order(h *sim.Host, args []string) {
 			m.read(h)
 		}
 	}
+}
+
+// rejoins reports whether a member may be told to join while it still says goodbye: version 3 ignored that.
+func rejoins(_ lab.Values, script []lab.Action) bool {
+	return slices.ContainsFunc(script, func(join lab.Action) bool {
+		return strings.Contains(join.Do, " join") && slices.ContainsFunc(script, func(leave lab.Action) bool {
+			return strings.Contains(leave.Do, " leave") && leave.At <= join.At
+		})
+	})
 }
 
 // Datagram reads a packet, at once or, when overloaded, much later: its clock goes
@@ -191,6 +209,10 @@ func (m *member) settle(h *sim.Host) {
 	}
 	m.Arm(h)
 	m.group.lookAtNetwork()
+	if name := m.next; name != "" && !m.group.joined[h.Self()] {
+		m.next = ""
+		m.join(h, name)
+	}
 }
 
 // tell notes what a member finds out by itself, and counts what all think.

@@ -112,3 +112,18 @@ func TestRunWaitsUntilAllHaveFoundWhoIsGone(t *testing.T) {
 		t.Error("a link of version 2 gets no notice")
 	}
 }
+
+// Who is told to join while it says goodbye does so once it has gone, unless it is told to leave again.
+func TestJoinWhileLeaving(t *testing.T) {
+	script := []lab.Action{{At: 2 * sim.Second, Do: "send member/9 leave"}, {At: 3 * sim.Second, Do: "send member/9 join"},
+		{At: 3 * sim.Second, Do: "send member/9 leave"}}
+	for orders, want := range map[int]bool{2: true, 3: false} {
+		p := play(t, 1, script[:orders], nil)
+		if in := p.World.State(9) != stateOutside; in != want || p.Checks()[1].State != lab.Held {
+			t.Errorf("after %d orders member/9 is in: %v; %s", orders, in, p.Checks()[1].Detail.En)
+		}
+	}
+	if (lab.Run{Lab: &Membership, Version: 3, Script: script[:2]}).Repeats() {
+		t.Error("a link of version 3 gets no notice")
+	}
+}
