@@ -26,19 +26,19 @@ func (r *replicas) metrics(net *sim.Network) []lab.Metric {
 	if r.config.together {
 		unit, scale = "cycles", float64(r.config.period)
 	}
-	mean := 0.0
+	mean, longest := math.NaN(), math.NaN()
 	if reached > 0 {
-		mean = float64(sum) / float64(reached) / scale
+		mean, longest = float64(sum)/float64(reached), float64(last)
 	}
 	n := float64(r.config.nodes)
 	return []lab.Metric{
 		{Name: "residue", Label: lab.Text{En: "nodes that lack something", Zh: "尚缺数据的节点比例"}, Value: per(int64(r.living-r.current), int64(r.living)), Unit: "ratio"},
 		{Name: "traffic", Label: lab.Text{En: "entries sent per node", Zh: "每节点发送的条目数"}, Value: float64(r.entriesSent) / n},
-		{Name: "t_avg", Label: lab.Text{En: "mean time to be up to date", Zh: "追上最新的平均时间"}, Value: mean, Unit: unit},
-		{Name: "t_last", Label: lab.Text{En: "time until the last was", Zh: "最后一个追上的时间"}, Value: float64(last) / scale, Unit: unit},
+		{Name: "t_avg", Label: lab.Text{En: "mean time to be up to date", Zh: "追上最新的平均时间"}, Value: mean / scale, Unit: unit},
+		{Name: "t_last", Label: lab.Text{En: "time until the last was", Zh: "最后一个追上的时间"}, Value: longest / scale, Unit: unit},
 		{Name: "messages", Label: lab.Text{En: "messages", Zh: "消息数"}, Value: float64(net.Journal.Count(sim.KindSend))},
 		{Name: "bytes", Label: lab.Text{En: "bytes", Zh: "字节数"}, Value: float64(net.Journal.Bytes()), Unit: "bytes"},
-		{Name: "rounds", Label: lab.Text{En: "rounds until the last was", Zh: "到最后一个追上为止的轮数"}, Value: math.Ceil(float64(last) / float64(r.config.period))},
+		{Name: "rounds", Label: lab.Text{En: "rounds until the last was", Zh: "到最后一个追上为止的轮数"}, Value: math.Ceil(longest / float64(r.config.period))},
 		{Name: "settled", Label: lab.Text{En: "conflicts settled", Zh: "裁决的冲突"}, Value: float64(r.settled)},
 	}
 }

@@ -145,7 +145,7 @@ func buildRumor(v lab.Values, seed uint64) (*lab.World, error) {
 				if p.removed == 0 {
 					return lab.Text{En: "no node has lost interest", Zh: "没有节点失去兴趣"}
 				}
-				return lab.Text{En: "one has lost interest", Zh: "有一个失去了兴趣"}
+				return lab.Text{En: "at least one has lost interest", Zh: "至少有一个失去了兴趣"}
 			}},
 	}
 	return w, nil

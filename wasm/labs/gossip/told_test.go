@@ -1,6 +1,7 @@
 package gossip
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -163,6 +164,17 @@ func TestJitterHelpFitsTheLab(t *testing.T) {
 		}
 		if cycles != told {
 			t.Errorf("%s has cycles: %v; the help of jitter speaks of them: %v", l.ID, cycles, told)
+		}
+	}
+}
+
+// Where no node is up to date, none has taken 0 s for it.
+func TestNoCatchingUpHasNoTime(t *testing.T) {
+	p, _ := ended(t, lab.Run{Lab: &AntiEntropy, Seed: 1, Settings: lab.Settings("mode", "pull", "join", "0s"),
+		Script: []lab.Action{{Do: "cut gossiper/0-5 to gossiper/6-11"}}}, "all-equal")
+	for _, name := range []string{"t_avg", "t_last", "rounds"} {
+		if value := measured(t, p.World, name); !math.IsNaN(value) {
+			t.Errorf("%s is %v", name, value)
 		}
 	}
 }
