@@ -136,7 +136,7 @@ func (b *Broker) promise(c *conn, tx *transaction, e *entry, how step) {
 	}
 	for _, one := range all {
 		one.move(promise)
-		one.tx, one.refused = tx, how == refuse
+		one.refused = how == refuse
 		if how != refuse {
 			one.count(false)
 		}

@@ -51,8 +51,7 @@ type entry struct {
 	home    *durable      // for a durable one, likewise
 	sub     *subscription // who has it, from dispatched on
 	ack     string        // the name by which it is acknowledged
-	tx      *transaction  // that promises to
-	refused bool          // by a NACK in it
+	refused bool          // by a NACK in a transaction
 	counts  bool          // for the prefetch of sub
 }
 

@@ -198,7 +198,7 @@ func (b *Broker) giveBack(s *subscription, all []*entry) {
 	for _, e := range all {
 		e.move(leave)
 		s.conn.forget(e)
-		e.sub, e.tx, e.ack, e.counts = nil, nil, "", false
+		e.sub, e.ack, e.counts = nil, "", false
 		if e.home == nil {
 			e.returns++
 		}

@@ -100,7 +100,7 @@ func (b *Broker) abort(now int64, c *conn, tx *transaction) {
 			continue
 		}
 		e.move(abort)
-		e.tx, e.refused = nil, false
+		e.refused = false
 		// With ack:client ActiveMQ leaves the room that was made: the next ACK speaks of
 		// this message too, and without a next message none would come.
 		if e.sub.mode == stomp.AckIndividual {
