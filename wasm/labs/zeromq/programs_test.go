@@ -1,6 +1,8 @@
 package zeromq
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -63,5 +65,39 @@ func TestAREQWithoutAPeerCannotAsk(t *testing.T) {
 	p.Advance(sim.Forever, 1<<20)
 	if asks, want := p.Checks()[0], "questions that the socket did not let out: 1 (#0)"; asks.State != lab.Failed || asks.Detail.En != want {
 		t.Errorf("%q, expected %q", asks.Detail.En, want)
+	}
+}
+
+// "All" are not those that no socket has taken.
+func TestWhatWasRead(t *testing.T) {
+	for want, run := range map[string]lab.Run{
+		"all 12 messages were read":                                 {},
+		"no socket took a message":                                  {Script: []lab.Action{{At: sim.Millisecond, Do: "crash push/0"}}},
+		"sockets took 9 of 12 messages, and all of those were read": {Settings: lab.Settings("pattern", "router-dealer", "strays", "4", "mandatory", "true")},
+	} {
+		run.Lab, run.Seed = &ZeroMQ, 1
+		p, _, err := lab.Open(run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		if got := p.Checks()[0].Detail.En; got != want {
+			t.Errorf("%q, expected %q", got, want)
+		}
+	}
+}
+
+// As with libzmq, no connection comes about where the greeting takes too long.
+func TestWhyAGreetingNeverEnds(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("delay", "8s")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	past := p.Recall(sim.Forever)
+	past.Advance(1 << 20)
+	clauses := past.WhyCheck(0).Clauses()
+	if !slices.ContainsFunc(clauses, func(c lab.Clause) bool { return strings.Contains(c.Text.En, "HANDSHAKE_IVL") }) {
+		t.Error(clauses)
 	}
 }

@@ -132,13 +132,19 @@ func (w *world) stalled(past *lab.Past, id sim.NodeID, e *end, p zeromq.Pipe) la
 	case !known:
 		return nil
 	case p.State != zeromq.Up:
-		return lab.All(lab.At(0, "it is queued for %s, to which there is no connection", "它是给 %s 的，而连接不通", w.net.Name(peer)).Because(past.Between(id, peer, now, now)), queues)
+		return lab.All(lab.At(0, "it is queued for %s, to which there is no connection", "它是给 %s 的，而连接不通", w.net.Name(peer)).Because(past.Between(id, peer, now, now), w.ungreeted(past)), queues)
 	}
 	causes := past.Between(id, peer, now, now)
 	if causes == nil && w.node(peer).place == receiver {
 		causes = w.atWork(past, peer)
 	}
 	return lab.At(0, "the connection to %s takes no more for now", "到 %s 的连接暂时发不了更多", w.net.Name(peer)).Because(causes)
+}
+
+// ungreeted is why no connection comes about on a link too slow for the handshake's two round trips; nil on others.
+func (w *world) ungreeted(past *lab.Past) lab.Causes {
+	return lab.If(4*w.plan.link.Delay >= 30*sim.Second,
+		lab.At(0, "a socket gives up a greeting that takes 30 seconds (HANDSHAKE_IVL)", "握手 30 秒还没完成，套接字就会放弃（HANDSHAKE_IVL）").Because(past.Setting("delay")))
 }
 
 // whyGone is why some receivers have not read a message that no socket has.
