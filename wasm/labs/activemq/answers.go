@@ -142,6 +142,15 @@ func (w *world) misanswered() (twice, refused, missing []int) {
 	return twice, refused, missing
 }
 
+// sayOf says what was done to one message, or to several.
+func sayOf(numbers []int, en, zh string) lab.Text {
+	names, was := lab.Numbers(numbers), " was "
+	if len(numbers) > 1 {
+		was = " were "
+	}
+	return lab.Text{En: names + was + en, Zh: names + " " + zh}
+}
+
 // checkAnswered: whoever has asked gets one answer.
 func (w *world) checkAnswered() lab.Check {
 	return lab.Check{Name: "answered", Kind: lab.Finally,
@@ -150,11 +159,13 @@ func (w *world) checkAnswered() lab.Check {
 		Detail: func() lab.Text {
 			switch twice, refused, missing := w.misanswered(); {
 			case len(twice) > 0:
-				return lab.Say("%s was answered twice: the answer was out, and the ACK was not", "%s 应答了两次：应答发出去了，确认却没有", lab.Numbers(twice))
+				return sayOf(twice, "answered twice: the answer was out, and the ACK was not", "应答了两次：应答发出去了，确认却没有")
+			case slices.ContainsFunc(refused, func(number int) bool { return !w.became[number].bad }):
+				return sayOf(refused, "answered, and never finished", "已经应答，却始终没有处理完")
 			case len(refused) > 0:
-				return lab.Say("%s was answered, and could not be worked on after all", "%s 已经应答，结果却无法处理", lab.Numbers(refused))
+				return sayOf(refused, "answered, and could not be worked on after all", "已经应答，结果却无法处理")
 			case len(missing) > 0:
-				return lab.Say("%s was worked on, and the broker has no answer to it", "%s 处理完了，代理那里却没有应答", lab.Numbers(missing))
+				return sayOf(missing, "worked on, and the broker has no answer", "处理完了，代理那里却没有应答")
 			}
 			return lab.Say("%d messages were answered, each once", "%d 条消息，每条恰好应答一次", w.done())
 		}}

@@ -220,6 +220,14 @@ func (w *world) fullFor() sim.Time {
 	return w.longest
 }
 
+// fullSince is when the first such time began that was too long, or else the latest.
+func (w *world) fullSince() sim.Time {
+	if w.longest > messages.Tolerated {
+		return w.tooLong
+	}
+	return w.since
+}
+
 // checkPrompt: a broker that is full soon has room again. Who waits behind others waits longer.
 func (w *world) checkPrompt() lab.Check {
 	return lab.Check{Name: "room", Kind: lab.Always,

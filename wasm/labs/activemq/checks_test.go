@@ -190,3 +190,26 @@ func TestASlowNetwork(t *testing.T) {
 		}
 	}
 }
+
+// A run lasts until the broker has missed a consumer's slow heart-beats, and until large messages are through.
+func TestARunHasTheTimeItNeeds(t *testing.T) {
+	for _, settings := range []string{"heartbeat 30s", "heartbeat 1m", "size 100000 memory 100000 messages 200 every 0s work 0s", "size 100000 memory 100000 messages 40 delay 1s heartbeat 5s"} {
+		p := play(t, &ActiveMQ, settings, lab.Action{At: 2 * sim.Second, Do: "crash consumer/0"})
+		if got := verdict(p).En; p.CutOff() || !strings.HasPrefix(got, "all ") {
+			t.Errorf("%s: at %v, %s", settings, p.Now(), got)
+		}
+	}
+}
+
+// Only a bad message cannot be worked on: a consumer that has crashed could have.
+func TestAnswersWithoutWork(t *testing.T) {
+	crash := lab.Action{At: 2400 * sim.Millisecond, Do: "crash consumer/0"}
+	for want, p := range map[string]*lab.Play{
+		"#4 was answered, and never finished":                           play(t, &ActiveMQ, "answers alone ack auto", crash),
+		"#3 #7 #11 were answered, and could not be worked on after all": play(t, &ActiveMQ, "answers alone refuse 4"),
+	} {
+		if got := verdict(p).En; got != want {
+			t.Errorf("%q, expected %q", got, want)
+		}
+	}
+}

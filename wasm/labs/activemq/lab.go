@@ -46,6 +46,8 @@ var ActiveMQ = lab.Lab{
 			most := 2 * int64(v.Int("producers")*v.Int("messages")) * int64(v.Int("size")+1024) // bytes, with answers and what the broker adds
 			return most >= int64(v.Int("memory"))<<10 && lab.Mentions("crash broker")(v, script)
 		}},
+		// A run's time was up before slow heart-beats were missed, or large messages were through.
+		{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool { return overtime(v) > 0 }},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{
@@ -153,7 +155,9 @@ var ActiveMQ = lab.Lab{
 		if p.answers != never && p.consumers > 0 {
 			checks = append(checks, w.checkAnswered())
 		}
-		return w.world(append(checks, w.checkWorked(), w.checkKnown(), w.checkShared(), w.checkPrompt())...), nil
+		world := w.world(append(checks, w.checkWorked(), w.checkKnown(), w.checkShared(), w.checkPrompt())...)
+		world.End += overtime(v)
+		return world, nil
 	},
 }
 

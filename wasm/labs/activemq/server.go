@@ -70,7 +70,7 @@ func (s *server) Wake(h *sim.Host, t sim.Timer) {
 }
 
 func (s *server) settle(h *sim.Host) {
-	s.w.longest = s.w.fullFor()
+	s.w.tooLong, s.w.longest = s.w.fullSince(), s.w.fullFor()
 	for e, ok := s.broker.Poll(); ok; e, ok = s.broker.Poll() {
 		switch e.Kind {
 		case activemq.Send:

@@ -317,16 +317,27 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		return lab.All(cannot(), lab.At(0, "only persistent messages go to ActiveMQ.DLQ", "只有持久消息才会进 ActiveMQ.DLQ").Because(past.Setting("persistent")))
 	case noteWaits:
-		var away lab.Causes
-		w.readers(func(node sim.NodeID, _ *consumer) { away = lab.All(away, past.Between(node, w.broker(), e.At, e.At)) })
-		return lab.All(lab.At(e.At, "the messages that it has fill its memory", "已有的消息占满了它的内存").Because(past.Setting("memory")),
-			lab.At(0, "they come faster than they are consumed", "消息到达的速度超过了消费的速度").Because(lab.Or(away, lab.All(past.Setting("every"), past.Setting("work")))))
+		return w.whyFull(past, e, e.At, e.At)
 	case noteAnswers:
 		return lab.All(lab.At(e.At, "it is halfway through its work", "它处理到一半了").Because(past.Setting("answers")), w.push.Delivered(past, w.push.Got(e.Node, number, e.At), w.producerOf(number)))
 	case noteAborts:
 		return cannot()
 	}
 	return nil
+}
+
+// whyFull is why the broker has no room for a message that waits, from one instant until another.
+func (w *world) whyFull(past *lab.Past, waits *sim.Event, from, until sim.Time) lab.Causes {
+	var away lab.Causes
+	w.readers(func(node sim.NodeID, _ *consumer) { away = lab.All(away, past.Between(node, w.broker(), from, until)) })
+	noted := func(code uint16) bool {
+		return past.Last(nil, lab.During(0, until, lab.Noted(sim.Nobody, code))) != nil
+	}
+	stay := lab.All(
+		lab.If(w.plan.answers != never && noted(noteAnswers), lab.At(0, "nobody takes the answers out of %s", "%s 里的应答没有人取走", answersName).Because(past.Setting("answers"))),
+		lab.If(w.plan.refuse > 0 && noted(noteBuried), lab.At(0, "nobody takes the dead letters out of ActiveMQ.DLQ", "ActiveMQ.DLQ 里的死信没有人取走").Because(past.Setting("refuse"))))
+	return lab.All(lab.At(waits.At, "the messages that it has fill its memory", "已有的消息占满了它的内存").Because(past.Setting("memory"), stay),
+		lab.At(0, "they come faster than they are consumed", "消息到达的速度超过了消费的速度").Because(lab.Or(away, lab.All(past.Setting("every"), past.Setting("work")))))
 }
 
 // whyNode is why a node is in its state.
@@ -358,7 +369,10 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "shared":
 		return w.push.Hoarded(past, w.consumerID(w.sharing.Full), w.consumerID(w.sharing.Idle), w.sharing.Since)
 	case "room":
-		return past.Event(past.First(nil, lab.Noted(w.broker(), noteWaits)))
+		from := w.fullSince()
+		if waits := past.Last(nil, lab.During(0, from, lab.Noted(w.broker(), noteWaits))); waits != nil {
+			return past.Told(waits).Because(w.whyFull(past, waits, from, from+messages.Tolerated))
+		}
 	case "one-taker": // whatever has become of the topic's copies
 		return w.push.Twice(past, w.twice, 1, w.producerOf(w.twice))
 	case "answered":

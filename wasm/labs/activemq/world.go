@@ -54,6 +54,7 @@ type world struct {
 	stuck   int        // messages that wait for the broker's memory
 	since   sim.Time   // when they began to, or the broker last took one of them
 	longest sim.Time   // see fullFor
+	tooLong sim.Time   // when the first stretch began that was longer than tolerated, once longest is
 	sharing messages.Sharing
 }
 
@@ -235,4 +236,12 @@ func (w *world) length() sim.Time {
 	p := &w.plan
 	each := p.every + p.work + 2*(p.link.Delay+p.link.Jitter) + 10*sim.Millisecond
 	return sim.Time(p.messages*p.producers)*each + p.late*sim.Time(max(p.consumers, p.subscribers)) + 30*sim.Second
+}
+
+// overtime is what a run may need beyond its length: to miss slow heart-beats, and for
+// messages that take several round trips.
+func overtime(v lab.Values) sim.Time {
+	link := lab.Physics(v)
+	trips := sim.Time(v.Int("producers")*v.Int("messages")) * sim.Time(v.Int("size")/(16<<10))
+	return max(0, 3*v.Time("heartbeat")-30*sim.Second) + trips*2*(link.Delay+link.Jitter)
 }
