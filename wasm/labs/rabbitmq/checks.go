@@ -58,19 +58,28 @@ func (w *world) isPutAside(number int) bool {
 // ended says what became of the messages of a run that has lost none.
 func (w *world) ended() lab.Text {
 	text := lab.Say("%d of %d messages were worked on", "%[2]d 条消息处理了 %[1]d 条", w.count(workedOn), len(w.All))
+	failed := lab.Text{En: ", %d were refused", Zh: "，%d 条被拒绝"}
+	for i := range w.plan.producers {
+		if lab.CrashedSince(w.net, w.first+sim.NodeID(i), 0) {
+			failed = lab.Text{En: ", %d were refused, or forgotten by a producer that crashed", Zh: "，%d 条被拒绝，或被崩溃的生产者忘掉"}
+		}
+	}
 	for _, other := range [...]struct {
 		is     fate
 		en, zh string
 	}{
 		{inQueue, ", %d lie in a queue", "，%d 条在队列里"}, {dead, ", %d are among the dead letters", "，%d 条在死信队列里"},
 		{returned, ", %d came back", "，%d 条被退回"}, {unroutable, ", %d reached no queue", "，%d 条没有进任何队列"},
-		{dropped, ", %d were thrown away", "，%d 条被丢掉"}, {refused, ", %d were refused", "，%d 条被拒绝"},
+		{dropped, ", %d were thrown away", "，%d 条被丢掉"}, {refused, failed.En, failed.Zh},
 		{rolledBack, ", %d were rolled back", "，%d 条被回滚"}, {onItsWay, ", %d have not arrived", "，%d 条没有送到"},
 	} {
 		if n := w.count(other.is); n > 0 {
 			more := lab.Say(other.en, other.zh, n)
 			text = lab.Text{En: text.En + more.En, Zh: text.Zh + more.Zh}
 		}
+	}
+	if why, _ := w.impatience(); why.En != "" && w.count(onItsWay) > 0 {
+		text = lab.Text{En: text.En + ": " + why.En, Zh: text.Zh + "：" + why.Zh}
 	}
 	return text
 }
@@ -94,6 +103,9 @@ func (w *world) checkRouted() lab.Check {
 			}
 			if n := w.count(returned); n > 0 {
 				return lab.Say("%d messages fitted no binding, and came back to their producer", "%d 条消息不符合任何绑定，被退回给生产者", n)
+			}
+			if !w.anyQueued() {
+				return lab.Text{En: "no message has reached a queue", Zh: "还没有消息进入队列"}
 			}
 			return lab.Text{En: "every message fitted a binding", Zh: "每条消息都符合某个绑定"}
 		}}
@@ -143,10 +155,14 @@ func (w *world) checkEnds() lab.Check {
 				return lab.Say("#%d was delivered over %d times, and still goes round", "#%d 已经投递了 %d 次以上，还在打转", number, maxRounds)
 			case rounds > 0 && w.fate(number) == inQueue:
 				return lab.Say("#%d was delivered %d times, and has not been put aside", "#%d 投递了 %d 次，还没有被放到一边", number, rounds)
+			case rounds > 0 && w.fate(number) == lost && w.became[number].dead == 0:
+				return lab.Say("#%d was lost before it was put aside", "#%d 还没被放到一边就丢失了", number)
 			case rounds == 1:
 				return lab.Say("#%d was delivered once, and then put aside", "#%d 投递了一次，就被放到一边", number)
 			case rounds > 0:
 				return lab.Say("#%d was delivered %d times, and then put aside", "#%d 投递了 %d 次，然后被放到一边", number, rounds)
+			case w.count(workedOn) == 0 || w.plan.bad > 0:
+				return lab.Text{En: "no consumer has met a message that cannot be worked on", Zh: "消费者没有遇到无法处理的消息"}
 			}
 			return lab.Text{En: "every message could be worked on", Zh: "每条消息都能处理"}
 		}}

@@ -70,9 +70,9 @@ func TestVerdictsBesideThePresets(t *testing.T) {
 		{"kept", []lab.Action{{At: 8 * sim.Second, Do: "crash broker/0"}}, "bad 4 dead true", "9 of 12 messages were worked on, 3 are among the dead letters"},
 		{"ends", nil, "bad 3 messages 3 work 50ms refusal requeue type quorum-4", "#2 was delivered 21 times, and then put aside"},
 		{"routed", nil, "strays 4 mandatory true transactions all", "3 messages fitted no binding, and came back"},
-		{"urgent", nil, "exchange default urgent 3 ttl 300ms consumers 1", "each urgent message overtook"},
+		{"urgent", nil, "exchange default urgent 3 ttl 300ms consumers 1", "no urgent message found"},
 		{"urgent", nil, "exchange default urgent 6 length 3 consumers 1 every 150ms", "each urgent message overtook"},
-		{"urgent", []lab.Action{{At: 1200 * sim.Millisecond, Do: "crash consumer/0"}}, "exchange default urgent 3 work 300ms", "each urgent message overtook"},
+		{"urgent", []lab.Action{{At: 1200 * sim.Millisecond, Do: "crash consumer/0"}}, "exchange default urgent 3 work 300ms", "no urgent message found"},
 		{"urgent", nil, "urgent 3 vhosts 2 producers 2", "each urgent message overtook"},
 		{"urgent", nil, "exchange default urgent 3 vhosts 2 producers 2 consumers 1", "each urgent message overtook"},
 		{"ends", nil, "exchange default type quorum-3 bad 5 refusal requeue work 2s every 200ms", "#4 was delivered over 25 times"},
@@ -81,6 +81,19 @@ func TestVerdictsBesideThePresets(t *testing.T) {
 		{"shared", nil, "consumers 4 prefetch 100 every 20ms late 500ms messages 24", "for over 1.5 s consumer/2 had nothing to do"},
 		{"shared", nil, "consumers 2 prefetch 100 every 20ms exchange direct strays 2", "no consumer stood idle while"},
 		{"kept", crash[:1], "exchange default heartbeat 500ms", "12 of 12 messages were worked on"},
+		{"urgent", nil, "urgent 20", "no message was urgent"},
+		{"urgent", nil, "urgent 3 work 100ms", "no urgent message found an ordinary one waiting"},
+		{"urgent", nil, "urgent 3 work 100ms bad 2 dead true", "no urgent message found an ordinary one waiting"},
+		{"urgent", nil, "urgent 6 every 20ms prefetch 100 consumers 4", "#11 is urgent, and has to wait"},
+		{"kept", nil, "vhosts 2 producers 2 consumers 4", "24 of 24 messages were worked on"},
+		{"kept", nil, "vhosts 4 producers 4 consumers 8", "48 of 48 messages were worked on"},
+		{"kept", nil, "delay 5s", "0 of 12 messages were worked on, 12 have not arrived: at this delay"},
+		{"kept", nil, "delay 1100ms heartbeat 1s", "0 of 12 messages were worked on, 12 have not arrived: at this delay"},
+		{"routed", nil, "delay 5s", "no message has reached"},
+		{"ends", nil, "delay 5s bad 3", "no consumer has met a message that cannot"},
+		{"ends", restarts, "exchange default bad 1 refusal requeue persistent false messages 1 work 100ms", "#0 was lost before it was put aside"},
+		{"kept", []lab.Action{{At: 2100 * sim.Millisecond, Do: "crash producer/0"}, {At: 3 * sim.Second, Do: "restart producer/0"}},
+			"exchange default together 4 transactions all", "11 of 12 messages were worked on, 1 were refused, or forgotten"},
 	} {
 		if got := checked(t, c.check, sim.Forever, c.script, strings.Fields(c.settings)...).Detail.En; !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: %q, expected %q", c.settings, got, c.want)
@@ -136,5 +149,19 @@ func TestConfirmsOutliveAMirror(t *testing.T) {
 func TestNothingIsConfirmedWithoutConfirms(t *testing.T) {
 	if got := measured(t, &Exchanges, "acked", nil, "confirms", "false"); got != 0 {
 		t.Errorf("%v messages count as confirmed", got)
+	}
+}
+
+// TestImpatienceIsNamed: a quorum queue whose brokers give one another up takes nothing, and the run says why.
+func TestImpatienceIsNamed(t *testing.T) {
+	for tick, want := range map[string]string{"2s": "16 have not arrived: at this delay", "4s": "16 of 16 messages were worked on"} {
+		p, _, err := lab.Open(lab.Run{Lab: &Mirrors, Seed: 1, Settings: lab.Settings("queue", "quorum", "delay", "1s", "tick", tick)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		playTo(p, sim.Forever)
+		if got := p.Checks()[0].Detail.En; !strings.Contains(got, want) {
+			t.Errorf("tick=%s: %q, expected %q", tick, got, want)
+		}
 	}
 }

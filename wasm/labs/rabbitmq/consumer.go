@@ -47,8 +47,7 @@ func (c *consumer) queue() string {
 	if c.wanted != "" {
 		return c.wanted
 	}
-	names := c.w.plan.topology.consumed()
-	return names[c.member%len(names)]
+	return c.w.queueFor(c.member)
 }
 
 func (c *consumer) heard(h *sim.Host, e *amqp.Event) {

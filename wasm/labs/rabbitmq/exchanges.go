@@ -52,6 +52,16 @@ var Exchanges = lab.Lab{
 			p.takeRefusals(v)
 			return p.circling()+shortTick > p.spare()
 		}},
+		// All consumers of a virtual host had the same queue.
+		{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Choice("exchange") != "default" && v.Int("vhosts")%2 == 0 && v.Int("consumers") > v.Int("vhosts")
+		}},
+		// An urgent message seemed to overtake in queues that heed no priority, and might wait
+		// the longer, the more consumers other queues had.
+		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
+			prefetches := v.Int("prefetch") != 1 || !v.Bool("ack") || len(script) > 0
+			return v.Int("urgent") > 0 && (v.Bool("dead") || lab.Mentions("send")(v, script) || prefetches && v.Choice("exchange") != "default")
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

@@ -147,6 +147,11 @@ func (w *world) isForgotten(b *became) bool {
 	return !w.plan.persistent && w.plan.brokers == 1 && !taken && lab.CrashedSince(w.net, w.broker(0), b.dead)
 }
 
+// anyQueued says whether a queue has ever got a message.
+func (w *world) anyQueued() bool {
+	return slices.ContainsFunc(w.became, func(b became) bool { return b.queues != 0 })
+}
+
 // count is how many messages have a fate.
 func (w *world) count(is fate) (n int) {
 	fateOf := w.fates()

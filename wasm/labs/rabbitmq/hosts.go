@@ -20,6 +20,12 @@ func vhostsParam() lab.Param {
 // vhostOf is where a producer or a consumer connects to.
 func (w *world) vhostOf(member int) string { return w.plan.vhosts[member%len(w.plan.vhosts)] }
 
+// queueFor is the queue that the lab gives a consumer: those of one virtual host have its queues in turn.
+func (w *world) queueFor(member int) string {
+	names, hosts := w.plan.topology.consumed(), len(w.plan.vhosts)
+	return names[(member%hosts+member/hosts)%len(names)]
+}
+
 // eachQueue visits a broker's queues.
 func (w *world) eachQueue(b *rabbitmq.Broker, visit func(vhost string, q *rabbitmq.QueueState)) {
 	for _, vhost := range w.plan.vhosts {
@@ -57,11 +63,10 @@ func (w *world) checkServed() lab.Check {
 			if i < 0 {
 				return lab.Text{En: "every consumer got messages, each from its own virtual host", Zh: "每个消费者都收到了消息，各自来自自己的虚拟主机"}
 			}
-			names := w.plan.topology.consumed()
 			if i%len(w.plan.vhosts) < w.plan.producers { // a producer is in its virtual host
-				return lab.Say("consumer/%d got nothing from its queue %s", "consumer/%d 没有从它的队列 %s 收到任何消息", i, names[i%len(names)])
+				return lab.Say("consumer/%d got nothing from its queue %s", "consumer/%d 没有从它的队列 %s 收到任何消息", i, w.queueFor(i))
 			}
 			return lab.Say("consumer/%d got nothing: its queue %s is in the virtual host %s, and nothing was published there",
-				"consumer/%d 什么也没收到：它的队列 %s 在虚拟主机 %s 里，没有消息发布到那里", i, names[i%len(names)], w.vhostOf(i))
+				"consumer/%d 什么也没收到：它的队列 %s 在虚拟主机 %s 里，没有消息发布到那里", i, w.queueFor(i), w.vhostOf(i))
 		}}
 }

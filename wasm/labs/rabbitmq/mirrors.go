@@ -129,6 +129,7 @@ var Mirrors = lab.Lab{
 		c := &p.cluster
 		switch v.Choice("queue") {
 		case "quorum":
+			p.quorum = true
 			arguments = amqp.Table{{Name: "x-queue-type", Value: "quorum"}, {Name: "x-delivery-limit", Value: int64(20)}}
 		case "mirrored":
 			c.Policy = rabbitmq.Policy{Mirrors: -1, SyncAutomatically: v.Choice("sync") == "automatic", PromoteOnlySynced: v.Choice("promote") == "when-synced"}
@@ -203,8 +204,11 @@ func inheritsUnseen(v lab.Values, script []lab.Action) bool {
 
 // mayNeverBegin says whether something may keep the brokers from finding one another at first.
 func mayNeverBegin(v lab.Values, script []lab.Action) bool {
+	if len(script) == 0 { // the lab may play its own
+		script = masterCrashes
+	}
 	delay := v.Time("delay")
-	return isUneven(v, script) || v.Time("tick") <= tickDelays*delay || len(script) > 0 && script[0].At <= 10*delay
+	return isUneven(v, script) || v.Time("tick") <= tickDelays*delay || script[0].At <= 10*delay
 }
 
 // The settings of the presets, in their order.

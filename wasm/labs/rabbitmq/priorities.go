@@ -51,8 +51,12 @@ type hurry struct {
 	others       int // that were begun since
 }
 
-// hurry notes how many an urgent message overtakes.
+// hurry notes how many an urgent message overtakes. The dead letters' queue heeds no priority,
+// nor does one that a visitor has declared.
 func (s *server) hurry(h *sim.Host, e *rabbitmq.Event, number int) {
+	if !slices.Contains(s.w.plan.topology.consumed(), e.Queue) {
+		return
+	}
 	s.w.hurries = append(s.w.hurries, hurry{number: number, vhost: e.VirtualHost, queue: e.Queue})
 	behind := 0
 	for _, m := range s.broker.Queue(e.VirtualHost, e.Queue) {
@@ -61,6 +65,7 @@ func (s *server) hurry(h *sim.Host, e *rabbitmq.Event, number int) {
 		}
 	}
 	if behind > 0 {
+		s.w.overtook = true
 		h.Note(noteOvertakes, int64(behind)<<32|int64(number))
 	}
 }
@@ -83,11 +88,21 @@ func (c *consumer) hastens(d *delivery) {
 			w.hurries = slices.Delete(w.hurries, i, i+1)
 			return
 		case !w.isUrgent(d.number) && w.isAhead(d.number, u.number):
-			if u.others++; u.others > w.plan.consumers && w.hurried < 0 {
+			if u.others++; u.others > w.consumersOf(u.vhost, u.queue) && w.hurried < 0 {
 				w.hurried = u.number
 			}
 		}
 	}
+}
+
+// consumersOf is how many consumers share a queue, one at least.
+func (w *world) consumersOf(vhost, queue string) (n int) {
+	for i := range w.plan.consumers {
+		if c := w.consumers.Member(i); c != nil && c.vhost == vhost && c.queue() == queue {
+			n++
+		}
+	}
+	return max(n, 1)
 }
 
 // isAhead says whether a message was delivered before an urgent one that is still to be worked
@@ -97,15 +112,20 @@ func (w *world) isAhead(number, urgent int) bool {
 	return number >= 0 && w.fateSoFar(urgent) == inQueue && (given == 0 || w.became[number].given <= given)
 }
 
-// checkUrgent: the most urgent one is next. Each consumer may have been sent another one
-// just before.
+// checkUrgent: the most urgent one is next. Each consumer of its queue may have been sent
+// another one just before.
 func (w *world) checkUrgent() lab.Check {
 	return lab.Check{Name: "urgent", Kind: lab.Always,
 		Claim: lab.Text{En: "An urgent message is begun before those that wait.", Zh: "紧急消息先于等待的消息处理。"},
 		Holds: func() bool { return w.hurried < 0 },
 		Detail: func() lab.Text {
-			if w.hurried >= 0 {
+			switch {
+			case w.hurried >= 0:
 				return lab.Say("#%d is urgent, and has to wait for others: a consumer had them already", "#%d 是紧急消息，却要等别的消息：它们早已在消费者手里", w.hurried)
+			case len(w.All) < w.plan.urgent:
+				return lab.Say("no message was urgent: one in %d is, and only %d were published", "没有紧急消息：每 %d 条里才有一条，而一共只发布了 %d 条", w.plan.urgent, len(w.All))
+			case !w.overtook:
+				return lab.Text{En: "no urgent message found an ordinary one waiting in its queue", Zh: "紧急消息进队列时，都没有普通消息在那里等待"}
 			}
 			return lab.Text{En: "each urgent message overtook those that waited in the queue", Zh: "每条紧急消息都超过了队列里等待的消息"}
 		}}

@@ -148,6 +148,9 @@ func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 		return lab.At(m.Sent, "#%d belongs to a transaction that its producer has not committed yet", "#%d 所在的事务，生产者还没有提交", number).
 			Because(lab.Or(w.push.Apart(past, producer), past.Setting("together")))
 	}
+	if causes := w.tooSlow(past); causes != nil {
+		return causes
+	}
 	if refusal := w.about(past, nil, number, noteRefused); refusal != nil {
 		return lab.At(0, "its producer has to publish #%d again", "生产者得重新发布 #%d", number).Because(past.Event(refusal))
 	}
@@ -177,7 +180,7 @@ func (w *world) whyUnworked(past *lab.Past, number int) lab.Causes {
 			continue
 		}
 		q := w.queueOf(number, id)
-		return lab.Or(w.withoutMajority(past, w.queues[id]), w.push.Unworked(past, number, q), lab.If(!w.copies(), w.whyForgotten(past, number, past.Now())),
+		return lab.Or(w.withoutMajority(past, w.queues[id]), w.beyond(past, number, q), w.push.Unworked(past, number, q), lab.If(!w.copies(), w.whyForgotten(past, number, past.Now())),
 			lab.At(0, "its queue is out of service", "它所在的队列现在不可用").OnlyBecause(past.StoppedNow(q.Broker), w.shut(past, q.Broker, past.Now())))
 	}
 	return nil
@@ -265,6 +268,9 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteRollsBack:
 		return past.Setting("rollbacks")
 	case noteTrouble:
+		if strings.Contains(w.troubles[e.Value], "has refused a message") && w.argument("x-overflow") == "reject-publish" {
+			return full(past, e.At)
+		}
 		if w.plan.brokers == 1 {
 			return byOrder(past, e.At)
 		}
@@ -357,6 +363,8 @@ func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) l
 func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
 	p, s, c := w.split(node)
 	switch now := past.Now(); {
+	case (p != nil || c != nil) && !w.client(node).Open && w.net.Up(node) && w.client(node).Comes <= now && w.tooSlow(past) != nil:
+		return w.tooSlow(past)
 	case p != nil && !p.isOpen():
 		return w.push.Apart(past, node)
 	case p != nil && w.Waiting[p.member] > 0:

@@ -58,6 +58,76 @@ func (w *world) alone(past *lab.Past, broker sim.NodeID, at sim.Time) (causes la
 	return causes
 }
 
+// greetsWithin is how long the lab's clients wait for a broker's first word.
+const greetsWithin = 10 * sim.Second
+
+// impatience says who gives up before an answer can come, and by which settings; nothing if nobody does.
+// The first word on a new connection comes after four delays, and a client's first heartbeat two after
+// the broker has begun to wait for it.
+func (w *world) impatience() (why lab.Text, settings []string) {
+	p, delay := &w.plan, w.plan.link.Delay
+	switch {
+	case p.lane != "" || w.outside != nil || w.anyQueued():
+	case 4*delay >= greetsWithin:
+		return lab.Say("at this delay clients give up after %v, before a broker's greeting can come", "延迟太大，客户端等了 %v 就放弃，代理的握手应答来不及到达", greetsWithin), []string{"delay"}
+	case p.heartbeat > 0 && delay > p.heartbeat/sim.Second*sim.Second:
+		return lab.Text{En: "at this delay a broker gives a client up before its first heartbeat can come", Zh: "延迟太大，客户端的第一个心跳还没到，代理就判定它失联了"}, []string{"delay", "heartbeat"}
+	case p.quorum && w.brokersGiveUp():
+		return givenUp, []string{"delay", "tick"}
+	}
+	return lab.Text{}, nil
+}
+
+var givenUp = lab.Text{En: "at this delay the brokers give one another up before an answer can come", Zh: "延迟太大，应答还没到，代理就判定对方失联了"}
+
+// brokersGiveUp says whether a broker's patience is over before one that it has dialled can answer.
+func (w *world) brokersGiveUp() bool {
+	return w.plan.brokers > 1 && w.outside == nil && sim.Time(w.plan.cluster.TickMicros) < 4*w.plan.link.Delay
+}
+
+// tooSlow is impatience as a cause; nil if nobody gives up.
+func (w *world) tooSlow(past *lab.Past) lab.Causes {
+	why, settings := w.impatience()
+	var set lab.Causes
+	for _, name := range settings {
+		set = lab.All(set, past.Setting(name))
+	}
+	return lab.At(0, "%s", "%s", why).OnlyBecause(set)
+}
+
+// divided is why two brokers that have missed one another do not work together at an instant, though
+// they have met again; nil if they do. A quorum queue serves both.
+func (w *world) divided(past *lab.Past, a, b sim.NodeID, at sim.Time) lab.Causes {
+	if w.plan.cluster.Partitions != rabbitmq.Ignore || w.plan.quorum || lab.Severed(w.net, a, b, at, at) {
+		return nil
+	}
+	met := past.Last(nil, lab.During(max(started(past, a, at), started(past, b, at)), at, func(e *sim.Event) bool {
+		return lab.Noted(a, noteMeets)(e) && w.broker(int(e.Value)) == b || lab.Noted(b, noteMeets)(e) && w.broker(int(e.Value)) == a
+	}))
+	if met == nil {
+		return nil
+	}
+	return lab.At(met.At, "%s and %s reach one another again, but stay divided", "%s 和 %s 又连通了，却仍然各自为政", w.net.Name(a), w.net.Name(b)).
+		Because(w.whyClusterNote(past, met), past.Setting("partitions"))
+}
+
+// beyond is why a message waits in a queue whose consumers are all on the other side of a partition;
+// nil if it does not.
+func (w *world) beyond(past *lab.Past, number int, q messages.Queue) lab.Causes {
+	var causes lab.Causes
+	for _, node := range q.Consumers {
+		c := w.client(node)
+		if causes = w.divided(past, c.Broker, q.Broker, past.Now()); causes == nil || slices.Contains(slices.Concat(c.Works, c.Waits), number) {
+			return nil
+		}
+	}
+	held, _ := w.held()
+	if at, is := slices.BinarySearch(held, number); !q.Held || !is || at+1 < len(held) && held[at+1] == number { // the other side may have it too
+		return nil
+	}
+	return lab.At(0, "#%d lies at %s, and the consumers are on the other side", "#%d 在 %s 那里，消费者却都在另一边", number, w.net.Name(q.Broker)).OnlyBecause(causes)
+}
+
 // shut is why a broker that runs serves nobody at an instant; nil if it does, or does not run.
 func (w *world) shut(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes {
 	born := started(past, broker, at)
@@ -65,7 +135,8 @@ func (w *world) shut(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes 
 	switch {
 	case past.Stopped(broker, at, at) != nil:
 	case last == nil && w.plan.brokers > 1:
-		return lab.At(born, "%s has started, and has not joined the cluster yet", "%s 已经启动，但还没有加入集群", w.net.Name(broker)).Because(w.alone(past, broker, at))
+		return lab.At(born, "%s has started, and has not joined the cluster yet", "%s 已经启动，但还没有加入集群", w.net.Name(broker)).
+			Because(lab.Or(lab.If(w.brokersGiveUp(), lab.At(0, "%s", "%s", givenUp).Because(past.Setting("delay"), past.Setting("tick"))), w.alone(past, broker, at)))
 	case last != nil && last.Code != noteRuns:
 		return past.Event(last)
 	}
@@ -80,7 +151,7 @@ func (w *world) masterless(past *lab.Past, client sim.NodeID, at sim.Time) lab.C
 	}
 	// By now the queue may have a new master: the one before counts, too.
 	for _, master := range [...]sim.NodeID{w.master(0, at), w.master(0, at-sim.Time(w.plan.cluster.TickMicros))} {
-		if causes := w.unheard(past, via.Peer, master, at); causes != nil {
+		if causes := lab.Or(w.divided(past, via.Peer, master, at), w.unheard(past, via.Peer, master, at)); causes != nil {
 			return lab.At(0, "%s cannot use the queue at %s", "%s 用不了 %s 上的队列", w.net.Name(via.Peer), w.net.Name(master)).Because(causes)
 		}
 	}

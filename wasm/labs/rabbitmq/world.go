@@ -68,6 +68,7 @@ type world struct {
 	litHost   string // where those are
 	hurries   []hurry
 	hurried   int      // the first urgent message that waited while others were begun; -1: none
+	overtook  bool     // an urgent message has passed others in a queue
 	orders    []int    // how many messages each has
 	told      []string // the messages of transactions, for notes
 	served    []bool   // consumers that ever got a message
