@@ -95,6 +95,7 @@ func TestBadRequests(t *testing.T) {
 	}{
 		{"good", request, "\x00\x00\x00\x00\x02hi", "200/0", "start /s/m, received 2 hi, half-closed"},
 		{"GET", with(request, ":method", "GET"), "", "405/, This is a gRPC server", ""},
+		{"HEAD", with(request, ":method", "HEAD"), "", "405/", ""},
 		{"json", with(request, "content-type", "application/json"), "{}", "415/, This is a gRPC server", ""},
 		{"no type", with(request, "content-type", ""), "", "415/, This is a gRPC server", ""},
 		{"timeout", with(request, "grpc-timeout", "soon"), "", "200/13", ""},

@@ -69,10 +69,11 @@ func (c *Conn) refuse(call *Call) {
 // speaks unless it is told otherwise.
 const connectStream = "application/connect+"
 
-// refuseAtOnce answers a request that will not end before it has an answer.
-func (c *Conn) refuseAtOnce(call *Call) {
+// refuseAtOnce answers by a status alone: a request that will not end before it has an
+// answer, or one by HEAD, whose answer may have no body.
+func (c *Conn) refuseAtOnce(call *Call, ended bool) {
 	c.add(call)
-	call.trailers, call.cutShort = []http2.HeaderField{{Name: ":status", Value: call.refused}}, true
+	call.trailers, call.cutShort = []http2.HeaderField{{Name: ":status", Value: call.refused}}, !ended
 	c.sendTrailers(call)
 }
 

@@ -61,8 +61,8 @@ func (c *Conn) called(e http2.Event) {
 	case !isGRPC(typ) && otherKind(typ) == "":
 		call.refused = "415"
 	}
-	if call.refused != "" && !e.End && strings.HasPrefix(strings.ToLower(typ), connectStream) {
-		c.refuseAtOnce(call)
+	if httpMethod == "HEAD" || call.refused != "" && !e.End && strings.HasPrefix(strings.ToLower(typ), connectStream) {
+		c.refuseAtOnce(call, e.End)
 		return
 	}
 	if call.refused != "" {
