@@ -53,6 +53,9 @@ func CheckAnswered(now func() sim.Time, name func(book, order int) string, books
 			if most == 0 {
 				return lab.Text{En: "nobody had to wait", Zh: "没有人需要等待"}
 			}
+			if most > MaxWait { // the call may still wait, so there is no figure yet
+				return lab.Say("%s kept its client waiting for more than ten seconds", "%s 让客户端等了十秒以上", name(book, order))
+			}
 			return lab.Say("the longest wait: %v, for %s", "等得最久的一次：%v（%s）", most, name(book, order))
 		}}
 }
