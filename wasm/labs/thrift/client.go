@@ -228,7 +228,6 @@ func (c *clientNode) over(h *sim.Host, err error) {
 	}
 	w.became[n].why = err
 	w.book.End(h.Now(), n, fate)
-	w.silence(n)
 	if !w.plan.rate {
 		h.Note(note, int64(n))
 	}

@@ -96,7 +96,7 @@ var Thrift = lab.Lab{
 	Presets: []lab.Preset{
 		{ID: "json", Label: lab.Text{En: "One protocol: JSON, to be read by people", Zh: "只用 JSON：人也能读"}, Measures: []string{"json_call", "json_answer"}, Settings: lab.Settings("protocol", "json")},
 		{ID: "http", Label: lab.Text{En: "The same calls over HTTP", Zh: "同样的调用，改走 HTTP"}, Measures: []string{"binary_call", "binary_answer"}, Settings: lab.Settings("transport", "http")},
-		{ID: "unframed", Label: lab.Text{En: "A framed client, an unframed server", Zh: "客户端分帧，服务器不分帧"}, Fails: "answered", Remedy: "server=same",
+		{ID: "unframed", Label: lab.Text{En: "A framed client, an unframed server", Zh: "客户端分帧，服务器不分帧"}, Fails: "answered understood", Remedy: "server=same",
 			Settings: lab.Settings("protocol", "binary", "server", "buffered", "timeout", "0s")},
 		{ID: "frameless", Label: lab.Text{En: "An unframed client, a framed server", Zh: "客户端不分帧，服务器分帧"}, Fails: "understood connected", Remedy: "server=same",
 			Settings: lab.Settings("protocol", "binary", "transport", "buffered", "server", "framed", "calls", "3")},

@@ -24,8 +24,8 @@ func (w *world) metrics() []lab.Metric {
 	for _, p := range w.plan.protocols {
 		words, size := protocolNames[p], t.sizes[p]
 		metrics = append(metrics,
-			lab.Metric{Name: p.String() + "_call", Label: lab.Text{En: "a call, " + words.En, Zh: "一次调用，" + words.Zh}, Value: float64(size.call), Unit: "bytes"},
-			lab.Metric{Name: p.String() + "_answer", Label: lab.Text{En: "its answer, " + words.En, Zh: "它的应答，" + words.Zh}, Value: float64(size.answer), Unit: "bytes"})
+			lab.Metric{Name: p.String() + "_call", Label: lab.Text{En: "a call, " + words.En, Zh: "一次调用，" + words.Zh}, Value: orders.Measured(size.call), Unit: "bytes"},
+			lab.Metric{Name: p.String() + "_answer", Label: lab.Text{En: "its answer, " + words.En, Zh: "它的应答，" + words.Zh}, Value: orders.Measured(size.answer), Unit: "bytes"})
 	}
 	return append(metrics, lab.Traffic(w.net)...)
 }
@@ -40,9 +40,9 @@ func (w *world) checks() []lab.Check {
 		lab.None("understood", lab.Finally, lab.Text{En: "A server can read every message that it gets.", Zh: "服务器收到的每条消息都能解析。"},
 			"messages that a server could not read: %d", "服务器无法解析的消息：%d 条", func() int { return t.rejected }).
 			Naming(func() string { return lab.Some(t.misread) }),
-		lab.None("known", lab.Finally, lab.Text{En: "When a server fails at a call, its client knows.", Zh: "服务器处理失败时，客户端会知道。"},
-			"failures of which the client does not know: %d", "客户端不知道的失败：%d 次", func() int { return t.silent }).
-			Naming(func() string { return w.book.Which(func(n int) bool { return w.became[n].silent }) }),
+		lab.None("known", lab.Finally, lab.Text{En: "When a call fails or is lost, its client knows.", Zh: "调用失败或丢失时，客户端会知道。"},
+			"failures of which the client does not know: %d", "客户端不知道的失败：%d 次", func() int { return len(w.silent()) }).
+			Naming(func() string { return lab.Numbers(w.silent()) }),
 		lab.None("connected", lab.Finally, lab.Text{En: "No server closes the connection of a client that needs it.", Zh: "客户端还要用的连接，服务器不会关闭。"},
 			"connections closed by a server: %d", "被服务器关闭的连接：%d 条", func() int { return t.lost }).
 			Naming(func() string { return lab.Some(t.left) }),

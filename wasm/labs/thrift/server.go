@@ -31,6 +31,8 @@ type thread struct {
 	kind    uint8 // of what it sends now
 	gone    bool  // the connection is
 	puzzled bool  // it holds bytes that make no message
+	heard   bool  // it has read a call
+	counted bool  // its first bytes are among the messages that could not be read
 	works   bool
 	order   int // -1: from outside, or none
 	soldOut bool
@@ -105,8 +107,9 @@ func (k *serverNode) serve(h *sim.Host, t *thread) {
 			k.called(h, t, e)
 		case thrift.Ended:
 			if e.Err != nil && !errors.Is(e.Err, errBug) && !errors.Is(e.Err, thrift.ErrLost) {
-				k.w.tally.rejected++
-				k.w.tally.misread = k.w.with(k.w.tally.misread, t.Stream.Peer())
+				if !t.counted {
+					k.misreads(t)
+				}
 				h.Note(noteRejected, 0)
 				k.part(t, e.Err)
 			}
@@ -116,6 +119,9 @@ func (k *serverNode) serve(h *sim.Host, t *thread) {
 	// Where the ends agree, a message may still be on its way.
 	if unread := t.machine.Unread(); unread > 0 && !t.works && !t.puzzled && k.w.plan.heard != k.w.plan.transport {
 		t.puzzled = true
+		if t.counted = !t.heard && int(t.Stream.Peer()) < k.w.plan.clients; t.counted { // a first call comes whole
+			k.misreads(t)
+		}
 		h.Note(notePuzzled, int64(unread))
 	}
 	if t.last && !t.works && !t.machine.Stalled() {
@@ -124,11 +130,18 @@ func (k *serverNode) serve(h *sim.Host, t *thread) {
 	k.flush(h, t)
 }
 
+// misreads counts a message that a thread cannot read.
+func (k *serverNode) misreads(t *thread) {
+	k.w.tally.rejected++
+	k.w.tally.misread = k.w.with(k.w.tally.misread, t.Stream.Peer())
+}
+
 // called begins the work on a call. What it comes to is found out at once, since
 // the arguments are the machine's; it counts when the work is done.
 func (k *serverNode) called(h *sim.Host, t *thread, e thrift.Event) {
 	w := k.w
 	k.calls++
+	t.heard = true
 	if e.Oneway && w.plan.heard == thrift.HTTP {
 		t.kind = kindReply // it has its empty response at once
 	}
@@ -139,8 +152,7 @@ func (k *serverNode) called(h *sim.Host, t *thread, e thrift.Event) {
 		t.result, t.err = services.OrdersProcessor{Orders: &shop}.Process(&e)
 		t.order, t.soldOut = w.book.Find(shop.id), shop.soldOut
 		if t.err != nil { // it cannot be read: a field that is required is not there
-			w.tally.rejected++
-			w.tally.misread = w.with(w.tally.misread, t.Stream.Peer())
+			k.misreads(t)
 			h.Note(noteRejected, 0)
 		}
 	}
@@ -182,7 +194,6 @@ func (k *serverNode) done(h *sim.Host, t *thread) {
 	case errors.Is(t.err, errBug):
 		if n >= 0 {
 			w.became[n].failed = true
-			w.silence(n)
 			k.show(n)
 		}
 		h.Note(noteBug, orders.Note(n, k.working()))
@@ -207,13 +218,4 @@ func (k *serverNode) answer(h *sim.Host, t *thread) {
 		t.machine.Reply(int64(h.Now()), t.result)
 	}
 	t.result, t.err, t.order = nil, nil, -1
-}
-
-// silence counts an order that a server could not do, and that its client takes
-// for done.
-func (w *world) silence(n int) {
-	if b := &w.became[n]; b.failed && !b.silent && w.book.All[n].Fate == orders.Placed {
-		b.silent = true
-		w.tally.silent++
-	}
 }

@@ -201,7 +201,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "own-answer":
 		return past.Event(past.First(nil, lab.Noted(sim.Nobody, noteWrong)))
 	case "understood":
-		return past.Event(past.First(nil, lab.Noted(sim.Nobody, noteRejected)))
+		return past.Event(past.First(nil, lab.Noted(sim.Nobody, noteRejected, notePuzzled)))
 	case "connected":
 		return past.Event(past.First(nil, lab.Noted(sim.Nobody, noteLost)))
 	case "answered":

@@ -52,7 +52,6 @@ type world struct {
 type became struct {
 	nth    int   // of its client's calls, from 1
 	failed bool  // a server could not do it
-	silent bool  // and its client does not know
 	answer int32 // whose receipt came; -1: none
 	why    error // what the client was told, if it is no receipt
 }
@@ -63,7 +62,6 @@ type tally struct {
 	wrong    []int    // calls that got the answer to another one, by number
 	rejected int      // messages that a server could not read, or never will
 	misread  []string // whose they were
-	silent   int      // failures of which the client does not know
 	lost     int      // connections that a server ended while its client wanted them
 	left     []string // whose they were
 	sizes    [wire.JSON + 1]sizes
@@ -119,6 +117,24 @@ func (w *world) over() bool {
 		return handled >= asked // oneway calls may still be on their way
 	}
 	return !orders.Coming(w.net, w.clients, w.servers, kindCall)
+}
+
+// silent are the numbers of the calls that their clients take for done, though a server has
+// failed at them, or they were oneway and are lost.
+func (w *world) silent() (numbers []int) {
+	lost := make([]bool, w.plan.servers) // what a server has not executed by now
+	if w.plan.rate && !orders.Coming(w.net, w.clients, w.servers, kindOneway) {
+		for i := range lost {
+			k := w.servers.Member(i)
+			lost[i] = k == nil || !w.net.Up(w.server(i)) || !w.net.Paused(w.server(i)) && k.working() == 0
+		}
+	}
+	for n := range w.book.All {
+		if o := &w.book.All[n]; o.Fate == orders.Placed && (w.became[n].failed || o.Executed == 0 && lost[w.plan.serverOf(o.Client)]) {
+			numbers = append(numbers, int(orders.Number(n)))
+		}
+	}
+	return numbers
 }
 
 func (w *world) server(member int) sim.NodeID { return sim.NodeID(w.plan.clients + member) }

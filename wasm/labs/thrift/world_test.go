@@ -1,6 +1,8 @@
 package thrift
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -92,5 +94,50 @@ func TestInspectListsNoEndedConnections(t *testing.T) {
 	p.Advance(sim.Forever, 1<<20)
 	if threads := p.World.Inspect(1)[1]; threads.Value.En != "1" || len(threads.Parts) != 1 {
 		t.Errorf("one client has %s threads, and %d are listed", threads.Value.En, len(threads.Parts))
+	}
+}
+
+// stood is a check by its name, at an instant of a run.
+func stood(t *testing.T, name string, at sim.Time, script []lab.Action, settings ...string) *lab.Standing {
+	t.Helper()
+	p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Script: script, Settings: lab.Settings(settings...)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(at, 1<<20)
+	checks := p.Checks()
+	return &checks[slices.IndexFunc(checks, func(s lab.Standing) bool { return s.Check.Name == name })]
+}
+
+func TestLostOnewayCallsAreUnknownFailures(t *testing.T) {
+	crash := []lab.Action{{At: 900 * sim.Millisecond, Do: "crash server/0"}}
+	if s := stood(t, "known", sim.Forever, crash, "function", "rate"); s.State != lab.Failed || !strings.Contains(s.Detail.En, ": 6 (") {
+		t.Errorf("after a crash: %v, %q; expected 6 failures", s.State, s.Detail.En)
+	}
+	if s := stood(t, "known", sim.Forever, nil, "function", "rate", "bugs", "3", "undeclared", "close"); !strings.Contains(s.Detail.En, ": 12 (") {
+		t.Errorf("%q, expected 6 bugs and the 6 calls that were sent behind them", s.Detail.En)
+	}
+	for at := sim.Time(0); at < 3*sim.Second; at += 70 * sim.Millisecond {
+		if s := stood(t, "known", at, nil, "function", "rate"); !s.Check.Holds() {
+			t.Fatalf("without a fault, at %v: %s", at, s.Found().En)
+		}
+	}
+}
+
+// A server that takes a frame's length for a name's has not understood it, though it waits on.
+func TestAPuzzledServerHasNotUnderstood(t *testing.T) {
+	for timeout, want := range map[string]string{"0s": ": 3 (", "3s": ": 24 ("} {
+		s := stood(t, "understood", sim.Forever, nil, "protocol", "binary", "server", "buffered", "timeout", timeout)
+		if s.State != lab.Failed || !strings.Contains(s.Detail.En, want) {
+			t.Errorf("timeout=%s: %v, %q; expected that it fails with %q", timeout, s.State, s.Detail.En, want)
+		}
+	}
+}
+
+// The check fails while the call still waits: how long that will be is not known then.
+func TestTooLongAWaitHasNoFigure(t *testing.T) {
+	got := stood(t, "answered", sim.Forever, nil, "slow", "30s", "timeout", "0s").Detail.En
+	if want := "#7 kept its client waiting for more than ten seconds"; got != want {
+		t.Errorf("%q, expected %q", got, want)
 	}
 }
