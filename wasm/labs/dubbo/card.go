@@ -83,7 +83,7 @@ func (w *world) registryRows(k *registryNode) []lab.Row {
 		left := max(sim.Time(e.Until)-w.net.Now(), 0)
 		tenths := int64(left / (100 * sim.Millisecond))
 		cell := lab.Cell{Text: lab.Plain(fmt.Sprintf("%d.%d s", tenths/10, tenths%10)), Color: lab.Orange, Value: int64(left), Max: e.Lease}
-		if left < w.plan.lease()-w.plan.heartbeat()-2*w.plan.link.Delay-2*w.plan.link.Jitter {
+		if left < w.plan.lease()-w.plan.heartbeat()-w.plan.round() {
 			cell.Color = lab.Pink // a heartbeat is overdue
 		}
 		table.Cells = append(table.Cells, lab.Cell{Text: lab.Plain(e.ID)}, cell)

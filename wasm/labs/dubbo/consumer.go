@@ -75,7 +75,7 @@ func (c *consumer) Start(h *sim.Host) {
 	c.registry = registry.NewClient(registry.ClientConfig{Watch: w.plan.watch, RefreshMicros: int64(w.plan.refresh),
 		RetryMicros: int64(w.plan.heartbeat()), BelieveYoung: true})
 	// The providers come first, and no order before there are connections.
-	begins := 2*(w.plan.link.Delay+w.plan.link.Jitter) + 100*sim.Millisecond
+	begins := w.plan.round() + 100*sim.Millisecond
 	h.After(begins, timerFollow)
 	h.After(3*begins+sim.Time(c.member)*w.plan.think/sim.Time(w.plan.consumers), timerOrder)
 }

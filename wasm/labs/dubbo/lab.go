@@ -28,6 +28,8 @@ var Dubbo = lab.Lab{
 			return p.heartbeat() > sim.Second
 		}},
 		{Version: 3, Touches: forksMayMeet},
+		// Where packets were held back, the first orders came before the connections.
+		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return lab.Physics(v).Reorder > 0 }},
 	},
 	Title: lab.Text{En: "Dubbo: what happens when a provider fails", Zh: "Dubbo：服务提供者失败时会怎样"},
 	Claim: lab.Text{

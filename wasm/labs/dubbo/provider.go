@@ -58,7 +58,7 @@ func (s *provider) Start(h *sim.Host) {
 	w.left[s.member] = -1
 	s.listing = registry.NewMember(registry.MemberConfig{Service: serviceName,
 		Instance:    registry.Instance{ID: providerName(s.member), Life: uint64(w.lives[s.member]), Address: providerName(s.member), Weight: 1},
-		LeaseMicros: int64(w.plan.lease()), BeatMicros: int64(w.plan.heartbeat()), RetryMicros: int64(500*sim.Millisecond + 2*w.plan.link.Delay + 2*w.plan.link.Jitter)})
+		LeaseMicros: int64(w.plan.lease()), BeatMicros: int64(w.plan.heartbeat()), RetryMicros: int64(500*sim.Millisecond + w.plan.round())})
 	s.listing.Open(int64(h.Now()))
 	h.Listen(w.plan.port())
 	s.settle(h)

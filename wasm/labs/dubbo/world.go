@@ -38,10 +38,13 @@ type plan struct {
 	link                                  sim.Link
 }
 
+// round is how long a packet and its answer take at most, if neither is lost.
+func (p *plan) round() sim.Time { return 2 * orders.Longest(p.link) }
+
 // heartbeat and lease are the registry's own times, which are no parameters of the lab. They
 // grow with the link's: a first lease has to last for a heartbeat and two round trips.
 func (p *plan) heartbeat() sim.Time {
-	return sim.Second + 2*(p.link.Delay+p.link.Jitter)/sim.Second*sim.Second
+	return sim.Second + p.round()/sim.Second*sim.Second
 }
 
 func (p *plan) lease() sim.Time { return 3 * p.heartbeat() }

@@ -77,3 +77,14 @@ func TestNoReceiptHasNoTime(t *testing.T) {
 		}
 	}
 }
+
+// A packet that is held back takes twice as long: the first order and the first lease allow for that.
+func TestReorderingLosesNoOrder(t *testing.T) {
+	for _, delay := range []string{"60ms", "200ms", "490ms", "900ms"} {
+		for _, share := range []string{"10%", "100%"} {
+			if placed := played(t, nil, "delay", delay, "reorder", share, "timeout", "20s").Metrics()[1]; placed.Value != 20 {
+				t.Errorf("delay=%s reorder=%s: %s is %v, expected 20", delay, share, placed.Name, placed.Value)
+			}
+		}
+	}
+}
