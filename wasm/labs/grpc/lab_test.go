@@ -2,6 +2,7 @@ package grpc
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -162,5 +163,28 @@ func TestTooManyPingsLoseCalls(t *testing.T) {
 	got := troubles(t, lab.Settings("kind", "unary", "calls", "2", "work", "8s", "deadline", "0s", "pings", "300s"))
 	if !slices.Equal(got, []string{"none-lost"}) {
 		t.Errorf("%v, expected none-lost", got)
+	}
+}
+
+// Where no call begins, the check names the limit that comes first, and no call has a time.
+func TestLinksTooSlowToConnect(t *testing.T) {
+	for want, settings := range map[string][]lab.Setting{
+		"connecting can take 40 s, and HTTP/2 waits only 30 s": lab.Settings("delay", "10s", "keepalive", "0s"),
+		"connecting can take 32 s, and HTTP/2 waits only 30 s": lab.Settings("delay", "8s", "keepalive", "60s"),
+		"connecting can take 3.2 s, and Keepalive gives up":    lab.Settings("delay", "400ms", "reorder", "100%"),
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1, Settings: settings})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		if got := p.Checks()[0].Detail.En; !strings.Contains(got, want) {
+			t.Errorf("%v: %q, expected %q", settings, got, want)
+		}
+		for _, m := range p.World.Metrics() {
+			if m.Unit == "us" && !math.IsNaN(m.Value) {
+				t.Errorf("%v: %s is %v, expected that it is not measured", settings, m.Name, m.Value)
+			}
+		}
 	}
 }

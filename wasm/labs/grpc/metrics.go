@@ -1,16 +1,19 @@
 package grpc
 
 import (
+	"math"
+
 	"grapevine/protocols/grpc"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
 func (w *world) metrics() []lab.Metric {
 	t := &w.tally
-	mean := float64(0)
+	mean, worst := math.NaN(), math.NaN()
 	if t.taken > 0 {
-		mean = float64(t.took) / float64(t.taken)
+		mean, worst = float64(t.took)/float64(t.taken), float64(t.worst)
 	}
 	other := t.ended
 	for _, code := range []grpc.Code{grpc.OK, grpc.Canceled, grpc.DeadlineExceeded, grpc.Unavailable} {
@@ -29,7 +32,7 @@ func (w *world) metrics() []lab.Metric {
 		{Name: "asked", Label: lab.Text{En: "messages to servers", Zh: "发往服务器的消息"}, Value: float64(t.asked)},
 		{Name: "answered", Label: lab.Text{En: "messages from servers", Zh: "服务器发来的消息"}, Value: float64(t.answered)},
 		{Name: "t_call", Label: lab.Text{En: "a call that ends with OK takes, on average", Zh: "成功的调用平均用时"}, Value: mean, Unit: "us"},
-		{Name: "t_worst", Label: lab.Text{En: "the slowest of them took", Zh: "其中最慢的用时"}, Value: float64(t.worst), Unit: "us"},
+		{Name: "t_worst", Label: lab.Text{En: "the slowest of them took", Zh: "其中最慢的用时"}, Value: worst, Unit: "us"},
 		{Name: "stalls", Label: lab.Text{En: "times a sender had to wait", Zh: "发送方被窗口挡住的次数"}, Value: float64(t.stalls)},
 		{Name: "unread", Label: lab.Text{En: "waited unread at one call, at most", Zh: "一次调用最多积压的未读数据"}, Value: float64(t.unread), Unit: "bytes"},
 		{Name: "goodbyes", Label: lab.Text{En: "GOAWAYs that came", Zh: "收到的 GOAWAY"}, Value: float64(t.goodbyes)},
@@ -42,6 +45,8 @@ const (
 	maxWait = 10 * sim.Second
 	// maxUnreadBytes may wait at a reader.
 	maxUnreadBytes = 500
+	// settingsTimeout is the default of http2.Config.SettingsTimeoutMicros.
+	settingsTimeout = 30 * sim.Second
 )
 
 func (w *world) checks() []lab.Check {
@@ -95,9 +100,12 @@ func (w *world) unstarted() (n int) {
 // be there: that takes two round trips.
 func (p *plan) hasty() lab.Text {
 	config := &p.clientConfig.HTTP2
-	connecting, patience := 4*(p.link.Delay+p.link.Jitter), sim.Time(config.KeepaliveMicros+config.KeepaliveTimeoutMicros)
-	if patience == 0 || patience > connecting {
-		return lab.Text{}
+	connecting, patience := 4*orders.Longest(p.link), sim.Time(config.KeepaliveMicros+config.KeepaliveTimeoutMicros)
+	switch {
+	case patience > 0 && patience <= min(connecting, settingsTimeout):
+		return lab.Say("; connecting can take %v, and Keepalive gives up after %v of silence", "；建立连接可能要 %v，而保活机制 %v 收不到数据就放弃连接", connecting, patience)
+	case settingsTimeout <= connecting:
+		return lab.Say("; connecting can take %v, and HTTP/2 waits only %v for the answer to its SETTINGS", "；建立连接可能要 %v，而 HTTP/2 等 SETTINGS 的确认只等 %v", connecting, settingsTimeout)
 	}
-	return lab.Say("; connecting can take %v, and Keepalive gives up after %v of silence", "；建立连接可能要 %v，而保活机制 %v 收不到数据就放弃连接", connecting, patience)
+	return lab.Text{}
 }

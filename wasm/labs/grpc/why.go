@@ -119,10 +119,16 @@ func (w *world) whyEnds(past *lab.Past, e *sim.Event, place int) lab.Causes {
 
 func (w *world) whyClosed(past *lab.Past, e *sim.Event, member int) lab.Causes {
 	server := w.server(member)
-	if step := past.Step(e); step.Kind == sim.KindWake && step.Value == int64(driver.TimerMachine) && w.plan.clientConfig.HTTP2.KeepaliveMicros > 0 {
+	step, keepalive := past.Step(e), sim.Time(w.plan.clientConfig.HTTP2.KeepaliveMicros)
+	timed := step.Kind == sim.KindWake && step.Value == int64(driver.TimerMachine)
+	if timed && 4*w.plan.link.Delay >= settingsTimeout && (keepalive == 0 || 2*keepalive > settingsTimeout) {
+		return lab.At(e.At, "HTTP/2 waits only %v for the answer to its SETTINGS, and connecting takes two round trips", "HTTP/2 等 SETTINGS 的确认只等 %v，而建立连接要两次往返", settingsTimeout).
+			Because(past.Setting("delay"))
+	}
+	if timed && keepalive > 0 {
 		causes := past.Silence(e.Node, server, e.At)
 		if causes == nil {
-			causes = lab.All(past.Between(e.Node, server, e.At-2*sim.Time(w.plan.clientConfig.HTTP2.KeepaliveMicros), e.At), orders.Way{Past: past, Link: w.plan.link}.Length())
+			causes = lab.All(past.Between(e.Node, server, e.At-2*keepalive, e.At), orders.Way{Past: past, Link: w.plan.link}.Length())
 		}
 		return lab.At(e.At, "%s has not answered in time, not even a PING", "%s 没有及时应答，连 PING 也没有回音", w.net.Name(server)).Because(causes, past.Setting("keepalive"))
 	}
