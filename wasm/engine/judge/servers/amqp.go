@@ -18,8 +18,8 @@ func amqpStages(at *server) []stage {
 		{"channel", "It opens a channel.", a.channel},
 		{"pieces", "It puts a frame together that comes byte by byte.", a.pieces},
 		{"two-clients", "It serves a client while another one is in the midst of a frame.", a.twoClients},
-		{"declare", "It declares a queue, and says how many messages it has.", a.declare},
-		{"deliver", "What is published by the default exchange reaches the queue's consumer, in order.", a.deliver},
+		{"declare", "It declares a queue, and says that it is empty.", a.declare},
+		{"deliver", "What is published by the default exchange reaches the queue's consumer, in order, also while that waits.", a.deliver},
 		{"sizes", "An empty message has no body frame, and a long one several, none above frame-max.", a.sizes},
 		{"two-queues", "Each message goes into the queue that its routing key names.", a.twoQueues},
 		{"ack", "A message that was acknowledged does not come again.", a.ack},
@@ -250,28 +250,42 @@ func quoted(s string) string {
 	return fmt.Sprintf("%q", s)
 }
 
-// through sends messages through a new queue.
-func (a *amqpServer) through(bodies ...string) error {
-	queue := a.fresh()
+// through sends messages through a new queue, and returns its consumer.
+func (a *amqpServer) through(queue string, bodies ...string) (*amqpLine, error) {
 	l, err := a.declared(0, queue)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if err := l.first(queue, bodies...); err != nil {
-		return err
+		return nil, err
 	}
 	for _, body := range bodies[1:] {
 		if err := l.message(queue, body, false); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	return nil
+	return l, nil
 }
 
-func (a *amqpServer) deliver() error { return a.through("one tea", "two teas", "three teas") }
+func (a *amqpServer) deliver() error {
+	queue := a.fresh()
+	consumer, err := a.through(queue, "one tea", "two teas", "three teas")
+	if err != nil {
+		return err
+	}
+	publisher, err := a.connect()
+	if err != nil {
+		return err
+	}
+	if err := publisher.put(queue, "a late tea"); err != nil {
+		return err
+	}
+	return when("a message was published while a consumer waited", consumer.message(queue, "a late tea", false))
+}
 
 func (a *amqpServer) sizes() error {
-	return a.through("", strings.Repeat("tea, ", 2*frameMax/5+100), "the bill")
+	_, err := a.through(a.fresh(), "", strings.Repeat("tea, ", 2*frameMax/5+100), "the bill")
+	return err
 }
 
 func (a *amqpServer) twoQueues() error {

@@ -98,6 +98,9 @@ func (l *amqpLine) resized(found error) error {
 		return found
 	}
 	size, real := int(binary.BigEndian.Uint32(b[3:])), len(b)-head-1
+	if size < real && b[head+size] == end { // it is whole, and others follow
+		return found
+	}
 	want := bytes.Clone(b)
 	if last := b[len(b)-1]; last != end && size == real {
 		want[len(b)-1] = end

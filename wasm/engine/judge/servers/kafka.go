@@ -27,7 +27,7 @@ func kafkaStages(at *server) []stage {
 		{"topic", "A topic can be created, and Metadata shows its partition with a leader.", k.makeTopic},
 		{"produce", "The first record batch of a partition gets offset 0.", k.produceFirst},
 		{"fetch", "Fetch returns the batch byte for byte.", k.fetches},
-		{"offsets", "Offsets go on: after three records comes the fourth. A Fetch may begin in the midst of a batch.", k.goOn},
+		{"offsets", "Offsets go on in each topic: after three records comes the fourth. A Fetch may begin in the midst of a batch.", k.goOn},
 		{"unknown-topic", "A Fetch of a topic that is none gets an error, and the connection lives on.", k.unknownTopic},
 		{"long-poll", "A Fetch at the end waits, and is answered when a record comes or its time is up.", k.longPoll},
 		{"lost", "A connection that breaks in the midst of a request hurts nobody, and no record is lost.", k.lost},
@@ -313,7 +313,9 @@ func (k *kafkaServer) makeTopic() error {
 	if err != nil {
 		return err
 	}
+	hint := ". Offer CreateTopics, or create a topic when Metadata asks for it"
 	if k.speak(create) == nil {
+		hint = ""
 		t := kmsg.NewCreateTopicsRequestTopic()
 		t.Topic, t.NumPartitions, t.ReplicationFactor = name, 1, 1
 		create.Topics, create.TimeoutMillis = append(create.Topics, t), int32(k.wait.Milliseconds())
@@ -359,7 +361,7 @@ func (k *kafkaServer) makeTopic() error {
 			p.Replicas, p.ISR = []int32{p.Leader}, []int32{p.Leader}
 			right.Topic, right.ErrorCode, right.Partitions = &name, 0, append(right.Partitions[:0], p)
 			m.Topics = append(m.Topics[:0], right)
-			return l.wrong(m, "Metadata of the topic %s still shows no partition whose leader is one of its brokers after %v", name, k.wait)
+			return l.wrong(m, "Metadata of the topic %s still shows no partition whose leader is one of its brokers after %v%s", name, k.wait, hint)
 		}
 	}
 }

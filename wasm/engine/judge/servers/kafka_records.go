@@ -2,6 +2,7 @@ package servers
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
 	"time"
 
@@ -124,6 +125,10 @@ func (k *kafkaServer) returned(l *kafkaLine, answer kmsg.Response, want []byte) 
 	if len(got) >= epochEnd {
 		copy(want[epoch:epochEnd], got[epoch:])
 	}
+	if len(got) >= epochEnd && !bytes.Equal(got[:8], want[:8]) {
+		return l.wrong(a, "Fetch begins with a batch whose base offset is %d, expected %d. Write a batch's offset into its first 8 bytes, and begin with the batch that has the offset asked for",
+			int64(binary.BigEndian.Uint64(got)), binary.BigEndian.Uint64(want))
+	}
 	if !bytes.HasPrefix(got, want) {
 		why := "it is not as it came"
 		if _, _, err := batch.Parse(got); err != nil {
@@ -177,7 +182,11 @@ func (k *kafkaServer) goOn() error {
 	if err := k.readBack(3, last); err != nil {
 		return err
 	}
-	return when("offset 2 is in the midst of the batch that begins at 1, so that batch comes whole", k.readBack(2, two))
+	if err := k.readBack(2, two); err != nil {
+		return when("offset 2 is in the midst of the batch that begins at 1, so that batch comes whole", err)
+	}
+	other := &kafkaServer{server: k.server, offered: k.offered}
+	return when("another topic has a log of its own", other.fetches())
 }
 
 func (k *kafkaServer) unknownTopic() error {

@@ -3,6 +3,7 @@ package servers
 import (
 	"bytes"
 	"encoding/binary"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -107,6 +108,30 @@ func requests[R kmsg.Request](change func(R)) relay {
 	}}
 }
 
+// oneLog is a Kafka that counts the records of all topics together.
+func oneLog() relay {
+	var last int64
+	return answers(func(r *kmsg.ProduceResponse) {
+		p := &r.Topics[0].Partitions[0]
+		if p.BaseOffset < last {
+			p.BaseOffset = last + 1
+		}
+		last = p.BaseOffset
+	})
+}
+
+// makesNoTopic is a Kafka without CreateTopics, whose Metadata knows no topic.
+func makesNoTopic() relay {
+	return answers(func(r kmsg.Response) {
+		switch r := r.(type) {
+		case *kmsg.ApiVersionsResponse:
+			r.ApiKeys = slices.DeleteFunc(r.ApiKeys, func(a kmsg.ApiVersionsResponseApiKey) bool { return a.ApiKey == kmsg.CreateTopics.Int16() })
+		case *kmsg.MetadataResponse:
+			r.Topics = nil
+		}
+	})
+}
+
 func resized(by int) relay {
 	return relay{says: func(b []byte) []byte {
 		binary.BigEndian.PutUint32(b, uint32(len(b)-4+by))
@@ -167,6 +192,13 @@ func TestWrongKafka(t *testing.T) {
 		{name: "one offset for all", stage: "offsets",
 			relay: answers(func(r *kmsg.ProduceResponse) { r.Topics[0].Partitions[0].BaseOffset = 0 }),
 			words: []string{"The batch got the offset 0, expected 1", "base_offset 0 1"}},
+		{name: "no base offset", stage: "offsets",
+			relay: answers(func(r *kmsg.FetchResponse) { clear(r.Topics[0].Partitions[0].RecordBatches[:8]) }),
+			words: []string{"Fetch begins with a batch whose base offset is 0, expected 3", "base_offset 0 3"}},
+		{name: "one log for all topics", stage: "offsets", relay: oneLog(),
+			words: []string{"Another topic has a log of its own: the batch got the offset 4, expected 0"}},
+		{name: "no topic is made", silent: true, stage: "topic", relay: makesNoTopic(),
+			words: []string{"still shows no partition", "Offer CreateTopics, or create a topic when Metadata asks for it"}},
 		{name: "forgotten records", stage: "lost",
 			relay: answers(func(r *kmsg.FetchResponse) { r.Topics[0].Partitions[0].RecordBatches = nil }),
 			words: []string{"Fetch returns nothing, expected the batch of"}},
@@ -264,6 +296,18 @@ func without(method string) func([]byte) []byte {
 	}
 }
 
+// muteAfter is a server that delivers nothing after the message with these words.
+func muteAfter(words string) relay {
+	mute := false
+	return relay{says: func(b []byte) []byte {
+		if mute && (b[0] != 1 || isMethod(b, deliver)) { // 1: a method, and no part of a message
+			return nil
+		}
+		mute = mute || bytes.Contains(b, []byte(words))
+		return b
+	}}
+}
+
 // TestFrameMax: a server may allow no more than the protocol's least frame-max, and
 // RabbitMQ, from 4.1 on, takes no less than twice that.
 func TestFrameMax(t *testing.T) {
@@ -298,6 +342,10 @@ func TestWrongAMQP(t *testing.T) {
 			words: []string{`acknowledged the first: the message has the body "one tea", expected "two teas"`}},
 		{name: "one tag for all", stage: "deliver", relay: relay{says: changed(deliver, func(b []byte) { b[12+int(b[11])+7] = 1 })},
 			words: []string{"basic.deliver has the delivery-tag 1, expected 2", "delivery-tag 1 2"}},
+		{name: "only what waits", silent: true, stage: "deliver", relay: muteAfter("three teas"),
+			words: []string{"A message was published while a consumer waited: nothing came within 5s"}},
+		{name: "no body", silent: true, stage: "deliver", relay: relay{says: withoutWords("three teas")},
+			words: []string{"After 5s only a part has come, expected basic.deliver"}},
 		{name: "always redelivered", stage: "deliver", relay: relay{says: changed(deliver, func(b []byte) { b[12+int(b[11])+8] = 1 })},
 			words: []string{"says that it is redelivered, and nobody has had it before", "redelivered true false"}},
 		{name: "not redelivered", stage: "lost", relay: relay{says: changed(deliver, func(b []byte) { b[12+int(b[11])+8] = 0 })},
