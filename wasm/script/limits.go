@@ -53,6 +53,13 @@ func (r *Realm) tick(goja.FunctionCall) goja.Value {
 	return nil
 }
 
+// lastTicks are what Hurry leaves to a call: enough for a handler to end.
+const lastTicks = 1_000
+
+// Hurry ends the call that runs now soon, if it does not end by itself. It is for a host
+// that has stopped the node, and takes nothing from it any more.
+func (r *Realm) Hurry() { r.spent.ticks = max(r.spent.ticks, maxTicks-lastTicks) }
+
 // log hands the host a line.
 func (r *Realm) log(c goja.FunctionCall) goja.Value {
 	if r.spent.logs++; r.spent.logs > maxLogs {

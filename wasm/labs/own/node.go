@@ -121,6 +121,13 @@ func (l *life) turnSecond() {
 	}
 }
 
+// stop ends a life for a mistake of its code, which is running.
+func (l *life) stop(m *script.Mistake) {
+	l.Threw(m)
+	l.ended = true
+	l.w.realm.Hurry()
+}
+
 // state is what the code shows of itself.
 func (l *life) state() []script.Row {
 	if l.stale && l.code != nil {
@@ -141,8 +148,7 @@ func (l *life) After(micros int64, timer int) {
 	switch {
 	case l.ended:
 	case l.hasty > maxHasty:
-		l.Threw(&script.Mistake{Line: l.w.realm.Line(), Text: haste})
-		l.ended = true
+		l.stop(&script.Mistake{Line: l.w.realm.Line(), Text: haste})
 	case timer < maxTimers:
 		l.ctx.After(sim.Time(micros), sim.Timer(l.number*maxTimers+timer))
 	case timer == maxTimers:
@@ -158,8 +164,7 @@ func (l *life) Send(to string, body []byte) {
 	l.turnSecond()
 	if l.sent++; l.sent > maxSent {
 		if line := l.w.realm.Line(); line > 0 { // what a handler returns is sent from no line, and makes no storm
-			l.Threw(&script.Mistake{Line: line, Text: storm})
-			l.ended = true
+			l.stop(&script.Mistake{Line: line, Text: storm})
 			return
 		}
 	}

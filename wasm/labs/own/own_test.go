@@ -280,7 +280,7 @@ func TestFirstTries(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			if testing.Short() && (c.name == "sends without end" || c.name == "sets ever more timers") {
+			if testing.Short() && c.name == "sets ever more timers" {
 				t.Skip("it takes seconds to reach the limit")
 			}
 			p := play(t, lab.Run{Lab: &c.lab.Lab, Seed: 1, Script: []lab.Action{{Do: "send n program " + pack(c.code)}}})
@@ -295,6 +295,24 @@ func TestFirstTries(t *testing.T) {
 				t.Errorf("it breaks %s: %q\nexpected %s: %s", names, details, c.fails, c.detail)
 			}
 		})
+	}
+}
+
+// A loop does not go on for long in a node that is stopped: that would take seconds for each node.
+func TestStoppedLoop(t *testing.T) {
+	for _, turn := range []string{"rpc('c0', {}).then(() => { ok = true })", "after(0, () => { ok = true })"} {
+		code := "let ok = false;\nfor (let i = 0; !ok; i++) {\n " + turn + ";\n if (i === 20000) log('still here');\n}"
+		w, err := echoLab.build(play(t, lab.Run{Lab: &echoLab.Lab}).Values, 1, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if w.code, err = compile([]byte(code)); err != nil {
+			t.Fatal(err)
+		}
+		w.net.Advance(0, 1<<20)
+		if len(w.texts) != 1 || !strings.Contains(w.texts[0].En, "line 3") {
+			t.Errorf("%s: the notes are %v, expected only the mistake in line 3", turn, w.texts)
+		}
 	}
 }
 
