@@ -298,9 +298,27 @@ func (t *logs) look(o *op, key string, from int, list [][2]int) {
 
 func (t *logs) checks() []lab.Check {
 	return []lab.Check{
-		t.wrong.check("offsets", lab.Always, lab.Text{En: "Each message has an offset of its own, and they are read in order.", Zh: "每条消息有自己的偏移量，并按顺序读出。"}),
-		t.lost.check("kept", lab.Always, lab.Text{En: "No message that was taken is skipped.", Zh: "已写入的消息不会被跳过。"}),
+		t.asFarAsRead(t.wrong.check("offsets", lab.Always, lab.Text{En: "Each message has an offset of its own, and they are read in order.", Zh: "每条消息有自己的偏移量，并按顺序读出。"})),
+		t.asFarAsRead(t.lost.check("kept", lab.Always, lab.Text{En: "No message that was taken is skipped.", Zh: "已写入的消息不会被跳过。"})),
 	}
+}
+
+// asFarAsRead has a check that holds say if the polls at the end are missing: only they find a
+// log that has lost its newest messages.
+func (t *logs) asFarAsRead(check lab.Check) lab.Check {
+	found := check.Detail
+	check.Detail = func() lab.Text {
+		switch {
+		case !check.Holds():
+			return found()
+		case !t.w.clients.done:
+			return lab.Text{En: "the check holds, but the logs were not read to their end: a client was down or paused, or the time was up", Zh: "检验成立，但日志没有读到末尾：有客户端停机或暂停，或者时间到了"}
+		case !t.shown:
+			return lab.Text{En: "the check holds, but the logs were not read to their end: no node showed them", Zh: "检验成立，但日志没有读到末尾：最后没有一个节点给出日志"}
+		}
+		return lab.Text{}
+	}
+	return check
 }
 
 var logLab = newLab(lab.Lab{
