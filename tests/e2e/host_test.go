@@ -89,7 +89,7 @@ func TestTalk(t *testing.T) {
 	tab.Script(`lab.seek(1000), "sent"`)
 	tab.Wait(`last("finished")`)
 	for _, c := range []struct{ script, want string }{
-		{`document.querySelector("output").value`, "3 of 20 never heard (gossiper/6, gossiper/10, gossiper/11); a rumour may miss some, and up to 4 are allowed here; 0 still spread it; one has lost interest"},
+		{`document.querySelector("output").value`, "3 of 20 never heard (gossiper/6, gossiper/10, gossiper/11); a rumour may miss some, and up to 4 are allowed here; 0 still spread it; at least one has lost interest"},
 		{`heard.filter((m) => m.event === "check").length`, "3"},
 		{`[last("finished").ok, last("finished").link].join()`, "true,gossip/rumor?n=20&seed=7&v=1"},
 		{`(lab.seek("soon"), lab.link().then(() => last("error").message.split(".")[0]))`, `seek was sent with the time "soon"`},
