@@ -27,6 +27,9 @@ func formatMicros(micros int64) string {
 // that nothing beside it moves: always seconds, three places.
 func formatClock(micros int64) string { return fixed(float64(micros)/1e6, 3) + " s" }
 
+// formatExactly writes a time to the microsecond.
+func formatExactly(micros int64) string { return fixed(float64(micros)/1e6, 6) + " s" }
+
 func fixed(x float64, places int) string { return strconv.FormatFloat(x, 'f', places, 64) }
 
 // formatCount groups thousands: "1,234,567".

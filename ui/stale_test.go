@@ -210,3 +210,15 @@ func TestComparedFiguresAlone(t *testing.T) {
 		t.Errorf("expected that both go alike, got %s", got)
 	}
 }
+
+// A packet that is a byte longer comes a microsecond later: rounded, the first difference would be none.
+func TestComparedInstantsThatRoundAlike(t *testing.T) {
+	m := New(English, Light)
+	m.Before = "queue/ptp?seed=1"
+	m.Compared = &api.Compared{Over: true,
+		Here:  &api.EventReport{At: 424_009, Node: "broker/0", Kind: "start"},
+		There: &api.EventReport{At: 424_010, Node: "broker/0", Kind: "start"}}
+	if got := viewCompared(&m).HTML(); !strings.Contains(got, "0.424009 s broker/0") || !strings.Contains(got, "0.424010 s broker/0") {
+		t.Errorf("expected two instants that differ, got %s", got)
+	}
+}

@@ -34,10 +34,13 @@ func viewCompared(m *Model) *Node {
 		m.outcomes(valueIn(before.Run, api.Param{Name: "delay"}), c.ThereChecks, c.ThereMetrics))
 	// Packets are not compared, so figures may differ where no instant is known.
 	if at := parted(c); at >= 0 {
+		here, there := m.eventText(c.Here, m.Status.Script, m.BeforeScript, formatMicros), m.eventText(c.There, m.BeforeScript, m.Status.Script, formatMicros)
+		if here == there { // microseconds apart
+			here, there = m.eventText(c.Here, m.Status.Script, m.BeforeScript, formatExactly), m.eventText(c.There, m.BeforeScript, m.Status.Script, formatExactly)
+		}
 		section.add(
 			el("p", Attr{"key", "until"}, m.say(wAlikeUntil), " ", m.instant("number", at), m.say(wFullStop)),
-			el("dl.memory", Attr{"key", "first"}, el("dt", m.say(wHere)), el("dd", m.eventText(c.Here, m.Status.Script, m.BeforeScript)),
-				el("dt", m.say(wBefore)), el("dd", m.eventText(c.There, m.BeforeScript, m.Status.Script))))
+			el("dl.memory", Attr{"key", "first"}, el("dt", m.say(wHere)), el("dd", here), el("dt", m.say(wBefore)), el("dd", there)))
 	} else if len(rows.Children) == 0 {
 		section.add(el("p", Attr{"key", "ask"}, m.say(wAlike)))
 		return section
@@ -101,7 +104,7 @@ func parted(c *api.Compared) int64 {
 
 // eventText is an event with its instant and its node. One that an action has brought about is told
 // by that action: of those at its instant, the first that the other run's script does not have there.
-func (m *Model) eventText(e *api.EventReport, script, other []api.Action) string {
+func (m *Model) eventText(e *api.EventReport, script, other []api.Action, instant func(int64) string) string {
 	if e == nil {
 		return m.say(wNothingMore)
 	}
@@ -112,11 +115,11 @@ func (m *Model) eventText(e *api.EventReport, script, other []api.Action) string
 		theirs := then(other)
 		for i, a := range then(script) {
 			if i >= len(theirs) || a != theirs[i] {
-				return formatMicros(e.At) + " " + m.doing(a)
+				return instant(e.At) + " " + m.doing(a)
 			}
 		}
 	}
-	return formatMicros(e.At) + " " + e.Node + " " + m.happened(e)
+	return instant(e.At) + " " + e.Node + " " + m.happened(e)
 }
 
 // passed remembers the run that was shown before this one, if it was of the same lab.
