@@ -92,7 +92,7 @@ func (c *comparison) compare() {
 		return
 	}
 	n := 0
-	for n < min(len(c.here.told), len(c.there.told)) && alike(&c.here.told[n], &c.there.told[n]) {
+	for n < min(len(c.here.told), len(c.there.told)) && c.alike(&c.here.told[n], &c.there.told[n]) {
 		n++
 	}
 	c.here.told, c.there.told = c.here.told[n:], c.there.told[n:]
@@ -107,6 +107,8 @@ func (c *comparison) compare() {
 	}
 }
 
-func alike(a, b *sim.Event) bool {
-	return a.At == b.At && a.Node == b.Node && a.Kind == b.Kind && a.Code == b.Code && a.Value == b.Value
+// alike goes by the nodes' names: one more node in a role gives all behind it other numbers.
+func (c *comparison) alike(here, there *sim.Event) bool {
+	return here.At == there.At && here.Kind == there.Kind && here.Code == there.Code && here.Value == there.Value &&
+		c.here.play.World.Net.Name(here.Node) == c.there.play.World.Net.Name(there.Node)
 }

@@ -54,3 +54,12 @@ func TestComparisonOnAStalledMachine(t *testing.T) {
 		t.Error("no report that the page can read")
 	}
 }
+
+func TestANewNodeIsTheFirstDifference(t *testing.T) {
+	s, latest := visit(t, "queue/rabbitmq?producers=2")
+	s.Command(api.Command{Verb: api.Compare, Run: &api.Run{Lab: "queue/rabbitmq", Seed: 1}})
+	rest(s)
+	if answer, _ := latest["compared"].(api.Compared); answer.Here == nil || answer.Here.Node != "producer/1" {
+		t.Errorf("the first difference is %+v", answer.Here)
+	}
+}
