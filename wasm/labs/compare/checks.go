@@ -16,24 +16,18 @@ func (w *world) checks() []lab.Check {
 				return !slices.ContainsFunc(w.lanes[:], func(l *messages.Lane) bool { return len(which(l)) > 0 })
 			},
 			Detail: func() lab.Text {
-				var en, zh []string
-				for i, l := range w.lanes {
-					if numbers := which(l); len(numbers) > 0 {
-						count := lab.Say("%[2]d by %[1]s (%[3]s)", "%s 有 %d 条（%s）", systems[i].name, len(numbers), lab.Numbers(numbers))
-						en, zh = append(en, count.En), append(zh, count.Zh)
-					}
-				}
-				if en == nil {
+				count := w.counted(which)
+				if count.En == "" {
 					return none
 				}
-				return lab.Text{En: found.En + ": " + strings.Join(en, ", "), Zh: found.Zh + "：" + strings.Join(zh, "，")}
+				return lab.Text{En: found.En + ": " + count.En, Zh: found.Zh + "：" + count.Zh}
 			}}
 	}
 	kept := check("kept", lab.Text{En: "No system loses a message.", Zh: "每个系统都不丢消息。"}, lab.Text{En: "messages lost", Zh: "丢失的消息"}, lab.Text{En: "all that was sent was worked on", Zh: "发送的消息全部处理了"}, w.lost)
 	found := kept.Detail
 	kept.Detail = func() lab.Text {
-		if kept.Holds() && slices.ContainsFunc(w.lanes[:], func(l *messages.Lane) bool { return left(l) != nil }) {
-			return lab.Text{En: "none is lost: what was not worked on still waits at some node, or was never confirmed to its producer", Zh: "没有消息丢失：没有处理的还在某个节点等着，或者从未向生产者确认"}
+		if waits := w.counted(left); kept.Holds() && waits.En != "" {
+			return lab.Text{En: "none is lost, but not all were worked on: " + waits.En + "; these still wait at some node, or were never confirmed to their producer", Zh: "没有消息丢失，但有些没有处理：" + waits.Zh + "；它们还在某个节点等着，或者从未向生产者确认"}
 		}
 		text := found()
 		if kept.Holds() || !w.isStalled() {
@@ -46,6 +40,18 @@ func (w *world) checks() []lab.Check {
 		check("once", lab.Text{En: "No message is worked on twice.", Zh: "每条消息只处理一次。"}, lab.Text{En: "messages worked on again", Zh: "重复处理的消息"}, lab.Text{En: "nothing was worked on again", Zh: "没有重复处理"}, which(again)),
 		check("key-order", lab.Text{En: "Messages with the same key are worked on in the order in which they were sent.", Zh: "同一个键的消息，按发送的顺序处理。"}, lab.Text{En: "messages out of order within their key", Zh: "同一个键内乱序的消息"}, lab.Text{En: "each key is in order", Zh: "每个键内的顺序都对"}, func(l *messages.Lane) []int { return overtaken(l, w.load.Keys) }),
 	}
+}
+
+// counted says how many such messages each system has, and which; nothing if none has any.
+func (w *world) counted(which func(*messages.Lane) []int) lab.Text {
+	var en, zh []string
+	for i, l := range w.lanes {
+		if numbers := which(l); len(numbers) > 0 {
+			count := lab.Say("%[2]d by %[1]s (%[3]s)", "%s 有 %d 条（%s）", systems[i].name, len(numbers), lab.Numbers(numbers))
+			en, zh = append(en, count.En), append(zh, count.Zh)
+		}
+	}
+	return lab.Text{En: strings.Join(en, ", "), Zh: strings.Join(zh, "，")}
 }
 
 // lost are the messages that were not worked on, that their producer takes for delivered, and that no node has any more.

@@ -74,7 +74,7 @@ func TestAllAreAtWorkThen(t *testing.T) {
 // What a producer or a consumer still has is not lost; what a crash took from a consumer of ZeroMQ is.
 func TestWhatIsLost(t *testing.T) {
 	for do, want := range map[string]string{
-		"crash rabbitmq-broker/0": "none is lost",
+		"crash rabbitmq-broker/0": "none is lost, but not all were worked on: 3 by RabbitMQ (#1 #2 #3)",
 		"pause zeromq-pull/0":     "messages lost: 1 by ZeroMQ (#2); some may only be stuck",
 		"crash zeromq-pull/0":     "messages lost: 2 by ZeroMQ (#0 #2)",
 	} {
