@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"slices"
 	"strings"
 
 	"grapevine/wasm/lab"
@@ -150,7 +151,7 @@ func (w *cluster) checkDisjoint() lab.Check {
 }
 
 // whenNotBegun has a lab's first check, which makes its verdict, say that it holds of nothing
-// where the programs wait for a broker that is down.
+// where the programs wait for a broker, one that is down before any other.
 func (w *cluster) whenNotBegun(c lab.Check) lab.Check {
 	found := c.Detail
 	c.Detail = func() lab.Text {
@@ -159,7 +160,59 @@ func (w *cluster) whenNotBegun(c lab.Check) lab.Check {
 				return lab.Say("nothing was sent: the programs begin when all brokers have joined the cluster, and %s is down", "还没有发出任何记录：程序要等所有代理都加入集群才开始，而 %s 停机了", w.net.Name(node))
 			}
 		}
+		if i := slices.Index(w.unfenced, false); i >= 0 {
+			return lab.Say("nothing was sent: the programs begin when all brokers have joined the cluster, and %s has not", "还没有发出任何记录：程序要等所有代理都加入集群才开始，而 %s 还没加入", w.net.Name(w.brokerID(i)))
+		}
 		return found()
+	}
+	return c
+}
+
+// whenCutShort has a lab's first check, where it has found nothing, say that there was little to
+// find: a producer has stopped for good, or no record is acknowledged.
+func (w *cluster) whenCutShort(c lab.Check) lab.Check {
+	found, l := c.Detail, &w.history
+	c.Detail = func() lab.Text {
+		said := found()
+		if said.En != "" {
+			return said
+		}
+		for i := range w.plan.producers {
+			if s := w.producers.Member(i); s != nil && s.why != nil {
+				why := lab.Plain(s.why.Error())
+				if w.timedOut(i) {
+					why = lab.Say("its transaction was open for more than %v, and the coordinator has taken it back", "它的事务超过 %v 还没结束，被协调者中止了", txnTimeout)
+				}
+				stopped := lab.Say("%s has stopped after %d of %d records: ", "%[1]s 要发 %[3]d 条记录，发了 %[2]d 条就停了：", w.net.Name(w.producerID(i)), l.Made[i]-w.unplanned[i], w.plan.records)
+				return lab.Text{En: stopped.En + why.En, Zh: stopped.Zh + why.Zh}
+			}
+		}
+		if len(l.All) > 0 && l.Acked+l.Withdrawn == 0 {
+			return lab.Say("records sent: %d, and none is acknowledged", "发出了 %d 条记录，没有一条得到确认", len(l.All))
+		}
+		return said
+	}
+	return c
+}
+
+// checkCommitted: nobody reads what is taken back. A run does not wait until the coordinator ends
+// the transaction of a producer that is gone, so the check tells what was read of it.
+func (w *cluster) checkCommitted() lab.Check {
+	c := w.history.CheckCommitted()
+	found := c.Detail
+	c.Detail = func() lab.Text {
+		var read []int
+		for _, in := range w.inTxn {
+			for _, number := range in.records {
+				if w.history.All[number].Done > 0 && !in.committing {
+					read = append(read, number)
+				}
+			}
+		}
+		if said := found(); said.En != "" || read == nil {
+			return said
+		}
+		return lab.Say("records read whose transaction has not ended yet: %d (%s); it may still be taken back", "读到了、事务却还没结束的记录：%d 条（%s）；事务仍可能被中止", len(read), lab.Numbers(read))
 	}
 	return c
 }

@@ -257,13 +257,18 @@ func (r *consumerNode) Order(h *sim.Host, args []string) {
 	r.settle(h)
 }
 
+// joining says whether it is on its way into a generation of its group.
+func (r *consumerNode) joining() bool {
+	return slices.Contains([]string{"joining", "assigning", "syncing"}, r.consumer.Membership())
+}
+
 // leave commits what is done, and closes the consumer.
 func (r *consumerNode) leave(h *sim.Host) {
 	if r.why != nil {
 		return
 	}
 	r.leaving = true
-	r.w.history.leaves = append(r.w.history.leaves, leave{h.Self(), h.Now()})
+	r.w.history.leaves = append(r.w.history.leaves, leave{h.Self(), h.Now(), r.joining()})
 	for _, p := range r.consumer.Positions() {
 		r.giveUp(h, noteRevoked, p.Topic, p.Partition)
 	}

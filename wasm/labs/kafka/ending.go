@@ -77,8 +77,7 @@ func (w *cluster) awaitsJoin() bool {
 		return false
 	}
 	for i := range w.plan.consumers {
-		if r := w.consumers.Member(i); r != nil && r.consumer != nil && r.why == nil &&
-			slices.Contains([]string{"joining", "assigning", "syncing"}, r.consumer.Membership()) && lab.Reaches(w.net, w.consumerID(i), w.brokerID(0)) {
+		if r := w.consumers.Member(i); r != nil && r.consumer != nil && r.why == nil && r.joining() && lab.Reaches(w.net, w.consumerID(i), w.brokerID(0)) {
 			return true
 		}
 	}

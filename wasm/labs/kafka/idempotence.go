@@ -79,5 +79,5 @@ func buildIdempotence(v lab.Values, seed uint64) (*lab.World, error) {
 		link:     lab.Physics(v),
 		copies:   copiesAsRead, numbers: true, brokerRows: sequenceRows,
 	})
-	return w.world(w.checkCopies(), w.history.CheckOrder(), w.history.CheckCommitted(), w.checkKept()), nil
+	return w.world(w.checkCopies(), w.history.CheckOrder(), w.checkCommitted(), w.checkKept()), nil
 }

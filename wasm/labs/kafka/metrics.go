@@ -39,6 +39,9 @@ func (w *cluster) shownLost() []int {
 
 // world is the cluster as a lab shows it; a lab adds its checks.
 func (w *cluster) world(checks ...lab.Check) *lab.World {
+	if len(checks) > 0 {
+		checks[0] = w.whenCutShort(checks[0])
+	}
 	world := &lab.World{
 		Net: w.net, End: w.plan.end,
 		State: w.state, Inspect: w.inspect, Card: w.card, Remains: w.remains, Talk: w.talk, Doing: doing, Say: w.say, Adds: w.adds, Quiet: w.quiet, Trace: w.trace,

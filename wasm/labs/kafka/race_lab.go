@@ -9,10 +9,16 @@ import (
 
 // Disk is the lab queue/kafka-disk.
 var Disk = lab.Lab{
-	ID: "queue/kafka-disk", Version: 2, SameSince: 1,
-	// A rate counted the first batch, without its time.
-	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("batch") > 1 }}},
-	Title:       lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},
+	ID: "queue/kafka-disk", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		// A rate counted the first batch, without its time.
+		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("batch") > 1 }},
+		// Over a long link a race was shorter than a round trip, or never began.
+		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return beyond(lab.Physics(v), nearClients) > 0 || votersApart(v) > 0
+		}},
+	},
+	Title: lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},
 	Claim: lab.Text{
 		En: "A log is written where it ends, so the disk's head stays where it is; a table is written all over, and the head has to move for each row. The same records, the same disk: one is many times as fast.",
 		Zh: "日志总写在末尾，磁头不用挪；表要写到各处，每一行磁头都得移动。同样的记录、同样的磁盘，速度差许多倍。"},
@@ -24,7 +30,7 @@ var Disk = lab.Lab{
 				{Value: "solid", Label: lab.Text{En: "solid state", Zh: "固态盘"}},
 			}},
 		lab.IntParam("cache", 0, 0, 1_000_000, lab.Text{En: "Page cache in KB", Zh: "页缓存（KB）"},
-			lab.Text{En: "How much the system keeps in memory; a fifth of it may be written later. 0: there is none.", Zh: "系统在内存里留多少页；其中五分之一可以晚点再写到盘上。0 表示没有页缓存。"}),
+			lab.Text{En: "How much the system keeps in memory; a fifth of it may be written later, in pages of 4 KB: less than 20 KB only does harm. 0: there is none.", Zh: "系统在内存里留多少页；其中五分之一可以晚点再写到盘上。每页 4 KB，所以不足 20 KB 反而更慢。0 表示没有页缓存。"}),
 		lab.BoolParam("sync", false, lab.Text{En: "Sync to disk", Zh: "同步落盘"},
 			lab.Text{En: "Whether a record only counts as written when the disk has made sure of it (flush.messages=1).", Zh: "是否等磁盘确认写好，才算写好一条记录（flush.messages=1）。"}),
 		lab.IntParam("batch", 1, 1, 1000, lab.Text{En: "Records a batch", Zh: "每批记录数"},
@@ -34,7 +40,7 @@ var Disk = lab.Lab{
 			lab.Text{En: "How many brokers share the log's partitions, each with a disk of its own.", Zh: "日志的分区由几台代理服务器（Broker）分担；每台都有自己的磁盘。"}),
 		fewConsumersParam(4),
 		lab.SpanParam("time", 400*sim.Millisecond, 60*sim.Second, lab.Text{En: "Length", Zh: "时长"},
-			lab.Text{En: "How long both write.", Zh: "双方写多久。"}),
+			lab.Text{En: "How long both write. Beyond 250 ms of delay: ten round trips at least.", Zh: "双方写多久。延迟超过 250 毫秒时，至少写十个来回。"}),
 		sizeParam(100),
 		lab.IntParam("segment", 100_000, 1_000, 100_000_000, lab.Text{En: "Segment size", Zh: "日志段大小"},
 			lab.Text{En: "After how many bytes a log goes on in a new segment.", Zh: "日志写满多少字节就换一个新的段。"}),
@@ -67,6 +73,14 @@ var diskStates = []lab.State{
 	stateBusy: {ID: "busy", Label: lab.Text{En: "has records under way, or is at its disk", Zh: "有记录在途，或正在用磁盘"}, Shape: "disc", Color: lab.Orange},
 }
 
+// votersApart is how much longer a packet between brokers may take than the race's timeouts allow for.
+func votersApart(v lab.Values) sim.Time {
+	if v.Int("brokers") == 1 {
+		return 0
+	}
+	return beyond(lab.Physics(v), 50*sim.Millisecond)
+}
+
 func buildDisk(v lab.Values, seed uint64) (*lab.World, error) {
 	disk := sim.HardDisk()
 	if v.Choice("disk") == "solid" {
@@ -82,6 +96,11 @@ func buildDisk(v lab.Values, seed uint64) (*lab.World, error) {
 	if brokers > 1 { // controllers that vote wait for the network, and for one another's disks
 		away := 4 * (v.Time("delay") + v.Time("jitter"))
 		settings.ElectionMicros, settings.HeartbeatMicros, settings.SessionMicros = int64(50*sim.Millisecond+away), int64(50*sim.Millisecond), int64(300*sim.Millisecond+away)
+		if more := int64(votersApart(v)); more > 0 {
+			settings.ElectionMicros += 6 * more
+			settings.SessionMicros += 16 * more
+			settings.QuorumFetchMicros = int64(2*sim.Second) + 6*more
+		}
 	}
 	const inFlight = 5
 	size := v.Int("size")
@@ -89,19 +108,24 @@ func buildDisk(v lab.Values, seed uint64) (*lab.World, error) {
 		return nil, lab.Say("a batch would have %d bytes, and brokers take up to %d: make records smaller, or put fewer into a batch", "一批会有 %d 字节，而代理最多收 %d 字节：请减小记录，或减少每批记录数", all, maxBatchBytes)
 	}
 	tableBatch := sim.Time(v.Int("batch")) * disk.Seek // how long the table takes for one
+	link, length := lab.Physics(v), v.Time("time")
+	more := beyond(link, nearClients)
+	if more > 0 {
+		length = max(length, 20*(link.Delay+link.Jitter))
+	}
 	w := newCluster(seed, plan{
 		brokers: brokers, whole: brokers > 1, producers: 2, consumers: v.Int("consumers"), table: true,
 		topics: []string{"log", "table"}, records: 1 << 30, size: size,
 		produce: client.ProducerConfig{Acks: client.AcksAll, MaxInFlight: inFlight, BatchBytes: v.Int("batch") * size, Partitioner: client.RoundRobin},
-		window:  inFlight * v.Int("batch") * brokers, retry: 10 * sim.Millisecond, patience: max(2*sim.Second, 2*inFlight*tableBatch),
+		window:  inFlight * v.Int("batch") * brokers, retry: 10 * sim.Millisecond, patience: max(2*sim.Second, 2*inFlight*tableBatch) + 12*more,
 		group:      func(int) string { return "" },
 		reads:      func(int) []string { return []string{"log"} },
 		consume:    client.ConsumerConfig{Reset: client.ResetEarliest},
 		work:       func(int) sim.Time { return 0 },
 		brokerRows: segmentRows,
-		settings:   settings, end: max(10*sim.Second, 3*tableBatch) + 4*v.Time("time"),
-		link: lab.Physics(v), disk: disk,
+		settings:   settings, end: max(10*sim.Second, 3*tableBatch) + 4*length + 200*max(more, votersApart(v)),
+		link: link, disk: disk,
 	})
-	race := race{w: w, length: v.Time("time"), batch: v.Int("batch")}
+	race := race{w: w, length: length, batch: v.Int("batch")}
 	return race.world(), nil
 }

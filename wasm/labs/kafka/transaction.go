@@ -110,6 +110,16 @@ func (w *cluster) forgetTransaction(now sim.Time, sender int) {
 // txnTimeout is how long a coordinator lets a transaction be open: the client's default, as in Kafka.
 const txnTimeout = 60 * sim.Second
 
+// timedOut says whether the coordinator has taken a producer's last transaction back for that reason.
+func (w *cluster) timedOut(sender int) bool {
+	records := w.inTxn[sender].records
+	if len(records) == 0 {
+		return false
+	}
+	first := &w.history.All[records[0]]
+	return first.Fate == messages.Aborted && first.Settled-first.Sent >= txnTimeout
+}
+
 // markedAborted writes down the records before an abort marker that their producer has not asked
 // for: it may never hear that its transaction took too long.
 func (w *cluster) markedAborted(now sim.Time, member int, e *broker.Event) {

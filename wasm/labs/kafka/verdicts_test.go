@@ -137,3 +137,102 @@ func TestGivingUpWritesNothingTwice(t *testing.T) {
 		}
 	}
 }
+
+// A check that holds because the run did not get so far says that.
+func TestWhatDidNotHappenIsTold(t *testing.T) {
+	for _, c := range []struct {
+		lab      *lab.Lab
+		settings []string
+		script   string
+		check    int
+		found    string
+	}{
+		{&Kafka, []string{"delay", "10s"}, "", 0, "nothing was sent: the programs begin when all brokers have joined the cluster, and broker/"},
+		{&PTP, []string{"delay", "5s"}, "", 0, "records sent: 14, and none is acknowledged"},
+		{&Groups, nil, "100ms crash broker/0", 0, "records sent: 48, and none is acknowledged"},
+		{&Idempotence, []string{"txn", "4", "every", "20s"}, "", 0, "producer/0 has stopped after 4 of 30 records: its transaction was open for more than 60 s"},
+		{&Idempotence, []string{"txn", "100", "records", "100", "every", "1s"}, "", 0, "producer/0 has stopped after 62 of 100 records: its transaction"},
+		{&Idempotence, []string{"txn", "4", "isolation", "uncommitted"}, "4.5s crash producer/0", 2, "records read whose transaction has not ended yet: "},
+	} {
+		if s := played(t, c.lab, c.script, c.settings...).Checks()[c.check]; s.State != lab.Held || !strings.HasPrefix(s.Detail.En, c.found) {
+			t.Errorf("%s %v %s: %s has %v with %q, expected %q", c.lab.ID, c.settings, c.script, s.Check.Name, s.State, s.Detail.En, c.found)
+		}
+	}
+}
+
+func TestWhyChecksFail(t *testing.T) {
+	for _, c := range []struct {
+		lab      *lab.Lab
+		settings []string
+		script   string
+		check    int
+		cause    string
+	}{
+		{&PubSub, []string{"durable", "0"}, "4.6s crash consumer/2; 6s restart consumer/2", 0, "consumer/2 goes away before it has worked on #3"},
+		{&PubSub, []string{"durable", "0"}, "4.6s send consumer/2 close; 8s send consumer/2 join", 0, "consumer/2 goes away before it has worked on #4"},
+		{&PubSub, []string{"durable", "0"}, "4s send consumer/0 close; 8s send consumer/0 join", 0, "consumer/0 is not there to read it"},
+		{&Groups, []string{"assignor", "cooperative-sticky"}, "6.86s send consumer/1 close", 1, "consumer/1 leaves in the midst of a rebalance"},
+		{&Disk, []string{"cache", "16"}, "", 0, "“Page cache in KB” is set to"},
+		{&Disk, []string{"cache", "256", "sync", "true"}, "", 0, "“Sync to disk” is switched on"},
+		{&Disk, []string{"delay", "100ms"}, "", 0, "“Delay” is set to"},
+		{&Disk, []string{"brokers", "9", "partitions", "2", "consumers", "1"}, "", 0, "consumers read from the disk"},
+		{&Disk, []string{"size", "10000"}, "", 0, "“Segment size” is set to"},
+	} {
+		p := played(t, c.lab, c.script, c.settings...)
+		past, causes := p.Recall(p.Checks()[c.check].At), ""
+		for !past.Advance(1 << 20) {
+		}
+		for _, clause := range past.WhyCheck(c.check).Clauses() {
+			causes += clause.Text.En + "\n"
+		}
+		if !strings.Contains(causes, c.cause) {
+			t.Errorf("%s %v %s: expected %q among\n%s", c.lab.ID, c.settings, c.script, c.cause, causes)
+		}
+	}
+}
+
+// Over a long link both sides write five records in a round trip.
+func TestAFarRace(t *testing.T) {
+	for delay, want := range map[string]float64{"500ms": 5, "1s": 2.5} {
+		n := counts(t, &Disk, lab.Settings("delay", delay))
+		for _, side := range []string{"log_rate", "table_rate"} {
+			if got := float64(n[side]); got < want-1 || got > want+1 {
+				t.Errorf("delay=%s: %s is %v, expected about %v", delay, side, got, want)
+			}
+		}
+	}
+}
+
+// Four brokers take four times as many, also where their controllers are far apart.
+func TestAFarRaceOfFourBrokers(t *testing.T) {
+	for delay, want := range map[string]int{"100ms": 100, "1s": 10} {
+		if got := counts(t, &Disk, lab.Settings("delay", delay, "brokers", "4", "partitions", "4"))["log_rate"]; got < want*8/10 || got > want*12/10 {
+			t.Errorf("delay=%s: the log takes %d records a second, expected about %d", delay, got, want)
+		}
+	}
+}
+
+// Links get a notice where a producer may have given a batch up while a broker had the next.
+func TestWhichRunsWereRenumbered(t *testing.T) {
+	at := func(seconds sim.Time, do string) lab.Action { return lab.Action{At: seconds * sim.Second, Do: do} }
+	for _, c := range []struct {
+		lab      *lab.Lab
+		settings []string
+		script   []lab.Action
+		touched  bool
+	}{
+		{&Replicas, nil, nil, false},
+		{&Replicas, nil, []lab.Action{at(5, "crash broker/0-1")}, true},
+		{&Replicas, []string{"acks", "1"}, []lab.Action{at(5, "crash broker/0-1")}, false},
+		{&Replicas, nil, []lab.Action{at(5, "crash broker/0-1"), at(9, "restart broker/0-1")}, false},
+		{&Kafka, nil, []lab.Action{at(5, "crash consumer/0")}, false},
+		{&Groups, nil, []lab.Action{at(5, "crash broker/0")}, false},
+		{&Groups, nil, []lab.Action{at(5, "cut broker/0 to producer"), at(130, "heal")}, true},
+		{&Groups, []string{"loss", "40%"}, nil, true},
+	} {
+		run := lab.Run{Lab: c.lab, Version: 4, Settings: lab.Settings(c.settings...), Script: c.script}
+		if run.Repeats() == c.touched {
+			t.Errorf("%s %v %v: a notice is given: %v", c.lab.ID, c.settings, c.script, !c.touched)
+		}
+	}
+}

@@ -95,7 +95,7 @@ func (w *cluster) whyAgain(past *lab.Past, e *sim.Event) lab.Causes {
 	}
 	return lab.All(
 		lab.At(first.At, "%s has worked on #%d, but the broker has no commit of that", "%s 处理完了 #%d，但这个进度没有提交到代理", name, number).
-			Because(lab.If(w.plan.commit != commitNever, w.apart(past, first.Node, began, until)), past.Setting("commit")),
+			Because(lab.If(w.plan.commit != commitNever, w.apart(past, first.Node, began, until), w.leftRejoining(first.Node, first.At, until)), past.Setting("commit")),
 		w.resumes(past, other))
 }
 
@@ -199,9 +199,12 @@ func (w *cluster) whyMissed(past *lab.Past, at write, subscriber sim.NodeID) lab
 	if back == nil {
 		return nil
 	}
+	away := lab.At(note.At, "#%d is written, and %s is not there to read it", "#%d 写入了，%s 却不在", at.number, name)
+	if past.Stopped(subscriber, note.At, note.At) == nil && w.left(past, subscriber, note.At) == nil {
+		away = lab.At(0, "%s goes away before it has worked on #%d", "%s 还没处理完 #%d 就离开了", name, at.number)
+	}
 	return lab.All(
-		lab.At(note.At, "#%d is written, and %s is not there to read it", "#%d 写入了，%s 却不在", at.number, name).
-			Because(past.Stopped(subscriber, note.At, back.At), past.Told(w.order(past, subscriber, 0, back.At, orderClose, orderLeave))),
+		away.Because(past.Stopped(subscriber, note.At, back.At), past.Told(w.order(past, subscriber, 0, back.At, orderClose, orderLeave))),
 		lab.At(back.At, "%s keeps no offset, and begins anew with what comes from now on", "%s 不保存偏移量，回来后只读新来的记录", name).Because(past.Setting("durable")))
 }
 

@@ -27,8 +27,9 @@ type groupMember struct {
 
 // leave is when a consumer began to leave, as it was told to.
 type leave struct {
-	node sim.NodeID
-	at   sim.Time
+	node      sim.NodeID
+	at        sim.Time
+	rejoining bool // it had asked for its group's next generation
 }
 
 // callRoll writes down who is in the generation that a broker has just made a note of.
@@ -137,6 +138,17 @@ func (w *cluster) left(past *lab.Past, node sim.NodeID, until sim.Time) lab.Caus
 			return nil
 		}
 		return lab.At(l.at, "%s leaves", "%s 离开", w.net.Name(node)).Because(past.Told(w.order(past, node, 0, l.at, orderClose, orderLeave)))
+	}
+	return nil
+}
+
+// leftRejoining says that a consumer has left between two generations, from one instant until
+// another; nil if not.
+func (w *cluster) leftRejoining(node sim.NodeID, from, until sim.Time) lab.Causes {
+	for _, l := range w.history.leaves {
+		if l.node == node && l.rejoining && from <= l.at && l.at <= until {
+			return lab.At(l.at, "%s leaves in the midst of a rebalance, and its last commit names a generation that is over", "%s 在重平衡途中离开，它最后的提交带的是已经过去的代次", w.net.Name(node))
+		}
 	}
 	return nil
 }

@@ -5,6 +5,9 @@ import (
 	"grapevine/wasm/sim"
 )
 
+// pageBytes is how large the pages of sim's cache are.
+const pageBytes = 4096
+
 // whyCheck is why the log is not ten times as fast as the table, or why records are gone.
 func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 	w, now := r.w, past.Now()
@@ -25,16 +28,26 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 	}
 	log, table := r.logStats(), w.tableDisks.Member(0).Stats()
 	var causes lab.Causes
-	if 10*int64(log.Seeks) > inLog {
+	brokers := w.plan.brokers
+	busy := min(int(r.busy(0))*brokers/min(brokers, int(w.plan.settings.Partitions)), 100) // of the disks that have a partition
+	if 10*int64(log.Seeks) > inLog && busy >= 25 {
 		causes = lab.At(0, "the log's disk has to seek, too: %d times for %d records", "日志的磁盘也得寻道：%[2]d 条记录寻道 %[1]d 次", log.Seeks, inLog)
 		if w.plan.settings.Partitions > 1 {
 			causes = causes.Because(lab.At(0, "each partition's log has an end of its own", "每个分区的日志各有一个末尾").Because(past.Setting("partitions")))
+		}
+		if size, segment := int64(w.plan.size), int64(w.plan.settings.SegmentBytes); segment < 100*size && inLog*size > segment*int64(w.plan.settings.Partitions) {
+			causes = causes.Because(lab.At(0, "a segment is full after few records, and each new one takes several moves", "没写几条，日志段就满了；每换一段，磁头都要移动几次").Because(past.Setting("segment"), past.Setting("size")))
+		}
+		if w.plan.disk.CacheBytes > 0 {
+			atOnce := lab.Or(lab.If(w.plan.settings.FlushEach, past.Setting("sync"), past.Setting("cache")),
+				lab.If(w.plan.disk.DirtyBytes < pageBytes, lab.At(0, "not even one page may wait in the cache", "页缓存里连一页也不能暂存").Because(past.Setting("cache"))))
+			causes = causes.Because(lab.At(0, "the cache writes the log's last page again and again, and the head goes back for that", "页缓存一再重写日志的最后一页，磁头每次都得退回去").OnlyBecause(atOnce))
 		}
 		if log.ReadBytes > 0 {
 			causes = causes.Because(lab.At(0, "consumers read from the disk between the writes", "两次写之间，消费者要从磁盘上读").Because(past.Setting("consumers"), past.Setting("cache")))
 		}
 	}
-	if busy := int(r.busy(0)); causes == nil && busy >= 50 {
+	if causes == nil && busy >= 50 {
 		causes = lab.At(0, "the log waits for its disk, which is busy for %d%% of the time", "日志在等磁盘：磁盘有 %d%% 的时间在忙", busy).
 			Because(lab.If(w.plan.settings.FlushEach, past.Setting("sync"), past.Setting("batch")))
 	}
@@ -49,7 +62,7 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 		causes = lab.All(causes, lab.At(0, "writing all over costs the table little: its disk works %v for a record", "随机写没让表吃什么亏：每条记录磁盘只忙 %v", each).Because(eased))
 	}
 	if causes = lab.All(lab.At(0, "the log's writing is held up", "日志的写入被耽误了").OnlyBecause(faults), causes); causes == nil {
-		return lab.At(0, "the log waits for the network and its brokers more than for its disk, which has worked %v of %v", "日志等网络和代理比等磁盘多：%[2]v 里磁盘只忙了 %[1]v", log.Busy, now).Because(past.Setting("delay"), past.Setting("batch"))
+		return lab.At(0, "the log waits for the network and its brokers more than for its disk, which has worked %v of %v", "日志等网络和代理比等磁盘多：%[2]v 里磁盘只忙了 %[1]v", log.Busy/sim.Time(brokers), now).Because(past.Setting("delay"), past.Setting("batch"))
 	}
 	return causes
 }
