@@ -79,7 +79,8 @@ func (m *member) begin(h *sim.Host, roster *swim.Roster, name string) {
 	m.settle(h)
 }
 
-// join makes a member that knows only the seeds' addresses.
+// join makes a member that knows only the seeds' addresses. One that comes back asks them all,
+// as memberlist does: a seed that has been away too may know nobody, or not what is said of this one.
 func (m *member) join(h *sim.Host, name string) {
 	m.begin(h, nil, name)
 	var seeds []swim.Addr
@@ -89,6 +90,9 @@ func (m *member) join(h *sim.Host, name string) {
 		}
 	}
 	m.swim.Join(int64(h.Now()), seeds...)
+	for i := 1; i < len(seeds) && int(h.Self()) < m.group.n; i++ {
+		m.swim.Join(int64(h.Now()), slices.Concat(seeds[i:], seeds[:i])...)
+	}
 	m.settle(h)
 }
 
@@ -139,7 +143,8 @@ func (m *member) Order(h *sim.Host, args []string) {
 	}
 }
 
-// rejoins reports whether a member may be told to join while it still says goodbye: version 3 ignored that.
+// rejoins reports whether a member may be told to join after it has said goodbye. Version 3 ignored that
+// until it had gone, and then asked only one seed.
 func rejoins(_ lab.Values, script []lab.Action) bool {
 	return slices.ContainsFunc(script, func(join lab.Action) bool {
 		return strings.Contains(join.Do, " join") && slices.ContainsFunc(script, func(leave lab.Action) bool {

@@ -15,8 +15,12 @@ var Labs = []*lab.Lab{&Membership}
 // Membership is the lab gossip/membership: members that find out who is alive.
 var Membership = lab.Lab{
 	ID: "gossip/membership", Version: 4, SameSince: 1,
-	Corrections: []lab.Correction{{Version: 2, Touches: outlasts}, {Version: 3, Touches: misjudged}, {Version: 3, Touches: missesNews}, {Version: 4, Touches: rejoins}},
-	Title:       lab.Text{En: "Who is alive?", Zh: "成员管理：谁还在？"},
+	Corrections: []lab.Correction{
+		{Version: 2, Touches: outlasts}, {Version: 3, Touches: misjudged}, {Version: 3, Touches: missesNews}, {Version: 4, Touches: rejoins},
+		// A member that came back asked only one seed.
+		{Version: 4, Touches: lab.Mentions("restart member")},
+	},
+	Title: lab.Text{En: "Who is alive?", Zh: "成员管理：谁还在？"},
 	Claim: lab.Text{
 		En: "Each member probes one other a period and passes on what it hears: together they soon know who has crashed, at a cost that does not grow with the group.",
 		Zh: "每个成员每个周期只探测一个成员，并顺便转告听到的消息：大家很快就知道谁崩溃了，而且每个成员的开销不随规模增长。"},

@@ -127,3 +127,22 @@ func TestJoinWhileLeaving(t *testing.T) {
 		t.Error("a link of version 3 gets no notice")
 	}
 }
+
+// A seed that has been away knows nobody at first, and later nothing of who is faulty.
+func TestTwoComeBack(t *testing.T) {
+	for _, c := range []struct {
+		other string
+		back  sim.Time
+	}{{"member/1", 15 * sim.Second}, {"member/6", 15 * sim.Second}, {"member/1", 12 * sim.Second}} {
+		script := []lab.Action{{At: 2 * sim.Second, Do: "crash member/0"}, {At: 3 * sim.Second, Do: "crash " + c.other},
+			{At: c.back, Do: "restart " + c.other}, {At: 15 * sim.Second, Do: "restart member/0"}}
+		for seed := range uint64(3) {
+			if s := play(t, seed, script, nil).Checks()[1]; s.State != lab.Held {
+				t.Errorf("%s back at %v, seed %d: %s", c.other, c.back, seed, s.Detail.En)
+			}
+		}
+		if (lab.Run{Lab: &Membership, Version: 3, Script: script}).Repeats() {
+			t.Error("a link of version 3 gets no notice")
+		}
+	}
+}

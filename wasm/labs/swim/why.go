@@ -153,7 +153,8 @@ func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteGone:
 		return past.Event(past.Last(e, lab.Noted(e.Node, noteLeaves)))
 	case noteJoined:
-		if set := joins(past, e.Node, e); set != nil && past.First(set, lab.Noted(e.Node, noteJoined)).ID == e.ID {
+		if set := joins(past, e.Node, e); set != nil && (g.config.ExchangeMicros+g.config.ReconnectMicros == 0 ||
+			e.At <= past.First(set, lab.Noted(e.Node, noteJoined)).At+g.link.Delay+3*g.link.Jitter) { // several may answer
 			return lab.At(0, "it has asked the first members for their lists", "它向最早的几个成员要了成员列表").Because(past.Told(set))
 		}
 		return lab.At(0, "from time to time it exchanges lists with another", "它不时与别的成员交换列表").
