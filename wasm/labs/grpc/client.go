@@ -172,7 +172,11 @@ func (c *clientNode) event(h *sim.Host, p *conn, e grpc.Event) {
 	case grpc.Writable:
 		c.flows(h, e.Call.User.(*task))
 	case grpc.Finished:
-		c.ended(h, e.Call.User.(*task), e.Status)
+		if t := e.Call.User.(*task); e.Status.Code == grpc.Unavailable && !p.grpc.Closed() { // the stream was refused
+			c.again(h, t)
+		} else {
+			c.ended(h, t, e.Status)
+		}
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 
 // GRPC is the lab rpc/grpc: the four kinds of call, and what ends them.
 var GRPC = lab.Lab{
-	ID: "rpc/grpc", Version: 4, SameSince: 1,
+	ID: "rpc/grpc", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Over 1,000 frames of cancelled calls ended a connection.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("calls")*v.Int("messages") > 200 }},
@@ -26,6 +26,10 @@ var GRPC = lab.Lab{
 		// A run ended before a server was done with calls that their clients had given up.
 		{Version: 4, Touches: outlastsClients},
 		{Version: 4, Touches: orders.WaitedForCrashed},
+		// A call that crossed a GOAWAY failed, and was not sent again.
+		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
+			return lab.Mentions("shutdown")(v, script) || v.Time("pings") > 0
+		}},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{

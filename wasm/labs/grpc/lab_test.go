@@ -188,3 +188,36 @@ func TestLinksTooSlowToConnect(t *testing.T) {
 		}
 	}
 }
+
+// A call that crosses a GOAWAY goes to the next server, so no instant is a bad one to shut down.
+func TestShutdownFailsNoCall(t *testing.T) {
+	for at := 100 * sim.Millisecond; at < sim.Second; at += 13 * sim.Millisecond {
+		if _, failed := shutDown(t, at, "servers", "2", "clients", "3"); failed != 0 {
+			t.Errorf("a shutdown at %v: %d calls have not ended with OK, expected none", at, failed)
+		}
+	}
+}
+
+// A call that a GOAWAY has refused keeps its deadline while it waits for a connection.
+func TestARefusedCallKeepsItsDeadline(t *testing.T) {
+	w, _ := shutDown(t, 90*sim.Millisecond, "calls", "1")
+	if got, want := w.Trace(1).Fate.En, "failed with DEADLINE_EXCEEDED while it waited for a connection"; got != want {
+		t.Errorf("#1 has %s, expected that it has %s", got, want)
+	}
+	if want := (80 + 2000 + 100) * sim.Millisecond; w.Net.Now() != want { // connecting, the deadline, a pause
+		t.Errorf("the run ends at %v, expected %v", w.Net.Now(), want)
+	}
+}
+
+// shutDown plays a run in which server/0 shuts down, and counts the calls that did not end with OK.
+func shutDown(t *testing.T, at sim.Time, settings ...string) (w *lab.World, failed int) {
+	t.Helper()
+	p, _, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1, Scripted: true, Settings: lab.Settings(settings...),
+		Script: []lab.Action{{At: at, Do: "send server/0 shutdown"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+	}
+	return p.World, int(p.World.CurveMax - p.World.Curves[1].Measure())
+}

@@ -115,11 +115,25 @@ func (c *clientNode) call(h *sim.Host, t *task) {
 		return
 	}
 	t.place = c.w.begin(h.Now(), callRecord{client: c.member, kind: t.kind, mistake: t.wrong})
+	c.submit(h, t)
+}
+
+// again sends a call once more that has crossed a GOAWAY. No server has begun it, so gRPC's
+// clients do that without telling their program (a "transparent retry").
+func (c *clientNode) again(h *sim.Host, t *task) {
+	t.step, t.call, t.due = taskWaiting, nil, [...]sim.Time{never, never, never}
+	r := &c.w.history[t.place]
+	r.stream, r.refused = 0, h.Now()
+	c.submit(h, t)
+}
+
+// submit sends a call, or lets it wait for a connection until its deadline.
+func (c *clientNode) submit(h *sim.Host, t *task) {
 	if c.conn == nil || !c.ready {
 		h.Note(noteWaits, c.note(t))
 	}
 	if c.open(h, t); t.step == taskWaiting && c.w.plan.deadline > 0 {
-		c.set(h, t, nextCall, c.w.plan.deadline)
+		c.set(h, t, nextCall, max(c.w.deadline(t.place)-h.Now(), 0))
 	}
 }
 

@@ -45,8 +45,9 @@ func (w *world) unsent(past *lab.Past, place int) lab.Causes {
 	if r.stream != 0 && r.sent == r.begun {
 		return nil
 	}
-	end := past.Last(nil, lab.During(0, r.begun, lab.Noted(sim.NodeID(r.client), noteClosed, noteLeft)))
-	return lab.At(r.begun, "%s waits for a connection", "%s 在等连接", orders.Name(place)).Because(past.Event(end))
+	since := max(r.begun, r.refused)
+	end := past.Last(nil, lab.During(0, since, lab.Noted(sim.NodeID(r.client), noteClosed, noteLeft)))
+	return lab.At(since, "%s waits for a connection", "%s 在等连接", orders.Name(place)).Because(past.Event(end))
 }
 
 func (w *world) reads(past *lab.Past, client sim.NodeID, place int) lab.Causes {

@@ -100,6 +100,7 @@ type callRecord struct {
 	stream      uint32   // 0 until it is sent
 	server      int      // if it is sent
 	begun, sent sim.Time // in between it waits for a connection
+	refused     sim.Time // when a GOAWAY made it wait for another; 0: never
 	read        sim.Time // when its client is through with the last message that it took
 	ended       sim.Time // at the client
 	over, gone  bool     // gone: its client crashed
