@@ -143,7 +143,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteElsewhere:
 		return lab.Say("has no answer for %s, and asks provider/%d: attempt %d", "没有收到 %s 的应答，改为调用 provider/%d（第 %d 次）", order, provider, attempt+1)
 	case noteRefused:
-		return lab.Say("was refused %s, and asks provider/%d: attempt %d", "%s 被拒绝，改为调用 provider/%d（第 %d 次）", order, provider, attempt+1)
+		return lab.Say("was refused %s, and asks provider/%d: attempt %d", "得知 %s 被拒绝，改为调用 provider/%d（第 %d 次）", order, provider, attempt+1)
 	case noteStray:
 		return lab.Say("calls provider/%[2]d with %[1]s, although that has left the registry", "拿 %[1]s 去调用 provider/%[2]d，它其实早已注销", order, provider)
 	case noteReceipt:
@@ -156,7 +156,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 		}
 		return lab.Say("reports %s as failed", "报告 %s 失败", order)
 	case noteNobody:
-		return lab.Say("has nobody to ask for %s: its list is empty", "%s 没有服务提供者可以调用：列表是空的", order)
+		return lab.Say("has nobody to ask for %s: its list is empty", "找不到能处理 %s 的服务提供者：列表是空的", order)
 	case noteStarts:
 		return lab.Say("works on %s", "开始处理 %s", order)
 	case noteExecutes:

@@ -80,15 +80,15 @@ func (w *world) say(e *sim.Event) lab.Text {
 		kind := kindNames[c.kind]
 		return lab.Text{En: fmt.Sprintf("calls %s, %s, on stream %d", name, kind.En, c.stream), Zh: fmt.Sprintf("调用 %s，%s，走流 %d", name, kind.Zh, c.stream)}
 	case noteWaits:
-		return lab.Say("has no connection for %s, and waits", "%s 没有连接可用，只好等着", name)
+		return lab.Say("has no connection for %s, and waits", "没有连接可以发送 %s，只好等着", name)
 	case noteEnds:
 		return lab.Say("gets %[3]s for %[1]s after %[2]v", "收到 %s 的结果，用时 %v：%s", name, c.ended-c.begun, c.code)
 	case noteCancels:
 		return lab.Say("cancels %s", "取消 %s", name)
 	case noteStalls:
-		return lab.Say("may not send more on %s: the window is empty", "%s 的窗口用完了，不能再发", name)
+		return lab.Say("may not send more on %s: the window is empty", "用完了 %s 的窗口，不能再发", name)
 	case noteFlows:
-		return lab.Say("may send on %s again", "%s 又可以发送了", name)
+		return lab.Say("may send on %s again", "又可以发送 %s 的消息了", name)
 	case noteStarts:
 		return lab.Say("begins %s of %s", "开始 %[2]s 的 %[1]s", name, client)
 	case noteServed:
