@@ -19,11 +19,11 @@ func amqpStages(at *server) []stage {
 		{"pieces", "It puts a frame together that comes byte by byte.", a.pieces},
 		{"two-clients", "It serves a client while another one is in the midst of a frame.", a.twoClients},
 		{"declare", "It declares a queue, and says that it is empty.", a.declare},
-		{"deliver", "What is published by the default exchange reaches the queue's consumer, in order, also while that waits.", a.deliver},
+		{"deliver", "What is published by the default exchange reaches one of the queue's consumers, in order, also while they wait.", a.deliver},
 		{"sizes", "An empty message has no body frame, and a long one several, none above frame-max.", a.sizes},
 		{"two-queues", "Each message goes into the queue that its routing key names.", a.twoQueues},
 		{"ack", "A message that was acknowledged does not come again.", a.ack},
-		{"lost", "One that was not comes again, marked as redelivered, when its consumer's connection has broken.", a.lost},
+		{"lost", "One that was not comes again, marked as redelivered, when its consumer's connection has broken, also to a consumer that waits.", a.lost},
 		{"not-found", "An unknown queue closes the channel with 404, and the connection lives on.", a.notFound},
 		{"close", "It answers connection.close by close-ok.", a.close},
 	}
@@ -211,6 +211,15 @@ func (l *amqpLine) consume(queue string) error {
 	return err
 }
 
+// consumer is a new connection that consumes.
+func (a *amqpServer) consumer(queue string) (*amqpLine, error) {
+	l, err := a.connect()
+	if err == nil {
+		err = l.consume(queue)
+	}
+	return l, err
+}
+
 // message waits for one of a queue, which somebody has had before or not.
 func (l *amqpLine) message(queue, body string, redelivered bool) error {
 	before := l.tag
@@ -228,6 +237,9 @@ func (l *amqpLine) message(queue, body string, redelivered bool) error {
 	case got.ConsumerTag != want.ConsumerTag || got.RoutingKey != queue:
 		right.ConsumerTag, right.RoutingKey = want.ConsumerTag, queue
 		return wrong("basic.deliver is for the consumer %q and has the routing key %q, expected %q and %q", got.ConsumerTag, got.RoutingKey, want.ConsumerTag, queue)
+	case got.Exchange != "":
+		right.Exchange = ""
+		return wrong(`basic.deliver names the exchange %q, expected "": the default exchange has no name`, got.Exchange)
 	case string(msg.Body) != body:
 		return wrong("the message has the body %s, expected %s", quoted(string(msg.Body)), quoted(body))
 	case l.tag == 0 || l.tag == before:
@@ -280,7 +292,20 @@ func (a *amqpServer) deliver() error {
 	if err := publisher.put(queue, "a late tea"); err != nil {
 		return err
 	}
-	return when("a message was published while a consumer waited", consumer.message(queue, "a late tea", false))
+	if err := consumer.message(queue, "a late tea", false); err != nil {
+		return when("a message was published while a consumer waited", err)
+	}
+	other, err := a.consumer(queue)
+	if err != nil {
+		return when("a second consumer comes to the queue", err)
+	}
+	if err := publisher.put(queue, forOne); err != nil {
+		return err
+	}
+	if consumer.gets(forOne) && other.gets(forOne) {
+		return other.fault(gotByBoth)
+	}
+	return nil
 }
 
 func (a *amqpServer) sizes() error {
@@ -352,13 +377,21 @@ func (a *amqpServer) lost() error {
 		return err
 	}
 	l.conn.Close()
-	if l, err = a.connect(); err != nil {
-		return err
-	}
-	if err = l.consume(queue); err == nil {
+	if l, err = a.consumer(queue); err == nil {
 		err = l.message(queue, "two teas", true)
 	}
-	return when("a consumer got two messages, and its connection broke when it had only acknowledged the first", err)
+	if err != nil {
+		return when("a consumer got two messages, and its connection broke when it had only acknowledged the first", err)
+	}
+	waiting, err := a.consumer(queue)
+	if err != nil {
+		return err
+	}
+	if waiting.gets("two teas") {
+		return waiting.fault(stillHeld)
+	}
+	l.conn.Close()
+	return when(whileWaited, waiting.message(queue, "two teas", true))
 }
 
 func (a *amqpServer) notFound() error {

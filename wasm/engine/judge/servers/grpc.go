@@ -45,6 +45,7 @@ type grpcServer struct{ *server }
 // HTTP/2's frames, as far as the judge looks at them itself (RFC 9113 section 6).
 const (
 	frameHead         = 9
+	frameData         = 0
 	frameSettings     = 4
 	framePing         = 6
 	frameGoAway       = 7
@@ -143,8 +144,8 @@ func (g *grpcServer) path() string {
 }
 
 // plain makes a whole call with a message.
-func (g *grpcServer) plain(config grpc.Config, message grpc.Raw) error {
-	l, err := g.connect(config)
+func (g *grpcServer) plain(message grpc.Raw) error {
+	l, err := g.connect(grpc.Config{})
 	if err != nil {
 		return err
 	}
@@ -164,7 +165,7 @@ func (g *grpcServer) plain(config grpc.Config, message grpc.Raw) error {
 	return nil
 }
 
-func (g *grpcServer) call() error { return g.plain(grpc.Config{}, grpc.Raw(nil)) }
+func (g *grpcServer) call() error { return g.plain(grpc.Raw(nil)) }
 
 func (g *grpcServer) unimplemented() error {
 	l, err := g.connect(grpc.Config{})
@@ -213,13 +214,44 @@ func (g *grpcServer) twoCalls() error {
 func (g *grpcServer) longRequest() error {
 	const size, field, lengthDelimited = 200_000, 15, 2
 	b := binary.AppendUvarint([]byte{field<<3 | lengthDelimited}, size)
-	return when(fmt.Sprintf("the request has %d bytes, and a window has 65535 at first", size), g.plain(grpc.Config{}, grpc.Raw(append(b, make([]byte, size)...))))
+	return when(fmt.Sprintf("the request has %d bytes, and a window has 65535 at first", size), g.plain(grpc.Raw(append(b, make([]byte, size)...))))
 }
 
 func (g *grpcServer) smallWindow() error {
 	const window = 4
-	err := g.plain(grpc.Config{HTTP2: http2.Config{StreamWindowBytes: window}}, grpc.Raw(nil))
+	l, err := g.connect(grpc.Config{HTTP2: http2.Config{StreamWindowBytes: window}})
+	if err != nil {
+		return err
+	}
+	call, err := l.begin(g.path(), grpc.Options{})
+	if err != nil {
+		return err
+	}
+	if err := call.SendLast(grpc.Raw(nil)); err != nil {
+		return err
+	}
+	if err := l.flush(); err != nil {
+		return err
+	}
+	// The machine gives credit as it reads, so it gets nothing to read for a moment.
+	if l.soon(func() bool { return dataBytes(l.came) > window }) {
+		err = l.fault("%d bytes of DATA came before any credit was given", dataBytes(l.came))
+	} else {
+		err = l.good(call)
+	}
 	return when(fmt.Sprintf("the client's SETTINGS allow %d bytes of DATA on a stream, until it gives credit by WINDOW_UPDATE", window), err)
+}
+
+// dataBytes is how much of a window the frames take.
+func dataBytes(frames []byte) (sum int) {
+	for len(frames) >= frameHead {
+		size := int(binary.BigEndian.Uint32(frames) >> 8)
+		if frames[3] == frameData {
+			sum += size
+		}
+		frames = frames[min(frameHead+size, len(frames)):]
+	}
+	return sum
 }
 
 func (g *grpcServer) deadline() error {

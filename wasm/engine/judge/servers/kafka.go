@@ -46,10 +46,10 @@ type kafkaServer struct {
 	offered     map[int16]kmsg.ApiVersionsResponseApiKey // nil: not asked yet
 	correlation int32
 
-	topic string // "": none yet
-	id    [16]byte
-	begun []byte // the topic's first batch
-	next  int64  // the offset that its next record gets
+	topic   string // "": none yet
+	id      [16]byte
+	batches [][]byte // as they are to be kept there
+	next    int64    // the offset that its next record gets
 
 	group, member string // "": none yet
 	generation    int32

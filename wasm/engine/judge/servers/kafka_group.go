@@ -170,6 +170,9 @@ func (k *kafkaServer) commit() error {
 	if len(a.Topics) != 1 || len(a.Topics[0].Partitions) != 1 {
 		return l.fault("OffsetCommit for one partition is not answered with one")
 	}
+	if err := l.namesPartition(a, &a.Topics[0].Topic, nil, &a.Topics[0].Partitions[0].Partition); err != nil {
+		return err
+	}
 	if code := a.Topics[0].Partitions[0].ErrorCode; code != 0 {
 		a.Topics[0].Partitions[0].ErrorCode = 0
 		return l.wrong(a, "OffsetCommit is answered with error %d, expected 0", code)
@@ -187,6 +190,9 @@ func (k *kafkaServer) commit() error {
 	}
 	if len(b.Topics) != 1 || len(b.Topics[0].Partitions) != 1 {
 		return l.fault("OffsetFetch of one partition is not answered with one")
+	}
+	if err := l.namesPartition(b, &b.Topics[0].Topic, nil, &b.Topics[0].Partitions[0].Partition); err != nil {
+		return err
 	}
 	if got := &b.Topics[0].Partitions[0]; got.ErrorCode != 0 || got.Offset != p.Offset {
 		code, offset := got.ErrorCode, got.Offset

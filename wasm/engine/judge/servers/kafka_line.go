@@ -1,6 +1,7 @@
 package servers
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -125,6 +126,9 @@ func (l *kafkaLine) hear(id int32, r kmsg.Request) (kmsg.Response, error) {
 		return nil, l.resized(id, r, size, l.beside(example, "the answer to %s cannot be read as one of version %d, in which it was asked: %s%s", name, r.GetVersion(), plain(err), hint))
 	}
 	l.whole(begin + size)
+	if _, _, err := wire.ParseResponse(frame[:size-1], r); err == nil { // its last byte belongs to no field
+		return nil, l.wrong(cmp.Or(l.example, answer), "the answer to %s has more bytes than the fields of version %d take: look for a field that this version does not have", name, answer.GetVersion())
+	}
 	return answer, nil
 }
 

@@ -12,15 +12,14 @@ import (
 	"grapevine/protocols/kafka/wire"
 )
 
-// produce appends records to the judge's topic, and returns their batch as it is to
-// be kept there.
-func (k *kafkaServer) produce(values ...string) ([]byte, error) {
+// produce appends records to the judge's topic, and returns the index of their batch.
+func (k *kafkaServer) produce(values ...string) (int, error) {
 	if err := k.makeTopic(); err != nil {
-		return nil, err
+		return 0, err
 	}
 	r := kmsg.NewPtrProduceRequest()
 	if err := k.speak(r); err != nil {
-		return nil, err
+		return 0, err
 	}
 	var b batch.Builder
 	for _, v := range values {
@@ -33,54 +32,55 @@ func (k *kafkaServer) produce(values ...string) ([]byte, error) {
 	r.Acks, r.TimeoutMillis, r.Topics = -1, int32(k.wait.Milliseconds()), append(r.Topics, t)
 	l, err := k.connect()
 	if err != nil {
-		return nil, err
+		return 0, err
 	}
 	a, err := ask[*kmsg.ProduceResponse](l, r)
 	if err != nil {
-		return nil, err
+		return 0, err
 	}
 	if len(a.Topics) != 1 || len(a.Topics[0].Partitions) != 1 {
 		t, p := kmsg.NewProduceResponseTopic(), kmsg.NewProduceResponseTopicPartition()
 		p.BaseOffset = k.next
 		t.Topic, t.TopicID, t.Partitions = k.topic, k.id, append(t.Partitions, p)
 		a.Topics = append(a.Topics[:0], t)
-		return nil, l.wrong(a, "Produce to one partition is not answered with one")
+		return 0, l.wrong(a, "Produce to one partition is not answered with one")
 	}
 	got := &a.Topics[0].Partitions[0]
 	if err := l.namesPartition(a, &a.Topics[0].Topic, &a.Topics[0].TopicID, &got.Partition); err != nil {
-		return nil, err
+		return 0, err
 	}
 	if code := got.ErrorCode; code != 0 {
 		got.ErrorCode, got.BaseOffset = 0, k.next
-		return nil, l.wrong(a, "Produce is answered with error %d, expected 0", code)
+		return 0, l.wrong(a, "Produce is answered with error %d, expected 0", code)
 	}
 	if offset := got.BaseOffset; offset != k.next {
 		got.BaseOffset = k.next
-		return nil, l.wrong(a, "the batch got the offset %d, expected %d: each record takes one, and the partition had %d records", offset, k.next, k.next)
+		return 0, l.wrong(a, "the batch got the offset %d, expected %d: each record takes one, and the partition had %d records", offset, k.next, k.next)
 	}
 	batch.SetOffset(records, k.next, -1)
 	k.next += int64(len(values))
-	return records, nil
+	k.batches = append(k.batches, records)
+	return len(k.batches) - 1, nil
 }
 
-// namesPartition checks that an answer to Produce or Fetch speaks of the judge's
-// partition. By its version, it has either the topic's name or its id.
+// namesPartition checks that an answer speaks of the judge's partition. By its version, one
+// to Produce or Fetch has either the topic's name or its id; the id of others is nil.
 func (l *kafkaLine) namesPartition(a kmsg.Response, topic *string, id *[16]byte, partition *int32) error {
 	named := *topic == l.k.topic
-	if a.GetVersion() > newest[a.Key()] {
-		named = *id == l.k.id
+	if id != nil && a.GetVersion() > newest[a.Key()] {
+		named, *id = *id == l.k.id, l.k.id
 	}
 	if named && *partition == 0 {
 		return nil
 	}
-	*topic, *id, *partition = l.k.topic, l.k.id, 0
+	*topic, *partition = l.k.topic, 0
 	return l.wrong(a, "the answer to %s does not name the topic and the partition of its request: clients look for their part by these", wire.Find(a.Key()).Name)
 }
 
 // produceFirst has the topic's first batch written, once.
 func (k *kafkaServer) produceFirst() (err error) {
-	if k.begun == nil {
-		k.begun, err = k.produce("two teas")
+	if k.batches == nil {
+		_, err = k.produce("two teas")
 	}
 	return err
 }
@@ -98,9 +98,10 @@ func (k *kafkaServer) fetch(topic string, id [16]byte, offset int64, wait time.D
 	return r, nil
 }
 
-// returned checks that an answer to Fetch begins with a batch.
-func (k *kafkaServer) returned(l *kafkaLine, answer kmsg.Response, want []byte) error {
-	a := answer.(*kmsg.FetchResponse)
+// returned checks that an answer to Fetch begins with the batch of this index. It may break
+// off anywhere behind that.
+func (k *kafkaServer) returned(l *kafkaLine, answer kmsg.Response, first int) error {
+	a, want := answer.(*kmsg.FetchResponse), k.batches[first]
 	if len(a.Topics) != 1 || len(a.Topics[0].Partitions) != 1 {
 		t, p := kmsg.NewFetchResponseTopic(), kmsg.NewFetchResponseTopicPartition()
 		p.HighWatermark, p.RecordBatches = k.next, want
@@ -122,8 +123,10 @@ func (k *kafkaServer) returned(l *kafkaLine, answer kmsg.Response, want []byte) 
 	}
 	// The leader's epoch is the server's to write, and the CRC leaves it out.
 	const epoch, epochEnd = 12, 16
-	if len(got) >= epochEnd {
-		copy(want[epoch:epochEnd], got[epoch:])
+	var all []byte
+	for _, b := range k.batches[first:] {
+		copy(b[epoch:epochEnd], got[min(len(got), len(all)+epoch):])
+		all = append(all, b...)
 	}
 	if len(got) >= epochEnd && !bytes.Equal(got[:8], want[:8]) {
 		return l.wrong(a, "Fetch begins with a batch whose base offset is %d, expected %d. Write a batch's offset into its first 8 bytes, and begin with the batch that has the offset asked for",
@@ -136,6 +139,10 @@ func (k *kafkaServer) returned(l *kafkaLine, answer kmsg.Response, want []byte) 
 		}
 		return l.wrong(a, "the batch did not come back byte for byte: %s. Keep batches as they come: only the base offset and the leader's epoch are yours to write, and the CRC covers neither", why)
 	}
+	if !bytes.HasPrefix(all, got) {
+		p.RecordBatches = all
+		return l.wrong(a, "behind its first batch Fetch returns something else than the batches that follow it in the partition, each with its own base offset")
+	}
 	if mark := p.HighWatermark; mark != k.next {
 		p.HighWatermark, p.RecordBatches = k.next, got
 		return l.wrong(a, "Fetch says that the high watermark is %d, expected %d, the offset of the next record: by it consumers know how far behind they are", mark, k.next)
@@ -144,7 +151,7 @@ func (k *kafkaServer) returned(l *kafkaLine, answer kmsg.Response, want []byte) 
 }
 
 // readBack fetches the batch that holds an offset.
-func (k *kafkaServer) readBack(offset int64, want []byte) error {
+func (k *kafkaServer) readBack(offset int64, first int) error {
 	r, err := k.fetch(k.topic, k.id, offset, k.wait/2)
 	if err != nil {
 		return err
@@ -157,14 +164,14 @@ func (k *kafkaServer) readBack(offset int64, want []byte) error {
 	if err != nil {
 		return err
 	}
-	return k.returned(l, a, want)
+	return k.returned(l, a, first)
 }
 
 func (k *kafkaServer) fetches() error {
 	if err := k.produceFirst(); err != nil {
 		return err
 	}
-	return k.readBack(0, k.begun)
+	return k.readBack(0, 0)
 }
 
 func (k *kafkaServer) goOn() error {
@@ -249,7 +256,7 @@ func (k *kafkaServer) longPoll() error {
 		}
 		return l.fault("a Fetch at the end of the partition is answered at once, expected it to wait: it asks for 1 byte at least, and allows %v", 2*k.wait)
 	}
-	records, err := k.produce("a late tea")
+	late, err := k.produce("a late tea")
 	if err != nil {
 		return err
 	}
@@ -257,7 +264,7 @@ func (k *kafkaServer) longPoll() error {
 	if err != nil {
 		return when("a record was written while a Fetch waited for it", err)
 	}
-	if err := k.returned(l, a, records); err != nil {
+	if err := k.returned(l, a, late); err != nil {
 		return err
 	}
 	return k.inVain(l)
@@ -304,7 +311,7 @@ func (k *kafkaServer) lost() error {
 	if err := k.produceFirst(); err != nil {
 		return err
 	}
-	return k.readBack(0, k.begun)
+	return k.readBack(0, 0)
 }
 
 func (k *kafkaServer) listOffsets() error {
@@ -332,6 +339,9 @@ func (k *kafkaServer) listOffsets() error {
 			return l.fault("ListOffsets of one partition is not answered with one")
 		}
 		got := &a.Topics[0].Partitions[0]
+		if err := l.namesPartition(a, &a.Topics[0].Topic, nil, &got.Partition); err != nil {
+			return err
+		}
 		offset := got.Offset
 		if r.Version == 0 && len(got.OldStyleOffsets) > 0 {
 			offset = got.OldStyleOffsets[0]

@@ -17,10 +17,10 @@ func stompStages(at *server) []stage {
 		{"pieces", "It puts a frame together that comes byte by byte.", s.pieces},
 		{"pipeline", "It takes three frames that come at once, in their order.", s.pipeline},
 		{"two-clients", "It serves a client while another one is in the midst of a frame.", s.twoClients},
-		{"subscribe", "A subscriber gets the messages that wait in the queue, in their order, and those that come later.", s.subscribe},
+		{"subscribe", "A subscriber gets the messages that wait in the queue, in their order, and those that come later. Each goes to only one subscriber.", s.subscribe},
 		{"length", "A body with content-length may hold NULs.", s.length},
 		{"ack", "A message that was acknowledged does not come again.", s.ack},
-		{"lost", "One that was not comes again when its client's connection has broken.", s.lost},
+		{"lost", "One that was not comes again when its client's connection has broken, also to a subscriber that waits.", s.lost},
 		{"heart-beat", "It lets the client hear of it as often as was agreed.", s.heartBeat},
 		{"error", "It ends the connection of a client whose command is none, best after an ERROR that says so.", s.nonsense},
 		{"disconnect", "It answers a DISCONNECT that asks for a receipt, and serves the next client.", s.disconnect},
@@ -28,108 +28,6 @@ func stompStages(at *server) []stage {
 }
 
 type stompServer struct{ *server }
-
-// stompLine is a connection to a STOMP server.
-type stompLine struct {
-	*talk
-	reader   stomp.Reader
-	fed      int // how much of what came the reader has
-	receipts int
-}
-
-func headers(pairs ...string) (list []stomp.Header) {
-	for i := 0; i < len(pairs); i += 2 {
-		list = append(list, stomp.Header{Name: pairs[i], Value: pairs[i+1]})
-	}
-	return list
-}
-
-func frame(command string, body string, pairs ...string) *stomp.Frame {
-	return &stomp.Frame{Command: command, Headers: headers(pairs...), Body: []byte(body)}
-}
-
-func (l *stompLine) send(f *stomp.Frame) error {
-	return l.say(stomp.Append(nil, l.reader.Version, f))
-}
-
-// hear waits for the next frame.
-func (l *stompLine) hear(what string) (stomp.Frame, error) {
-	for l.next(); ; {
-		f, ok, err := l.reader.Next()
-		if err != nil {
-			return f, l.fault("expected %s, and what came is no frame: %s", what, plain(err))
-		}
-		if ok {
-			l.whole(l.fed - l.reader.Waiting())
-			return f, nil
-		}
-		if l.fed == len(l.came) {
-			if err := l.more(what); err != nil {
-				return f, err
-			}
-		}
-		l.reader.Receive(l.came[l.fed:])
-		l.fed = len(l.came)
-	}
-}
-
-// instead tells of the frame that came last, beside what it should have been.
-func (l *stompLine) instead(want *stomp.Frame, format string, args ...any) error {
-	b := stomp.Append(nil, l.reader.Version, want)
-	return l.beside(b[:len(b)-1], format, args...) // without the new line behind the frame
-}
-
-// expect waits for a frame with this command, these headers and this body. It may have
-// other headers, too.
-func (l *stompLine) expect(want *stomp.Frame) (stomp.Frame, error) {
-	name := want.Command
-	if len(want.Headers) > 0 {
-		name += " with " + want.Headers[0].Name + ":" + want.Headers[0].Value
-	}
-	got, err := l.hear(name)
-	if err != nil {
-		return got, err
-	}
-	if got.Command != want.Command {
-		text := got.Command
-		if message := got.Get("message"); message != "" {
-			text += " (" + message + ")"
-		}
-		return got, l.instead(want, "%s came, expected %s", text, name)
-	}
-	right := stomp.Frame{Command: got.Command, Headers: append([]stomp.Header(nil), got.Headers...), Body: want.Body}
-	var wrong []string
-	for _, h := range want.Headers {
-		value, ok := got.Look(h.Name)
-		if ok && value == h.Value {
-			continue
-		}
-		if !ok {
-			right.Add(h.Name, h.Value)
-			wrong = append(wrong, fmt.Sprintf("lacks the header %s:%s", h.Name, h.Value))
-			continue
-		}
-		for i := range right.Headers {
-			if right.Headers[i].Name == h.Name {
-				right.Headers[i].Value = h.Value
-				break
-			}
-		}
-		wrong = append(wrong, fmt.Sprintf("has %s:%s, expected %s", h.Name, value, h.Value))
-	}
-	if string(got.Body) != string(want.Body) {
-		for i := range right.Headers {
-			if right.Headers[i].Name == "content-length" {
-				right.Headers[i].Value = fmt.Sprint(len(want.Body))
-			}
-		}
-		wrong = append(wrong, fmt.Sprintf("has the body %q, expected %q", got.Body, want.Body))
-	}
-	if wrong != nil {
-		return got, l.instead(&right, "%s %s", got.Command, strings.Join(wrong, " and "))
-	}
-	return got, nil
-}
 
 const offeredVersions = "1.0,1.1,1.2"
 
@@ -304,8 +202,20 @@ func (s *stompServer) subscribe() error {
 	if err := s.put(queue, "a late tea"); err != nil {
 		return err
 	}
-	_, err = l.message(queue, "a late tea")
-	return when("a message was sent while a client was subscribed", err)
+	if _, err := l.message(queue, "a late tea"); err != nil {
+		return when("a message was sent while a client was subscribed", err)
+	}
+	other, err := s.from(queue, "auto")
+	if err != nil {
+		return err
+	}
+	if err := s.put(queue, forOne); err != nil {
+		return err
+	}
+	if l.gets(forOne) && other.gets(forOne) {
+		return other.fault(gotByBoth)
+	}
+	return nil
 }
 
 func (s *stompServer) length() error {
@@ -360,8 +270,17 @@ func (s *stompServer) ack() error {
 	if l, err = s.from(queue, "auto"); err != nil {
 		return err
 	}
-	_, err = l.message(queue, "the second tea")
-	return when("the first message was acknowledged, and its client is gone", err)
+	if _, err := l.message(queue, "the second tea"); err != nil {
+		return when("the first message was acknowledged, and its client is gone", err)
+	}
+	l.conn.Close()
+	if l, err = s.from(queue, "auto"); err != nil {
+		return err
+	}
+	if l.gets("the second tea") {
+		return l.fault("a message that was sent to a subscriber with ack:auto came again when that one was gone, expected it to count as acknowledged")
+	}
+	return nil
 }
 
 func (s *stompServer) lost() error {
@@ -377,11 +296,22 @@ func (s *stompServer) lost() error {
 		return err
 	}
 	l.conn.Close()
-	if l, err = s.from(queue, "auto"); err != nil {
+	if l, err = s.from(queue, "client"); err != nil {
 		return err
 	}
-	_, err = l.message(queue, "two teas")
-	return when("a client got a message, and its connection broke before it acknowledged it", err)
+	if _, err := l.message(queue, "two teas"); err != nil {
+		return when("a client got a message, and its connection broke before it acknowledged it", err)
+	}
+	waiting, err := s.from(queue, "client")
+	if err != nil {
+		return err
+	}
+	if waiting.gets("two teas") {
+		return waiting.fault(stillHeld)
+	}
+	l.conn.Close()
+	_, err = waiting.message(queue, "two teas")
+	return when(whileWaited, err)
 }
 
 func (s *stompServer) heartBeat() error {

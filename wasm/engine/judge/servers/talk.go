@@ -133,6 +133,31 @@ func (t *talk) listen(wait time.Duration) (got bool, err error) {
 	return false, err
 }
 
+// soon listens for a moment, and says whether something has come by then. It is for what must
+// not come: a server that is slower than that is not blamed.
+func (t *talk) soon(came func() bool) bool {
+	for until := time.Now().Add(min(200*time.Millisecond, t.wait/4)); !came(); {
+		if got, _ := t.listen(time.Until(until)); !got {
+			return false
+		}
+	}
+	return true
+}
+
+// gets says whether a message with this body comes soon.
+func (t *talk) gets(body string) bool {
+	t.next()
+	return t.soon(func() bool { return bytes.Contains(t.answer(), []byte(body)) })
+}
+
+// What AMQP's and STOMP's stages say of a queue with two consumers.
+const (
+	forOne      = "a tea for one"
+	gotByBoth   = "both consumers of a queue got the same message, expected only one of them to get it"
+	stillHeld   = "a second consumer got a message that the first still has, expected it to come again only when that one's connection breaks"
+	whileWaited = "a consumer waited while the connection of another broke, which had not acknowledged its message"
+)
+
 // next begins to look at the answer that follows.
 func (t *talk) next() {
 	t.begin = max(t.begin, t.end)
