@@ -130,7 +130,7 @@ func (w *world) doubled(past *lab.Past, o *op) lab.Causes {
 	if e == nil {
 		return nil
 	}
-	return lab.At(e.At, "%s cannot tell a copy from a new request, and the network sends it this twice: %s", "%s 分不清副本和新请求，而网络把这条消息给它发了两次：%s", w.net.Name(e.Peer), w.gist(e)).
+	return lab.At(e.At, "%s cannot tell a copy from a new request, and the network sends it this twice: %s", "%s 分不清重复包和新请求，而网络把这条消息给它发了两次：%s", w.net.Name(e.Peer), w.gist(e)).
 		Because(past.WhyEvent(e))
 }
 
