@@ -56,6 +56,7 @@ func (b *Broker) learned(now int64, from *link) {
 	for _, number := range sorted(b.queues) {
 		if !known[number] {
 			b.setAside(b.queues[number], l)
+			b.refusePending(b.queues[number])
 			(&queueGone{number}).apply(b, now)
 		} else if q := b.queues[number]; b.running.has(q.leader) || !b.present.has(q.leader) || !l.running.has(q.leader) {
 			leaders[q] = q.leader
@@ -121,6 +122,20 @@ func (b *Broker) catchUpWith(now int64, q *queue, moved bool) {
 	}
 	if moved {
 		b.moved(now, q, false)
+	}
+}
+
+// refusePending refuses the unconfirmed messages of a queue that a briefing lacks. A queue's end counts
+// as a confirm, but this one may never have been deleted: the new senior node may not have heard of it.
+func (b *Broker) refusePending(q *queue) {
+	for _, id := range sorted(b.conns) {
+		c := b.conns[id]
+		for _, number := range sorted(c.channels) {
+			ch := c.channels[number]
+			for i := range ch.pending.all() {
+				ch.settledAt(i, q, true)
+			}
+		}
 	}
 }
 

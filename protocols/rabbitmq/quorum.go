@@ -17,7 +17,8 @@ import (
 //
 // Left out: when another member takes over, consumers get again what they had, and
 // publishers are refused what was not confirmed. RabbitMQ's clients on other nodes
-// are told of the new leader, and go on with both.
+// are told of the new leader, and go on with both. And a leader delivers before the others
+// know of it: what it gave out last can come again without the mark "redelivered".
 
 // quorum is one member.
 type quorum struct {

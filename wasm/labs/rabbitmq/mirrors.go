@@ -56,6 +56,8 @@ var Mirrors = lab.Lab{
 		}},
 		// A cluster that never began counted as one that had always served.
 		{Version: 10, Touches: mayNeverBegin},
+		// Messages were confirmed when their queue vanished, because the next senior node had not heard of it.
+		{Version: 10, Touches: declaresInTrouble},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
@@ -209,6 +211,15 @@ func mayNeverBegin(v lab.Values, script []lab.Action) bool {
 	}
 	delay := v.Time("delay")
 	return isUneven(v, script) || v.Time("tick") <= tickDelays*delay || script[0].At <= 10*delay
+}
+
+// declaresInTrouble says whether a fault may come while only some brokers know of a queue.
+func declaresInTrouble(v lab.Values, script []lab.Action) bool {
+	if len(script) == 0 { // the lab may play its own
+		script = masterCrashes
+	}
+	byHand := lab.Mentions("-queue")(v, script) || lab.Mentions(orderImport)(v, script)
+	return v.Int("brokers") > 2 && (byHand || script[0].At <= 25*v.Time("delay"))
 }
 
 // The settings of the presets, in their order.
