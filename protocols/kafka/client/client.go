@@ -55,6 +55,9 @@ type Event struct {
 	Node int32 // the broker's ID; -1 for a bootstrap address
 	Host string
 	Port int32
+
+	// Reset asks that a Hangup drop what TCP would still send again.
+	Reset bool
 }
 
 // Misuse is an error of the caller's: a call that made no sense or came at a

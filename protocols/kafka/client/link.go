@@ -93,6 +93,18 @@ type call struct {
 	done        func(kmsg.Response, error)
 }
 
+// harmsIfLate says whether a request must not arrive after it was given up. A producer's
+// transactions share an epoch, so it could end the next one, or fence its own producer.
+func (k *call) harmsIfLate() bool {
+	switch r := k.body.(type) {
+	case *kmsg.InitProducerIDRequest:
+		return r.TransactionalID != nil
+	case *kmsg.AddPartitionsToTxnRequest, *kmsg.AddOffsetsToTxnRequest, *kmsg.TxnOffsetCommitRequest, *kmsg.EndTxnRequest:
+		return true
+	}
+	return false
+}
+
 // move changes the state, and says whether it did.
 func (l *link) move(in linkInput) bool {
 	next := linkMoves[l.state][in]
@@ -244,7 +256,7 @@ func parse(frame []byte, k *call) (kmsg.Response, error) {
 // end hangs up, if there is a connection, and has all calls fail.
 func (l *link) end(err error) {
 	if l.state != resting {
-		l.client.emit(Event{Kind: Hangup, Conn: l.conn, Node: max(l.node.id, -1)})
+		l.client.emit(Event{Kind: Hangup, Conn: l.conn, Node: max(l.node.id, -1), Reset: slices.ContainsFunc(l.flying, (*call).harmsIfLate)})
 	}
 	l.closed(err)
 }

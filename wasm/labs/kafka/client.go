@@ -28,7 +28,11 @@ func (w *cluster) drain(h *sim.Host, to *driver.Process[wire.Conn], c *client.Cl
 		case client.Send:
 			to.Send(h, e.Conn)
 		case client.Hangup:
-			to.Hangup(h, e.Conn)
+			if s := to.Stream(e.Conn); e.Reset && s != nil && s.Unacknowledged() > 0 {
+				to.Reset(e.Conn)
+			} else {
+				to.Hangup(h, e.Conn)
+			}
 		}
 	}
 }

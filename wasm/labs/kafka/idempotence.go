@@ -20,6 +20,8 @@ var Idempotence = lab.Lab{
 		}},
 		{Version: 4, Touches: bulky},
 		{Version: 4, Touches: renumbered(false)},
+		// A request that was given up came late. An empty script may stand for the lab's own cut.
+		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("txn") > 0 }},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

@@ -86,6 +86,15 @@ func TestAnAbortInDoubt(t *testing.T) {
 	}
 }
 
+// What a producer has given up during a cut does not come later, and end its next transaction or its epoch.
+func TestNoLateRequestStopsAProducer(t *testing.T) {
+	for _, script := range []string{"3320ms cut broker/0; 8546ms heal", "1137ms cut producer/0 to broker/0; 4149ms heal"} {
+		if said := played(t, &Idempotence, script, "txn", "4", "aborts", "40%", "partitions", "2").Checks()[0].Detail.En; said != "" {
+			t.Errorf("%s: %s", script, said)
+		}
+	}
+}
+
 // Where producers wait for no acknowledgement, no text says that they have one, or wait for one.
 func TestNothingIsAcknowledged(t *testing.T) {
 	for _, script := range []string{"", "4s crash broker"} {
