@@ -8,9 +8,9 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// Corrected reports whether a run with one broker may differ from what it was up to Grapevine 1.7:
+// waitsOrLeaves reports whether a run with one broker may differ from what it was up to Grapevine 1.7:
 // its clients wait longer (far.go), or a consumer leaves whom a fault may have cost its group.
-func Corrected(v lab.Values, script []lab.Action) bool {
+func waitsOrLeaves(v lab.Values, script []lab.Action) bool {
 	link := lab.Physics(v)
 	leaves := slices.ContainsFunc(script, func(a lab.Action) bool { return strings.HasSuffix(a.Do, " leave") })
 	faults := slices.ContainsFunc(script, func(a lab.Action) bool { return !strings.HasPrefix(a.Do, "send ") })
@@ -19,23 +19,23 @@ func Corrected(v lab.Values, script []lab.Action) bool {
 
 // correctedCluster is the same where brokers may wait longer for one another.
 func correctedCluster(v lab.Values, script []lab.Action) bool {
-	return Corrected(v, script) || v.Int("brokers") > 1 && beyond(lab.Physics(v), nearBrokers) > 0
+	return waitsOrLeaves(v, script) || v.Int("brokers") > 1 && beyond(lab.Physics(v), nearBrokers) > 0
 }
 
-// LongWork reports whether a run whose consumers work so long on a record may differ from what it
+// longWork reports whether a run whose consumers work so long on a record may differ from what it
 // was: neither its end nor a rebalance waited for that work.
-func LongWork(each sim.Time) bool { return each > quickWork }
+func longWork(each sim.Time) bool { return each > quickWork }
 
 // longOrUncommitted is the same for labs whose consumers may never commit: such a run ended
 // before they read again.
 func longOrUncommitted(v lab.Values, _ []lab.Action) bool {
-	return LongWork(v.Time("work")) || commitOf(v) == commitNever
+	return longWork(v.Time("work")) || commitOf(v) == commitNever
 }
 
-// LateCommits reports whether a run may have ended while a group owed commits, and so before it
+// owedCommits reports whether a run may have ended while a group owed commits, and so before it
 // read those records again. Not so if the network is good, and no more happens than that consumers
 // restart, or crash while every partition still has work to come: before busy.
-func LateCommits(v lab.Values, script []lab.Action, busy sim.Time) bool {
+func owedCommits(v lab.Values, script []lab.Action, busy sim.Time) bool {
 	link := lab.Physics(v)
 	return link.Loss > 0 || link.Delay+link.Jitter > 100*sim.Millisecond || slices.ContainsFunc(script, func(a lab.Action) bool {
 		verb, who, _ := strings.Cut(a.Do, " ")
@@ -80,9 +80,9 @@ func earlyJoin(v lab.Values, script []lab.Action, work sim.Time) bool {
 // earlyJoins is earlyJoin where all consumers work equally long.
 func earlyJoins(v lab.Values, script []lab.Action) bool { return earlyJoin(v, script, v.Time("work")) }
 
-// lateCommits is LateCommits where all consumers work equally long.
+// lateCommits is owedCommits where all consumers work equally long.
 func lateCommits(v lab.Values, script []lab.Action) bool {
-	return LateCommits(v, script, busyUntil(v, v.Time("work")))
+	return owedCommits(v, script, busyUntil(v, v.Time("work")))
 }
 
 // bulky reports whether a run has so many bytes for its links that clients may have given up what

@@ -11,7 +11,7 @@ import (
 var Groups = lab.Lab{
 	ID: "queue/kafka-groups", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
-		{Version: 2, Touches: Corrected},
+		{Version: 2, Touches: waitsOrLeaves},
 		// A run ended before a long session did.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return idleOfGroup(v) > quickIdle }},
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {

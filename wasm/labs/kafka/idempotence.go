@@ -11,7 +11,7 @@ import (
 var Idempotence = lab.Lab{
 	ID: "queue/idempotence", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
-		{Version: 2, Touches: Corrected},
+		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
 			if txn := v.Int("txn"); txn > 0 { // one that the coordinator took back counted as open
 				return len(script) > 0 || v.Ratio("loss") > 0 || sim.Time(txn)*v.Time("every") > txnTimeout/2

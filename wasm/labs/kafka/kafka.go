@@ -18,7 +18,7 @@ var Kafka = lab.Lab{
 			// Compaction took a segment that it had compressed anew to the same size for unchanged.
 			return correctedCluster(v, script) || v.Choice("cleanup") == "compact" && v.Choice("codec") != "none"
 		}},
-		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return LongWork(v.Time("work")) }},
+		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return longWork(v.Time("work")) }},
 		{Version: 4, Touches: earlyJoins},
 		// A run ended before a consumer gave up the request that a broker's crash had swallowed.
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {

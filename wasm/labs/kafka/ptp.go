@@ -11,7 +11,7 @@ import (
 var PTP = lab.Lab{
 	ID: "queue/ptp", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
-		{Version: 2, Touches: Corrected},
+		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: longOrUncommitted}, {Version: 3, Touches: lateCommits}, {Version: 3, Touches: earlyJoins},
 		{Version: 4, Touches: bulky},
 		{Version: 4, Touches: renumbered(false)},

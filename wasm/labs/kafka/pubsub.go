@@ -13,10 +13,10 @@ import (
 var PubSub = lab.Lab{
 	ID: "queue/pubsub", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
-		{Version: 2, Touches: Corrected},
-		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return LongWork(max(v.Time("work"), v.Time("slow"))) }},
+		{Version: 2, Touches: waitsOrLeaves},
+		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return longWork(max(v.Time("work"), v.Time("slow"))) }},
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
-			return LateCommits(v, script, busyUntil(v, min(v.Time("work"), v.Time("slow"))))
+			return owedCommits(v, script, busyUntil(v, min(v.Time("work"), v.Time("slow"))))
 		}},
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
 			return earlyJoin(v, script, max(v.Time("work"), v.Time("slow")))
