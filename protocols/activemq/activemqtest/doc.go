@@ -14,5 +14,6 @@
 // first ack header, and the script may say them back. Headers are sorted, and
 // an ERROR's body, the broker's stack trace, is left out. A body x*50 is 50 times
 // the letter. Of the answers to one line RECEIPTs come first, and then messages
-// by their subscription: the real broker has no order among them.
+// by their subscription and their queue: the real broker has no order among these,
+// as each queue has a thread of its own. One queue's messages stay as they came.
 package activemqtest

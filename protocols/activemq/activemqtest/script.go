@@ -2,6 +2,7 @@ package activemqtest
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"maps"
 	"regexp"
@@ -170,7 +171,7 @@ func (p *player) read(name string, want int) {
 	}
 	b, closed := p.broker.Read(name, want)
 	c.in.Receive(b)
-	type line struct{ subscription, text string }
+	type line struct{ subscription, queue, text string }
 	var receipts, others []line
 	for {
 		f, ok, err := c.in.Next()
@@ -184,13 +185,19 @@ func (p *player) read(name string, want int) {
 			c.in.Version, _ = stomp.ParseVersion(f.Get("version"))
 		}
 		// Names are given in the order of the frames.
-		if said := (line{f.Get("subscription"), p.say(&f)}); f.Command == "RECEIPT" {
+		said := line{subscription: f.Get("subscription"), text: p.say(&f)}
+		if strings.HasPrefix(f.Get("destination"), "/queue/") {
+			said.queue = f.Get("destination")
+		}
+		if f.Command == "RECEIPT" {
 			receipts = append(receipts, said)
 		} else {
 			others = append(others, said)
 		}
 	}
-	slices.SortStableFunc(others, func(a, b line) int { return strings.Compare(a.subscription, b.subscription) })
+	slices.SortStableFunc(others, func(a, b line) int {
+		return cmp.Or(strings.Compare(a.subscription, b.subscription), strings.Compare(a.queue, b.queue))
+	})
 	if closed {
 		c.closed = true
 		others = append(others, line{text: "closed"})
