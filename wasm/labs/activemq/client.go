@@ -19,7 +19,7 @@ const timerOwn = stompclient.TimersOwn
 // dial connects; an id names a durable subscriber.
 func (c *client) dial(h *sim.Host, id string) {
 	beat := int64(c.w.plan.heartbeat / sim.Millisecond)
-	c.Marks = frameKinds
+	c.Net, c.Link, c.Marks = c.w.net, c.w.plan.link, frameKinds
 	c.Dial(h, c.w.broker(), stomp.ClientConfig{Host: "mq", Accept: c.w.plan.version, ClientID: id, HeartBeat: stomp.HeartBeat{SendMillis: beat, WantMillis: beat}})
 }
 

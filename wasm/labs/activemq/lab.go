@@ -4,12 +4,13 @@ import (
 	"grapevine/protocols/stomp"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/labs/stompclient"
 	"grapevine/wasm/sim"
 )
 
 // ActiveMQ is the lab queue/activemq.
 var ActiveMQ = lab.Lab{
-	ID: "queue/activemq", Version: 5, SameSince: 1,
+	ID: "queue/activemq", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A consumer got nothing of what waited behind the broker's page of 200 messages.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("producers")*v.Int("messages") > 200 }},
@@ -48,6 +49,8 @@ var ActiveMQ = lab.Lab{
 		}},
 		// A run's time was up before slow heart-beats were missed, or large messages were through.
 		{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool { return overtime(v) > 0 }},
+		// A client waited for ever for a CONNECTED that was lost.
+		{Version: 6, Touches: stompclient.MayLoseGreeting},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{

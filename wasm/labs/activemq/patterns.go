@@ -4,12 +4,13 @@ import (
 	"grapevine/protocols/stomp"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/labs/stompclient"
 	"grapevine/wasm/sim"
 )
 
 // Patterns is the lab queue/patterns.
 var Patterns = lab.Lab{
-	ID: "queue/patterns", Version: 4, SameSince: 1,
+	ID: "queue/patterns", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before its readers had found the broker again.
 		{Version: 2, Touches: lab.Mentions("restart broker")},
@@ -19,6 +20,8 @@ var Patterns = lab.Lab{
 		{Version: 3, Touches: partsFromBroker},
 		// On a slow network the broker hung up on everybody, for want of heart-beats.
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return fittingBeat(lab.Physics(v)) > usualBeat }},
+		// A client waited for ever for a CONNECTED that was lost.
+		{Version: 5, Touches: stompclient.MayLoseGreeting},
 	},
 	Title: lab.Text{En: "Queue and topic: one taker, or a copy for each", Zh: "队列与主题：一人处理，还是人手一份"},
 	Claim: lab.Text{

@@ -78,3 +78,21 @@ func TestTheFateOfWhatGotNoReceipt(t *testing.T) {
 		}
 	}
 }
+
+// With this luck TCP acknowledges the producer's CONNECT, and the broker crashes before its CONNECTED gets through.
+func TestAClientThatIsNotGreetedDialsAgain(t *testing.T) {
+	for _, run := range []lab.Run{
+		{Seed: 24, Settings: lab.Settings("loss", "10%"), Script: restarts},
+		{Seed: 21, Script: append([]lab.Action{{Do: "lose broker/0 10%"}}, restarts...)},
+	} {
+		run.Lab = &ActiveMQ
+		p, _, err := lab.Open(run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		verdict(p)
+		if sent := p.World.Inspect(0)[1]; sent.Value.En != "14" {
+			t.Errorf("%v %v: %s: %s, expected 14", run.Settings, run.Script, sent.Label.En, sent.Value.En)
+		}
+	}
+}

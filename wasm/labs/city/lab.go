@@ -2,6 +2,7 @@ package city
 
 import (
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/stompclient"
 	"grapevine/wasm/sim"
 )
 
@@ -10,9 +11,13 @@ var Labs = []*lab.Lab{&Shop}
 
 // Shop is the lab city/shop.
 var Shop = lab.Lab{
-	ID: "city/shop", Version: 2, SameSince: 1,
-	Corrections: []lab.Correction{{Version: 2, Touches: misended}, {Version: 2, Touches: stranded}, {Version: 2, Touches: opensSoon}},
-	Title:       lab.Text{En: "A shop in the city", Zh: "城里的商店"},
+	ID: "city/shop", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		{Version: 2, Touches: misended}, {Version: 2, Touches: stranded}, {Version: 2, Touches: opensSoon},
+		// A client waited for ever for a CONNECTED that was lost.
+		{Version: 3, Touches: stompclient.MayLoseGreeting},
+	},
+	Title: lab.Text{En: "A shop in the city", Zh: "城里的商店"},
 	Claim: lab.Text{
 		En: "Customers find shops by gossip, place orders by remote calls, and a queue carries the orders to the warehouse. One crash is felt in all three.",
 		Zh: "顾客通过 Gossip 找到商店，用远程调用下订单，再由消息队列把订单送到仓库。一次崩溃，三处都能感觉到。"},

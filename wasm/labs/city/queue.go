@@ -97,7 +97,7 @@ func (m *mailer) connect(h *sim.Host) {
 		h.After(askAgainAfter, stompclient.TimerDial)
 		return
 	}
-	m.Marks = frameKinds
+	m.Net, m.Link, m.Marks = m.w.net, m.w.plan.link, frameKinds
 	m.Dial(h, found[0], stomp.ClientConfig{Host: "queue", HeartBeat: stomp.HeartBeat{SendMillis: heartBeatMillis, WantMillis: heartBeatMillis}})
 }
 

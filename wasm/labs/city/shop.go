@@ -65,6 +65,8 @@ func (s *shop) Opened(h *sim.Host, stream *sim.Stream) {
 		conn.Conn = driver.Conn{Machine: machine.FromHTTP2(conn.grpc), Stream: stream, Marks: driver.MarkFunc(conn.mark)}
 		stream.User = conn
 		s.conns = append(s.conns, conn)
+	} else {
+		s.mailer.Opened(h, stream)
 	}
 	s.settle(h)
 }

@@ -2,10 +2,12 @@ package stompclient
 
 import (
 	"bytes"
+	"slices"
 	"strconv"
 
 	"grapevine/protocols/stomp"
 	"grapevine/wasm/driver"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -24,23 +26,49 @@ const redialAfter = 500 * sim.Millisecond
 // linger is how long it waits for the broker to close a connection that is over.
 const linger = 10 * sim.Second
 
+// greetWithin is how long it waits for CONNECTED, unless TCP is still sending CONNECT.
+const greetWithin = 3 * sim.Second
+
 // Client is a program's connection to its broker.
 type Client struct {
 	sim.Idle
 	Machine *stomp.Client // that of the latest connection
 	Conn    *driver.Conn  // nil: there is none
-	Marks   driver.Marks
-	Hears   func(h *sim.Host, e *stomp.Event)
+
+	// The app sets these before it dials.
+	Net   *sim.Network
+	Link  sim.Link // from the broker
+	Marks driver.Marks
+	Hears func(h *sim.Host, e *stomp.Event)
 
 	timer   driver.Timer
+	greetBy sim.Time // when CONNECTED has to be there; 0: at any time
 	resetAt sim.Time // of a connection that is over; 0: it is not
 }
 
 // Dial connects to a broker.
 func (c *Client) Dial(h *sim.Host, broker sim.NodeID, config stomp.ClientConfig) {
-	c.Machine, c.resetAt = stomp.NewClient(int64(h.Now()), config), 0
+	c.Machine, c.greetBy, c.resetAt = stomp.NewClient(int64(h.Now()), config), 0, 0
 	c.Conn = &driver.Conn{Machine: c.Machine, Stream: h.Dial(broker, Port), Marks: c.Marks, Drain: c.drain}
 	c.Flush(h)
+}
+
+// Opened sets the time within which CONNECTED has to come. Heart-beats cannot find out that it
+// is lost for good: they begin with it.
+//
+// There is such a time only where the broker's packets get lost by chance: a timer is an event, and
+// would change the digests of all released runs. Elsewhere CONNECTED comes with TCP's acknowledgement of CONNECT.
+func (c *Client) Opened(h *sim.Host, s *sim.Stream) {
+	faults := c.Net.FaultsBetween(s.Peer(), h.Self(), h.Now(), h.Now())
+	if c.Link.Loss > 0 || slices.ContainsFunc(faults, func(a sim.Action) bool { return a.Verb() == "lose" }) {
+		c.greetBy = h.Now() + greetWithin
+		c.timer.Set(h, int64(c.greetBy))
+	}
+}
+
+// MayLoseGreeting is the Touches of the labs' versions since which CONNECTED has to come in time.
+func MayLoseGreeting(v lab.Values, script []lab.Action) bool {
+	return lab.Physics(v).Loss > 0 || lab.Mentions("lose")(v, script)
 }
 
 func (c *Client) drain(h *sim.Host) {
@@ -99,6 +127,22 @@ func (c *Client) Tick(h *sim.Host) {
 	if c.Conn != nil && c.Machine.State() == stomp.Ended {
 		c.hangUp(h)
 	}
+	if c.Conn != nil && c.Machine.State() == stomp.Opening && c.greetBy != 0 {
+		c.awaitGreeting(h)
+	}
+}
+
+// awaitGreeting resets the connection if the broker has CONNECT, and its time to answer is up.
+func (c *Client) awaitGreeting(h *sim.Host) {
+	if h.Now() >= c.greetBy {
+		if s := c.Conn.Stream; s.Unacknowledged() == 0 {
+			s.Abort()
+			c.Closed(h, s)
+			return
+		}
+		c.greetBy = h.Now() + greetWithin
+	}
+	c.timer.Set(h, int64(c.greetBy))
 }
 
 // hangUp ends the connection to a broker that was given up for its silence. What TCP sends finds
