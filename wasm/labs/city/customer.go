@@ -29,7 +29,7 @@ type customer struct {
 	timer  driver.Timer
 }
 
-// callConn is a connection to a shop.
+// callConn is a connection between a customer and a shop, at either end.
 type callConn struct {
 	driver.Conn
 	grpc   *grpc.Conn

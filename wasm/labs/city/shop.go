@@ -109,11 +109,7 @@ func (s *shop) Wake(h *sim.Host, t sim.Timer) {
 	case stompclient.TimerDial:
 		s.connect(h)
 	case timerWork:
-		for _, j := range s.jobs {
-			if !j.written && j.until <= h.Now() {
-				s.write(h, j)
-			}
-		}
+		s.writeReady(h)
 	}
 	s.settle(h)
 }
@@ -187,11 +183,16 @@ func (s *shop) stop(h *sim.Host, call *grpc.Call) {
 	s.jobs = slices.Delete(s.jobs, i, i+1)
 }
 
-// write sends an order to the queue, now or when there is a connection.
-func (s *shop) write(h *sim.Host, j *job) {
-	if !s.IsOpen() {
-		return
+// writeReady sends the queue the orders that are prepared. Without a connection they wait.
+func (s *shop) writeReady(h *sim.Host) {
+	for _, j := range s.jobs {
+		if !j.written && j.until <= h.Now() && s.IsOpen() {
+			s.write(h, j)
+		}
 	}
+}
+
+func (s *shop) write(h *sim.Host, j *job) {
 	j.written = true
 	h.Note(noteWrites, about(j.number, h.Self()))
 	o := &j.order
@@ -214,11 +215,7 @@ func printable(s string) string {
 func (s *shop) heard(h *sim.Host, e *stomp.Event) {
 	switch s.follow(h, e); e.Kind {
 	case stomp.Connected:
-		for _, j := range s.jobs {
-			if !j.written && j.until <= h.Now() {
-				s.write(h, j)
-			}
-		}
+		s.writeReady(h)
 	case stomp.Receipt:
 		if i := slices.IndexFunc(s.jobs, func(j *job) bool { return strconv.Itoa(j.id) == e.ID }); i >= 0 {
 			s.answer(s.jobs[i])
