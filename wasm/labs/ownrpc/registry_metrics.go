@@ -41,15 +41,28 @@ func (w *registryWorld) checkDeadCalls() lab.Check {
 			"服务器崩溃后过了 %v（租约、刷新间隔和超时，再加消息在路上的时间），就没有人再调用它。", bound),
 		Holds: func() bool { return w.tally.deadFor <= bound },
 		Detail: func() lab.Text {
-			if w.tally.toDead == 0 {
-				return lab.Text{En: "nobody called a dead server", Zh: "没有人调用过已崩溃的服务器"}
+			switch t := &w.tally; {
+			case t.begun == 0:
+				return noCallSent
+			case t.answered == 0 && t.deadFor <= bound:
+				return lab.Say("none of the %d calls got its answer in time; %s", "%d 次调用都没有及时得到应答；%s", t.begun, t.callsToDead())
 			}
-			if w.tally.toDead == 1 {
-				return lab.Say("1 call, #%d, went to a dead server, %v after the crash", "有 1 次调用（#%d）发给了已崩溃的服务器，在崩溃 %v 后", w.tally.deadest, w.tally.deadFor)
-			}
-			return lab.Say("%d calls went to a dead server, #%d as late as %v after the crash", "有 %d 次调用发给了已崩溃的服务器，最晚的是 #%d，在崩溃 %v 后", w.tally.toDead, w.tally.deadest, w.tally.deadFor)
+			return w.tally.callsToDead()
 		},
 	}
+}
+
+var noCallSent = lab.Text{En: "no call was sent", Zh: "没有发出过调用"}
+
+// callsToDead says how many there were, and which came longest after its server's crash.
+func (t *registryTally) callsToDead() lab.Text {
+	switch t.toDead {
+	case 0:
+		return lab.Text{En: "nobody called a dead server", Zh: "没有人调用过已崩溃的服务器"}
+	case 1:
+		return lab.Say("1 call, #%d, went to a dead server, %v after the crash", "有 1 次调用（#%d）发给了已崩溃的服务器，在崩溃 %v 后", t.deadest, t.deadFor)
+	}
+	return lab.Say("%d calls went to a dead server, #%d as late as %v after the crash", "有 %d 次调用发给了已崩溃的服务器，最晚的是 #%d，在崩溃 %v 后", t.toDead, t.deadest, t.deadFor)
 }
 
 // checkAddresses says that nobody who knew servers is left without.
@@ -60,7 +73,7 @@ func (w *registryWorld) checkAddresses() lab.Check {
 		Holds: func() bool { return w.tally.homeless == 0 },
 		Detail: func() lab.Text {
 			if w.tally.homeless == 0 && w.tally.begun == 0 {
-				return lab.Text{En: "no call was sent", Zh: "没有发出过调用"}
+				return noCallSent
 			}
 			if w.tally.homeless == 0 {
 				return lab.Say("no call met an empty list; the oldest in use was %v old", "没有哪次调用遇到空列表；用过的列表最旧的是 %v 前的", w.tally.oldest)

@@ -201,3 +201,14 @@ func TestWhyTheFirstHeartbeatIsLate(t *testing.T) {
 		}
 	}
 }
+
+// That no dead server was called is no success where no call was sent, or none answered.
+func TestRegistryTellsThatNoCallGotThrough(t *testing.T) {
+	for _, c := range []struct{ name, value, detail string }{
+		{"loss", "100%", "no call was sent"},
+		{"delay", "10s", "none of the 34 calls got its answer in time; nobody called a dead server"},
+		{"execute", "2s", "got its answer in time; nobody called a dead server"},
+	} {
+		expectCheck(t, played(t, &Registry, lab.Settings(c.name, c.value), sim.Forever), "dead-calls", lab.Held, c.detail)
+	}
+}
