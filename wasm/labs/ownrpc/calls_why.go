@@ -235,8 +235,8 @@ func (w *calls) whyTwice(past *lab.Past, ran, e *sim.Event, place int) lab.Cause
 		return lab.All(again, lab.At(0, "the server keeps no duplicate table, and runs every request that it gets", "服务器没有去重表，收到请求就执行").Because(past.Setting("semantics")))
 	case crashed != nil && !w.plan.durable:
 		forgot = crashed[:1]
-	case table.ExpiryMicros > 0 && came.At-ran.At >= sim.Time(table.ExpiryMicros):
-		forgot = past.Setting("expiry")
+	case came.At-ran.At >= sim.Time(table.ExpiryMicros):
+		forgot = lab.Or(past.Setting("expiry"), lab.At(0, "the server keeps a reply for %v only", "服务器只把应答保留 %v", sim.Time(table.ExpiryMicros)))
 	case table.WhenFull == rpc.FullForgets:
 		forgot = lab.All(past.Setting("entries"), past.Setting("full"))
 	}

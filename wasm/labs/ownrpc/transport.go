@@ -43,13 +43,16 @@ var Transport = lab.Lab{
 	Build: buildTransport,
 }
 
+// repliesKept is for how long the server knows a duplicate. On a slow and lossy link a client asks for longer.
+const repliesKept = 30 * sim.Second
+
 func buildTransport(v lab.Values, seed uint64) (*lab.World, error) {
 	w := &calls{plan: plan{
 		transport: transportOf(v), callers: v.Int("clients"), callees: 1, tasks: v.Int("tasks"), link: lab.Physics(v),
 		stub: v.Time("stub"), execute: v.Time("execute"), think: v.Time("think"), each: v.Int("calls"),
 		slow:        map[string]sim.Time{"Calculator.divide": v.Time("slow")},
 		client:      rpc.ClientConfig{Semantics: rpc.ExactlyOnce, MaxAttempts: 20},
-		server:      rpc.ServerConfig{Semantics: rpc.ExactlyOnce},
+		server:      rpc.ServerConfig{Semantics: rpc.ExactlyOnce, Duplicates: rpc.DuplicateLimits{ExpiryMicros: int64(repliesKept)}},
 		callerTable: always(mustTable(rpc.ByFunction, services.CalculatorEntries())),
 		calleeTable: always(mustTable(rpc.ByID, services.CalculatorEntries())),
 		next:        sum,
