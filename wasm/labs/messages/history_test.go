@@ -1,6 +1,7 @@
 package messages
 
 import (
+	"math"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -39,5 +40,16 @@ func TestAbort(t *testing.T) {
 	}
 	if h.Acked+h.Failed+h.Unread+h.Waiting[0] != 0 || h.Aborted != 3 || h.Withdrawn != 1 || h.Dirty != 1 {
 		t.Errorf("%+v", h)
+	}
+}
+
+// Where nothing is acknowledged, no acknowledgement has taken 0 s.
+func TestNoAcknowledgementHasNoTime(t *testing.T) {
+	h := New(1, lab.Text{}, lab.Text{})
+	h.Settle(5, h.Begin(0, 0, -1, 0), Failed, -1, -1)
+	for _, m := range h.Waits() {
+		if !math.IsNaN(m.Value) {
+			t.Errorf("%s is %v", m.Name, m.Value)
+		}
 	}
 }

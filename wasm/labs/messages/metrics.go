@@ -1,6 +1,8 @@
 package messages
 
 import (
+	"math"
+
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -24,7 +26,7 @@ func (h *History) Reading() []lab.Metric {
 	}
 }
 
-// Waits are how long acknowledgements took.
+// Waits are how long acknowledgements took; without any, they are not measured.
 func (h *History) Waits() []lab.Metric {
 	var took, worst sim.Time
 	taken := 0
@@ -35,13 +37,13 @@ func (h *History) Waits() []lab.Metric {
 			worst = max(worst, m.Settled-m.Sent)
 		}
 	}
-	mean := float64(0)
+	mean, longest := math.NaN(), math.NaN()
 	if taken > 0 {
-		mean = float64(took) / float64(taken)
+		mean, longest = float64(took)/float64(taken), float64(worst)
 	}
 	return []lab.Metric{
 		{Name: "t_ack", Label: lab.Text{En: "an acknowledgement takes, on average", Zh: "确认平均用时"}, Value: mean, Unit: "us"},
-		{Name: "t_worst", Label: lab.Text{En: "the slowest took", Zh: "最慢的用时"}, Value: float64(worst), Unit: "us"},
+		{Name: "t_worst", Label: lab.Text{En: "the slowest took", Zh: "最慢的用时"}, Value: longest, Unit: "us"},
 	}
 }
 
