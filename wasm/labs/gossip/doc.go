@@ -18,5 +18,6 @@
 // that have not heard), traffic (updates sent for each node), t_avg and t_last
 // (when the nodes heard, on average and at the latest: in cycles on the
 // synchronous clock, else in microseconds), messages, bytes and rounds
-// (periods until the last one heard; in gossip/multicast, hops).
+// (periods until the last one heard; in gossip/multicast, hops). While no node has
+// heard, times and rounds are not measured.
 package gossip

@@ -178,3 +178,15 @@ func TestNoCatchingUpHasNoTime(t *testing.T) {
 		}
 	}
 }
+
+// Where nobody has heard, nobody has heard after 0 s.
+func TestNoHearingHasNoTime(t *testing.T) {
+	for _, l := range []*lab.Lab{&Rumor, &Spread, &Faults, &Multicast} {
+		p, _ := ended(t, lab.Run{Lab: l, Seed: 1, Settings: lab.Settings("loss", "100%", "n", "5")}, "")
+		for _, name := range []string{"t_avg", "t_last", "rounds"} {
+			if value := measured(t, p.World, name); !math.IsNaN(value) {
+				t.Errorf("%s: %s is %v", l.ID, name, value)
+			}
+		}
+	}
+}
