@@ -283,3 +283,17 @@ func TestRunWaitsForGrafts(t *testing.T) {
 		t.Errorf("at %v: %s", g.net.Now(), check.Detail().En)
 	}
 }
+
+// What a message has cost is not told as final while it is still under way.
+func TestCostOfAMessageUnderWay(t *testing.T) {
+	for interval, want := range map[string]string{
+		"5s":    "#1 was sent 155 times to reach 39 nodes.",
+		"500ms": "#1 is still under way: so far it was sent 65 times, and has reached 15 nodes.",
+	} {
+		g := open(t, 1, nil, "interval", interval)
+		g.run(firstMessage + g.config.interval)
+		if got := g.adds(&sim.Event{Kind: sim.KindNote, Code: noteSends, Value: 2 << 32}).En; got != want {
+			t.Errorf("interval=%s: %q, expected %q", interval, got, want)
+		}
+	}
+}

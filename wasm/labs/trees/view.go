@@ -199,6 +199,9 @@ func (g *group) adds(e *sim.Event) lab.Text {
 		return lab.Text{}
 	}
 	b := &g.messages[number-1]
+	if g.underWay(*b) {
+		return lab.Say("#%d is still under way: so far it was sent %d times, and has reached %d nodes.", "#%d 还在传播：到现在发送了 %d 次，传到 %d 个节点。", number-1, b.payload, b.reached)
+	}
 	return lab.Say("#%d was sent %d times to reach %d nodes.", "#%d 一共发送了 %d 次，传到 %d 个节点。", number-1, b.payload, b.reached)
 }
 
