@@ -36,7 +36,7 @@ var Semantics = lab.Lab{
 				rpc.ExactlyOnce: {Value: "exactly-once", Label: lab.Text{En: "exactly once", Zh: "恰好一次"}},
 			}},
 		lab.SpanParam("timeout", 150*sim.Millisecond, 60*sim.Second, lab.Text{En: "Timeout", Zh: "超时"},
-			lab.Text{En: "How long a client waits for a reply before it asks again, give or take a tenth; twice as long each time.", Zh: "客户端等应答等多久就重发（上下浮动一成）；每重发一次，等的时间翻倍。"}),
+			lab.Text{En: "How long a client waits for a reply before it asks again, give or take a tenth; each time the wait doubles, until it is 8 s.", Zh: "客户端等应答等多久就重发（上下浮动一成）；每重发一次，等的时间翻倍，翻到 8 秒为止。"}),
 		lab.IntParam("attempts", 6, 1, 20, lab.Text{En: "Attempts", Zh: "尝试次数"},
 			lab.Text{En: "How often a client sends a call at most.", Zh: "一次调用最多发送几次。"}),
 		lab.IntParam("entries", 64, 1, 1024, lab.Text{En: "Duplicate table, entries", Zh: "去重表项数"},
