@@ -1,6 +1,8 @@
 package ownrpc
 
 import (
+	"slices"
+
 	"grapevine/protocols/rpc"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -30,24 +32,24 @@ func clientsParam(normal, most int64) lab.Param {
 		lab.Text{En: "How many programs call.", Zh: "有多少个程序发起调用。"})
 }
 
+var transportOptions = []lab.Option{
+	rpc.OverDatagram: {Value: "datagram", Label: lab.Text{En: "datagrams", Zh: "数据报"}},
+	rpc.OverStream:   {Value: "stream", Label: lab.Text{En: "a stream", Zh: "流"}},
+	rpc.OverHTTP1:    {Value: "http1", Label: lab.Text{En: "HTTP/1.1", Zh: "HTTP/1.1"}},
+	rpc.OverHTTP2:    {Value: "http2", Label: lab.Text{En: "HTTP/2", Zh: "HTTP/2"}},
+}
+
 func transportParam(normal rpc.Kind) lab.Param {
 	return lab.Param{Name: "transport", Kind: lab.Choice, Default: int64(normal),
-		Label: lab.Text{En: "Transport", Zh: "传输方式"},
-		Help:  lab.Text{En: "What carries the frames: single datagrams as over UDP, a stream as over TCP, HTTP/1.1, or HTTP/2.", Zh: "帧由什么来传送：像 UDP 那样的单个数据报、像 TCP 那样的流、HTTP/1.1，或者 HTTP/2。"},
-		Choices: []lab.Option{
-			rpc.OverDatagram: {Value: "datagram", Label: lab.Text{En: "datagrams", Zh: "数据报"}},
-			rpc.OverStream:   {Value: "stream", Label: lab.Text{En: "a stream", Zh: "流"}},
-			rpc.OverHTTP1:    {Value: "http1", Label: lab.Text{En: "HTTP/1.1", Zh: "HTTP/1.1"}},
-			rpc.OverHTTP2:    {Value: "http2", Label: lab.Text{En: "HTTP/2", Zh: "HTTP/2"}},
-		}}
+		Label:   lab.Text{En: "Transport", Zh: "传输方式"},
+		Help:    lab.Text{En: "What carries the frames: single datagrams as over UDP, a stream as over TCP, HTTP/1.1, or HTTP/2.", Zh: "帧由什么来传送：像 UDP 那样的单个数据报、像 TCP 那样的流、HTTP/1.1，或者 HTTP/2。"},
+		Choices: transportOptions}
 }
 
 // transportOf is the transport that a run's parameters name.
-func transportOf(v lab.Values) rpc.Kind {
-	for kind, name := range []string{"datagram", "stream", "http1", "http2"} {
-		if v.Choice("transport") == name {
-			return rpc.Kind(kind)
-		}
-	}
-	return rpc.OverDatagram
+func transportOf(v lab.Values) rpc.Kind { return rpc.Kind(chosen(v, "transport", transportOptions)) }
+
+// chosen is the place of a parameter's value among its options.
+func chosen(v lab.Values, name string, options []lab.Option) int {
+	return slices.IndexFunc(options, func(o lab.Option) bool { return o.Value == v.Choice(name) })
 }

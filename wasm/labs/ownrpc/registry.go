@@ -29,15 +29,9 @@ var Registry = lab.Lab{
 		Zh: "服务器来注册，客户端来查询：崩溃的服务器要到租约到期才下线；注册中心自己宕机了，调用照样进行。"},
 	Params: append([]lab.Param{
 		{Name: "balance", Kind: lab.Choice, Default: int64(byTurns),
-			Label: lab.Text{En: "Load balancing", Zh: "负载均衡"},
-			Help:  lab.Text{En: "How a client chooses one of the servers on its list for a call.", Zh: "客户端怎样从列表里为一次调用挑选服务器。"},
-			Choices: []lab.Option{
-				byLuck:   {Value: "random", Label: lab.Text{En: "random", Zh: "随机"}},
-				byTurns:  {Value: "round-robin", Label: lab.Text{En: "round robin", Zh: "轮询"}},
-				byLoad:   {Value: "least-active", Label: lab.Text{En: "least active", Zh: "最少活跃优先"}},
-				byRing:   {Value: "hash", Label: lab.Text{En: "consistent hash of the user", Zh: "按用户一致性哈希"}},
-				byModulo: {Value: "modulo", Label: lab.Text{En: "hash modulo the number of servers", Zh: "哈希对服务器数取余"}},
-			}},
+			Label:   lab.Text{En: "Load balancing", Zh: "负载均衡"},
+			Help:    lab.Text{En: "How a client chooses one of the servers on its list for a call.", Zh: "客户端怎样从列表里为一次调用挑选服务器。"},
+			Choices: balanceOptions},
 		{Name: "follow", Kind: lab.Choice, Label: lab.Text{En: "To learn of changes", Zh: "客户端怎样得知变化"},
 			Help: lab.Text{En: "Watch: the registry tells every change at once. Ask: the client looks the list up every now and then.", Zh: "监听：一有变化，注册中心立刻通知；查询：客户端隔一段时间查一次列表。"},
 			Choices: []lab.Option{
@@ -133,20 +127,22 @@ const (
 	byModulo
 )
 
-var balances = []string{byLuck: "random", byTurns: "round-robin", byLoad: "least-active", byRing: "hash", byModulo: "modulo"}
+var balanceOptions = []lab.Option{
+	byLuck:   {Value: "random", Label: lab.Text{En: "random", Zh: "随机"}},
+	byTurns:  {Value: "round-robin", Label: lab.Text{En: "round robin", Zh: "轮询"}},
+	byLoad:   {Value: "least-active", Label: lab.Text{En: "least active", Zh: "最少活跃优先"}},
+	byRing:   {Value: "hash", Label: lab.Text{En: "consistent hash of the user", Zh: "按用户一致性哈希"}},
+	byModulo: {Value: "modulo", Label: lab.Text{En: "hash modulo the number of servers", Zh: "哈希对服务器数取余"}},
+}
 
 func buildRegistry(v lab.Values, seed uint64) (*lab.World, error) {
 	p := registryPlan{
-		watch: v.Choice("follow") == "watch", believe: v.Bool("believe"), failover: v.Bool("failover"),
+		balance: chosen(v, "balance", balanceOptions),
+		watch:   v.Choice("follow") == "watch", believe: v.Bool("believe"), failover: v.Bool("failover"),
 		clients: v.Int("clients"), servers: v.Int("servers"), users: v.Int("users"), virtual: v.Int("virtual"),
 		lease: v.Time("lease"), heartbeat: v.Time("heartbeat"), refresh: v.Time("refresh"),
 		think: v.Time("think"), execute: v.Time("execute"), timeout: v.Time("timeout"), length: v.Time("length"),
 		slow: v.Int("slow"), weight: uint32(v.Int("weight")), link: lab.Physics(v),
-	}
-	for i, name := range balances {
-		if v.Choice("balance") == name {
-			p.balance = i
-		}
 	}
 	if p.heartbeat >= p.lease {
 		return nil, lab.Say("heartbeat=%v, but a lease of %v ends before the next heartbeat: choose a shorter heartbeat",

@@ -29,12 +29,7 @@ var Semantics = lab.Lab{
 		{Name: "semantics", Kind: lab.Choice, Default: int64(rpc.ExactlyOnce), Label: lab.Text{En: "Semantics", Zh: "调用语义"},
 			Help: lab.Text{En: "Ask once; ask again; ask again and let the server remember what it answered; and let it remember even after a crash.",
 				Zh: "或许一次：只发一次；至少一次：没有应答就重发；至多一次：重发，但服务器记住应答过什么；恰好一次：崩溃之后也还记得。"},
-			Choices: []lab.Option{
-				rpc.Maybe:       {Value: "maybe", Label: lab.Text{En: "maybe", Zh: "或许一次"}},
-				rpc.AtLeastOnce: {Value: "at-least-once", Label: lab.Text{En: "at least once", Zh: "至少一次"}},
-				rpc.AtMostOnce:  {Value: "at-most-once", Label: lab.Text{En: "at most once", Zh: "至多一次"}},
-				rpc.ExactlyOnce: {Value: "exactly-once", Label: lab.Text{En: "exactly once", Zh: "恰好一次"}},
-			}},
+			Choices: semanticsOptions},
 		lab.SpanParam("timeout", 150*sim.Millisecond, 60*sim.Second, lab.Text{En: "Timeout", Zh: "超时"},
 			lab.Text{En: "How long a client waits for a reply before it asks again, give or take a tenth; each time the wait doubles, until it is 8 s.", Zh: "客户端等应答等多久就重发（上下浮动一成）；每重发一次，等的时间翻倍，翻到 8 秒为止。"}),
 		lab.IntParam("attempts", 6, 1, 20, lab.Text{En: "Attempts", Zh: "尝试次数"},
@@ -74,6 +69,13 @@ var Semantics = lab.Lab{
 	Build: buildSemantics,
 }
 
+var semanticsOptions = []lab.Option{
+	rpc.Maybe:       {Value: "maybe", Label: lab.Text{En: "maybe", Zh: "或许一次"}},
+	rpc.AtLeastOnce: {Value: "at-least-once", Label: lab.Text{En: "at least once", Zh: "至少一次"}},
+	rpc.AtMostOnce:  {Value: "at-most-once", Label: lab.Text{En: "at most once", Zh: "至多一次"}},
+	rpc.ExactlyOnce: {Value: "exactly-once", Label: lab.Text{En: "exactly once", Zh: "恰好一次"}},
+}
+
 // crashBeforeReply stops the server while its stub writes the first reply. At
 // most once takes a round longer: the client learns the server's life first.
 func crashBeforeReply(at sim.Time) []lab.Action {
@@ -81,12 +83,7 @@ func crashBeforeReply(at sim.Time) []lab.Action {
 }
 
 func buildSemantics(v lab.Values, seed uint64) (*lab.World, error) {
-	semantics := rpc.Maybe
-	for s, name := range []string{"maybe", "at-least-once", "at-most-once", "exactly-once"} {
-		if v.Choice("semantics") == name {
-			semantics = rpc.Semantics(s)
-		}
-	}
+	semantics := rpc.Semantics(chosen(v, "semantics", semanticsOptions))
 	full := rpc.FullRefuses
 	if v.Choice("full") == "forget" {
 		full = rpc.FullForgets
