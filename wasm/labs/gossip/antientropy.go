@@ -6,7 +6,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// Purposes of sim.NewLuck in the labs with stores, besides luckWriters.
+// luckUpdates is the purpose of the luck that says who updates which key.
 const luckUpdates = 102
 
 // AntiEntropy is the lab gossip/anti-entropy: nodes compare everything they

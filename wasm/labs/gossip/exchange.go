@@ -8,7 +8,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// Purposes of sim.NewLuck in the labs with stores.
+// luckWriters is the purpose of the luck that says who writes first.
 const luckWriters = 101
 
 // Exchange is the lab gossip/exchange: what push, pull and push-pull really

@@ -7,7 +7,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// Purposes of sim.NewLuck in gossip/multicast.
+// luckGraph is the purpose of the luck that makes the graph for flooding.
 const luckGraph = 103
 
 const (

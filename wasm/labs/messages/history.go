@@ -37,7 +37,7 @@ type History struct {
 
 	firstScattered, firstDisordered, firstCopied int // messages
 
-	last map[trail]int32 // the highest message that was read there; only looked up
+	last map[sequence]int32 // the highest message that was read there; only looked up
 }
 
 // Message is one message, from the moment at which its producer thinks of it.
@@ -68,9 +68,9 @@ const (
 	Aborted // with its transaction
 )
 
-// trail is what a reader wants in order: a producer's messages of a lane, or of
+// sequence is what a reader wants in order: a producer's messages of a lane, or of
 // a key.
-type trail struct {
+type sequence struct {
 	group    uint8
 	ofKey    bool
 	producer int32
@@ -79,7 +79,7 @@ type trail struct {
 
 // New makes the History of a run with so many producers.
 func New(producers int, word, lane lab.Text) History {
-	return History{Word: word, Lane: lane, Made: make([]int, producers), Waiting: make([]int, producers), Ordered: make([]int, producers), last: map[trail]int32{}}
+	return History{Word: word, Lane: lane, Made: make([]int, producers), Waiting: make([]int, producers), Ordered: make([]int, producers), last: map[sequence]int32{}}
 }
 
 // Group is the number of a group: of those who share messages among them.
@@ -204,13 +204,13 @@ func (h *History) Read(now sim.Time, number, group, lane int, again bool) {
 	case Aborted:
 		h.Dirty++
 	}
-	if m.Key >= 0 && h.overtaken(number, trail{uint8(group), true, m.Producer, m.Key}) {
+	if m.Key >= 0 && h.overtaken(number, sequence{uint8(group), true, m.Producer, m.Key}) {
 		if h.Scattered == 0 {
 			h.firstScattered = number
 		}
 		h.Scattered++
 	}
-	if h.overtaken(number, trail{uint8(group), false, m.Producer, int32(lane)}) {
+	if h.overtaken(number, sequence{uint8(group), false, m.Producer, int32(lane)}) {
 		if h.Disordered == 0 {
 			h.firstDisordered = number
 		}
@@ -219,7 +219,7 @@ func (h *History) Read(now sim.Time, number, group, lane int, again bool) {
 }
 
 // overtaken says whether a later message was read there before.
-func (h *History) overtaken(number int, t trail) bool {
+func (h *History) overtaken(number int, t sequence) bool {
 	if last, ok := h.last[t]; ok && last > int32(number) {
 		return true
 	}

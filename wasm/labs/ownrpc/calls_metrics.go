@@ -42,6 +42,14 @@ func callTimes(returned int, sum, longest sim.Time) (mean, worst float64) {
 	return float64(sum) / float64(returned), float64(longest)
 }
 
+// share is a / b, for display; 0 of nothing.
+func share(a, b float64) float64 {
+	if b == 0 {
+		return 0
+	}
+	return a / b
+}
+
 // counted is the sum of the servers' counters.
 func (w *calls) counted() (n int64) {
 	for i := range w.lives {

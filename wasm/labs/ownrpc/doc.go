@@ -13,5 +13,6 @@
 // for both ends), ..._view.go (states, kinds of packets, words), ..._card.go,
 // ..._metrics.go, ..._why.go, and for the last two ..._story.go (what became of a call).
 // Shared are pipe.go (frames over a stream or datagrams), numbered.go (what has a
-// number), signs.go (what the cards' cells mean) and calls_params.go.
+// number), calculator.go (the functions that are called), signs.go (what the cards'
+// cells mean) and calls_params.go.
 package ownrpc

@@ -31,23 +31,24 @@ type ioRequest struct {
 
 // ioStep is something that happened to a request.
 type ioStep struct {
-	event       sim.EventID
-	what        ioWhat
-	thread      int16
-	count, most int32 // see the text that the step becomes
-	took        sim.Time
+	event        sim.EventID
+	what         ioWhat
+	thread       int16
+	count, most  int32 // as ioWhat says
+	took         sim.Time
+	rest, toDead bool // of ioSends: half was sent before; its server has crashed
 }
 
 type ioWhat uint8
 
 const (
-	ioSendsHalf ioWhat = iota
-	ioSends
-	ioComesHalf    // count of most bytes
-	ioComesTooSoon // its connection is not accepted yet
-	ioComesQueued  // its connection has no thread; count are before it
-	ioComes        // count threads or connections are before it
-	ioTaken        // by a thread, after it waited
+	ioSendsHalf    ioWhat = iota
+	ioSends               // the whole, or the rest
+	ioComesHalf           // count of most bytes
+	ioComesTooSoon        // its connection is not accepted yet
+	ioComesQueued         // its connection has no thread; count are before it
+	ioComes               // count threads or connections are before it
+	ioTaken               // by a thread, after it waited
 	ioRead
 	ioStalls
 	ioFound   // the database has answered; count as in ioComes

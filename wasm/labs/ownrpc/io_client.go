@@ -162,13 +162,7 @@ func (c *ioClient) send(h *sim.Host, i int) {
 	a := &c.calls[i]
 	a.stream.Write(kindIORequest, a.frame)
 	t := c.tallies[a.server]
-	step := ioStep{what: ioSends}
-	if a.state == ioHalfway {
-		step.count = 1
-	}
-	if t.book != nil && !t.book.said.net.Up(c.servers[a.server]) {
-		step.most = 1
-	}
+	step := ioStep{what: ioSends, rest: a.state == ioHalfway, toDead: t.book != nil && !t.book.said.net.Up(c.servers[a.server])}
 	if r := t.book.step(h, a.request, step); r != nil {
 		r.fate = ioIsSent
 	}

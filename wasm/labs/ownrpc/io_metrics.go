@@ -44,14 +44,6 @@ func (w *ioWorld) metrics() []lab.Metric {
 	return out
 }
 
-// share is a / b, for display; 0 of nothing.
-func share(a, b float64) float64 {
-	if b == 0 {
-		return 0
-	}
-	return a / b
-}
-
 // connected counts the connections of the i-th server as its clients see them.
 func (w *ioWorld) connected(i int) int {
 	sum := 0

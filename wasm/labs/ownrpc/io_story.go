@@ -65,10 +65,10 @@ func (w *ioWorld) sayStep(number int, r *ioRequest, s *ioStep) lab.Text {
 	case ioSendsHalf:
 		return lab.Say("sends half of #%d to %s", "把 #%d 的一半发给 %s", number, server)
 	case ioSends:
-		if s.most > 0 {
+		if s.toDead {
 			return lab.Say("sends #%d to %s, which has crashed", "把 #%d 发给 %s，而它已崩溃", number, server)
 		}
-		if s.count > 0 {
+		if s.rest {
 			return lab.Say("sends the rest of #%d", "发出 #%d 的另一半", number)
 		}
 		return lab.Say("sends #%d to %s", "把 #%d 发给 %s", number, server)

@@ -162,7 +162,7 @@ func (c *registryClient) attempt(h *sim.Host, o openCall) bool {
 	c.w.attempted(now, s, o.tried != 0, o.errand)
 	if e := c.w.errands.of(o.errand); e != nil {
 		e.tries = append(e.tries, try{server: s, call: rpc.CallKey{Client: c.links[s].id, Number: number},
-			listed: c.w.listedBy[s], knew: c.noted, age: sim.Time(view.AgeMicros), died: c.w.died[s], muted: c.w.muted})
+			listed: c.w.listedBy[s], knew: c.noted, age: sim.Time(view.AgeMicros), died: c.w.died[s], registryDied: c.w.registryDied})
 	}
 	c.w.tally.oldest = max(c.w.tally.oldest, sim.Time(view.AgeMicros))
 	o.tried |= 1 << s

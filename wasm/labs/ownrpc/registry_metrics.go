@@ -10,10 +10,6 @@ func (w *registryWorld) metrics() []lab.Metric {
 		answered += n
 	}
 	mean, worst := callTimes(answered, t.waited, t.worst)
-	share := float64(0)
-	if answered > 0 {
-		share = float64(busiest) / float64(answered)
-	}
 	return []lab.Metric{
 		{Name: "calls", Label: lab.Text{En: "calls begun", Zh: "发起的调用"}, Value: float64(t.begun)},
 		{Name: "answered", Label: lab.Text{En: "calls that returned", Zh: "成功返回的调用"}, Value: float64(t.answered)},
@@ -22,10 +18,10 @@ func (w *registryWorld) metrics() []lab.Metric {
 		{Name: "elsewhere", Label: lab.Text{En: "tried at another server", Zh: "换服务器重试的次数"}, Value: float64(t.elsewhere)},
 		{Name: "homeless", Label: lab.Text{En: "calls with nobody to call", Zh: "无处可调用的次数"}, Value: float64(t.homeless)},
 		{Name: "t_dead", Label: lab.Text{En: "called the longest after its crash", Zh: "崩溃后多久还有人调用"}, Value: float64(t.deadFor), Unit: "us"},
-		{Name: "t_oldest", Label: lab.Text{En: "the oldest list that was gone by", Zh: "用过的最旧列表"}, Value: float64(t.oldest), Unit: "us"},
+		{Name: "t_oldest", Label: lab.Text{En: "the oldest list in use", Zh: "用过的最旧列表"}, Value: float64(t.oldest), Unit: "us"},
 		{Name: "t_call", Label: lab.Text{En: "a call takes, on average", Zh: "一次调用平均用时"}, Value: mean, Unit: "us"},
 		{Name: "t_worst", Label: lab.Text{En: "the slowest call took", Zh: "最慢的一次用时"}, Value: worst, Unit: "us"},
-		{Name: "busiest", Label: lab.Text{En: "the busiest server's share", Zh: "最忙服务器的份额"}, Value: share, Unit: "ratio"},
+		{Name: "busiest", Label: lab.Text{En: "the busiest server's share", Zh: "最忙服务器的份额"}, Value: share(float64(busiest), float64(answered)), Unit: "ratio"},
 		{Name: "moved", Label: lab.Text{En: "users that changed servers at once", Zh: "一次变更中换了服务器的用户"}, Value: float64(t.movedMost)},
 		{Name: "asks", Label: lab.Text{En: "messages to and from the registry", Zh: "与注册中心的往来消息"}, Value: float64(t.asks)},
 		{Name: "bytes", Label: lab.Text{En: "bytes sent", Zh: "发送的字节数"}, Value: float64(w.net.Journal.Bytes()), Unit: "bytes"},

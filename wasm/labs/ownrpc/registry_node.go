@@ -19,7 +19,7 @@ const serviceName = "calculator"
 
 func (k *registryNode) Start(h *sim.Host) {
 	p := &k.w.plan
-	k.w.muted = -1
+	k.w.registryDied = -1
 	k.machine = registry.NewServer(int64(h.Now()), registry.ServerConfig{
 		Epoch:       uint64(h.Ctx().Epoch()) + 1,
 		LeaseMicros: int64(p.lease),

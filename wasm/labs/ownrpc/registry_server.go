@@ -47,11 +47,6 @@ func (s *registryServer) Start(h *sim.Host) {
 	s.drain(h)
 }
 
-// retry is the time between two tries to be heard by the registry.
-func (p *registryPlan) retry() sim.Time {
-	return max(2*(p.link.Delay+p.link.Jitter)+p.link.Delay, 500*sim.Millisecond)
-}
-
 func (s *registryServer) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, payload []byte) {
 	now := int64(h.Now())
 	if port == registryPort {

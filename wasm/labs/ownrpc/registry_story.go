@@ -20,14 +20,14 @@ type errand struct {
 
 // try is one server that was asked, and what its client went by.
 type try struct {
-	server int
-	call   rpc.CallKey
-	sent   sim.EventID // the request
-	listed sim.EventID // the registry's note that the server is on the list
-	knew   sim.EventID // the client's note of the list that it had
-	age    sim.Time    // for how long nobody had confirmed that list
-	died   sim.Time    // when the server had crashed, -1: it was up
-	muted  sim.Time    // when the registry had, likewise
+	server       int
+	call         rpc.CallKey
+	sent         sim.EventID // the request
+	listed       sim.EventID // the registry's note that the server is on the list
+	knew         sim.EventID // the client's note of the list that it had
+	age          sim.Time    // for how long nobody had confirmed that list
+	died         sim.Time    // when the server had crashed, -1: it was up
+	registryDied sim.Time    // when the registry had, likewise
 }
 
 type errandFate uint8
@@ -158,7 +158,7 @@ func (s *errandStory) tellCrash(e *sim.Event, o *errand, t *try) lab.Text {
 		return lab.Say("crashes before it has run #%d", "崩溃，#%d 还没有执行完", s.number)
 	case e.Node == s.w.serverID(t.server) && e.At == t.died:
 		return lab.Text{En: "crashes", Zh: "崩溃"}
-	case e.Node == s.w.registryID() && e.At == t.muted && t.died >= 0:
+	case e.Node == s.w.registryID() && e.At == t.registryDied && t.died >= 0:
 		return lab.Text{En: "crashes: from now on nobody learns who has gone", Zh: "崩溃：从此没有人知道谁已下线"}
 	}
 	return lab.Text{}

@@ -24,10 +24,10 @@ type registryWorld struct {
 	lives []uint64
 	tally registryTally
 	// For the stories of calls.
-	errands  numbered[errand]
-	said     sayings
-	listedBy []sim.EventID // by server: the registry's note that it is on the list
-	muted    sim.Time      // when the registry crashed, -1 while it is up
+	errands      numbered[errand]
+	said         sayings
+	listedBy     []sim.EventID // by server: the registry's note that it is on the list
+	registryDied sim.Time      // when the registry crashed, -1 while it is up
 }
 
 // registryPlan does not change during a run.
@@ -51,7 +51,7 @@ type registryTally struct {
 	deadFor                 sim.Time // the longest that a server had been down when it was called
 	byServer                []int    // calls answered
 	waited, worst           sim.Time // of answered calls
-	oldest                  sim.Time // the oldest list that was gone by
+	oldest                  sim.Time // the oldest list by which a server was chosen
 	asks                    int      // messages of the registry's protocol
 	movedMost               int      // users that changed servers when one came or went, at most
 	movedOf                 int      // the servers there then were
@@ -64,7 +64,7 @@ const registryPort = 8500
 
 func newRegistryWorld(p registryPlan) *registryWorld {
 	w := &registryWorld{plan: p, died: slices.Repeat([]sim.Time{-1}, p.servers), lives: make([]uint64, p.servers),
-		listedBy: make([]sim.EventID, p.servers), muted: -1}
+		listedBy: make([]sim.EventID, p.servers), registryDied: -1}
 	w.tally.byServer = make([]int, p.servers)
 	return w
 }
@@ -105,7 +105,7 @@ type mortalRegistry struct {
 }
 
 // Crash is called when it dies.
-func (m mortalRegistry) Crash(int) { m.w.muted = m.w.net.Now() }
+func (m mortalRegistry) Crash(int) { m.w.registryDied = m.w.net.Now() }
 
 func (w *registryWorld) registryID() sim.NodeID    { return sim.NodeID(w.plan.clients) }
 func (w *registryWorld) serverID(i int) sim.NodeID { return sim.NodeID(w.plan.clients + 1 + i) }
@@ -133,6 +133,11 @@ func (w *registryWorld) over() bool {
 		}
 	}
 	return true
+}
+
+// retry is the time between two tries to be heard by the registry.
+func (p *registryPlan) retry() sim.Time {
+	return max(2*(p.link.Delay+p.link.Jitter)+p.link.Delay, 500*sim.Millisecond)
 }
 
 // bound is how long a server that is dead may still be called: its last lease,

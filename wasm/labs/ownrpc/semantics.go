@@ -128,8 +128,8 @@ func (w *calls) executes() bool {
 	return orders.Coming(w.net, w.callers, w.callees, kindRequest, kindAgain)
 }
 
-// requestsOutlast reports whether version 2 may have ended before that: where a client asks
-// again or gives up before a reply can be there, or a request is held up or doubled.
+// requestsOutlast reports whether version 2 may have ended with a request still to be executed: where
+// a client asks again or gives up before a reply can be there, or a request is held up or doubled.
 func requestsOutlast(v lab.Values, script []lab.Action) bool {
 	link := lab.Physics(v)
 	round := 2*(link.Delay+link.Jitter) + 2*v.Time("stub") + v.Time("execute")
