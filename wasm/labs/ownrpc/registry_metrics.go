@@ -10,10 +10,6 @@ func (w *registryWorld) metrics() []lab.Metric {
 		answered += n
 	}
 	mean, worst := callTimes(answered, t.waited, t.worst)
-	share := float64(0)
-	if answered > 0 {
-		share = float64(busiest) / float64(answered)
-	}
 	return []lab.Metric{
 		{Name: "calls", Label: lab.Text{En: "calls begun", Zh: "发起的调用"}, Value: float64(t.begun)},
 		{Name: "answered", Label: lab.Text{En: "calls that returned", Zh: "成功返回的调用"}, Value: float64(t.answered)},
@@ -22,10 +18,10 @@ func (w *registryWorld) metrics() []lab.Metric {
 		{Name: "elsewhere", Label: lab.Text{En: "tried at another server", Zh: "换服务器重试的次数"}, Value: float64(t.elsewhere)},
 		{Name: "homeless", Label: lab.Text{En: "calls with nobody to call", Zh: "无处可调用的次数"}, Value: float64(t.homeless)},
 		{Name: "t_dead", Label: lab.Text{En: "called the longest after its crash", Zh: "崩溃后多久还有人调用"}, Value: float64(t.deadFor), Unit: "us"},
-		{Name: "t_oldest", Label: lab.Text{En: "the oldest list that was gone by", Zh: "用过的最旧列表"}, Value: float64(t.oldest), Unit: "us"},
+		{Name: "t_oldest", Label: lab.Text{En: "the oldest list in use", Zh: "用过的最旧列表"}, Value: float64(t.oldest), Unit: "us"},
 		{Name: "t_call", Label: lab.Text{En: "a call takes, on average", Zh: "一次调用平均用时"}, Value: mean, Unit: "us"},
 		{Name: "t_worst", Label: lab.Text{En: "the slowest call took", Zh: "最慢的一次用时"}, Value: worst, Unit: "us"},
-		{Name: "busiest", Label: lab.Text{En: "the busiest server's share", Zh: "最忙服务器的份额"}, Value: share, Unit: "ratio"},
+		{Name: "busiest", Label: lab.Text{En: "the busiest server's share", Zh: "最忙服务器的份额"}, Value: share(float64(busiest), float64(answered)), Unit: "ratio"},
 		{Name: "moved", Label: lab.Text{En: "users that changed servers at once", Zh: "一次变更中换了服务器的用户"}, Value: float64(t.movedMost)},
 		{Name: "asks", Label: lab.Text{En: "messages to and from the registry", Zh: "与注册中心的往来消息"}, Value: float64(t.asks)},
 		{Name: "bytes", Label: lab.Text{En: "bytes sent", Zh: "发送的字节数"}, Value: float64(w.net.Journal.Bytes()), Unit: "bytes"},
@@ -41,15 +37,28 @@ func (w *registryWorld) checkDeadCalls() lab.Check {
 			"服务器崩溃后过了 %v（租约、刷新间隔和超时，再加消息在路上的时间），就没有人再调用它。", bound),
 		Holds: func() bool { return w.tally.deadFor <= bound },
 		Detail: func() lab.Text {
-			if w.tally.toDead == 0 {
-				return lab.Text{En: "nobody called a dead server", Zh: "没有人调用过已崩溃的服务器"}
+			switch t := &w.tally; {
+			case t.begun == 0:
+				return noCallSent
+			case t.answered == 0 && t.deadFor <= bound:
+				return lab.Say("none of the %d calls got its answer in time; %s", "%d 次调用都没有及时得到应答；%s", t.begun, t.callsToDead())
 			}
-			if w.tally.toDead == 1 {
-				return lab.Say("1 call, #%d, went to a dead server, %v after the crash", "有 1 次调用（#%d）发给了已崩溃的服务器，在崩溃 %v 后", w.tally.deadest, w.tally.deadFor)
-			}
-			return lab.Say("%d calls went to a dead server, #%d as late as %v after the crash", "有 %d 次调用发给了已崩溃的服务器，最晚的是 #%d，在崩溃 %v 后", w.tally.toDead, w.tally.deadest, w.tally.deadFor)
+			return w.tally.callsToDead()
 		},
 	}
+}
+
+var noCallSent = lab.Text{En: "no call was sent", Zh: "没有发出过调用"}
+
+// callsToDead says how many there were, and which came longest after its server's crash.
+func (t *registryTally) callsToDead() lab.Text {
+	switch t.toDead {
+	case 0:
+		return lab.Text{En: "nobody called a dead server", Zh: "没有人调用过已崩溃的服务器"}
+	case 1:
+		return lab.Say("1 call, #%d, went to a dead server, %v after the crash", "有 1 次调用（#%d）发给了已崩溃的服务器，在崩溃 %v 后", t.deadest, t.deadFor)
+	}
+	return lab.Say("%d calls went to a dead server, #%d as late as %v after the crash", "有 %d 次调用发给了已崩溃的服务器，最晚的是 #%d，在崩溃 %v 后", t.toDead, t.deadest, t.deadFor)
 }
 
 // checkAddresses says that nobody who knew servers is left without.
@@ -60,7 +69,7 @@ func (w *registryWorld) checkAddresses() lab.Check {
 		Holds: func() bool { return w.tally.homeless == 0 },
 		Detail: func() lab.Text {
 			if w.tally.homeless == 0 && w.tally.begun == 0 {
-				return lab.Text{En: "no call was sent", Zh: "没有发出过调用"}
+				return noCallSent
 			}
 			if w.tally.homeless == 0 {
 				return lab.Say("no call met an empty list; the oldest in use was %v old", "没有哪次调用遇到空列表；用过的列表最旧的是 %v 前的", w.tally.oldest)

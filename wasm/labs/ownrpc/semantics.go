@@ -29,14 +29,9 @@ var Semantics = lab.Lab{
 		{Name: "semantics", Kind: lab.Choice, Default: int64(rpc.ExactlyOnce), Label: lab.Text{En: "Semantics", Zh: "调用语义"},
 			Help: lab.Text{En: "Ask once; ask again; ask again and let the server remember what it answered; and let it remember even after a crash.",
 				Zh: "或许一次：只发一次；至少一次：没有应答就重发；至多一次：重发，但服务器记住应答过什么；恰好一次：崩溃之后也还记得。"},
-			Choices: []lab.Option{
-				rpc.Maybe:       {Value: "maybe", Label: lab.Text{En: "maybe", Zh: "或许一次"}},
-				rpc.AtLeastOnce: {Value: "at-least-once", Label: lab.Text{En: "at least once", Zh: "至少一次"}},
-				rpc.AtMostOnce:  {Value: "at-most-once", Label: lab.Text{En: "at most once", Zh: "至多一次"}},
-				rpc.ExactlyOnce: {Value: "exactly-once", Label: lab.Text{En: "exactly once", Zh: "恰好一次"}},
-			}},
+			Choices: semanticsOptions},
 		lab.SpanParam("timeout", 150*sim.Millisecond, 60*sim.Second, lab.Text{En: "Timeout", Zh: "超时"},
-			lab.Text{En: "How long a client waits for a reply before it asks again, give or take a tenth; twice as long each time.", Zh: "客户端等应答等多久就重发（上下浮动一成）；每重发一次，等的时间翻倍。"}),
+			lab.Text{En: "How long a client waits for a reply before it asks again, give or take a tenth; each time the wait doubles, until it is 8 s.", Zh: "客户端等应答等多久就重发（上下浮动一成）；每重发一次，等的时间翻倍，翻到 8 秒为止。"}),
 		lab.IntParam("attempts", 6, 1, 20, lab.Text{En: "Attempts", Zh: "尝试次数"},
 			lab.Text{En: "How often a client sends a call at most.", Zh: "一次调用最多发送几次。"}),
 		lab.IntParam("entries", 64, 1, 1024, lab.Text{En: "Duplicate table, entries", Zh: "去重表项数"},
@@ -74,6 +69,13 @@ var Semantics = lab.Lab{
 	Build: buildSemantics,
 }
 
+var semanticsOptions = []lab.Option{
+	rpc.Maybe:       {Value: "maybe", Label: lab.Text{En: "maybe", Zh: "或许一次"}},
+	rpc.AtLeastOnce: {Value: "at-least-once", Label: lab.Text{En: "at least once", Zh: "至少一次"}},
+	rpc.AtMostOnce:  {Value: "at-most-once", Label: lab.Text{En: "at most once", Zh: "至多一次"}},
+	rpc.ExactlyOnce: {Value: "exactly-once", Label: lab.Text{En: "exactly once", Zh: "恰好一次"}},
+}
+
 // crashBeforeReply stops the server while its stub writes the first reply. At
 // most once takes a round longer: the client learns the server's life first.
 func crashBeforeReply(at sim.Time) []lab.Action {
@@ -81,12 +83,7 @@ func crashBeforeReply(at sim.Time) []lab.Action {
 }
 
 func buildSemantics(v lab.Values, seed uint64) (*lab.World, error) {
-	semantics := rpc.Maybe
-	for s, name := range []string{"maybe", "at-least-once", "at-most-once", "exactly-once"} {
-		if v.Choice("semantics") == name {
-			semantics = rpc.Semantics(s)
-		}
-	}
+	semantics := rpc.Semantics(chosen(v, "semantics", semanticsOptions))
 	full := rpc.FullRefuses
 	if v.Choice("full") == "forget" {
 		full = rpc.FullForgets
@@ -131,8 +128,8 @@ func (w *calls) executes() bool {
 	return orders.Coming(w.net, w.callers, w.callees, kindRequest, kindAgain)
 }
 
-// requestsOutlast reports whether version 2 may have ended before that: where a client asks
-// again or gives up before a reply can be there, or a request is held up or doubled.
+// requestsOutlast reports whether version 2 may have ended with a request still to be executed: where
+// a client asks again or gives up before a reply can be there, or a request is held up or doubled.
 func requestsOutlast(v lab.Values, script []lab.Action) bool {
 	link := lab.Physics(v)
 	round := 2*(link.Delay+link.Jitter) + 2*v.Time("stub") + v.Time("execute")
