@@ -119,9 +119,9 @@ func (h *hunt) fault(after int) int {
 // without leaves a fault out, and what mends it. A fault is never left without that: no
 // answer is right in a network that stays cut.
 func without(script []lab.Action, i int) []lab.Action {
-	mends := strings.NewReplacer("cut ", "heal ", "crash ", "restart ").Replace(script[i].Do)
+	mends := strings.NewReplacer("cut ", "heal ", "crash ", "restart ", "pause ", "resume ").Replace(script[i].Do)
 	rest := slices.Delete(slices.Clone(script), i, i+1)
-	if j := slices.IndexFunc(rest[i:], func(a lab.Action) bool { return a.Do == mends }); j >= 0 {
+	if j := slices.IndexFunc(rest[i:], func(a lab.Action) bool { return a.Do == mends && !isFault(a.Do) }); j >= 0 {
 		rest = slices.Delete(rest, i+j, i+j+1)
 	}
 	return rest

@@ -1,0 +1,29 @@
+package session
+
+import (
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+)
+
+func TestAFaultIsLeftOutWithWhatMendsItAndNoMore(t *testing.T) {
+	for script, want := range map[string]string{
+		"crash n/0; crash n/1; restart n/1; restart n/0": "crash n/1; restart n/1",
+		"cut n/0; heal n/0; cut n/0; heal n/0":           "cut n/0; heal n/0",
+		"pause n/0; crash n/1; resume n/0":               "crash n/1",
+		"slow n/0 500ms; slow n/0 500ms; heal":           "slow n/0 500ms; heal",
+	} {
+		var actions []lab.Action
+		for do := range strings.SplitSeq(script, "; ") {
+			actions = append(actions, lab.Action{Do: do})
+		}
+		var left []string
+		for _, a := range without(actions, 0) {
+			left = append(left, a.Do)
+		}
+		if got := strings.Join(left, "; "); got != want {
+			t.Errorf("%q without its first fault is %q, expected %q", script, got, want)
+		}
+	}
+}
