@@ -16,7 +16,7 @@ func Measures(p *lab.Play) []byte {
 		if m.Of.En != "" {
 			label = m.Of.En + ": " + label
 		}
-		out = Row(out, m.Name, label, number(m.Value), m.Unit)
+		out = Row(out, m.Name, label, Number(m.Value), m.Unit)
 	}
 	return out
 }
@@ -31,20 +31,21 @@ func Curves(p *lab.Play) []byte {
 	out := Row(nil, head...)
 	times, values := p.Samples()
 	for i, at := range times {
-		cells := []string{number(float64(at) / float64(sim.Second))}
+		cells := []string{Number(float64(at) / float64(sim.Second))}
 		for j, c := range p.World.Curves {
 			value := float64(values[i][j])
 			if c.Theory != nil {
 				value = c.Theory(at)
 			}
-			cells = append(cells, number(value))
+			cells = append(cells, Number(value))
 		}
 		out = Row(out, cells...)
 	}
 	return out
 }
 
-func number(x float64) string { return strconv.FormatFloat(x, 'g', 10, 64) }
+// Number is a figure as a table has it: NaN for what was not measured.
+func Number(x float64) string { return strconv.FormatFloat(x, 'g', 10, 64) }
 
 // Row appends a line of cells, with quotes round those that need them.
 func Row(out []byte, cells ...string) []byte {

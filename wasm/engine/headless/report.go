@@ -129,7 +129,7 @@ func (rep *report) line() []byte { return append(mustJSON(rep), '\n') }
 func (rep *report) row(first bool) []byte {
 	names, cells := []string{"seed", "digest", "time_us", "events"}, []string{strconv.FormatUint(rep.Seed, 10), rep.Digest, strconv.FormatInt(rep.TimeUS, 10), strconv.FormatUint(rep.Events, 10)}
 	for _, m := range rep.Metrics {
-		names, cells = append(names, m.Name), append(cells, strconv.FormatFloat(m.Value, 'g', 10, 64))
+		names, cells = append(names, m.Name), append(cells, export.Number(m.Value))
 	}
 	for _, c := range rep.Checks {
 		cell := strconv.FormatBool(c.OK)

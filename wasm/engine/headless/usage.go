@@ -15,7 +15,8 @@ Plays a lab and prints what was measured and which checks held.
   -until DURATION   stop at this instant of virtual time, for example 2.5s
   -json             one JSON object a seed, one a line
   -csv              a table for spreadsheets: one row a seed, with what was measured and each check:
-                    true, false, or empty if the run was stopped before it was decided
+                    true, false, or empty if the run was stopped before it was decided.
+                    What could not be measured is NaN there, and null in JSON
   -digest           print only the digest, one a line
   -shiviz FILE      the journal with vector clocks, for ShiViz
   -pcap FILE        the packets as sent, lost ones too, for Wireshark and tshark
