@@ -6,11 +6,11 @@
 // sees the DOM.
 //
 // There are two kinds of frame. The small ones are decoded by the page's Go
-// side: UnmarshalFrame names them. The bulk ones (Scene, Picture, Series,
-// Sequence; Cards, which has no columns) are read by the canvas renderer, so
-// their columns are RFC 8746 typed arrays, little endian, each aligned to its
+// side: UnmarshalFrame names them, and package smallcbor writes and reads them.
+// The bulk ones (Scene, Picture, Series, Sequence) are read by the canvas renderer,
+// so their columns are RFC 8746 typed arrays, little endian, each aligned to its
 // element size within the message: JavaScript views them without a copy.
-// columns.go writes them.
+// columns.go writes them. Cards is for the renderer too, but is written as a small one.
 //
 // A Run, which is the whole truth about one execution, travels inside
 // Commands, and as a link in the address bar: see Run and ParseLink.
