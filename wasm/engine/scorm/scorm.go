@@ -124,14 +124,14 @@ func (r *request) flags() []cmdline.Flag {
 	}
 }
 
-// linked is the address of a run in the codes of the page's Share panel.
-var linked = regexp.MustCompile(`(?:src|href)\s*=\s*["']([^"'#]*#[^"']+)`)
+// linked is the address of a run in the codes of the page's Share panel. It may hold an apostrophe.
+var linked = regexp.MustCompile(`(?:src|href)\s*=\s*(?:"([^"#]*#[^"]+)|'([^'#]*#[^']+))`)
 
 // labOf turns a lesson's name into that of its lab, and a code for another page into the
 // link in it; other words stay as they are.
 func labOf(word string) string {
 	if found := linked.FindStringSubmatch(word); found != nil {
-		return html.UnescapeString(found[1])
+		return html.UnescapeString(found[1] + found[2])
 	}
 	for _, l := range labs.All {
 		if lessonOf(l) == strings.TrimSuffix(word, ".md") {

@@ -176,3 +176,16 @@ func TestCodes(t *testing.T) {
 		}
 	}
 }
+
+// The Share panel leaves an apostrophe in a link as it is.
+func TestALinkInACodeEndsAtItsOwnQuotationMark(t *testing.T) {
+	const link = "https://a/embed.html#queue/rabbitmq?do=2s+send+producer/0+bind+orders+terrace+"
+	for code, want := range map[string]string{
+		`<iframe src="` + link + `chef's;3s+crash+producer/0"></iframe>`: link + "chef's;3s+crash+producer/0",
+		`<iframe src='` + link + `tea' title='A'></iframe>`:              link + "tea",
+	} {
+		if got := labOf(code); got != want {
+			t.Errorf("%s has the link %s, expected %s", code, got, want)
+		}
+	}
+}
