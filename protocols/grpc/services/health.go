@@ -157,6 +157,11 @@ func (h *Health) watch(e grpc.Event) {
 		}
 		w.name, w.asked = request.Service, true
 		h.tell(w)
+	case grpc.HalfClosed:
+		if !e.Call.User.(*watcher).asked {
+			missing(e.Call)
+			h.forget(e.Call)
+		}
 	case grpc.Writable:
 		h.tell(e.Call.User.(*watcher))
 	case grpc.Cancelled:

@@ -172,6 +172,7 @@ func TestRefusals(t *testing.T) {
 		{"/nonsense", nil, grpc.Unimplemented, "is not /package.Service/Method"},
 		{pb.HealthCheck, []grpc.Message{&pb.HealthCheckRequest{Service: "x"}}, grpc.NotFound, "x"},
 		{pb.HealthCheck, nil, grpc.Internal, "no message"},
+		{pb.HealthWatch, nil, grpc.Internal, "no message"},
 		{pb.HealthWatch, []grpc.Message{&pb.HealthCheckRequest{}, &pb.HealthCheckRequest{}}, grpc.Internal, "one message"},
 		{"/grpc.health.v1.Health/X", nil, grpc.Unimplemented, "X"},
 		{"/grpc.reflection.v1.ServerReflection/X", nil, grpc.Unimplemented, "X"},
