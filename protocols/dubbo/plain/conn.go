@@ -233,11 +233,11 @@ func (c *Conn) atOnce(p person, call *dubbo.Invocation) (answer string, ok bool)
 // do. Those of dubbo:// have words of their own (dubbo.NotExported), but for the greeters.
 func (c *Conn) notFound(i *dubbo.Invocation) string {
 	o := &c.offer
-	switch {
-	case mayGreet(i) && !strings.HasPrefix(i.Method, "$"):
-		return noGreeting(i)
-	case len(greetings(i.Service)) > 0 && !strings.HasPrefix(i.Method, "$"):
-		return noMethod(i, greetings(i.Service))
+	switch meant, _ := dubbo.FromGeneric(*i); {
+	case mayGreet(&meant) && !strings.HasPrefix(meant.Method, "$"):
+		return noGreeting(&meant)
+	case len(greetings(i.Service)) > 0 && !strings.HasPrefix(meant.Method, "$"):
+		return noMethod(&meant, greetings(i.Service))
 	case !c.isTriple:
 		return ""
 	case i.Service != o.Service || i.Version != "" && i.Version != o.Version || i.Group != "":

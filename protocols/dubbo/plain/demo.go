@@ -58,7 +58,7 @@ func demo(call *dubbo.Invocation) (r dubbo.Result, ok bool) {
 		if !strings.HasSuffix("."+i.Service, "."+g.service) || !strings.EqualFold(i.Method, g.method) || len(i.Arguments) != 1 {
 			continue
 		}
-		name := i.Arguments[0]
+		name := dubbo.Generalize(i.Arguments[0]) // an object of Java is a map, then
 		isObject := name.Kind == hessian.MapKind
 		if isObject {
 			if name, ok = onlyField(name); !ok {

@@ -14,7 +14,9 @@ import (
 // TestDemo: who begins with the first program of Dubbo's documents is greeted.
 func TestDemo(t *testing.T) {
 	hello := dubbo.Invocation{Service: "org.apache.dubbo.demo.DemoService", Version: "1.0.0", Method: "sayHello", Types: "Ljava/lang/String;", Arguments: []hessian.Value{hessian.Text("dubbo")}}
-	for _, call := range []dubbo.Invocation{hello, dubbo.Generic(hello)} {
+	wrapped := hello
+	wrapped.Types, wrapped.Arguments = "Ldemo/Request;", []hessian.Value{hessian.Object("demo.Request", []string{"name"}, hessian.Text("dubbo"))}
+	for _, call := range []dubbo.Invocation{hello, dubbo.Generic(hello), wrapped, dubbo.Generic(wrapped)} {
 		for _, c := range []struct{ client, server Programs }{
 			{dubbo.NewClient(dubbo.Config{}), NewTelnet(dubbo.NewServer(dubbo.Config{}), offer)},
 			{triple.NewClient(triple.Config{}), NewJSON(triple.NewServer(triple.Config{}), offer)},
@@ -144,13 +146,16 @@ func TestGreeterRefuses(t *testing.T) {
 		"sayHello": "sayHello of demo.DemoService takes one text, or an object with one",
 		"echo":     "Method : echo not found of service:demo.DemoService, which has: sayHello, hello",
 	} {
-		client, server := dubbo.NewClient(dubbo.Config{}), NewTelnet(dubbo.NewServer(dubbo.Config{}), offer)
-		if _, err := client.Call(0, dubbo.Invocation{Service: "demo.DemoService", Method: method, Types: "I", Arguments: []hessian.Value{hessian.Int(1)}}, dubbo.Options{}); err != nil {
-			t.Fatal(err)
-		}
-		client.Receive(0, []byte(talk(server, client.Output())))
-		if e, _ := client.Poll(); e.Text != want {
-			t.Errorf("the answer is %q, expected %q", e.Text, want)
+		direct := dubbo.Invocation{Service: "demo.DemoService", Method: method, Types: "I", Arguments: []hessian.Value{hessian.Int(1)}}
+		for _, call := range []dubbo.Invocation{direct, dubbo.Generic(direct)} {
+			client, server := dubbo.NewClient(dubbo.Config{}), NewTelnet(dubbo.NewServer(dubbo.Config{}), offer)
+			if _, err := client.Call(0, call, dubbo.Options{}); err != nil {
+				t.Fatal(err)
+			}
+			client.Receive(0, []byte(talk(server, client.Output())))
+			if e, _ := client.Poll(); e.Text != want {
+				t.Errorf("%s: the answer is %q, expected %q", call.Method, e.Text, want)
+			}
 		}
 	}
 }
