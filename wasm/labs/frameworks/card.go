@@ -38,7 +38,7 @@ func (w *world) clientRows(c *clientNode) []lab.Row {
 	case !c.open:
 		call.Cells = []lab.Cell{{Text: lab.Text{En: "no connection", Zh: "没有连接"}, Color: lab.Pink}}
 	}
-	told := lab.Row{Label: lab.Text{En: "result", Zh: "结果"}, Form: lab.Tail, Room: min(w.plan.calls, shownOrders), Sample: lab.Plain("#24"), More: max(len(l.book.All)-len(c.last)-1, 0)}
+	told := lab.Row{Label: lab.Text{En: "result", Zh: "结果"}, Form: lab.Tail, Room: min(w.plan.calls, shownOrders), Sample: lab.Plain("#24"), More: l.book.Ended - len(c.last)}
 	for _, n := range c.last {
 		cell := orders.Cell(n, lab.Green, lab.Usual)
 		if l.book.All[n].Fate == orders.Failed {
