@@ -1,6 +1,7 @@
 package frameworks
 
 import (
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -24,5 +25,17 @@ func TestACardCountsAllResults(t *testing.T) {
 	row := played(t, sim.Forever, "calls", "10").Card(0).Rows[results]
 	if len(row.Cells) != 8 || row.More != 2 {
 		t.Errorf("of 10 results the card shows %d, and counts %d before them; expected 8 and 2", len(row.Cells), row.More)
+	}
+}
+
+// The client has given up, and the server is still at work: it is too early for "never".
+func TestAFailedOrderMayYetBeExecuted(t *testing.T) {
+	for at, want := range map[sim.Time]string{
+		1500 * sim.Millisecond: "Thrift: failed, and has not been executed",
+		2 * sim.Second:         "Thrift: executed, though its program was told that it failed",
+	} {
+		if got := played(t, at, "work", "1500ms").Trace(1).Fate.En; !strings.Contains(got, want) {
+			t.Errorf("at %v #1 is %q, expected %q", at, got, want)
+		}
 	}
 }

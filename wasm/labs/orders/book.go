@@ -179,7 +179,7 @@ func (b *Book) Became(number int) lab.Text {
 	case o.Fate == Refused:
 		return lab.Text{En: "refused, and its program knows why", Zh: "被拒绝，客户端知道原因"}
 	case o.Fate == Failed:
-		return lab.Text{En: "failed, and never executed", Zh: "失败了，没有执行"}
+		return lab.Text{En: "failed, and has not been executed", Zh: "失败了，没有执行"}
 	case o.Fate == Gone || b.Down != nil && b.Down(o.Client):
 		return lab.Text{En: "its program has crashed", Zh: "客户端崩溃了"}
 	}

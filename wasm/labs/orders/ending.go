@@ -8,7 +8,7 @@ import (
 )
 
 // A call that its client has given up may still arrive, and be executed. A run that ended
-// before would say "never executed", or "executed once", of what is about to be.
+// before would say "not executed", or "executed once", of what is about to be.
 
 // idleBytes is the most that a client says while it is idle: a PING of HTTP/2, or a heartbeat
 // of Dubbo. Every call is longer.
