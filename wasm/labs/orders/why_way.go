@@ -48,6 +48,10 @@ func (w Way) Held(from, to sim.NodeID, sent, until sim.Time) (causes lab.Causes)
 		if !w.Datagrams { // it is the sender who repeats what is lost
 			causes = lab.All(causes, past.Stopped(from, first.At, until))
 		}
+		if !w.Datagrams && last.At < sent { // the fault may be long over
+			causes = lab.All(causes, lab.At(last.At, "a packet before it is lost: a stream delivers in order, and waits longer before each repeat",
+				"它前面有个数据包丢了：连接按顺序交付，而每次重传都比上一次等得更久"))
+		}
 	}
 	return lab.All(causes, past.Stopped(to, min(sent+w.Link.Delay, until), until))
 }
