@@ -179,10 +179,7 @@ func (w *cluster) whenCutShort(c lab.Check) lab.Check {
 		}
 		for i := range w.plan.producers {
 			if s := w.producers.Member(i); s != nil && s.why != nil {
-				why := lab.Plain(s.why.Error())
-				if w.timedOut(i) {
-					why = lab.Say("its transaction was open for more than %v, and the coordinator has taken it back", "它的事务超过 %v 还没结束，被协调者中止了", txnTimeout)
-				}
+				why := s.whyStopped()
 				stopped := lab.Say("%s has stopped after %d of %d records: ", "%[1]s 要发 %[3]d 条记录，发了 %[2]d 条就停了：", w.net.Name(w.producerID(i)), l.Made[i]-w.unplanned[i], w.plan.records)
 				return lab.Text{En: stopped.En + why.En, Zh: stopped.Zh + why.Zh}
 			}

@@ -25,7 +25,10 @@ func (s *producerNode) facts() []lab.Fact {
 	if state := s.producer.Transaction(); state != "" {
 		facts = append(facts, fact(lab.Text{En: "transaction", Zh: "事务"}, translated(state)))
 	}
-	return append(facts, whyFacts(s.why)...)
+	if s.why != nil {
+		facts = append(facts, fact(gaveUpLabel, s.whyStopped()))
+	}
+	return facts
 }
 
 func (r *consumerNode) facts() (facts []lab.Fact) {
@@ -45,16 +48,14 @@ func (r *consumerNode) facts() (facts []lab.Fact) {
 		facts = append(facts, fact(lab.Plain(p.Topic+"-"+itoa(p.Partition)), lab.Say("at %s, committed %s, high watermark %s",
 			"读到 %s，已提交 %s，高水位 %s", place(p.Offset), place(p.Committed), place(p.HighWatermark))))
 	}
-	return append(facts, whyFacts(r.why)...)
+	if r.why != nil {
+		facts = append(facts, fact(gaveUpLabel, lab.Plain(r.why.Error())))
+	}
+	return facts
 }
 
-// whyFacts say why a client does nothing any more.
-func whyFacts(why error) []lab.Fact {
-	if why == nil {
-		return nil
-	}
-	return []lab.Fact{fact(lab.Text{En: "gave up because", Zh: "放弃的原因"}, lab.Plain(why.Error()))}
-}
+// gaveUpLabel stands before why a client does nothing any more.
+var gaveUpLabel = lab.Text{En: "gave up because", Zh: "放弃的原因"}
 
 // place is an offset; "–" if it is not known.
 func place(offset int64) string {

@@ -171,7 +171,7 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 		l.Settle(h.Now(), int(e.ID), messages.Failed, -1, -1)
 		h.Note(noteFailed, note(int(e.ID), 0, 0))
 	case client.Fatal:
-		s.why = e.Err
+		s.why, s.txn.timedOut = e.Err, s.overdue(h.Now())
 	default:
 		s.transacted(h, e)
 	}

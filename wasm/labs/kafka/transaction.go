@@ -3,6 +3,7 @@ package kafka
 import (
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/client"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
@@ -13,6 +14,8 @@ type transaction struct {
 	ready  bool // the producer may begin one
 	open   bool // one has begun
 	ending bool // it is being committed or aborted
+
+	timedOut bool // the producer has stopped because it took too long
 }
 
 // inTransaction begins a transaction if there is none, and says whether a
@@ -110,14 +113,20 @@ func (w *cluster) forgetTransaction(now sim.Time, sender int) {
 // txnTimeout is how long a coordinator lets a transaction be open: the client's default, as in Kafka.
 const txnTimeout = 60 * sim.Second
 
-// timedOut says whether the coordinator has taken a producer's last transaction back for that reason.
-func (w *cluster) timedOut(sender int) bool {
-	records := w.inTxn[sender].records
-	if len(records) == 0 {
-		return false
+// overdue says whether the producer's transaction has been open for that long. No marker need tell
+// of it: its records may be in no log.
+func (s *producerNode) overdue(now sim.Time) bool {
+	records := s.w.inTxn[s.member].records
+	return len(records) > 0 && now-s.w.history.All[records[0]].Sent >= txnTimeout
+}
+
+// whyStopped says why a producer is of no more use. After a timeout Kafka's own words,
+// PRODUCER_FENCED, speak of a newer producer where there is none.
+func (s *producerNode) whyStopped() lab.Text {
+	if s.txn.timedOut {
+		return lab.Say("its transaction was open for more than %v, and the coordinator has taken it back", "它的事务超过 %v 还没结束，被协调者中止了", txnTimeout)
 	}
-	first := &w.history.All[records[0]]
-	return first.Fate == messages.Aborted && first.Settled-first.Sent >= txnTimeout
+	return lab.Plain(s.why.Error())
 }
 
 // markedAborted writes down the records before an abort marker that their producer has not asked

@@ -169,6 +169,30 @@ func TestWhatDidNotHappenIsTold(t *testing.T) {
 	}
 }
 
+// A transaction may time out before any record of it is in a log: no marker names one then.
+func TestAFencedProducerSaysWhy(t *testing.T) {
+	const reason = "its transaction was open for more than 60 s"
+	for script, fault := range map[string]string{
+		"5s cut broker/0 to producer; 80s heal":      "cut",
+		"5s pause producer/0; 80s resume producer/0": "pause",
+		"4s pause producer/0; 80s resume producer/0": "pause",
+	} {
+		p := played(t, &Idempotence, script, "txn", "4")
+		if said := p.Checks()[0].Detail.En; !strings.Contains(said, reason) {
+			t.Errorf("%s: the verdict is %q", script, said)
+		}
+		past, causes := p.Recall(p.Now()), ""
+		for !past.Advance(1 << 20) {
+		}
+		for _, clause := range past.WhyNode(0).Clauses() {
+			causes += clause.Text.En + "\n"
+		}
+		if !strings.Contains(causes, reason) || !strings.Contains(causes, fault) {
+			t.Errorf("%s: expected the timeout and the %s among\n%s", script, fault, causes)
+		}
+	}
+}
+
 func TestWhyChecksFail(t *testing.T) {
 	for _, c := range []struct {
 		lab      *lab.Lab

@@ -247,9 +247,13 @@ func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab
 	case role == 'b' && state == stateApart:
 		return lab.At(since.At, "it is fenced until the controller has its registration and its heartbeats", "控制器收到它的注册和心跳之前，它是被隔离的").Because(w.unheard(past, node, since.At, past.Now()))
 	case role == 'p' && state == stateApart:
-		causes := lab.At(since.At, "its client has given up for good: %s", "它的客户端彻底放弃了：%s", w.producers.Member(member).why.Error())
-		if in := w.inTxn[member].records; len(in) > 0 && w.history.All[in[0]].Fate == messages.Aborted {
+		s, in := w.producers.Member(member), w.inTxn[member].records
+		causes := lab.At(since.At, "its client has given up for good: %s", "它的客户端彻底放弃了：%s", s.whyStopped())
+		switch {
+		case len(in) > 0 && w.history.All[in[0]].Fate == messages.Aborted:
 			return causes.Because(w.whyTakenBack(past, in[0]))
+		case s.txn.timedOut:
+			return causes.Because(w.whyOverdue(past, node, w.history.All[in[0]].Sent, since.At))
 		}
 		return causes
 	case role == 'p' && state == stateBusy:

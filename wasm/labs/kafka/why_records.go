@@ -300,14 +300,19 @@ func (w *cluster) whyTakenBack(past *lab.Past, number int) lab.Causes {
 	switch order := w.order(past, producer, m.Sent, m.Settled, orderAbort); {
 	case causes != nil:
 	case past.Last(nil, lab.During(m.Settled, m.Settled, lab.Noted(producer, noteAbortedTxn))) == nil:
-		causes = lab.At(m.Settled, "the coordinator lets no transaction be open for more than %v", "协调者不允许事务超过 %v 还不结束", txnTimeout).
-			Because(lab.Or(lab.If(sim.Time(w.plan.txn)*w.plan.every >= txnTimeout, past.Setting("txn"), past.Setting("every")), w.apart(past, producer, m.Sent, m.Settled)))
+		causes = w.whyOverdue(past, producer, m.Sent, m.Settled)
 	case order != nil:
 		causes = past.Told(order)
 	case w.plan.aborts > 0:
 		causes = past.Setting("aborts")
 	}
 	return lab.At(m.Settled, "the transaction of #%d is taken back", "#%d 所在的事务被中止", number).Because(causes)
+}
+
+// whyOverdue is why a transaction that was open from one instant until another took too long.
+func (w *cluster) whyOverdue(past *lab.Past, producer sim.NodeID, from, until sim.Time) lab.Causes {
+	return lab.At(until, "the coordinator lets no transaction be open for more than %v", "协调者不允许事务超过 %v 还不结束", txnTimeout).
+		Because(lab.Or(lab.If(sim.Time(w.plan.txn)*w.plan.every >= txnTimeout, past.Setting("txn"), past.Setting("every")), w.apart(past, producer, from, until)))
 }
 
 // overtaken is why a record was read after a later one of its producer's: of the same key, or else
