@@ -19,7 +19,9 @@ type clients struct {
 	busy   int      // that wait for an answer
 	ending int      // the node whose turn it is at the end
 	done   bool     // all is asked
-	heard  []bool   // by node: it has answered at the end
+	heard  []bool   // by node: it has answered the last that it was asked at the end
+	rounds int      // how often all nodes were asked in vain
+	final  *op      // the latest of those requests that is over
 	waited sim.Time // for faults to end
 	gaveUp bool     // and they have not
 	silent fault
@@ -136,6 +138,11 @@ func (r *clients) askLast(ctx *sim.Ctx, c *client, before *op) {
 		}
 		before = nil
 	}
+	if r.asksAgain() {
+		r.ending = 0
+		ctx.After(sim.Second, timerLast)
+		return
+	}
 	w.giveUpProbes()
 	r.done = true
 }
@@ -215,8 +222,8 @@ func (r *clients) end(ctx *sim.Ctx, c *client, f fate) {
 	} else if silent {
 		r.silent.show(o, r.w.silence(o))
 	}
-	if o.number == 0 && f != unknown {
-		r.heard[o.node] = true
+	if o.number == 0 {
+		r.heard[o.node], r.final = f == answered, o
 	}
 	r.w.task.told(o)
 }

@@ -25,7 +25,7 @@ type defaults struct {
 	frail               bool   // an answer need not survive crashes
 	converges           bool   // nodes only have to agree in the end
 	oneCopy             bool   // nodes have to agree before they answer
-	commits             bool   // clients can tell how far they have read
+	logs                bool   // nodes keep some: clients can tell how far they have read, and c/0 reads them to their end
 }
 
 // newLab completes a task's lab with what all have in common.
@@ -53,7 +53,7 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 		l.Params = append(l.Params, latencyParams(d.calm)...)
 		l.Params[0].Choices = append(l.Params[0].Choices, lab.Option{Value: "tree", Label: lab.Text{En: "an answer with a tree", Zh: "用树的参考答案"}})
 	}
-	if d.commits {
+	if d.logs {
 		l.Params = append(l.Params, lab.BoolParam("commits", false, lab.Text{En: "Clients commit offsets", Zh: "客户端提交偏移量"},
 			lab.Text{En: "They also tell how far they have read (commit_offsets), and ask for that (list_committed_offsets), as with Maelstrom.", Zh: "客户端还会用 commit_offsets 告知读到了哪里，再用 list_committed_offsets 查询，和 Maelstrom 一样。"}))
 	}
@@ -73,7 +73,7 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 		if d.service == seqKV {
 			p.overwrites = &overwrites{keys: map[string]*versions{}}
 		}
-		p.commits = d.commits && v.Bool("commits")
+		p.commits, p.polled = d.logs && v.Bool("commits"), d.logs
 		p.invite(programs)
 		return newWorld(p, newTask(p), seed)
 	}

@@ -38,6 +38,18 @@ func (r *clients) putsOff(ctx *sim.Ctx) bool {
 	return true
 }
 
+// mostRounds is how often c/0 polls all nodes for their logs.
+const mostRounds = 10
+
+// asksAgain reports whether it begins anew, since no node has shown its logs, and a fault may be why.
+func (r *clients) asksAgain() bool {
+	if !r.w.plan.polled || slices.Contains(r.heard, true) || !r.w.disturbed(r.w.net.Now()) {
+		return false
+	}
+	r.rounds++
+	return r.rounds < mostRounds
+}
+
 // hinderedSince reports whether a node or service, or a link of theirs, had a fault at some time from then until now.
 func (w *world) hinderedSince(then sim.Time) bool {
 	now := w.net.Now()

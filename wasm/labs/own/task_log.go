@@ -298,39 +298,31 @@ func (t *logs) look(o *op, key string, from int, list [][2]int) {
 
 func (t *logs) checks() []lab.Check {
 	return []lab.Check{
-		t.asFarAsRead(t.wrong.check("offsets", lab.Always, lab.Text{En: "Each message has an offset of its own, and they are read in order.", Zh: "每条消息有自己的偏移量，并按顺序读出。"})),
-		t.asFarAsRead(t.lost.check("kept", lab.Always, lab.Text{En: "No message that was taken is skipped.", Zh: "已写入的消息不会被跳过。"})),
+		t.wrong.check("offsets", lab.Always, lab.Text{En: "Each message has an offset of its own, and they are read in order.", Zh: "每条消息有自己的偏移量，并按顺序读出。"}),
+		t.lost.check("kept", lab.Always, lab.Text{En: "No message that was taken is skipped.", Zh: "已写入的消息不会被跳过。"}),
 	}
 }
 
-// asFarAsRead has a check that holds say if the polls at the end are missing: only they find a
-// log that has lost its newest messages.
-func (t *logs) asFarAsRead(check lab.Check) lab.Check {
-	found := check.Detail
-	check.Detail = func() lab.Text {
-		switch {
-		case !check.Holds():
-			return found()
-		case !t.w.clients.done:
-			return lab.Text{En: "the check holds, but the logs were not read to their end: a client was down or paused, or the time was up", Zh: "检验成立，但日志没有读到末尾：有客户端停机或暂停，或者时间到了"}
-		case !t.shown:
-			return lab.Text{En: "the check holds, but the logs were not read to their end: no node showed them", Zh: "检验成立，但日志没有读到末尾：最后没有一个节点给出日志"}
-		}
-		return lab.Text{}
-	}
-	return check
+// mayGoUnread is the Touches of the correction that brought the check "read": the lab's own code is
+// read to the end unless there are faults, or the run is slow.
+func mayGoUnread(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	trip := 2 * (link.Delay + link.Jitter)
+	return len(script) > 0 || link.Loss > 0 || logKeys*trip >= sim.Second || sim.Time(v.Int("ops"))*max(4*trip, v.Time("every")) > 50*sim.Second
 }
 
 var logLab = newLab(lab.Lab{
 	ID: "own/log", Title: lab.Text{En: "Your own: a log, like Kafka's", Zh: "自己写：像 Kafka 那样的日志"},
-	Version: 2, SameSince: 1,
-	// The answer tried again for longer than a client waits.
-	Corrections: []lab.Correction{{Version: 2, Touches: runsAnswer}},
-	Claim:       lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
+	Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		{Version: 2, Touches: runsAnswer},  // the answer tried again for longer than a client waits
+		{Version: 3, Touches: mayGoUnread}, // all checks held where the logs were not read to their end
+	},
+	Claim: lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
 	Presets: []lab.Preset{
 		{ID: "answer", Label: lab.Text{En: "An answer", Zh: "参考答案"}, Settings: lab.Settings("program", "answer")},
 	},
-}, defaults{nodes: 2, clients: 4, ops: 60, every: 30 * sim.Millisecond, calm: sim.Second, service: linKV, oneCopy: true, commits: true}, "log",
+}, defaults{nodes: 2, clients: 4, ops: 60, every: 30 * sim.Millisecond, calm: sim.Second, service: linKV, oneCopy: true, logs: true}, "log",
 	func(p plan) task {
 		return &logs{at: map[string]map[int]int{}, sent: map[string][]record{}, where: map[int]int{}, polls: map[string][]stretch{},
 			follows: p.programs != nil, commits: p.commits, read: map[reader]int{}, committed: map[string]int{}}

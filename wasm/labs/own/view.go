@@ -92,6 +92,9 @@ func (w *world) world() *lab.World {
 	if first := &world.Checks[0]; first.Kind == lab.Finally && w.task.last(0, nil) != nil {
 		*first = w.onceAsked(*first, world.End)
 	}
+	if p.polled {
+		world.Checks = append(world.Checks, w.checkRead(world.End))
+	}
 	if p.budget > 0 {
 		world.Checks = append(world.Checks, w.checkBudget())
 	}

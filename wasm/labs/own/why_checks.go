@@ -31,9 +31,11 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "served":
 		return w.request(past, w.unserved())
 	}
-	if w.unasked != nil && w.unasked() && name == past.World().Checks[0].Name {
+	if name == "read" || w.unasked != nil && w.unasked() && name == past.World().Checks[0].Name {
 		stopped := past.StoppedNow(0)
 		switch now := past.Now(); {
+		case name == "read" && w.clients.final != nil && stopped == nil:
+			return w.request(past, w.clients.final)
 		case w.clients.done:
 			return lab.At(0, "at the end each node is down or times out", "最后每个节点不是已停机，就是超时").Because(w.hindrance(past, now-w.plan.timeout, now))
 		case w.clients.waited > 0 && w.ends == nil && stopped == nil:

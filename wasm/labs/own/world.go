@@ -25,6 +25,7 @@ type plan struct {
 	converges           bool
 	overwrites          *overwrites // nil: nobody wants to know
 	commits             bool        // clients tell how far they have read a log
+	polled              bool        // logs have to be read to their end
 	budget              int         // messages among nodes for each request; 0: any number
 	bounds              []bound     // on how long a broadcast takes
 	programs            Programs    // in place of the code; nil: none
