@@ -13,6 +13,7 @@
 //	patience.go  how the first client waits for a fault to end before it asks the nodes
 //	task.go      what a task is; task_*.go: each with its rules and its lab
 //	form.go      what an answer may hold; cycles.go: transactions that have read from one another
+//	task_txn_seen.go: whether transactions see anything of one another
 //	overwrites.go: which update of a shared value was lost; latency.go: whether a broadcast is in time
 //	linearizable.go: whether the answers of a register fit one order
 //	view.go      the words; story.go: what became of one message; card.go, metrics.go

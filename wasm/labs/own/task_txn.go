@@ -13,11 +13,13 @@ import (
 // what was aborted, or what another was only half done with.
 type transactions struct {
 	noTask
-	past    []*op
-	judged  int
-	wrong   fault
-	loose   bool // its own writes are not judged: Maelstrom's checker leaves that to levels above read committed
-	misread int  // the value, if the first fault is that one was read; else 0
+	past      []*op
+	judged    int
+	wrong     fault
+	loose     bool  // its own writes are not judged: Maelstrom's checker leaves that to levels above read committed
+	misread   int   // the value, if the first fault is that one was read; else 0
+	own       fault // a transaction has read against its own writes
+	near, far sight // of what was written at the same node, and at others
 }
 
 type txn struct {
@@ -70,6 +72,7 @@ func (t *transactions) judge() bool {
 		return t.wrong.count == 0
 	}
 	t.judged, t.wrong, t.misread = len(t.past), fault{}, 0
+	t.own, t.near, t.far = fault{}, sight{}, sight{}
 	writes := map[int]write{} // only looked up
 	for _, o := range t.withOpen(t.past) {
 		list := o.asked.(txn).Txn
@@ -85,7 +88,6 @@ func (t *transactions) judge() bool {
 		}
 	}
 	var readings []reading
-	var own fault // told only if there is no other: of a value that another has half written, that tells more
 	for _, o := range t.past {
 		var got txn
 		if o.fate != answered {
@@ -97,15 +99,22 @@ func (t *transactions) judge() bool {
 		}
 		for i, m := range got.Txn {
 			if said := againstItself(o, i, m); said.En != "" {
-				own.show(o, said, o.number)
+				t.own.show(o, said, o.number)
 			}
+			again := slices.ContainsFunc(got.Txn[:i], func(before micro) bool { return before.what == "w" && before.key == m.key })
 			// Some say 0 for a key that nobody has written yet, and pass with Maelstrom.
-			if o.asked.(txn).Txn[i].what == "r" && m.value != nil && *m.value != 0 {
+			switch {
+			case m.what != "r":
+			case m.value != nil && *m.value != 0:
 				t.read(o, m, writes)
-				again := slices.ContainsFunc(got.Txn[:i], func(before micro) bool { return before.what == "w" && before.key == m.key })
-				if w, written := writes[*m.value]; written && w.by != o && !again {
-					readings = append(readings, reading{w.by, o})
+				if w, written := writes[*m.value]; written && w.by != o {
+					t.from(w.by, o).any = true
+					if !again {
+						readings = append(readings, reading{w.by, o})
+					}
 				}
+			case !again:
+				t.notice(o, m.key)
 			}
 		}
 	}
@@ -113,7 +122,7 @@ func (t *transactions) judge() bool {
 		t.wrong.show(found[0], inACircle(found), found[0].number, found[1].number)
 	}
 	if t.wrong.count == 0 && !t.loose {
-		t.wrong = own
+		t.wrong = t.own // told only if there is no other: of a value that another has half written, that tells more
 	}
 	return t.wrong.count == 0
 }
@@ -170,12 +179,27 @@ func (t *transactions) checks() []lab.Check {
 		claim = lab.Text{En: "Transactions read only what others have committed.", Zh: "事务只能读到别人已经提交的内容。"}
 	}
 	check := t.wrong.check("committed", lab.Finally, claim)
+	found := check.Detail
 	check.Holds = t.judge
-	return []lab.Check{check}
+	check.Detail = func() lab.Text {
+		if t.judge() {
+			return t.letPass()
+		}
+		return found()
+	}
+	if t.loose {
+		return []lab.Check{check}
+	}
+	return []lab.Check{check, t.checkKept()}
 }
 
 var transactionsLab = newLab(lab.Lab{
 	ID: "own/transactions", Title: lab.Text{En: "Your own: transactions", Zh: "自己写：事务"},
+	Version: 2, SameSince: 1,
+	// Code that keeps nothing passed. The draft looks like that if its reads do not come through.
+	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool {
+		return lab.Mentions("program")(v, script) || !runsAnswer(v, script) && (len(script) > 0 || lab.Physics(v).Loss > 0)
+	}}},
 	Claim: lab.Text{En: "Requests read and write several values at a time, and no other may see them half done.", Zh: "一次请求要读写好几个值，别的请求不能看到做了一半的结果。"},
 	Presets: []lab.Preset{
 		{ID: "answer", Label: lab.Text{En: "An answer", Zh: "参考答案"}, Settings: lab.Settings("program", "answer")},

@@ -95,11 +95,14 @@ func TestOwnWrites(t *testing.T) {
 			Object.assign(all, mine); return { type: "txn_ok", txn }; })`
 	}
 	expect(t, map[string]verdict{
-		"right":        {lab: transactionsLab, code: buffered("", "mine[k] ?? all[k]")},
-		"does nothing": {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn }))`, want: "committed: #2 has written 21 under the key 3, and then read null there"},
-		"misses them":  {lab: transactionsLab, code: buffered("", "all[k]"), want: "committed: #2 has written 21 under the key 3, and then read null there"},
-		"writes first": {lab: transactionsLab, code: buffered(`for (const [f, k, v] of b.txn) if (f === "w") mine[k] = v;`, "mine[k] ?? all[k]"), want: "committed: #26 has read 262, which it writes only later"},
-		"reverses":     {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn.reverse() }))`, want: "committed: the answer to #"},
+		"right":         {lab: transactionsLab, code: buffered("", "mine[k] ?? all[k]")},
+		"does nothing":  {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn }))`, want: "committed: #2 has written 21 under the key 3, and then read null there"},
+		"misses them":   {lab: transactionsLab, code: buffered("", "all[k]"), want: "committed: #2 has written 21 under the key 3, and then read null there"},
+		"writes first":  {lab: transactionsLab, code: buffered(`for (const [f, k, v] of b.txn) if (f === "w") mine[k] = v;`, "mine[k] ?? all[k]"), want: "committed: #26 has read 262, which it writes only later"},
+		"never commits": {lab: transactionsLab, code: buffered("", "mine[k]"), want: "kept: no transaction has read what another wrote: #"},
+		"one request":   {lab: transactionsLab, settings: "ops 1"},
+		"restarts":      {lab: transactionsLab, settings: "nodes 1 clients 1 ops 2 every 1s", script: during(600, "crash n", 700, "restart n")},
+		"reverses":      {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn.reverse() }))`, want: "committed: the answer to #"},
 	})
 }
 
@@ -114,6 +117,34 @@ func TestOwnWritesOfProgramsOutside(t *testing.T) {
 		w.task.told(&op{number: 1, fate: answered, asked: txn{"txn", []micro{{"w", 0, &value}, {"r", 0, nil}}}, answer: []byte(`{"txn":[["w",0,10],["r",0,null]]}`)})
 		if holds := w.task.checks()[0].Holds(); holds != want {
 			t.Errorf("outside: %v, and the check holds: %v", want, holds)
+		}
+	}
+}
+
+// What Maelstrom lets pass, though it is of no use, is said.
+func TestWhatProgramsOutsideGetAwayWith(t *testing.T) {
+	value := 10
+	write, read := micro{"w", 0, &value}, micro{"r", 0, nil}
+	reads := func(node int, got string) *op {
+		return &op{node: node, began: sim.Second, asked: txn{"txn", []micro{read}}, answer: []byte(`{"txn":[["r",0,` + got + `]]}`)}
+	}
+	for want, later := range map[string][]*op{
+		"no transaction has read what another wrote: #2 finds nothing under the key 0 at n/0, where #1 wrote it 1 s before": {reads(0, "null")},
+		"no transaction has read what was written at another node":                                                          {reads(0, "10"), reads(1, "null")},
+		"#2 has written 10 under the key 0, and then read null there":                                                       {{asked: txn{"txn", []micro{write, read}}, answer: []byte(`{"txn":[["w",0,10],["r",0,null]]}`)}},
+		"": {reads(0, "null"), reads(1, "10")},
+	} {
+		w, err := transactionsLab.build(transactionsLab.Defaults(), 1, struct{ Programs }{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, o := range append([]*op{{asked: txn{"txn", []micro{write}}, answer: []byte(`{"txn":[["w",0,10]]}`)}}, later...) {
+			o.number, o.fate = i+1, answered
+			w.task.told(o)
+		}
+		all := w.task.checks()
+		if said := strings.TrimPrefix(all[0].Detail().En, "the check holds, as with Maelstrom, but "); len(all) != 1 || !all[0].Holds() || said != want {
+			t.Errorf("%q, expected that the only check holds, and says %q", said, want)
 		}
 	}
 }

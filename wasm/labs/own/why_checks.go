@@ -136,7 +136,10 @@ func (w *world) doubled(past *lab.Past, o *op) lab.Causes {
 		Because(past.WhyEvent(e))
 }
 
-func (t *transactions) why(w *world, past *lab.Past, _ string) lab.Causes {
+func (t *transactions) why(w *world, past *lab.Past, check string) lab.Causes {
+	if m := t.near.missed; check == "kept" {
+		return lab.All(w.whyRequest(past, m.writer), w.whyRequest(past, m.reader))
+	}
 	if t.misread != 0 {
 		return w.whyRead(past, t.wrong.clue.shownBy, t.misread)
 	}
