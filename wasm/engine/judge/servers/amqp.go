@@ -26,13 +26,16 @@ func amqpStages(at *server) []stage {
 		{"lost", "One that was not comes again, marked as redelivered, when its consumer's connection has broken, also to a consumer that waits.", a.lost},
 		{"not-found", "An unknown queue closes the channel with 404, and the connection lives on.", a.notFound},
 		{"close", "It answers connection.close by close-ok.", a.close},
+		{"properties", "A message comes with the properties and headers that it was published with, and with none of another's.", a.properties},
+		{"two-channels", "Two channels of a connection publish and consume, each for itself, also when their frames come in turns.", a.channels},
+		{"channel-close", "A channel that is closed gives back what it has not acknowledged, and the other one goes on.", a.channelClose},
 	}
 }
 
 type amqpServer struct{ *server }
 
 const (
-	ownChannel = 1
+	ownChannel, otherChannel = 1, 2
 	// frameMax is what the judge asks for, where the server allows it: RabbitMQ, from 4.1
 	// on, takes no less.
 	frameMax = 2 * amqp.MinFrameMax
@@ -45,7 +48,7 @@ func (a *amqpServer) start() error {
 
 // greet says the header.
 func (a *amqpServer) greet() (*amqpLine, error) {
-	l := &amqpLine{reader: amqp.Reader{MaxFrame: 128 << 10}, frameMax: frameMax}
+	l := &amqpLine{reader: amqp.Reader{MaxFrame: 128 << 10}, frameMax: frameMax, on: ownChannel, opened: ownChannel}
 	var err error
 	if l.talk, err = a.dial(amqp.Dissect, amqp.Dissect); err != nil {
 		return nil, err
@@ -93,6 +96,7 @@ func (a *amqpServer) login() (*amqpLine, error) {
 	} else if most != 0 {
 		l.frameMax = int(min(most, frameMax))
 	}
+	l.channelMax = got.ChannelMax
 	return l, l.do(0, &amqp.ConnectionTuneOk{ConnectionTune: amqp.ConnectionTune{ChannelMax: got.ChannelMax, FrameMax: uint32(l.frameMax)}})
 }
 
@@ -190,24 +194,29 @@ func (a *amqpServer) declare() error {
 func (l *amqpLine) put(queue string, bodies ...string) error {
 	var b []byte
 	for _, body := range bodies {
-		b = amqp.AppendMessage(b, ownChannel, &amqp.BasicPublish{RoutingKey: queue}, &amqp.Message{Body: []byte(body)}, l.frameMax)
+		b = amqp.AppendMessage(b, l.on, &amqp.BasicPublish{RoutingKey: queue}, &amqp.Message{Body: []byte(body)}, l.frameMax)
 	}
-	if err := l.say(b); err != nil {
+	return l.published(b, queue, len(bodies))
+}
+
+// published says the frames of so many messages for a queue.
+func (l *amqpLine) published(frames []byte, queue string, messages int) error {
+	if err := l.say(frames); err != nil {
 		return err
 	}
-	return when("messages were published, and the queue is declared once more", l.redeclare(queue, len(bodies)))
+	return when("messages were published, and the queue is declared once more", l.redeclare(queue, messages))
 }
 
 // redeclare waits until the server has read what was sent. A server may count its
 // messages later, so their number is only for a fault to show.
 func (l *amqpLine) redeclare(queue string, messages int) error {
-	_, err := l.ask(ownChannel, &amqp.QueueDeclare{Queue: queue, Durable: true}, &amqp.QueueDeclareOk{Queue: queue, Messages: uint32(messages)})
+	_, err := l.ask(l.on, &amqp.QueueDeclare{Queue: queue, Durable: true}, &amqp.QueueDeclareOk{Queue: queue, Messages: uint32(messages)})
 	return err
 }
 
 // consume begins to, with acknowledgements.
 func (l *amqpLine) consume(queue string) error {
-	_, err := l.ask(ownChannel, &amqp.BasicConsume{Queue: queue, ConsumerTag: "judge"}, &amqp.BasicConsumeOk{ConsumerTag: "judge"})
+	_, err := l.ask(l.on, &amqp.BasicConsume{Queue: queue, ConsumerTag: "judge"}, &amqp.BasicConsumeOk{ConsumerTag: "judge"})
 	return err
 }
 
@@ -222,37 +231,43 @@ func (a *amqpServer) consumer(queue string) (*amqpLine, error) {
 
 // message waits for one of a queue, which somebody has had before or not.
 func (l *amqpLine) message(queue, body string, redelivered bool) error {
-	before := l.tag
+	_, _, err := l.delivery(queue, body, redelivered)
+	return err
+}
+
+// delivery is message for those who look further.
+func (l *amqpLine) delivery(queue, body string, redelivered bool) (*amqp.BasicDeliver, *amqp.Message, error) {
+	before := l.tags[l.on]
 	want := &amqp.BasicDeliver{ConsumerTag: "judge", DeliveryTag: before + 1, Redelivered: redelivered, RoutingKey: queue}
-	got, msg, err := await(l, ownChannel, want)
+	got, msg, err := await(l, l.on, want)
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	l.tag = got.DeliveryTag
+	l.tags[l.on] = got.DeliveryTag
 	right := *got
 	wrong := func(format string, args ...any) error {
-		return l.beside(amqp.AppendMessage(nil, ownChannel, &right, &amqp.Message{Properties: msg.Properties, Body: []byte(body)}, l.frameMax), format, args...)
+		return l.beside(amqp.AppendMessage(nil, l.on, &right, &amqp.Message{Properties: msg.Properties, Body: []byte(body)}, l.frameMax), format, args...)
 	}
 	switch {
 	case got.ConsumerTag != want.ConsumerTag || got.RoutingKey != queue:
 		right.ConsumerTag, right.RoutingKey = want.ConsumerTag, queue
-		return wrong("basic.deliver is for the consumer %q and has the routing key %q, expected %q and %q", got.ConsumerTag, got.RoutingKey, want.ConsumerTag, queue)
+		err = wrong("basic.deliver is for the consumer %q and has the routing key %q, expected %q and %q", got.ConsumerTag, got.RoutingKey, want.ConsumerTag, queue)
 	case got.Exchange != "":
 		right.Exchange = ""
-		return wrong(`basic.deliver names the exchange %q, expected "": the default exchange has no name`, got.Exchange)
+		err = wrong(`basic.deliver names the exchange %q, expected "": the default exchange has no name`, got.Exchange)
 	case string(msg.Body) != body:
-		return wrong("the message has the body %s, expected %s", quoted(string(msg.Body)), quoted(body))
-	case l.tag == 0 || l.tag == before:
+		err = wrong("the message has the body %s, expected %s", quoted(string(msg.Body)), quoted(body))
+	case got.DeliveryTag == 0 || got.DeliveryTag == before:
 		right.DeliveryTag = want.DeliveryTag
-		return wrong("basic.deliver has the delivery-tag %d, expected %d: each delivery on a channel has its own, from 1 on, by which basic.ack names it", l.tag, want.DeliveryTag)
+		err = wrong("basic.deliver has the delivery-tag %d, expected %d: each delivery on a channel has its own, from 1 on, by which basic.ack names it", got.DeliveryTag, want.DeliveryTag)
 	case redelivered && !got.Redelivered:
 		right.Redelivered = true
-		return wrong("the message came again, and basic.deliver does not say that it is redelivered")
+		err = wrong("the message came again, and basic.deliver does not say that it is redelivered")
 	case !redelivered && got.Redelivered:
 		right.Redelivered = false
-		return wrong("the message's basic.deliver says that it is redelivered, and nobody has had it before")
+		err = wrong("the message's basic.deliver says that it is redelivered, and nobody has had it before")
 	}
-	return nil
+	return got, msg, err
 }
 
 func quoted(s string) string {
@@ -345,7 +360,7 @@ func (a *amqpServer) acknowledged(queue string, bodies ...string) (*amqpLine, er
 	if err := l.first(queue, bodies...); err != nil {
 		return nil, err
 	}
-	return l, l.do(ownChannel, &amqp.BasicAck{DeliveryTag: l.tag})
+	return l, l.do(ownChannel, &amqp.BasicAck{DeliveryTag: l.tags[l.on]})
 }
 
 func (a *amqpServer) ack() error {

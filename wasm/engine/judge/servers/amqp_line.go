@@ -11,11 +11,14 @@ import (
 // amqpLine is a connection to an AMQP server.
 type amqpLine struct {
 	*talk
-	reader   amqp.Reader
-	fed      int // how much of what came the reader has
-	channels [ownChannel + 1]amqp.Assembler
-	frameMax int    // as connection.tune-ok says
-	tag      uint64 // of the last delivery
+	reader     amqp.Reader
+	fed        int // how much of what came the reader has
+	channels   [otherChannel + 1]amqp.Assembler
+	frameMax   int                      // as connection.tune-ok says
+	tags       [otherChannel + 1]uint64 // of each channel's last delivery
+	on         uint16                   // the channel that publishes and consumes
+	channelMax uint16                   // as connection.tune says; 0: any
+	opened     uint16                   // the highest one
 }
 
 func (l *amqpLine) do(channel uint16, m amqp.Method) error {
@@ -65,11 +68,11 @@ func (l *amqpLine) hear(channel uint16, want amqp.Method) (amqp.Method, *amqp.Me
 			continue
 		}
 		end := l.fed - l.reader.Waiting()
-		if int(f.Channel) >= len(l.channels) {
+		if f.Channel > l.opened {
 			l.whole(end)
 			return nil, nil, l.fault("a frame came on channel %d, which nobody opened; expected %s", f.Channel, name)
 		}
-		if len(f.Payload) > l.frameMax-8 && channel == ownChannel {
+		if len(f.Payload) > l.frameMax-8 && channel != 0 {
 			l.whole(end)
 			return nil, nil, l.fault("a frame has %d bytes, expected at most %d, as connection.tune-ok said", len(f.Payload)+8, l.frameMax)
 		}

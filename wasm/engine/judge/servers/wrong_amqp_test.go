@@ -1,0 +1,97 @@
+package servers
+
+import (
+	"bytes"
+	"encoding/binary"
+	"slices"
+	"strings"
+	"testing"
+
+	"grapevine/protocols/amqp"
+	"grapevine/wasm/engine/labtest"
+)
+
+// withProperties is a server that delivers other properties than it has got.
+func withProperties(change func(p *amqp.Properties)) relay {
+	const before = 7 + 12 // the frame's head; class, weight and size
+	return relay{size: amqpSize, says: func(b []byte) []byte {
+		if b[0] != 2 { // a content header
+			return b
+		}
+		p, _ := amqp.ReadProperties(b[before : len(b)-1])
+		change(&p)
+		b = slices.Concat(b[:before], p.Encode(), b[len(b)-1:])
+		binary.BigEndian.PutUint32(b[3:], uint32(len(b)-8))
+		return b
+	}}
+}
+
+// onChannel1 moves frames of channel 2 there.
+func onChannel1(which func(frame []byte) bool) func([]byte) []byte {
+	return func(b []byte) []byte {
+		if b[2] == 2 && which(b) {
+			b[2] = 1
+		}
+		return b
+	}
+}
+
+// oneMessageAtATime is a server that gives the parts of a message to the basic.publish that came last, on whichever channel.
+func oneMessageAtATime() relay {
+	var last byte
+	return relay{asks: func(b []byte) []byte {
+		if isMethod(b, publish) {
+			last = b[2]
+		} else if b[0] == 2 || b[0] == 3 {
+			b[2] = last
+		}
+		return b
+	}}
+}
+
+const publish, channelClose = "\x00\x3c\x00\x28", "\x00\x14\x00\x28"
+
+func TestWrongPropertiesAndChannels(t *testing.T) {
+	var replyTo string
+	judged(t, "amqp", amqpSize, "queue/rabbitmq", []string{"messages=1", "delay=0s"}, []wrong{
+		{name: "no properties", stage: "properties", relay: withProperties(func(p *amqp.Properties) { *p = amqp.Properties{} }),
+			words: []string{`Message 1 of 3 comes with no content-type, and was published with content-type "text/plain"`}},
+		{name: "no headers", stage: "properties", relay: withProperties(func(p *amqp.Properties) { p.Headers = nil }),
+			words: []string{`comes with no header cups, and was published with header cups "2"`}},
+		{name: "those of the message before", stage: "properties", relay: withProperties(func(p *amqp.Properties) { replyTo = max(replyTo, p.ReplyTo); p.ReplyTo = replyTo }),
+			words: []string{`Message 2 of 3 comes with reply-to "the-counter", and was published with no reply-to`}},
+		{name: "answers on channel 1", stage: "two-channels", relay: relay{says: onChannel1(func([]byte) bool { return true })},
+			words: []string{"A second channel is opened: channel.open-ok came on channel 1, expected channel.open-ok on channel 2"}},
+		{name: "delivers on channel 1", stage: "two-channels", relay: relay{says: onChannel1(func(b []byte) bool { return b[0] != 1 || isMethod(b, deliver) })},
+			words: []string{"a message each: basic.deliver came on channel 1, expected basic.deliver on channel 2"}},
+		{name: "one message at a time", stage: "two-channels", relay: oneMessageAtATime(),
+			words: []string{"with their frames in turns: "}},
+		{name: "acknowledges for channel 1", silent: true, stage: "channel-close", relay: relay{asks: onChannel1(func(b []byte) bool { return isMethod(b, ack) })},
+			words: []string{"consumes from that one's queue: nothing came within 5s, expected basic.deliver"}},
+		{name: "closes both", silent: true, stage: "channel-close", relay: relay{
+			asks: func(b []byte) []byte {
+				if isMethod(b, channelClose) {
+					return amqp.AppendMethod(bytes.Clone(b), 2, &amqp.BasicCancel{ConsumerTag: "judge", NoWait: true})
+				}
+				return b
+			}},
+			words: []string{"Channel 1 was closed, and channel 2 still consumes: nothing came within 5s"}},
+	})
+}
+
+// A server may add headers and sort them, and may allow one channel only.
+func TestRightPropertiesAndChannels(t *testing.T) {
+	t.Parallel()
+	to := labtest.Start(t, "queue/rabbitmq", "messages=1", "delay=0s").Addr
+	r := withProperties(func(p *amqp.Properties) {
+		p.Headers = p.Headers.Set("x-seen", true)
+		slices.Reverse(p.Headers)
+	})
+	if status, said := run(t, "amqp", r.listen(t, to), "-stage", "properties", "-wait", "1m"); status != passed {
+		t.Errorf("status %d: %s", status, said)
+	}
+	one := relay{size: amqpSize, says: changed(tune, func(b []byte) { binary.BigEndian.PutUint16(b[11:], 1) })}
+	if _, said := run(t, "amqp", one.listen(t, to), "-stage", "two-channels", "-wait", "1m"); !strings.Contains(said, "allows only one channel") {
+		t.Error(said)
+	}
+}
