@@ -20,7 +20,7 @@ type clients struct {
 	ending int      // the node whose turn it is at the end
 	done   bool     // all is asked
 	heard  []bool   // by node: it has answered the last that it was asked at the end
-	rounds int      // how often all nodes were asked in vain
+	rounds int      // how often all nodes were asked since one has last answered
 	final  *op      // the latest of those requests that is over
 	waited sim.Time // for faults to end
 	gaveUp bool     // and they have not
@@ -224,6 +224,9 @@ func (r *clients) end(ctx *sim.Ctx, c *client, f fate) {
 	}
 	if o.number == 0 {
 		r.heard[o.node], r.final = f == answered, o
+		if f == answered {
+			r.rounds = 0
+		}
 	}
 	r.w.task.told(o)
 }

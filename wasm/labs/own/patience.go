@@ -38,7 +38,7 @@ func (r *clients) putsOff(ctx *sim.Ctx) bool {
 	return true
 }
 
-// mostRounds is how often c/0 polls all nodes for their logs.
+// mostRounds is how often c/0 polls all nodes for their logs without getting any further.
 const mostRounds = 10
 
 // asksAgain reports whether it begins anew, since no node has shown its logs, and a fault may be why.

@@ -13,13 +13,14 @@ import (
 // logs: messages under keys, each at an offset of its own, in the manner of Kafka.
 type logs struct {
 	noTask
-	at    map[string]map[int]int // by key and offset: the message; only looked up
-	sent  map[string][]record    // by key: those whose client knows the offset
-	where map[int]int            // by message: the offset at which it was first seen; only looked up
-	polls map[string][]stretch   // by key: those that have got something; only looked up
-	wrong fault
-	lost  fault
-	shown bool // some node has answered a poll at the end
+	at     map[string]map[int]int // by key and offset: the message; only looked up
+	sent   map[string][]record    // by key: those whose client knows the offset
+	where  map[int]int            // by message: the offset at which it was first seen; only looked up
+	polls  map[string][]stretch   // by key: those that have got something; only looked up
+	wrong  fault
+	lost   fault
+	shown  bool        // some node has answered a poll at the end
+	failed map[int]any // by node: the latest poll at the end that it has not; only looked up
 
 	follows   bool           // clients poll from 0 or from behind what was read, as Maelstrom's do: programs written for it rely on that
 	commits   bool           // clients tell how far they have read
@@ -117,8 +118,11 @@ func (t *logs) pollFrom(r reader, draw func(int) int) int {
 	return 0
 }
 
-// last reads each log from its beginning to its end.
-func (t *logs) last(_ int, before *op) any {
+// last reads each log from its beginning to its end. A node that is asked again goes on where it has failed.
+func (t *logs) last(node int, before *op) any {
+	if again, is := t.failed[node]; is && before == nil {
+		return again
+	}
 	next := polling{"poll", map[string]int{}}
 	if before == nil {
 		for i := range logKeys {
@@ -161,6 +165,9 @@ func (t *logs) told(o *op) {
 		}
 	}
 	t.shown = t.shown || o.number == 0 && o.fate == answered
+	if o.number == 0 && o.fate != answered {
+		t.failed[o.node] = o.asked
+	}
 	if t.hides(o) {
 		t.lost.show(o, lab.Say("no node shows its logs at the end: n/%d answers %s with %s", "最后没有一个节点给出它的日志：n/%d 对 %s 的应答是 %s", o.node, inWords(o.body), inWords(o.answer)))
 	}
@@ -324,6 +331,6 @@ var logLab = newLab(lab.Lab{
 	},
 }, defaults{nodes: 2, clients: 4, ops: 60, every: 30 * sim.Millisecond, calm: sim.Second, service: linKV, oneCopy: true, logs: true}, "log",
 	func(p plan) task {
-		return &logs{at: map[string]map[int]int{}, sent: map[string][]record{}, where: map[int]int{}, polls: map[string][]stretch{},
+		return &logs{at: map[string]map[int]int{}, sent: map[string][]record{}, where: map[int]int{}, polls: map[string][]stretch{}, failed: map[int]any{},
 			follows: p.programs != nil, commits: p.commits, read: map[reader]int{}, committed: map[string]int{}}
 	})
