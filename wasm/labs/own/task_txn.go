@@ -18,7 +18,7 @@ type transactions struct {
 	wrong     fault
 	loose     bool  // its own writes are not judged: Maelstrom's checker leaves that to levels above read committed
 	misread   int   // the value, if the first fault is that one was read; else 0
-	own       fault // a transaction has read against its own writes
+	own       fault // an answer goes against the transaction's own writes
 	near, far sight // of what was written at the same node, and at others
 }
 
@@ -103,9 +103,11 @@ func (t *transactions) judge() bool {
 			}
 			again := slices.ContainsFunc(got.Txn[:i], func(before micro) bool { return before.what == "w" && before.key == m.key })
 			// Some say 0 for a key that nobody has written yet, and pass with Maelstrom.
-			switch {
-			case m.what != "r":
-			case m.value != nil && *m.value != 0:
+			found := m.what == "r" && m.value != nil && *m.value != 0
+			if m.what == "r" && !again {
+				t.notice(o, m.key, found)
+			}
+			if found {
 				t.read(o, m, writes)
 				if w, written := writes[*m.value]; written && w.by != o {
 					t.from(w.by, o).any = true
@@ -113,8 +115,6 @@ func (t *transactions) judge() bool {
 						readings = append(readings, reading{w.by, o})
 					}
 				}
-			case !again:
-				t.notice(o, m.key)
 			}
 		}
 	}
@@ -130,12 +130,15 @@ func (t *transactions) judge() bool {
 // againstItself says how the i-th step of a transaction, which came out as got, contradicts the
 // transaction's own writes; empty: it does not.
 func againstItself(o *op, i int, got micro) (said lab.Text) {
-	if got.what != "r" {
-		return said
-	}
 	steps, value := o.asked.(txn).Txn, "null"
 	if got.value != nil {
 		value = strconv.Itoa(*got.value)
+	}
+	if got.what == "w" {
+		if asked := *steps[i].value; value != strconv.Itoa(asked) {
+			return lab.Say("#%d was to write %d under the key %d, and its answer has %s there", "#%[1]d 要在键 %[3]d 下写 %[2]d，应答里却是 %[4]s", o.number, asked, got.key, value)
+		}
+		return said
 	}
 	for _, m := range slices.Backward(steps[:i]) {
 		if m.what == "w" && m.key == got.key {

@@ -16,10 +16,10 @@ const longAfter = 500 * sim.Millisecond
 // sight is what transactions have seen of earlier ones, at their own node or at others.
 type sight struct {
 	any    bool // some read has got such a value
-	missed miss // the first read that has found nothing
+	missed miss // the first read that could have
 }
 
-// miss is a read that has found nothing under a key, long after it was written.
+// miss is a read of a key, long after it was written.
 type miss struct {
 	reader, writer *op
 	key            int
@@ -33,12 +33,16 @@ func (t *transactions) from(writer, reader *op) *sight {
 	return &t.far
 }
 
-// notice takes in that a transaction has found nothing under a key.
-func (t *transactions) notice(reader *op, key int) {
+// notice takes in that a transaction has read a key. At the writer's own node that is a miss only
+// if it has found nothing, and the node has not crashed since.
+func (t *transactions) notice(reader *op, key int, found bool) {
+	writes := func(m micro) bool { return m.what == "w" && m.key == key }
 	for _, o := range t.past {
 		s := t.from(o, reader)
-		if s.missed.reader == nil && o.fate == answered && o.ended+longAfter <= reader.began && (o.node != reader.node || o.life == reader.life) &&
-			slices.ContainsFunc(o.asked.(txn).Txn, func(m micro) bool { return m.what == "w" && m.key == key }) {
+		if s.any || s.missed.reader != nil || o.node == reader.node && (found || o.life != reader.life) {
+			continue
+		}
+		if o.fate == answered && o.ended+longAfter <= reader.began && slices.ContainsFunc(o.asked.(txn).Txn, writes) {
 			s.missed = miss{reader, o, key}
 		}
 	}

@@ -83,6 +83,7 @@ func TestWords(t *testing.T) {
 		"20 for 22":      {verdict{lab: registerLab, code: with(central, "22", "20"), want: "got “error, code 20”"}, "one-copy", ""},
 		"11 for 0":       {verdict{lab: registerLab, code: with(central, "100)", "100).catch((e) => { throw e.code ? e : { code: 11 }; })"), settings: "nodes 2 clients 2", script: during(800, "cut n/0 to n/1", 2500, "heal"), want: "It would fit if"}, "one-copy", ""},
 		"aborts in vain": {verdict{lab: transactionsLab, code: aborts, script: during(820, "lose lin-kv to n/1 50%", 1500, "heal"), want: "a message from lin-kv/0 does not reach n/1: cas_ok"}, "committed", ""},
+		"tells nobody":   {verdict{lab: transactionsLab, code: with(program("transactions.answer"), "n !== me", "false"), want: "holds, as with Maelstrom, but no transaction has read what was written at another node"}, "committed", ""},
 		"answers by send": {verdict{lab: echoLab, code: `on("echo", (b, from) => { if (now() < 900) send(from, { type: "echo_ok", echo: b.echo, in_reply_to: b.msg_id }); })`,
 			want: "within 2 s"}, "answered", "nothing"},
 	} {

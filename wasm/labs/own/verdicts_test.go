@@ -95,14 +95,15 @@ func TestOwnWrites(t *testing.T) {
 			Object.assign(all, mine); return { type: "txn_ok", txn }; })`
 	}
 	expect(t, map[string]verdict{
-		"right":         {lab: transactionsLab, code: buffered("", "mine[k] ?? all[k]")},
-		"does nothing":  {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn }))`, want: "committed: #2 has written 21 under the key 3, and then read null there"},
-		"misses them":   {lab: transactionsLab, code: buffered("", "all[k]"), want: "committed: #2 has written 21 under the key 3, and then read null there"},
-		"writes first":  {lab: transactionsLab, code: buffered(`for (const [f, k, v] of b.txn) if (f === "w") mine[k] = v;`, "mine[k] ?? all[k]"), want: "committed: #26 has read 262, which it writes only later"},
-		"never commits": {lab: transactionsLab, code: buffered("", "mine[k]"), want: "kept: no transaction has read what another wrote: #"},
-		"one request":   {lab: transactionsLab, settings: "ops 1"},
-		"restarts":      {lab: transactionsLab, settings: "nodes 1 clients 1 ops 2 every 1s", script: during(600, "crash n", 700, "restart n")},
-		"reverses":      {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn.reverse() }))`, want: "committed: the answer to #"},
+		"right":          {lab: transactionsLab, code: buffered("", "mine[k] ?? all[k]")},
+		"does nothing":   {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn }))`, want: "committed: #2 has written 21 under the key 3, and then read null there"},
+		"misses them":    {lab: transactionsLab, code: buffered("", "all[k]"), want: "committed: #2 has written 21 under the key 3, and then read null there"},
+		"writes first":   {lab: transactionsLab, code: buffered(`for (const [f, k, v] of b.txn) if (f === "w") mine[k] = v;`, "mine[k] ?? all[k]"), want: "committed: #26 has read 262, which it writes only later"},
+		"never commits":  {lab: transactionsLab, code: buffered("", "mine[k]"), want: "kept: no transaction has read what another wrote: #"},
+		"one request":    {lab: transactionsLab, settings: "ops 1"},
+		"restarts":       {lab: transactionsLab, settings: "nodes 1 clients 1 ops 2 every 1s", script: during(600, "crash n", 700, "restart n")},
+		"empties writes": {lab: transactionsLab, code: strings.Replace(program("transactions.answer"), "return [what, key, value]", "return [what, key, null]", 1), want: "committed: #1 was to write 11 under the key 3, and its answer has null there"},
+		"reverses":       {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn.reverse() }))`, want: "committed: the answer to #"},
 	})
 }
 
@@ -177,15 +178,16 @@ func TestLastPolls(t *testing.T) {
 		return strings.Replace(program("log.answer"), "const msgs = {};", "if (Object.keys(body.offsets).length > 1 && "+who+") throw { code: "+code+" }; const msgs = {};", 1)
 	}
 	expect(t, map[string]verdict{
-		"all refuse":     {lab: logLab, code: refuses("true", "13"), want: "kept: no node shows its logs at the end: n/1 answers poll"},
-		"n/1 refuses":    {lab: logLab, code: refuses(`me === "n1"`, "11")},
-		"all time out":   {lab: logLab, code: refuses("true", "0"), want: "read: not judged: no node has told"},
-		"after a fault":  {lab: logLab, code: refuses("true", "11"), script: during(800, "cut n/0 n/1", 900, "heal"), want: "read: not judged: no node has told"},
-		"only the start": {lab: logLab, code: refuses("body.offsets[0] > 0", "13"), want: "read: not judged: no node has told"},
-		"c/0 is down":    {lab: logLab, script: []lab.Action{{At: sim.Second, Do: "crash c/0"}}, want: "read: not judged: c/0"},
-		"time is up":     {lab: logLab, settings: "clients 1 delay 300ms ops 100", want: "read: not judged: the time was up after"},
-		"asked again":    {lab: logLab, script: during(1000, "cut n lin-kv", 12000, "heal")},
-		"never mended":   {lab: logLab, script: during(1000, "cut n lin-kv", 60000, "heal"), want: "read: not judged: no node has told"},
+		"all refuse":          {lab: logLab, code: refuses("true", "13"), want: "kept: no node shows its logs at the end: n/1 answers poll"},
+		"n/1 refuses":         {lab: logLab, code: refuses(`me === "n1"`, "11")},
+		"all time out":        {lab: logLab, code: refuses("true", "0"), want: "read: not judged: no node has told"},
+		"after a fault":       {lab: logLab, code: refuses("true", "11"), script: during(800, "cut n/0 n/1", 900, "heal"), want: "read: not judged: no node has told"},
+		"only the start":      {lab: logLab, code: refuses("body.offsets[0] > 0", "13"), want: "read: not judged: no node has told"},
+		"c/0 is down":         {lab: logLab, script: []lab.Action{{At: sim.Second, Do: "crash c/0"}}, want: "read: not judged: c/0"},
+		"time is up":          {lab: logLab, settings: "clients 1 delay 300ms ops 100", want: "read: not judged: the time was up after"},
+		"a long log and loss": {lab: logLab, code: strings.Replace(program("log.answer"), "slice(from)", "slice(from, from + 1)", 1), settings: "loss 10%"},
+		"asked again":         {lab: logLab, script: during(1000, "cut n lin-kv", 12000, "heal")},
+		"never mended":        {lab: logLab, script: during(1000, "cut n lin-kv", 60000, "heal"), want: "read: not judged: no node has told"},
 	})
 }
 
