@@ -86,14 +86,22 @@ func (w *world) notAsked(end sim.Time) lab.Text {
 // checkRead is the claim that logs were read to their end: only that finds one which has lost its
 // newest messages. The log's other checks fail at a step, and cannot wait for this.
 func (w *world) checkRead(end sim.Time) lab.Check {
-	read := func() bool { return w.clients.done && slices.Contains(w.clients.heard, true) }
+	read := func() bool { return slices.Contains(w.clients.heard[:w.clients.ending], true) }
 	return lab.Check{Name: "read", Kind: lab.Finally, Holds: read,
 		Claim: lab.Text{En: "The logs are read to their end, at one node at least.", Zh: "至少在一个节点上，日志被读到了末尾。"},
 		Detail: func() lab.Text {
-			if !read() {
+			switch o := w.clients.final; {
+			case read():
+				return w.unheard("the check holds, but the logs of these nodes were not read to their end: ", "检验成立，但这些节点的日志没有读到末尾：")
+			case !w.clients.done || o == nil:
 				return w.notAsked(end)
+			default:
+				said := w.silence(o)
+				if o.answer != nil {
+					said = lab.Say("n/%d answers %s with %s", "n/%d 对 %s 的应答是 %s", o.node, inWords(o.body), inWords(o.answer))
+				}
+				return lab.Text{En: "not judged: no node has shown its logs to their end: " + said.En, Zh: "无法判定：没有一个节点把日志给到末尾：" + said.Zh}
 			}
-			return w.unheard("the check holds, but the logs of these nodes were not read to their end: ", "检验成立，但这些节点的日志没有读到末尾：")
 		}}
 }
 
@@ -102,7 +110,7 @@ func (w *world) checkRead(end sim.Time) lab.Check {
 func (w *world) unheard(en, zh string) lab.Text {
 	var names []string
 	for node, heard := range w.clients.heard {
-		if !heard {
+		if !heard || node >= w.clients.ending {
 			names = append(names, w.net.Name(w.nodeID(node)))
 		}
 	}

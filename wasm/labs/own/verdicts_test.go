@@ -180,14 +180,15 @@ func TestLastPolls(t *testing.T) {
 	expect(t, map[string]verdict{
 		"all refuse":          {lab: logLab, code: refuses("true", "13"), want: "kept: no node shows its logs at the end: n/1 answers poll"},
 		"n/1 refuses":         {lab: logLab, code: refuses(`me === "n1"`, "11")},
-		"all time out":        {lab: logLab, code: refuses("true", "0"), want: "read: not judged: no node has told"},
-		"after a fault":       {lab: logLab, code: refuses("true", "11"), script: during(800, "cut n/0 n/1", 900, "heal"), want: "read: not judged: no node has told"},
-		"only the start":      {lab: logLab, code: refuses("body.offsets[0] > 0", "13"), want: "read: not judged: no node has told"},
+		"all time out":        {lab: logLab, code: refuses("true", "0"), want: "read: not judged: no node has shown its logs to their end"},
+		"after a fault":       {lab: logLab, code: refuses("true", "11"), script: during(800, "cut n/0 n/1", 900, "heal"), want: "read: not judged: no node has shown its logs to their end"},
+		"only the start":      {lab: logLab, code: refuses("body.offsets[0] > 0", "13"), want: "read: not judged: no node has shown its logs to their end: n/1 answers poll"},
 		"c/0 is down":         {lab: logLab, script: []lab.Action{{At: sim.Second, Do: "crash c/0"}}, want: "read: not judged: c/0"},
 		"time is up":          {lab: logLab, settings: "clients 1 delay 300ms ops 100", want: "read: not judged: the time was up after"},
 		"a long log and loss": {lab: logLab, code: strings.Replace(program("log.answer"), "slice(from)", "slice(from, from + 1)", 1), settings: "loss 10%"},
+		"time for one node":   {lab: logLab, code: strings.Replace(program("log.answer"), "slice(from)", "slice(from, from + 1)", 1), settings: "nodes 25 delay 100ms"},
 		"asked again":         {lab: logLab, script: during(1000, "cut n lin-kv", 12000, "heal")},
-		"never mended":        {lab: logLab, script: during(1000, "cut n lin-kv", 60000, "heal"), want: "read: not judged: no node has told"},
+		"never mended":        {lab: logLab, script: during(1000, "cut n lin-kv", 60000, "heal"), want: "read: not judged: no node has shown its logs to their end"},
 	})
 }
 
