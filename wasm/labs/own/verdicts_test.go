@@ -95,11 +95,15 @@ func TestOwnWrites(t *testing.T) {
 			Object.assign(all, mine); return { type: "txn_ok", txn }; })`
 	}
 	expect(t, map[string]verdict{
-		"right":        {lab: transactionsLab, code: buffered("", "mine[k] ?? all[k]")},
-		"does nothing": {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn }))`, want: "committed: #2 has written 21 under the key 3, and then read null there"},
-		"misses them":  {lab: transactionsLab, code: buffered("", "all[k]"), want: "committed: #2 has written 21 under the key 3, and then read null there"},
-		"writes first": {lab: transactionsLab, code: buffered(`for (const [f, k, v] of b.txn) if (f === "w") mine[k] = v;`, "mine[k] ?? all[k]"), want: "committed: #26 has read 262, which it writes only later"},
-		"reverses":     {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn.reverse() }))`, want: "committed: the answer to #"},
+		"right":          {lab: transactionsLab, code: buffered("", "mine[k] ?? all[k]")},
+		"does nothing":   {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn }))`, want: "committed: #2 has written 21 under the key 3, and then read null there"},
+		"misses them":    {lab: transactionsLab, code: buffered("", "all[k]"), want: "committed: #2 has written 21 under the key 3, and then read null there"},
+		"writes first":   {lab: transactionsLab, code: buffered(`for (const [f, k, v] of b.txn) if (f === "w") mine[k] = v;`, "mine[k] ?? all[k]"), want: "committed: #26 has read 262, which it writes only later"},
+		"never commits":  {lab: transactionsLab, code: buffered("", "mine[k]"), want: "kept: no transaction has read what another wrote: #"},
+		"one request":    {lab: transactionsLab, settings: "ops 1"},
+		"restarts":       {lab: transactionsLab, settings: "nodes 1 clients 1 ops 2 every 1s", script: during(600, "crash n", 700, "restart n")},
+		"empties writes": {lab: transactionsLab, code: strings.Replace(program("transactions.answer"), "return [what, key, value]", "return [what, key, null]", 1), want: "committed: #1 was to write 11 under the key 3, and its answer has null there"},
+		"reverses":       {lab: transactionsLab, code: `on("txn", (b) => ({ type: "txn_ok", txn: b.txn.reverse() }))`, want: "committed: the answer to #"},
 	})
 }
 
@@ -114,6 +118,34 @@ func TestOwnWritesOfProgramsOutside(t *testing.T) {
 		w.task.told(&op{number: 1, fate: answered, asked: txn{"txn", []micro{{"w", 0, &value}, {"r", 0, nil}}}, answer: []byte(`{"txn":[["w",0,10],["r",0,null]]}`)})
 		if holds := w.task.checks()[0].Holds(); holds != want {
 			t.Errorf("outside: %v, and the check holds: %v", want, holds)
+		}
+	}
+}
+
+// What Maelstrom lets pass, though it is of no use, is said.
+func TestWhatProgramsOutsideGetAwayWith(t *testing.T) {
+	value := 10
+	write, read := micro{"w", 0, &value}, micro{"r", 0, nil}
+	reads := func(node int, got string) *op {
+		return &op{node: node, began: sim.Second, asked: txn{"txn", []micro{read}}, answer: []byte(`{"txn":[["r",0,` + got + `]]}`)}
+	}
+	for want, later := range map[string][]*op{
+		"no transaction has read what another wrote: #2 finds nothing under the key 0 at n/0, where #1 wrote it 1 s before": {reads(0, "null")},
+		"no transaction has read what was written at another node":                                                          {reads(0, "10"), reads(1, "null")},
+		"#2 has written 10 under the key 0, and then read null there":                                                       {{asked: txn{"txn", []micro{write, read}}, answer: []byte(`{"txn":[["w",0,10],["r",0,null]]}`)}},
+		"": {reads(0, "null"), reads(1, "10")},
+	} {
+		w, err := transactionsLab.build(transactionsLab.Defaults(), 1, struct{ Programs }{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, o := range append([]*op{{asked: txn{"txn", []micro{write}}, answer: []byte(`{"txn":[["w",0,10]]}`)}}, later...) {
+			o.number, o.fate = i+1, answered
+			w.task.told(o)
+		}
+		all := w.task.checks()
+		if said := strings.TrimPrefix(all[0].Detail().En, "the check holds, as with Maelstrom, but "); len(all) != 1 || !all[0].Holds() || said != want {
+			t.Errorf("%q, expected that the only check holds, and says %q", said, want)
 		}
 	}
 }
@@ -146,10 +178,17 @@ func TestLastPolls(t *testing.T) {
 		return strings.Replace(program("log.answer"), "const msgs = {};", "if (Object.keys(body.offsets).length > 1 && "+who+") throw { code: "+code+" }; const msgs = {};", 1)
 	}
 	expect(t, map[string]verdict{
-		"all refuse":    {lab: logLab, code: refuses("true", "13"), want: "kept: no node shows its logs at the end: n/1 answers poll"},
-		"n/1 refuses":   {lab: logLab, code: refuses(`me === "n1"`, "11")},
-		"all time out":  {lab: logLab, code: refuses("true", "0")},
-		"after a fault": {lab: logLab, code: refuses("true", "11"), script: during(800, "cut n/0 n/1", 900, "heal")},
+		"all refuse":          {lab: logLab, code: refuses("true", "13"), want: "kept: no node shows its logs at the end: n/1 answers poll"},
+		"n/1 refuses":         {lab: logLab, code: refuses(`me === "n1"`, "11")},
+		"all time out":        {lab: logLab, code: refuses("true", "0"), want: "read: not judged: no node has shown its logs to their end"},
+		"after a fault":       {lab: logLab, code: refuses("true", "11"), script: during(800, "cut n/0 n/1", 900, "heal"), want: "read: not judged: no node has shown its logs to their end"},
+		"only the start":      {lab: logLab, code: refuses("body.offsets[0] > 0", "13"), want: "read: not judged: no node has shown its logs to their end: n/1 answers poll"},
+		"c/0 is down":         {lab: logLab, script: []lab.Action{{At: sim.Second, Do: "crash c/0"}}, want: "read: not judged: c/0"},
+		"time is up":          {lab: logLab, settings: "clients 1 delay 300ms ops 100", want: "read: not judged: the time was up after"},
+		"a long log and loss": {lab: logLab, code: strings.Replace(program("log.answer"), "slice(from)", "slice(from, from + 1)", 1), settings: "loss 10%"},
+		"time for one node":   {lab: logLab, code: strings.Replace(program("log.answer"), "slice(from)", "slice(from, from + 1)", 1), settings: "nodes 25 delay 100ms"},
+		"asked again":         {lab: logLab, script: during(1000, "cut n lin-kv", 12000, "heal")},
+		"never mended":        {lab: logLab, script: during(1000, "cut n lin-kv", 60000, "heal"), want: "read: not judged: no node has shown its logs to their end"},
 	})
 }
 
