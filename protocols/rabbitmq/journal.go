@@ -67,7 +67,7 @@ type confirmation struct {
 	id    uint64
 	to    ref // who hears of it if only the disk was waited for, by this number
 	seq   uint64
-	then  func() // what waits for a change, and not for an entry
+	then  func() // what waits for a change or a vote, and not for an entry
 }
 
 const (

@@ -207,9 +207,7 @@ func (m *quorum) settle(now int64) {
 	for e, ok := m.node.Poll(); ok; e, ok = m.node.Poll() {
 		switch e.Kind {
 		case raft.Send:
-			if l := b.linkTo(e.To); l != nil {
-				l.say(m.wire(l, e.Message))
-			}
+			m.send(e.To, e.Message)
 		case raft.Store:
 			from = min(from, e.Index)
 		case raft.Restore:

@@ -54,6 +54,21 @@ func (q *queue) named() uint64 {
 	return q.number | uint64(hash)<<32
 }
 
+// send says something to another member: a vote, when the disk has it.
+func (m *quorum) send(to int, s *raft.Message) {
+	if b := m.broker; b.disk != nil && s.AwaitsDisk() {
+		b.journal.waiting = append(b.journal.waiting, confirmation{then: func() { m.say(to, s) }})
+	} else {
+		m.say(to, s)
+	}
+}
+
+func (m *quorum) say(to int, s *raft.Message) {
+	if l := m.broker.linkTo(to); l != nil && m.queue.quorum == m {
+		l.say(m.wire(l, s))
+	}
+}
+
 func (m *quorum) wire(l *link, s *raft.Message) *quorumSaid {
 	number := m.queue.number
 	if b := m.broker; standing(b.nodes[l.node].says.Standing) == running && !b.running.has(l.node) {

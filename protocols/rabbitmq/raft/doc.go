@@ -11,7 +11,7 @@
 //  2. Say Reached and Lost when another member can be reached, or cannot any more.
 //  3. Give Receive what Send has brought from other members, in order.
 //  4. After each call take all out of Poll: messages to send, what is to be written
-//     down, and what was decided.
+//     down, and what was decided. Hold a message back if it AwaitsDisk.
 //  5. Say Stored when the disk has what it was given, up to an index.
 //  6. Call Tick when the Deadline is due. Time is in microseconds.
 //  7. Now and then, give Compact what the log so far has come to.
@@ -19,7 +19,4 @@
 // One entry's journey: Propose appends it at the leader, which sends it to the
 // others. When a majority has it on disk, the leader among them or not, it is
 // decided, and every member hears so by Decided, in the order of the log.
-//
-// Left out: a vote is sent while the disk is still writing it down. A member that crashes
-// within that time, and is back during the same election, can vote twice.
 package raft

@@ -45,6 +45,12 @@ type Message struct {
 	Preliminary bool   // of Vote and Voted: it binds nobody yet
 }
 
+// AwaitsDisk says whether the message counts on its sender's vote. It may leave only when the disk
+// has what was to be stored before it: a member that forgot its vote in a crash could give another.
+func (m *Message) AwaitsDisk() bool {
+	return !m.Preliminary && (m.Kind == Vote || m.Kind == Voted && m.OK)
+}
+
 // MessageKind says what a Message is.
 type MessageKind uint8
 

@@ -61,8 +61,12 @@ func (g *group) drain(i int) {
 	for e, ok := m.Poll(); ok; e, ok = m.Poll() {
 		switch e.Kind {
 		case Send:
-			g.agenda.After(500, func() {
-				if to := g.members[e.To]; to.Node != nil && m.Node != nil && to.reached[i] && m.reached[e.To] {
+			micros, life := int64(500), m.Node
+			if e.Message.AwaitsDisk() {
+				micros += 300
+			}
+			g.agenda.After(micros, func() {
+				if to := g.members[e.To]; to.Node != nil && m.Node == life && to.reached[i] && m.reached[e.To] {
 					to.Receive(g.agenda.Now, i, e.Message)
 					g.drain(e.To)
 				}

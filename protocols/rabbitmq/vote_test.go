@@ -1,0 +1,29 @@
+package rabbitmq
+
+import (
+	"testing"
+
+	"grapevine/protocols/rabbitmq/raft"
+)
+
+// A quorum queue's first leader is elected while one disk is slow. Whichever of two members
+// that is, the candidate or the voter: it has the vote after a crash.
+func TestVoteOutlastsCrash(t *testing.T) {
+	for slow := range 2 {
+		w := newWorld(t, Config{}, 2)
+		w.run(1_000_000)
+		w.nodes[slow].disk.SyncMicros = 10_000
+		w.client(0).say(1, declareQuorum(false))
+		w.run(delayMicros * 2)
+		member := func(node int) *raft.Node { return w.nodes[node].broker.queues[1].quorum.node }
+		for member(0).Role() != raft.Leader && member(1).Role() != raft.Leader {
+			w.run(delayMicros / 2)
+		}
+		was := member(slow).Saved
+		w.crash(slow)
+		w.start(slow)
+		if kept := w.nodes[slow].broker.queues[1].kept; kept == nil || kept.Term != was.Term || kept.Vote != was.Vote {
+			t.Errorf("node %d has voted for %d in term %d, and its disk has %+v", slow, was.Vote, was.Term, kept)
+		}
+	}
+}
