@@ -135,21 +135,24 @@ func (q *queue) readFailover(wanted amqp.Table) (bool, *amqp.Error) {
 // cancel ends a consumer. What was on its way to it comes first.
 func (ch *channel) cancel(now int64, m *amqp.BasicCancel) {
 	tag, noWait := m.ConsumerTag, m.NoWait
+	s := ch.consumers[tag]
+	waits := s != nil && (ch.conn.broker.config.Guests || s.queue.isQuorum())
 	done := func(*notice) *amqp.Error {
 		ch.takeLate(tag)
 		delete(ch.consumers, tag)
 		if ch.conn.broker.config.Guests { // its queue may have gone meanwhile: no basic.cancel is to follow the answer
 			ch.cancelled = slices.DeleteFunc(ch.cancelled, func(other string) bool { return other == tag })
 		}
-		ch.conn.deliverAll()
+		if waits || ch.conn.broker.config.Guests {
+			ch.conn.deliverAll()
+		}
 		if !noWait {
 			ch.conn.say(ch.number, &amqp.BasicCancelOk{BasicConsumeOk: amqp.BasicConsumeOk{ConsumerTag: tag}})
 		}
 		return nil
 	}
-	s := ch.consumers[tag]
 	switch {
-	case s != nil && ch.conn.broker.config.Guests:
+	case waits:
 		ch.ask(now, s.queue, command{op: end, tag: tag}, done)
 		return
 	case s != nil:
@@ -243,10 +246,8 @@ func (c *conn) deliver() {
 // take a message after that for an error. It asks no queue for more, as that may still
 // have the consumer.
 func (c *conn) deliverAll() {
-	if c.broker.config.Guests {
-		c.writeOutbox(true)
-		c.ready()
-	}
+	c.writeOutbox(true)
+	c.ready()
 }
 
 func (c *conn) writeOutbox(all bool) {

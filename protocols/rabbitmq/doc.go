@@ -50,8 +50,8 @@
 // What is declared is the same at all nodes: declare.go proposes changes, changes.go makes
 // them, metadata.go puts them in order, and cluster.go knows who belongs to the cluster.
 // placement.go says where queues are, and policies.go what else they have. The members
-// of a quorum queue agree by Raft on what it has (quorum.go, raft). A stream keeps what was
-// read, and its copies are mirrors (stream.go).
+// of a quorum queue agree by Raft on what it has (quorum.go, raft) and what it gives out
+// (handover.go). A stream keeps what was read, and its copies are mirrors (stream.go).
 //
 // Left out, of what RabbitMQ does: the protocol that streams have of their own, users
 // other than one and their permissions, limits of rates, the time limit for an

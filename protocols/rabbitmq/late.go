@@ -2,14 +2,14 @@ package rabbitmq
 
 import "slices"
 
-// late are messages for a channel's consumers that queues of other nodes had sent before
-// they heard that the channel wants none for now.
+// late are messages for a channel's consumers that quorum queues, or queues of other nodes, had
+// sent before they heard that the channel wants none for now.
 type late struct {
 	notices line[notice]
 	paused  []*queue // which have heard it
 }
 
-// deliverFrom takes a message of another node's queue, in its turn.
+// deliverFrom takes a message of such a queue, in its turn.
 func (ch *channel) deliverFrom(n notice) {
 	if ch.late.notices.len() == 0 && ch.deliver(&n) {
 		return

@@ -431,6 +431,9 @@ func (p *process) leaveNode(now int64, node int) {
 
 // leaveAll ends all that channels had here.
 func (p *process) leaveAll(now int64, which func(ref) bool) {
+	if m := p.queue.quorum; m != nil {
+		m.callOff(which)
+	}
 	var back []*entry
 	for _, e := range p.taken.all() {
 		if which(e.holder) {

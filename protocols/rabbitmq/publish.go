@@ -120,7 +120,9 @@ func (ch *channel) note() {
 // report tells a client what it has not asked for.
 func (ch *channel) report() {
 	for _, tag := range ch.cancelled {
-		ch.conn.deliverAll()
+		if ch.conn.broker.config.Guests {
+			ch.conn.deliverAll()
+		}
 		ch.conn.say(ch.number, &amqp.BasicCancel{ConsumerTag: tag, NoWait: true})
 	}
 	ch.cancelled = nil

@@ -17,8 +17,7 @@ import (
 //
 // Left out: when another member takes over, consumers get again what they had, and
 // publishers are refused what was not confirmed. RabbitMQ's clients on other nodes
-// are told of the new leader, and go on with both. And a leader delivers before the others
-// know of it: what it gave out last can come again without the mark "redelivered".
+// are told of the new leader, and go on with both.
 
 // quorum is one member.
 type quorum struct {
@@ -35,6 +34,8 @@ type quorum struct {
 	proof   uint64             // the entry after which they hear it
 	stalled uint64             // the entry after which it delivers again; 0: it does
 	unheard Event              // of a member that does not lead
+
+	handovers line[handover] // see handover.go
 }
 
 // arrival is a message on its way into the queue.
@@ -228,6 +229,7 @@ func (m *quorum) settle(now int64) {
 		m.save(now, from)
 	}
 	m.compact()
+	m.handOver()
 	b.soon(m.node.Deadline())
 }
 
@@ -243,6 +245,7 @@ func (m *quorum) follow(now int64) {
 		b.release(m.arrives[index].entry)
 	}
 	m.leads, m.told, m.proof, m.stalled = false, 0, 0, 0
+	m.handovers = line[handover]{}
 	clear(m.arrives)
 	b.processes = slices.DeleteFunc(b.processes, func(p *process) bool { return p.queue == q })
 	q.process = newProcess(now, q, m)
@@ -309,7 +312,7 @@ func (m *quorum) lead(now int64) {
 // The process's host: what happens to entries goes into the log.
 
 func (m *quorum) notify(to ref, n *notice) bool {
-	return !m.leads || m.broker.notify(to, n)
+	return !m.leads || m.holdsBack(to, n) || m.broker.notify(to, n)
 }
 
 func (m *quorum) propose(record amqp.Method, msg *amqp.Message) (index uint64) {
