@@ -71,6 +71,7 @@ type storm struct {
 	declared  map[string]bool
 	confirmed map[string]string // a message's queue
 	consumed  map[string]bool
+	unmarked  map[string]bool // messages of quorum queues that have come without "redelivered"
 	forfeit   map[string]bool // queues in which a mirror that lacked messages was promoted
 }
 
@@ -86,7 +87,7 @@ type user struct {
 
 func newStorm(t testing.TB, draw func(int) int) (step, finish func()) {
 	s := &storm{t: t, draw: draw, cuts: draw(2) == 0, rate: 6 + draw(20), names: []string{"c", "q"},
-		declared: map[string]bool{}, confirmed: map[string]string{}, consumed: map[string]bool{}, forfeit: map[string]bool{}}
+		declared: map[string]bool{}, confirmed: map[string]string{}, consumed: map[string]bool{}, unmarked: map[string]bool{}, forfeit: map[string]bool{}}
 	config := Config{TickMicros: 2_000_000, Guests: draw(2) == 0, Partitions: Partitions(draw(3)),
 		Policy: Policy{Mirrors: []int{-1, -1, 1, 0}[draw(4)], MinMasters: draw(2) == 0, SyncAutomatically: draw(2) == 0, PromoteOnlySynced: draw(2) == 0}}
 	s.w = newWorld(t, config, *stormNodes)
@@ -300,10 +301,12 @@ func (s *storm) hear(u *user, heard said) {
 		settle(m.DeliveryTag, m.Multiple, false)
 	case *amqp.BasicDeliver:
 		u.unacked = append(u.unacked, m.DeliveryTag)
+		s.checkMark(m.RoutingKey, string(heard.message.Body), m.Redelivered)
 	case *amqp.BasicCancel:
 		delete(u.consumes, m.ConsumerTag)
 	case *amqp.BasicGetOk:
 		u.unacked, u.asked = append(u.unacked, m.DeliveryTag), nil
+		s.checkMark(m.RoutingKey, string(heard.message.Body), m.Redelivered)
 	case *amqp.BasicGetEmpty:
 		u.asked = nil
 	case *amqp.QueueDeclareOk:
@@ -320,6 +323,17 @@ func (s *storm) hear(u *user, heard said) {
 		u.closed = true
 		u.say(0, &amqp.ConnectionClose{})
 	}
+}
+
+// checkMark: a quorum queue's message comes only once without "redelivered".
+func (s *storm) checkMark(queue, body string, again bool) {
+	if queue[0] != 'q' || again {
+		return
+	}
+	if s.unmarked[body] {
+		s.t.Errorf("unmarked: message %s of queue %s has come before", body, queue)
+	}
+	s.unmarked[body] = true
 }
 
 // divided says whether two sides may have gone on, of which one has then lost what it had.
@@ -428,7 +442,7 @@ func (s *storm) checkCopies() {
 func (s *storm) checkKept() {
 	for _, name := range s.names {
 		// What is declared during a partition may go with its side.
-		unsure := s.cuts && len(name) > 1
+		unsure := s.divided() && len(name) > 1
 		if name[0] == 't' || !s.declared[name] || unsure && s.w.nodes[0].broker.vhosts["/"].queues[name] == nil {
 			continue
 		}
