@@ -97,6 +97,9 @@ func (m *queueMade) apply(b *Broker, now int64) {
 		q = &queue{number: m.Number, vhost: v, name: m.Queue, durable: m.Durable, autoDelete: m.AutoDelete, exclusive: m.Exclusive,
 			owner: ref{node: int(m.OwnerNode), conn: Conn(m.Owner)}, declared: m.Declared}
 		b.govern(q)
+		if b.standing == running && b.running != only(b.self) {
+			q.unsureUntil = now + 2*b.config.TickMicros // who has not heard of it by then was given up, and knows that
+		}
 		q.alone[0] = q
 		v.queues[q.name] = q
 		b.queues[q.number] = q
@@ -128,6 +131,14 @@ func (m *queueMade) apply(b *Broker, now int64) {
 		}
 	}
 }
+
+// roundTrip changes nothing. When all have made it, they know all that its proposer knew.
+type roundTrip struct{}
+
+func (*roundTrip) ID() amqp.ID                 { return ownClass | 11 }
+func (*roundTrip) Arguments(func(string, any)) {}
+func (*roundTrip) durable(*Broker) bool        { return false }
+func (*roundTrip) apply(*Broker, int64)        {}
 
 type queueGone struct{ Number uint64 }
 

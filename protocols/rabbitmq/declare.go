@@ -307,6 +307,10 @@ func (ch *channel) declareAs(now int64, name string, m *amqp.QueueDeclare) *amqp
 			return err
 		}
 	}
+	if now < q.unsureUntil { // another client was first, and may still wait for its answer
+		ch.declareAfter(now, &roundTrip{}, name, m)
+		return nil
+	}
 	ch.lastQueue = q.name
 	if m.NoWait {
 		return nil
@@ -344,8 +348,21 @@ func (ch *channel) makeQueue(now int64, m *amqp.QueueDeclare) *amqp.Error {
 		made.Owner, made.OwnerNode = uint64(ch.conn.id), uint8(b.self)
 	}
 	b.makeApart(made, &s)
-	ch.change(now, made, func() *amqp.Error { return ch.declareAs(b.now, made.Queue, m) })
+	ch.declareAfter(now, made, made.Queue, m)
 	return nil
+}
+
+// declareAfter answers for a queue when all nodes have made a change, and so know of it.
+func (ch *channel) declareAfter(now int64, c change, name string, m *amqp.QueueDeclare) {
+	ch.change(now, c, func() *amqp.Error {
+		if q := ch.conn.vhost.queues[name]; q != nil {
+			q.unsureUntil = 0
+		}
+		if m.NoWait { // no answer sets the connection going again
+			ch.conn.ready()
+		}
+		return ch.declareAs(ch.conn.broker.now, name, m)
+	})
 }
 
 // notOfReplicated names a property that quorum queues and streams cannot have; "" if there

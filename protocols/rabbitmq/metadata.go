@@ -10,7 +10,7 @@ import (
 // node, which began first, puts the changes in order. A node proposes one to it; it
 // makes the change and has the others make it; when all have said that it is done,
 // the one that proposed it goes on. So whatever a client is told is true at every
-// node.
+// node. A second client that finds a new queue there already waits likewise, for a roundTrip.
 //
 // When the senior node is lost, another takes over, and teaches the others all that
 // it knows: some may have heard of a last change, and some not.
@@ -27,6 +27,8 @@ type ordered struct {
 	from   int
 	token  uint64
 	brings nodeSet // the node that joins by it
+	// declares says that a client is to hear that something is there.
+	declares bool
 	// What is to be written down of it, and who waits for that: nothing that counts on it
 	// is safe before.
 	kept   []byte
@@ -170,8 +172,11 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 		}
 	}
 	gone, isGone := c.(*nodeGone)
-	if up, ok := c.(*nodeUp); ok {
-		o.brings = only(int(up.Node))
+	switch c := c.(type) {
+	case *nodeUp:
+		o.brings = only(int(c.Node))
+	case *queueMade, *exchangeMade, *bindingMade, *roundTrip:
+		o.declares = true
 	}
 	if isGone && (!b.present.has(int(gone.Node)) || b.isNewsTo(from, int(gone.Node))) {
 		b.reply(o) // somebody else was faster
@@ -182,12 +187,14 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 	}
 	j := &b.journal
 	written, waiting := len(j.pending), len(j.waiting)
+	if isGone {
+		b.unheard = o
+	}
 	if b.make(now, c, b.version+1); isGone {
 		// This node may be the one that is cut off. Then it must not remember that the
 		// others were gone: so the disk hears of it when they have heard of it.
 		o.kept, o.safely = slices.Clone(j.pending[written:]), slices.Clone(j.waiting[waiting:])
 		j.pending, j.waiting = j.pending[:written], j.waiting[:waiting]
-		b.unheard = o
 	}
 	m := apply{b.version, amqp.EncodeMethod(c)}
 	(b.running &^ only(b.self)).each(func(node int) {
@@ -208,12 +215,23 @@ func (b *Broker) isNewsTo(node, joined int) bool {
 // checkOrder tells who has proposed a change that all have made it.
 func (b *Broker) checkOrder(now int64, version uint64) {
 	o := b.orders[version]
-	if o == nil || o.waits != 0 {
+	if o == nil || o.waits != 0 || o.declares && b.mayBeDeposed() {
 		return
 	}
 	delete(b.orders, version)
-	b.known(o)
+	wasUnheard := b.unheard == o
+	if b.known(o); wasUnheard {
+		for _, earlier := range sorted(b.orders) {
+			b.checkOrder(now, earlier)
+		}
+	}
 	b.reply(o)
+}
+
+// mayBeDeposed says whether the senior node has given up another, and the rest have yet to do so.
+// They may follow that one instead, whose briefing lacks the last changes.
+func (b *Broker) mayBeDeposed() bool {
+	return b.running != only(b.self) && (b.present&^b.running != 0 || b.unheard != nil)
 }
 
 // known lets go on what had to wait until others knew of a change.

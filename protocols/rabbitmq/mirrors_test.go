@@ -131,14 +131,12 @@ func TestLateMirrorOutlastsItsMaster(t *testing.T) {
 	}
 }
 
-// Two clients declare the same queue. The second is answered at once, and publishes before the
-// mirrors have heard of the queue.
+// One client declares a queue. A second one publishes before the mirrors have heard of the queue.
 func TestFirstMirrorsMissNothing(t *testing.T) {
 	w := mirroredCluster(t)
 	c, d := w.client(0), w.client(0)
 	d.ask(&amqp.ConfirmSelect{})
 	c.say(1, &amqp.QueueDeclare{Queue: "q", Durable: true})
-	d.say(1, &amqp.QueueDeclare{Queue: "q", Durable: true, NoWait: true})
 	d.publish("q", "precious")
 	for len(d.hear()) == 0 {
 		w.run(delayMicros / 2)

@@ -24,6 +24,7 @@ type queue struct {
 	quorum              *quorum     // this node's member of a quorum queue
 	kept                *raft.Saved // what the disk has of it, until it begins
 	across              *link       // by which a leader that is apart has told of itself: see apart.go
+	unsureUntil         int64       // so long other nodes may not know of it; 0: they do
 	unled               bool        // a new quorum queue, of whose first leader this node has not heard
 	held                []func()    // what channels have for that one
 	unsent              []*message  // that wait here for a later one: see unled.go

@@ -10,7 +10,7 @@ import (
 var recordTypes = numbered(
 	// What is declared, and where it is.
 	of[exchangeMade]("declared.exchange"), of[exchangeGone]("declared.exchange-gone"), of[queueMade]("declared.queue"), of[queueGone]("declared.queue-gone"),
-	of[bindingMade]("declared.binding"), of[policyMade]("declared.policy"),
+	of[bindingMade]("declared.binding"), of[policyMade]("declared.policy"), of[roundTrip]("declared.round-trip"),
 	of[mirrorSynced]("declared.mirror-synced"), of[nodeGone]("declared.node-gone"), of[nodeUp]("declared.node-up"), of[queueLed]("declared.queue-led"),
 	// What the disk has besides.
 	of[entryStored]("entry.stored"), of[entryGone]("entry.gone"), of[entryMoved]("entry.moved"), of[entriesMarked]("entry.marked"),
