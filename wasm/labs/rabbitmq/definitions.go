@@ -104,6 +104,9 @@ func importsCorrected(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions("max-length")(v, script) || lab.Mentions("single-active-consumer")(v, script)
 }
 
+// importsQuorum reports whether a script may import a quorum queue.
+var importsQuorum = lab.Mentions("quorum")
+
 // dropsExchange reports whether a script may have an imported exchange go with its last binding,
 // of which the disk did not hear in older versions of the labs.
 func dropsExchange(v lab.Values, script []lab.Action) bool {

@@ -10,7 +10,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 5, SameSince: 1, Older: neverRecovered,
+	ID: "queue/rabbitmq", Version: 6, SameSince: 1, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -61,6 +61,10 @@ var Exchanges = lab.Lab{
 		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
 			prefetches := v.Int("prefetch") != 1 || !v.Bool("ack") || len(script) > 0
 			return v.Int("urgent") > 0 && (v.Bool("dead") || lab.Mentions("send")(v, script) || prefetches && v.Choice("exchange") != "default")
+		}},
+		// A quorum queue delivered before its disk knew of it.
+		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("type") != "classic" || importsQuorum(v, script)
 		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},

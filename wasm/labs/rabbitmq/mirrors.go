@@ -14,7 +14,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 10, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 11, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -58,6 +58,12 @@ var Mirrors = lab.Lab{
 		{Version: 10, Touches: mayNeverBegin},
 		// Messages were confirmed when their queue vanished, because the next senior node had not heard of it.
 		{Version: 10, Touches: declaresInTrouble},
+		// A quorum queue's members voted, and its leader delivered, before their disks knew of it.
+		{Version: 11, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("queue") == "quorum" || importsQuorum(v, script)
+		}},
+		// A client was told of a queue that not all brokers knew yet.
+		{Version: 11, Touches: meetsNewQueue},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
@@ -220,6 +226,21 @@ func declaresInTrouble(v lab.Values, script []lab.Action) bool {
 	}
 	byHand := lab.Mentions("-queue")(v, script) || lab.Mentions(orderImport)(v, script)
 	return v.Int("brokers") > 2 && (byHand || script[0].At <= 25*v.Time("delay"))
+}
+
+// meetsNewQueue says whether a client may declare a queue that its broker has only just heard of, or
+// in the midst of a fault.
+func meetsNewQueue(v lab.Values, script []lab.Action) bool {
+	if isRun(v, script, atOnce, nil) {
+		return false
+	}
+	if len(script) == 0 { // the lab may play its own
+		script = masterCrashes
+	}
+	delay, tick := v.Time("delay"), v.Time("tick")
+	soon := v.Time("from") < 2*tick+10*delay || v.Int("producers") > v.Int("brokers")
+	ordered := slices.ContainsFunc([]string{"producer", "-queue", "-exchange", "bind", orderImport}, func(word string) bool { return lab.Mentions(word)(v, script) })
+	return soon || ordered || isUneven(v, script) || tick <= tickDelays*delay || script[0].At < 25*delay
 }
 
 // The settings of the presets, in their order.

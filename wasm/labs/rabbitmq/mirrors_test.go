@@ -53,8 +53,9 @@ func TestLinksOfVersion7(t *testing.T) {
 		run     lab.Run
 		repeats bool
 	}{
-		{lab.Run{Settings: lab.Settings("queue", "quorum"), Script: masterCrashes}, true},
-		{lab.Run{Settings: quorumHalves, Script: splits}, true},
+		{lab.Run{Settings: lab.Settings("queue", "quorum"), Script: masterCrashes}, false},
+		{lab.Run{Settings: quorumHalves, Script: splits}, false},
+		{lab.Run{Script: masterCrashes}, true},
 		{lab.Run{Settings: twoHalves, Script: splits}, false},
 		{lab.Run{Settings: lab.Settings("brokers", "2")}, false},
 		{lab.Run{Settings: lab.Settings("delay", "100ms")}, false},
@@ -75,6 +76,8 @@ func TestVerdictsOfTheCluster(t *testing.T) {
 		{"brokers=2 producers=3", crash, "kept", lab.Held, "48 of 48 messages were worked on"},
 		{"producers=10", crash, "kept", lab.Held, "160 of 160 messages were worked on"},
 		{"producers=2 partitions=pause-minority", "210ms pause producer/1; 310ms cut broker/0 to broker/1; 400ms resume producer/1; 9s heal", "kept", lab.Held, "32 of 32 messages were worked on"},
+		{"producers=3 messages=14 work=50ms jitter=5ms partitions=pause-minority",
+			"210ms pause producer/0; 210ms pause producer/1; 353ms cut broker/0 to broker/1; 3s resume producer/0; 3s resume producer/1; 9s heal", "kept", lab.Held, "42 of 42 messages were worked on"},
 		{"queue=quorum confirms=false", crash, "kept", lab.Failed, "5 of 16 messages were published without a confirm and are gone: #11 … #15"},
 		{"queue=quorum confirms=false", "2400ms crash broker/0; 2400ms crash consumer", "kept", lab.Failed, "5 of 16 messages were published without a confirm and are gone: #11 … #15"},
 		{"tick=0s", crash, "serves", lab.Failed, "no broker has begun to serve: they give one another up before an answer can come"},
