@@ -1,8 +1,9 @@
 // Cuts: between two nodes that cannot reach each other runs a broken line with
 // a bar across its middle. If only one direction is cut, an arrow runs into the bar.
 // A partition cuts hundreds of pairs: a line runs between the halves. Where they
-// are not side by side, each node has one short stub with a bar, pointing to where
-// its messages no longer get. A chosen node has its lines, if the picture has all pairs.
+// are not side by side, the smaller stands on a tint. Of other cuts, each node has one short
+// stub with a bar, pointing to where its messages no longer get; a grid has no room for these.
+// A chosen node has its lines, if the picture has all pairs.
 
 import { rimOf, traceWay, wayLength, wayOf, wayX, wayY } from "./ways.js";
 
@@ -18,7 +19,7 @@ export function drawCuts(c, view) {
   c.strokeStyle = view.theme.color("pink");
   c.lineWidth = 1.5;
   if (count + view.picture.cuts_hidden <= maxLines) drawLines(c, view, -1);
-  else if (!view.plan.grid) drawStubs(c, view);
+  else drawMany(c, view);
 }
 
 /** The lines that drawCuts left out, of one node. @param {CanvasRenderingContext2D} c @param {View} view @param {number} node */
@@ -74,20 +75,26 @@ function drawLine(c, way, rim, both) {
 }
 
 /** @param {CanvasRenderingContext2D} c @param {View} view */
-function drawStubs(c, { picture, plan }) {
-  const { x, y } = plan;
-  const aims = aimsOf(plan, picture);
-  const line = plan.cards ? null : divide(plan, aims);
-  c.beginPath();
+function drawMany(c, view) {
+  const { picture, plan, theme } = view;
+  const halves = plan.cards ? null : halvesOf(picture);
+  const line = halves && !plan.grid && divide(plan, halves);
   if (line) {
+    c.beginPath();
     c.moveTo(line[0], line[1]);
     c.lineTo(line[2], line[3]);
     c.stroke();
-    return;
-  }
+  } else if (halves) tint(c, plan, halves[halves[0].length < halves[1].length ? 0 : 1], theme.color("pink"));
+  else if (!plan.grid) drawStubs(c, view);
+}
+
+/** @param {CanvasRenderingContext2D} c @param {View} view */
+function drawStubs(c, { picture, plan }) {
+  const { x, y } = plan;
+  c.beginPath();
   const half = plan.cards ? bar : Math.min(bar, plan.r * 0.7);
   const reach = plan.cards ? bar : Math.max(6, plan.r * 0.8);
-  for (const [node, aim] of aims) {
+  for (const [node, aim] of aimsOf(plan, picture)) {
     const [dx, dy] = [aim.x / aim.n - x[node], aim.y / aim.n - y[node]];
     const length = Math.hypot(dx, dy) || 1;
     const [ux, uy] = [dx / length, dy / length];
@@ -102,10 +109,24 @@ function drawStubs(c, { picture, plan }) {
   c.stroke();
 }
 
+/** @param {CanvasRenderingContext2D} c @param {import("./layout.js").Plan} plan @param {number[]} nodes @param {string} color */
+function tint(c, { x, y, r, spacing }, nodes, color) {
+  const radius = Math.min(r + 8, Math.max(r + 3, 0.8 * spacing));
+  c.beginPath();
+  for (const node of nodes) {
+    c.moveTo(x[node] + radius, y[node]);
+    c.arc(x[node], y[node], radius, 0, 2 * Math.PI);
+  }
+  c.fillStyle = color;
+  c.globalAlpha = 0.3;
+  c.fill();
+  c.globalAlpha = 1;
+}
+
 /** @typedef {Map<number, {x: number, y: number, n: number}>} Aims by sender: those it cannot reach, their places added up */
 
 /** @param {{x: ArrayLike<number>, y: ArrayLike<number>}} plan @param {{cut_from: Uint32Array, cut_to: Uint32Array}} picture @returns {Aims} */
-export function aimsOf({ x, y }, { cut_from: from, cut_to: to }) {
+function aimsOf({ x, y }, { cut_from: from, cut_to: to }) {
   const aims = new Map();
   for (let i = 0; i < from.length; i++) {
     const aim = aims.get(from[i]) ?? { x: 0, y: 0, n: 0 };
@@ -118,26 +139,38 @@ export function aimsOf({ x, y }, { cut_from: from, cut_to: to }) {
 }
 
 /**
- * The line between two halves that cannot reach each other; null if it is not two
- * halves, or no line has all of one on either side. On an oval the halves' middles
- * would lead astray, so it is seen as a circle.
- * @param {{x: ArrayLike<number>, y: ArrayLike<number>}} plan @param {Aims} aims @returns {number[] | null} x and y of both ends
+ * The two halves that cannot reach each other; null if the cuts are of another kind. The nodes
+ * of a half are cut off from the same ones: all of the other half, or one that stands for them.
+ * @param {{cut_from: Uint32Array, cut_to: Uint32Array, cuts_hidden: number}} picture @returns {number[][] | null}
  */
-export function divide({ x, y }, aims) {
-  /** @type {Map<string, {nodes: number[], x: number, y: number, out: number}>} */
+function halvesOf({ cut_from: from, cut_to: to, cuts_hidden: hidden }) {
+  /** @type {Map<number, number[]>} */
+  const lost = new Map();
+  from.forEach((node, i) => add(lost, node, to[i]));
+  /** @type {Map<string, number[]>} */
   const sides = new Map();
-  let [left, right, top, bottom] = [Infinity, -Infinity, Infinity, -Infinity];
-  for (const [node, aim] of aims) {
-    const key = [aim.n, Math.round(aim.x / aim.n), Math.round(aim.y / aim.n)].join();
-    const side = sides.get(key) ?? { nodes: [], x: aim.x / aim.n, y: aim.y / aim.n, out: aim.n };
-    side.nodes.push(node);
-    sides.set(key, side);
-    [left, right, top, bottom] = [Math.min(left, x[node]), Math.max(right, x[node]), Math.min(top, y[node]), Math.max(bottom, y[node])];
-  }
+  for (const [node, others] of lost) add(sides, others.join(), node);
   const [a, b] = sides.values();
-  if (sides.size !== 2 || a.nodes.length !== b.out || b.nodes.length !== a.out) return null;
-  const [w, h] = [right - left || 1, bottom - top || 1];
-  const [dx, dy] = [(a.x - b.x) / w, (a.y - b.y) / h]; // from a's middle, which b cannot reach, to b's
+  if (sides.size !== 2 || 2 * a.length * b.length !== from.length + hidden) return null;
+  const apart = (/** @type {number[]} */ these, /** @type {number[]} */ those) => lost.get(these[0])?.every((node) => those.includes(node));
+  return apart(a, b) && apart(b, a) ? [a, b] : null;
+}
+
+/** @template K @param {Map<K, number[]>} lists @param {K} key @param {number} node */
+function add(lists, key, node) {
+  if (!lists.get(key)?.push(node)) lists.set(key, [node]);
+}
+
+/**
+ * The line between two halves; null if no line has all of one on either side. On an
+ * oval the halves' middles would lead astray, so it is seen as a circle.
+ * @param {{x: ArrayLike<number>, y: ArrayLike<number>}} plan @param {number[][]} halves @returns {number[] | null} x and y of both ends
+ */
+function divide({ x, y }, [a, b]) {
+  const all = [...a, ...b];
+  const [w, h] = [x, y].map((at) => Math.max(...all.map((node) => at[node])) - Math.min(...all.map((node) => at[node])) || 1);
+  const middle = (/** @type {ArrayLike<number>} */ at, /** @type {number[]} */ half) => half.reduce((sum, node) => sum + at[node], 0) / half.length;
+  const [dx, dy] = [(middle(x, b) - middle(x, a)) / w, (middle(y, b) - middle(y, a)) / h];
   const length = Math.hypot(dx, dy);
   if (length === 0) return null;
   const [ux, uy] = [dx / length, dy / length];
@@ -145,9 +178,9 @@ export function divide({ x, y }, aims) {
   const across = (node) => (x[node] / w) * ux + (y[node] / h) * uy;
   /** @param {number} node */
   const along = (node) => (y[node] / h) * ux - (x[node] / w) * uy;
-  const [near, far] = [Math.max(...a.nodes.map(across)), Math.min(...b.nodes.map(across))];
+  const [near, far] = [Math.max(...a.map(across)), Math.min(...b.map(across))];
   if (near >= far) return null;
   const at = (near + far) / 2;
-  const ends = [...a.nodes, ...b.nodes].map(along);
+  const ends = all.map(along);
   return [Math.min(...ends) - 0.03, Math.max(...ends) + 0.03].flatMap((s) => [(at * ux - s * uy) * w, (at * uy + s * ux) * h]);
 }

@@ -1,18 +1,33 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { aimsOf, divide } from "./cuts.js";
+import { drawCuts } from "./cuts.js";
+import { SvgContext } from "./svg.js";
 
-/** An oval of nodes, and all pairs between two sides cut. @param {number} n @param {(node: number) => boolean} side @param {number} height */
+/**
+ * An oval of nodes with all pairs between two sides cut, as the engine tells of them, and what is drawn of that.
+ * @param {number} n @param {(node: number) => boolean} side @param {number} height
+ */
 function cutOval(n, side, height) {
-  const angles = Array.from({ length: n }, (_, i) => (2 * Math.PI * i) / n);
-  const plan = { x: angles.map((a) => 200 + 100 * Math.sin(a)), y: angles.map((a) => 200 - height * Math.cos(a)) };
-  const [from, to] = [/** @type {number[]} */ ([]), /** @type {number[]} */ ([])];
-  for (let a = 0; a < n; a++) for (let b = 0; b < n; b++) if (side(a) !== side(b)) [from[from.length], to[to.length]] = [a, b];
-  return { plan, line: divide(plan, aimsOf(plan, { cut_from: Uint32Array.from(from), cut_to: Uint32Array.from(to) })) };
+  const nodes = Array.from({ length: n }, (_, i) => i);
+  const angles = nodes.map((i) => (2 * Math.PI * i) / n);
+  const plan = { x: angles.map((a) => 2000 + 1000 * Math.sin(a)), y: angles.map((a) => 2000 - height * Math.cos(a)), r: 5, spacing: 20 };
+  const lost = nodes.map((a) => nodes.filter((b) => side(a) !== side(b)));
+  const all = lost.flat().length;
+  const told = all > 2000 ? lost.map((others) => [others[others.length >> 1]]) : lost;
+  const [from, to] = [told.flatMap((others, a) => others.map(() => a)), told.flat()];
+  const picture = { cut_from: Uint32Array.from(from), cut_to: Uint32Array.from(to), cuts_hidden: all - from.length };
+  const c = new SvgContext();
+  drawCuts(/** @type {any} */ (c), /** @type {any} */ ({ plan, picture, theme: { color: () => "pink" } }));
+  const drawn = c.parts.join("");
+  return {
+    plan,
+    line: /d="M(\S+) (\S+)L(\S+) ([^"LM]+)"/.exec(drawn)?.slice(1).map(Number),
+    tinted: drawn.match(/M[^MA]+A/g)?.length ?? 0,
+  };
 }
 
 test("a line runs between two halves, on every oval", () => {
-  for (const [n, first, height] of [[60, 30, 100], [60, 30, 190], [60, 30, 50], [12, 6, 150], [50, 10, 150]]) {
+  for (const [n, first, height] of [[60, 30, 1000], [60, 30, 1900], [60, 30, 500], [12, 6, 1500], [50, 10, 1500], [100, 50, 600], [201, 100, 600], [200, 30, 1500]]) {
     const { plan, line } = cutOval(n, (node) => node < first, height);
     assert.ok(line, `${n} nodes, ${first} of them apart, ${height} high`);
     const [ax, ay, bx, by] = line;
@@ -22,6 +37,9 @@ test("a line runs between two halves, on every oval", () => {
   }
 });
 
-test("no line runs where the halves are not side by side", () => {
-  assert.equal(cutOval(60, (node) => node % 2 === 0, 100).line, null);
+test("where the halves are not side by side, no line runs, and the smaller is tinted", () => {
+  for (const n of [60, 120]) {
+    const { line, tinted } = cutOval(n, (node) => node % 3 === 0, 1000);
+    assert.deepEqual([line, tinted], [undefined, n / 3]);
+  }
 });
