@@ -5,12 +5,17 @@ import (
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/labs/stompclient"
 	"grapevine/wasm/sim"
 )
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 5, SameSince: 5, // before that, the systems had unequal disks and packets
+	ID: "queue/compare", Version: 6, SameSince: 5, // before that, the systems had unequal disks and packets
+	Corrections: []lab.Correction{
+		// ActiveMQ's clients waited for ever for a CONNECTED that was lost.
+		{Version: 6, Touches: stompclient.MayLoseGreeting},
+	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{
 		En: "Kafka, RabbitMQ, ActiveMQ and ZeroMQ get the same messages, the same consumers and, in many presets, the same fault at the same instant. What is lost, repeated or late depends on who still has a copy.",
