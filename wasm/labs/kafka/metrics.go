@@ -1,6 +1,10 @@
 package kafka
 
-import "grapevine/wasm/lab"
+import (
+	"math"
+
+	"grapevine/wasm/lab"
+)
 
 func (w *cluster) metrics() []lab.Metric {
 	l := &w.history
@@ -16,7 +20,7 @@ func (w *cluster) metrics() []lab.Metric {
 	metrics = append(metrics, lab.Metric{Name: "copies", Label: lab.Text{En: "read at a second offset", Zh: "在另一个偏移量又读到"}, Value: float64(l.Copies)})
 	for _, wait := range l.Waits() {
 		if w.unconfirmed() { // what it took to send is no acknowledgement's time
-			wait.Value = 0
+			wait.Value = math.NaN()
 		}
 		metrics = append(metrics, wait)
 	}

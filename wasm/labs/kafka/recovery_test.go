@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"math"
 	"slices"
 	"testing"
 
@@ -35,9 +36,12 @@ func TestWhatWaitedGetsDone(t *testing.T) {
 // With acks=0 nobody confirms anything, and so nothing is lost that was confirmed.
 func TestMeasuresWithoutAcknowledgements(t *testing.T) {
 	p := played(t, &Replicas, "6s crash broker/0", "acks", "0", "partitions", "1", "records", "12")
-	for _, name := range []string{"acked", "t_ack", "t_worst"} {
-		if m := measure(p, name); m.Value != 0 {
-			t.Errorf("%s: %v, expected 0", m.Label.En, m.Value)
+	if m := measure(p, "acked"); m.Value != 0 {
+		t.Errorf("%s: %v, expected 0", m.Label.En, m.Value)
+	}
+	for _, name := range []string{"t_ack", "t_worst"} {
+		if m := measure(p, name); !math.IsNaN(m.Value) {
+			t.Errorf("%s: %v, expected that it is not measured", m.Label.En, m.Value)
 		}
 	}
 	if m := measure(p, "lost"); m.Value != 3 || m.Label.En != "counted as sent, then lost" {
