@@ -232,7 +232,7 @@ func (o *outcome) became() lab.Text {
 	case o.executed > 0:
 		return lab.Text{En: "executed, though its caller was told that it failed", Zh: "已执行，调用者却以为失败了"}
 	}
-	return lab.Text{En: "failed, and was never executed", Zh: "失败了，没有执行"}
+	return lab.Text{En: "failed, and has not been executed", Zh: "失败了，没有执行"}
 }
 
 // codeZh says in Chinese why a call failed.
