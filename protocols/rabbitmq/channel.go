@@ -362,7 +362,7 @@ func (ch *channel) moved(now int64, q *queue, gone bool) {
 		case s.queue != q:
 		case lives && !s.endsAtFailover:
 			again := s.asked
-			if b.config.Guests {
+			if b.config.Guests || ch.answered != nil && ch.asked.op == end {
 				again.op = reconsume // an answer would be taken for that to the client's next question
 			}
 			ch.send(now, q, &again)

@@ -77,3 +77,25 @@ func marksOf(all []said) (list string) {
 	}
 	return list
 }
+
+// A consumer ends while its queue has no leader. The next leader gives it nothing.
+func TestConsumerEndsDuringElection(t *testing.T) {
+	for node := 1; node < 3; node++ {
+		w := newWorld(t, Config{TickMicros: 2_000_000}, 3)
+		w.run(1_000_000)
+		w.client(0).ask(declareQuorum(false))
+		w.run(1_000_000)
+		c := w.client(node)
+		c.ask(&amqp.BasicConsume{Queue: "q", ConsumerTag: "brief"})
+		c.publish("q", "a")
+		w.run(1_000_000)
+		c.hear()
+		w.crash(0)
+		c.say(1, &amqp.BasicCancel{ConsumerTag: "brief"})
+		w.run(5_000_000)
+		q := w.nodes[w.nodes[node].broker.queues[1].leader].broker.Queues("/")[0]
+		if got := marksOf(c.hear()); q.Consumers != 0 || q.Unacked > 0 && got == "" {
+			t.Errorf("at node %d the client has got %q, and the queue is %+v", node, got, q)
+		}
+	}
+}
