@@ -104,7 +104,8 @@ func (c *Conn) onData(f *frame) *Error {
 		c.giveCredit(size)
 		return streamError(f.stream, StreamClosed, "DATA after END_STREAM")
 	}
-	if s.receiveWindow -= size; s.receiveWindow < 0 {
+	// An empty frame needs no window, and settle may have left that below zero.
+	if s.receiveWindow -= size; s.receiveWindow < 0 && size > 0 {
 		return connError(FlowControlError, "DATA of %d bytes on stream %d, %d more than its window", size, s.id, -s.receiveWindow)
 	}
 	n := len(f.payload)

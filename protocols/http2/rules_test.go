@@ -274,3 +274,15 @@ func TestEarlyResets(t *testing.T) {
 		}
 	}
 }
+
+// What a client has sent before it knew of a small window leaves that below zero. It may
+// still end its stream by an empty frame (RFC 9113 section 6.9.1), and send nothing else.
+func TestWindowBelowZero(t *testing.T) {
+	for last, want := range map[string]string{"": `data 1 "" end`, "x": "GOAWAY 1 FLOW_CONTROL_ERROR"} {
+		c := NewServer(Config{StreamWindowBytes: 2})
+		r := newRaw(true).headers(1, false, get...).data(1, false, "early").frame(frameSettings, flagAck, 0, nil).data(1, true, last)
+		if came := tell(c, r.b) + said(c); !strings.Contains(came, want) {
+			t.Errorf("DATA %q: expected %s, got %s", last, want, came)
+		}
+	}
+}
