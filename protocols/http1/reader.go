@@ -90,6 +90,9 @@ func (r *Reader) readHead(b []byte) error {
 		return &Refused{405, fmt.Sprintf("the request does not begin with %s", strings.Join(r.Methods, " or "))}
 	}
 	head, _, whole := bytes.Cut(b[:min(len(b), maxHeadBytes)], []byte("\r\n\r\n"))
+	if bytes.Count(head, []byte("\n")) > bytes.Count(head, []byte("\r\n")) {
+		return &Refused{400, "a line of the head ends without a carriage return, expected CR LF: netcat sends that with -C"}
+	}
 	if !whole {
 		if len(b) >= maxHeadBytes {
 			return &Refused{431, fmt.Sprintf("the head is longer than %d bytes", maxHeadBytes)}

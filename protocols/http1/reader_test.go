@@ -56,6 +56,9 @@ func TestNext(t *testing.T) {
 		{post, "POST / HTTP/1.1\r\nExpect: tea\r\n\r\n", "417", false},
 		{post, "POST / HTTP/1.1\r\nContent-Length: 101\r\n\r\n", "413", false},
 		{post, "POST / HTTP/1.1\r\nHost a\r\n\r\n", "400", false},
+		{post, "POST / HTTP/1.1\nContent-Length: 4\n\nWiki", "400", false},
+		{post, "POST / HTTP/1.1\r\nHost: a\nB: c\r\nContent-Length: 4\r\n\r\nWiki", "400", false},
+		{post, "POST / HTTP/1.1\r\nContent-Length: 4\r\n\r\nW\n\ni", "W\n\ni", false},
 		{post, "POST / HTTP/1.1\r\nA: " + strings.Repeat("a", maxHeadBytes), "431", false},
 	} {
 		for _, byByte := range []bool{false, true} {
