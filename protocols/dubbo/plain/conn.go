@@ -35,7 +35,8 @@ type Conn struct {
 	Programs
 	offer    Offer
 	isTriple bool
-	now      int64  // when something came last
+	now      int64  // when something came last, or a person was answered
+	began    int64  // the work on a person's call
 	known    bool   // who has come
 	person   person // nil: a program, or nobody yet
 	in, out  []byte
@@ -186,7 +187,7 @@ func (c *Conn) Poll() (dubbo.Event, bool) {
 		if answer, ok := c.atOnce(c.person, call); ok {
 			c.out = append(c.out, answer...)
 		} else {
-			c.busy = true
+			c.busy, c.began = true, c.now
 			return dubbo.Event{Kind: dubbo.Called, Invocation: *call, Bytes: n}, true
 		}
 	}
@@ -263,7 +264,7 @@ func (c *Conn) Reply(now int64, id uint64, r dubbo.Result) {
 		c.Programs.Reply(now, id, r)
 		return
 	}
-	c.answer(c.person.result(r, now-c.now))
+	c.answer(now, c.person.result(r, now-c.began))
 }
 
 // Refuse answers a call that did not come as far as its method.
@@ -277,12 +278,12 @@ func (c *Conn) Refuse(now int64, id uint64, s dubbo.Status, text string) {
 		c.Programs.Refuse(now, id, s, text)
 		return
 	}
-	c.answer(c.person.refusal(s, text))
+	c.answer(now, c.person.refusal(s, text))
 }
 
-func (c *Conn) answer(text string) {
+func (c *Conn) answer(now int64, text string) {
 	if c.busy {
-		c.busy = false
+		c.busy, c.now = false, now
 		c.out = append(c.out, text...)
 	}
 }

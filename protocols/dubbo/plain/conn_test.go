@@ -98,6 +98,22 @@ func TestTelnet(t *testing.T) {
 	}
 }
 
+// A call's time counts from its turn, whenever its line and the next one have come.
+func TestElapsed(t *testing.T) {
+	c := NewTelnet(dubbo.NewServer(dubbo.Config{}), offer)
+	c.Receive(0, []byte("invoke place()\ninvoke place()\n"))
+	for now := int64(0); now < 15_000; now += 5000 {
+		e, _ := c.Poll()
+		if now == 5000 {
+			c.Receive(now+1000, []byte("invoke place()\n"))
+		}
+		c.Reply(now+5000, e.ID, dubbo.Result{})
+	}
+	if got := string(c.Output()); strings.Count(got, "elapsed: 5 ms.") != 3 {
+		t.Errorf("%q, expected 5 ms three times", got)
+	}
+}
+
 // The requests are shaped as Triple's specification shows them.
 func TestJSON(t *testing.T) {
 	post := func(method, body string) string {
