@@ -11,8 +11,6 @@ func DoubleText(double uint64) string {
 }
 
 // ParseDouble reads the bits of a double that a person wrote.
-//
-// Deprecated: use strconv.ParseFloat and math.Float64bits.
 func ParseDouble(text string) (double uint64, err error) {
 	f, err := strconv.ParseFloat(text, 64)
 	return math.Float64bits(f), err
