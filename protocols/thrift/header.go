@@ -95,7 +95,8 @@ func (h *headered) next(b []byte) (found, error) {
 		return f, &ApplicationError{UnsupportedClientType, "a frame holds neither a header nor a message of the binary or the compact protocol"}
 	}
 	h.heard = withHeader
-	return f, readHeader(&f, h.maxBytes)
+	err = readHeader(&f, h.maxBytes)
+	return f, err
 }
 
 // headerReader reads varints up to the header's end.
