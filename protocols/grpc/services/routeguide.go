@@ -156,7 +156,7 @@ func (c *chat) say(e grpc.Event) {
 // distance is that between two points in centimetres, as on a map: right for the steps
 // of a trip.
 func distance(a, b *pb.Point) int64 {
-	const degree = 10_000_000 // a point's unit, and very nearly a degree's length in centimetres: 11,119,493
+	const degree = 10_000_000 // in a point's units; it is 11,119,493 centimetres long
 	north := int64(b.Latitude) - int64(a.Latitude)
 	east := (int64(b.Longitude) - int64(a.Longitude)) % (360 * degree)
 	if east > 180*degree {

@@ -10,7 +10,7 @@ import (
 const (
 	compactID      = 0x82
 	compactVersion = 1
-	inHeader       = 15 // a list's length, or a field's step, from which on it has bytes of its own
+	inHeader       = 15 // the longest step of a field that its header holds; a list's holds lengths below it
 )
 
 // The compact protocol's own numbers for the types. A field that is a bool has

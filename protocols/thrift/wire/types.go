@@ -264,7 +264,7 @@ func skip(r Reader, t Type, depth int) {
 	}
 }
 
-// source is the bytes that a reader of either binary form goes through.
+// source is the bytes that a reader goes through.
 type source struct {
 	b    []byte
 	at   int
