@@ -76,13 +76,12 @@ func (b *binding) find() int {
 }
 
 // bind adds a binding, unless there is one like it.
-func (b *binding) bind() bool {
+func (b *binding) bind() {
 	if b.find() >= 0 {
-		return false
+		return
 	}
 	b.from.bindings = append(b.from.bindings, b)
 	b.from.chosen = nil
-	return true
 }
 
 // unbind takes away a binding like this one.

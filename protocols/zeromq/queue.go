@@ -1,5 +1,7 @@
 package zeromq
 
+import "slices"
+
 // queue is one direction of a pipe. Its writer counts by what the reader has told it
 // last, and the reader tells it after each half of the mark: so a queue that was
 // full takes nothing until half of it was read. These are libzmq's high and low
@@ -64,15 +66,6 @@ type ring struct {
 	current int
 }
 
-func (r *ring) index(p *pipe) int {
-	for i, other := range r.pipes {
-		if other == p {
-			return i
-		}
-	}
-	return -1
-}
-
 func (r *ring) swap(i, j int) { r.pipes[i], r.pipes[j] = r.pipes[j], r.pipes[i] }
 
 func (r *ring) add(p *pipe) {
@@ -82,14 +75,14 @@ func (r *ring) add(p *pipe) {
 
 // wake brings back a pipe that could not go on.
 func (r *ring) wake(p *pipe) {
-	if i := r.index(p); i >= r.active {
+	if i := slices.Index(r.pipes, p); i >= r.active {
 		r.swap(i, r.active)
 		r.active++
 	}
 }
 
 func (r *ring) remove(p *pipe) {
-	i := r.index(p)
+	i := slices.Index(r.pipes, p)
 	if i < 0 {
 		return
 	}

@@ -9,16 +9,15 @@ type topics struct {
 	bytes int
 }
 
-// add returns whether the topic is new.
-func (t *topics) add(name string) bool {
+// add counts one more subscription.
+func (t *topics) add(name string) {
 	i, found := slices.BinarySearch(t.names, name)
 	if found {
 		t.times[i]++
-		return false
+		return
 	}
 	t.names, t.times = slices.Insert(t.names, i, name), slices.Insert(t.times, i, 1)
 	t.bytes += len(name)
-	return true
 }
 
 // remove takes one subscription back, and returns whether it was the last to its topic.

@@ -1,6 +1,9 @@
 package zmtp
 
-import "encoding/binary"
+import (
+	"bytes"
+	"encoding/binary"
+)
 
 // Flags of a frame.
 const (
@@ -61,19 +64,12 @@ func appendCommand(b []byte, name string, body ...[]byte) []byte {
 func command(b []byte) (name string, body []byte, ok bool) {
 	if len(b) == 0 || len(b) < 1+int(b[0]) {
 		// libzmq 4.3 spells ERROR so, by a slip: an escape took a letter too many.
-		if rest, found := cutPrefix(b, "^RROR"); found {
+		if rest, found := bytes.CutPrefix(b, []byte("^RROR")); found {
 			return "ERROR", rest, true
 		}
 		return "", nil, false
 	}
 	return string(b[1 : 1+b[0]]), b[1+b[0]:], true
-}
-
-func cutPrefix(b []byte, prefix string) ([]byte, bool) {
-	if len(b) < len(prefix) || string(b[:len(prefix)]) != prefix {
-		return b, false
-	}
-	return b[len(prefix):], true
 }
 
 // short takes a text with its length in one byte off the beginning.

@@ -22,8 +22,7 @@ func (w *world) card(id sim.NodeID) lab.Card {
 	}
 	var rows []lab.Row
 	for _, e := range n.ends {
-		t := w.typeOf(n, e)
-		rows = append(rows, w.queues(e, t, n.closed))
+		rows = append(rows, w.queues(e, n.closed))
 	}
 	switch n.place {
 	case sender:
@@ -56,8 +55,8 @@ func (n *node) answerRow() lab.Row {
 
 // queues show a socket's queue for each peer: what waits to be sent to it, or to be
 // read from it, and how full it is.
-func (w *world) queues(e *end, t zeromq.Type, closed bool) lab.Row {
-	row := lab.Row{Label: lab.Plain(t.String()), Form: lab.Table}
+func (w *world) queues(e *end, closed bool) lab.Row {
+	row := lab.Row{Label: lab.Plain(e.socket.Type().String()), Form: lab.Table}
 	for _, p := range e.socket.Look() {
 		numbers := w.numbers(append(p.Out[:len(p.Out):len(p.Out)], p.In...))
 		cell := lab.Cell{Text: lab.Plain("-"), Look: lab.Faded}

@@ -162,7 +162,7 @@ func (w *world) inspect(id sim.NodeID) (facts []lab.Fact) {
 	}
 	for _, e := range n.ends {
 		pipes := e.socket.Look()
-		fact := lab.Fact{Label: lab.Text{En: "socket", Zh: "套接字"}, Value: lab.Plain(w.typeOf(n, e).String()),
+		fact := lab.Fact{Label: lab.Text{En: "socket", Zh: "套接字"}, Value: lab.Plain(e.socket.Type().String()),
 			Parts: []lab.Fact{lab.NumberFact(lab.Text{En: "peers", Zh: "对端"}, len(pipes))}}
 		for _, p := range pipes {
 			fact.Parts = append(fact.Parts, lab.Fact{Label: lab.Plain(w.peer(e, p)), Value: standing[p.State],
@@ -176,19 +176,6 @@ func (w *world) inspect(id sim.NodeID) (facts []lab.Fact) {
 		facts = append(facts, fact)
 	}
 	return facts
-}
-
-// typeOf is the type of one of a program's sockets.
-func (w *world) typeOf(n *node, e *end) zeromq.Type {
-	switch {
-	case n.place == sender:
-		return sends[w.plan.pattern]
-	case n.place == receiver:
-		return receives[w.plan.pattern]
-	case e == n.ends[0]:
-		return zeromq.XSub
-	}
-	return zeromq.XPub
 }
 
 // peer names whom a socket has a queue for.
