@@ -30,7 +30,7 @@ type plan struct {
 	insists                       bool     // producers publish again what was refused
 	bad                           int      // every so-manyth message cannot be worked on; 0: none
 	requeue                       bool     // and goes back then
-	quorum                        bool     // into a quorum queue
+	quorum                        bool     // the queues are quorum queues
 	unroutable                    int      // every so-manyth message has a key that no binding has; 0: none
 	urgent                        int      // every so-manyth message is; 0: none
 	together                      int      // messages make an order; 0: each is for itself
