@@ -120,6 +120,9 @@ func (w *world) say(e *sim.Event) lab.Text {
 		return lab.Say("has to wait with #%d: every queue is full, or nobody is there", "手里的 #%d 只能等着：队列都满了，或者没有对端", e.Value)
 	case noteDrops:
 		number, peer, why := e.Value&0xffffffff, e.Value>>32&0xffffff, reasons[e.Value>>56]
+		if _, reason := dropped(e); reason == zeromq.Unknown && w.plan.pattern == reqRep { // a REP is told no names
+			why = reasons[zeromq.Cut]
+		}
 		if peer > 0 {
 			to := w.net.Name(sim.NodeID(peer - 1))
 			return lab.Text{En: fmt.Sprintf("throws #%d for %s away: %s", number, to, why.En), Zh: fmt.Sprintf("丢掉给 %s 的 #%d：%s", to, number, why.Zh)}
@@ -159,7 +162,7 @@ func (w *world) inspect(id sim.NodeID) (facts []lab.Fact) {
 	}
 	for _, e := range n.ends {
 		pipes := e.socket.Look()
-		fact := lab.Fact{Label: lab.Text{En: "socket", Zh: "套接字"}, Value: lab.Plain(w.typeOf(n, e).String()),
+		fact := lab.Fact{Label: lab.Text{En: "socket", Zh: "套接字"}, Value: lab.Plain(e.socket.Type().String()),
 			Parts: []lab.Fact{lab.NumberFact(lab.Text{En: "peers", Zh: "对端"}, len(pipes))}}
 		for _, p := range pipes {
 			fact.Parts = append(fact.Parts, lab.Fact{Label: lab.Plain(w.peer(e, p)), Value: standing[p.State],
@@ -173,19 +176,6 @@ func (w *world) inspect(id sim.NodeID) (facts []lab.Fact) {
 		facts = append(facts, fact)
 	}
 	return facts
-}
-
-// typeOf is the type of one of a program's sockets.
-func (w *world) typeOf(n *node, e *end) zeromq.Type {
-	switch {
-	case n.place == sender:
-		return sends[w.plan.pattern]
-	case n.place == receiver:
-		return receives[w.plan.pattern]
-	case e == n.ends[0]:
-		return zeromq.XSub
-	}
-	return zeromq.XPub
 }
 
 // peer names whom a socket has a queue for.
