@@ -6,6 +6,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -226,5 +227,19 @@ func TestSubscribersCountAllCopies(t *testing.T) {
 	}
 	if !slices.Equal(counts, []int{16, 16, 16}) {
 		t.Errorf("the cards count %v copies, expected 16 for each of three", counts)
+	}
+}
+
+// Records of other producers and partitions have the numbers between those of a batch.
+func TestBatchCell(t *testing.T) {
+	for want, b := range map[string]client.BatchLook{
+		"#3":   {Sequence: -1, IDs: []uint64{3}},
+		"#3–5": {Sequence: -1, IDs: []uint64{3, 4, 5}},
+		"#3…7": {Sequence: -1, IDs: []uint64{3, 5, 7}},
+		"1–3":  {Sequence: 1, IDs: []uint64{3, 5, 7}},
+	} {
+		if got := batchCell(&b).Text.En; got != want {
+			t.Errorf("a batch of %v is shown as %s, want %s", b.IDs, got, want)
+		}
 	}
 }

@@ -86,7 +86,10 @@ func batchCell(b *client.BatchLook) lab.Cell {
 		first, sign = int(b.IDs[0]), "#"
 	}
 	text := fmt.Sprintf("%s%d", sign, first)
-	if n := len(b.IDs); n > 1 {
+	switch n, last := len(b.IDs), int(b.IDs[len(b.IDs)-1]); {
+	case b.Sequence < 0 && last != first+n-1: // some between are of other producers or partitions
+		text += fmt.Sprintf("…%d", last)
+	case n > 1:
 		text += fmt.Sprintf("–%d", first+n-1)
 	}
 	cell := lab.Cell{Color: lab.Orange, Look: lab.Hatched}
