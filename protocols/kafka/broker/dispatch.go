@@ -131,7 +131,6 @@ func (b *Broker) drainNode(now int64) bool {
 			b.changed(now, &e.Delta)
 		}
 	}
-	b.finishConfigs()
 	return any
 }
 

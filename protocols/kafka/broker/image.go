@@ -1,9 +1,7 @@
 package broker
 
 import (
-	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"grapevine/protocols/kafka/log"
@@ -200,70 +198,6 @@ func (b *Broker) configurePartition(p *partition) {
 	p.maxBatchBytes = config.MaxBatchBytes
 	p.minInsync = b.node.MinInsync(p.id)
 	b.touch(p)
-}
-
-// logConfig is what a topic's configuration means to its logs. Those of its partitions
-// ask one after the other, each more than once.
-func (b *Broker) logConfig(topic string) log.Config {
-	if c := &b.configured; c.topic != topic || c.end != b.image.End() {
-		*c = configured{topic, b.image.End(), b.readConfig(topic)}
-	}
-	return b.configured.config
-}
-
-// configured is a topic's configuration at an offset of the metadata.
-type configured struct {
-	topic  string
-	end    int64
-	config log.Config
-}
-
-func (b *Broker) readConfig(topic string) log.Config {
-	number := func(name string) int64 {
-		n, _ := strconv.ParseInt(b.node.TopicSetting(topic, name), 10, 64)
-		return n
-	}
-	policy := b.cleanupPolicy(topic)
-	c := log.Config{
-		SegmentBytes:       number("segment.bytes"),
-		SegmentMicros:      micros(number("segment.ms")),
-		IndexIntervalBytes: number("index.interval.bytes"),
-		MaxBatchBytes:      int(number("max.message.bytes")),
-		RetentionBytes:     limit(number("retention.bytes")),
-		RetentionMicros:    limit(micros(number("retention.ms"))),
-		TombstoneMicros:    limit(micros(number("delete.retention.ms"))),
-		Compact:            slices.Contains(policy, "compact"),
-		DeleteToo:          slices.Contains(policy, "delete"),
-		Wall:               b.config.Wall,
-	}
-	if number("flush.messages") == 1 {
-		c.Flush = log.FlushEach
-	}
-	return c
-}
-
-func (b *Broker) cleanupPolicy(topic string) []string {
-	return meta.SplitList(b.node.TopicSetting(topic, "cleanup.policy"))
-}
-
-// micros turns a setting in milliseconds into microseconds; -1 stays.
-func micros(ms int64) int64 {
-	if ms < 0 || ms > 1<<53 {
-		return -1
-	}
-	return ms * 1000
-}
-
-// limit turns a setting of which -1 is without limit, and 0 nothing at all,
-// into what a log takes for that.
-func limit(n int64) int64 {
-	switch {
-	case n < 0:
-		return math.MaxInt64
-	case n == 0:
-		return -1
-	}
-	return n
 }
 
 // lookup finds the replica of a partition that a request names by its topic's

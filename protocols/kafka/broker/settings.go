@@ -10,28 +10,27 @@ import (
 	"grapevine/protocols/kafka/meta"
 )
 
-// finishConfigs adds to logs that were configured anew what logConfig leaves
-// out. Whoever configures one touches its partition, and nothing is written to it
-// before this is done. An unfinished one has no limit for its indexes.
-func (b *Broker) finishConfigs() {
-	topic, config := "", log.Config{}
-	for _, p := range b.dirtyPartitions {
-		if p.log != nil && p.log.Config().IndexBytes == math.MaxInt64 {
-			if p.topic != topic {
-				topic, config = p.topic, b.fullConfig(p.topic)
-			}
-			p.log.Configure(config)
-		}
+// logConfig is what a topic's configuration means to its logs. Those of its partitions
+// ask one after the other, each more than once.
+func (b *Broker) logConfig(topic string) log.Config {
+	if c := &b.configured; c.topic != topic || c.end != b.image.End() {
+		*c = configured{topic, b.image.End(), b.readConfig(topic)}
 	}
+	return b.configured.config
+}
+
+// configured is a topic's configuration at an offset of the metadata.
+type configured struct {
+	topic  string
+	end    int64
+	config log.Config
 }
 
 // codecs are the values of compression.type; what is not here leaves batches as
 // their producers made them.
 var codecs = map[string]batch.Codec{"uncompressed": batch.None, "gzip": batch.Gzip, "snappy": batch.Snappy, "lz4": batch.LZ4, "zstd": batch.Zstd}
 
-// fullConfig is all that a topic's configuration means to its logs.
-func (b *Broker) fullConfig(topic string) log.Config {
-	c := b.logConfig(topic)
+func (b *Broker) readConfig(topic string) log.Config {
 	setting := func(name string) string { return b.node.TopicSetting(topic, name) }
 	number := func(name string) int64 {
 		n, _ := strconv.ParseInt(setting(name), 10, 64)
@@ -39,21 +38,36 @@ func (b *Broker) fullConfig(topic string) log.Config {
 	}
 	span := func(name string) int64 { return limit(micros(number(name))) } // 0 is -1, and "never" is math.MaxInt64
 
-	c.MaxBatchBytes = max(int(number("max.message.bytes")), 1)
+	policy := b.cleanupPolicy(topic)
+	c := log.Config{
+		SegmentBytes:       number("segment.bytes"),
+		SegmentMicros:      micros(number("segment.ms")),
+		JitterMicros:       span("segment.jitter.ms"),
+		IndexIntervalBytes: max(number("index.interval.bytes"), 1),
+		IndexBytes:         number("segment.index.bytes"),
+		MaxBatchBytes:      max(int(number("max.message.bytes")), 1),
+
+		RetentionBytes:  limit(number("retention.bytes")),
+		RetentionMicros: span("retention.ms"),
+		Compact:         slices.Contains(policy, "compact"),
+		DeleteToo:       slices.Contains(policy, "delete"),
+		MinLagMicros:    span("min.compaction.lag.ms"),
+		MaxLagMicros:    span("max.compaction.lag.ms"),
+		TombstoneMicros: span("delete.retention.ms"),
+
+		FlushRecords: number("flush.messages"),
+		FlushMicros:  max(span("flush.ms"), 1),
+
+		AppendTime:   setting("message.timestamp.type") == "LogAppendTime",
+		PastMicros:   span("message.timestamp.before.max.ms"),
+		FutureMicros: span("message.timestamp.after.max.ms"),
+		Wall:         b.config.Wall,
+	}
 	c.Codec, c.Recompress = codecs[setting("compression.type")]
-	c.AppendTime = setting("message.timestamp.type") == "LogAppendTime"
-	c.PastMicros = span("message.timestamp.before.max.ms")
-	c.FutureMicros = span("message.timestamp.after.max.ms")
-
-	c.IndexIntervalBytes = max(number("index.interval.bytes"), 1)
-	c.IndexBytes = number("segment.index.bytes")
-	c.JitterMicros = span("segment.jitter.ms")
-	c.FlushRecords = number("flush.messages")
-	c.FlushMicros = max(span("flush.ms"), 1)
-
-	c.MinLagMicros = span("min.compaction.lag.ms")
-	c.MaxLagMicros = span("max.compaction.lag.ms")
-	if slices.Contains(b.cleanupPolicy(topic), "compact") {
+	if c.FlushRecords == 1 {
+		c.Flush = log.FlushEach
+	}
+	if c.Compact {
 		c.SegmentMicros = min(c.SegmentMicros, c.MaxLagMicros) // only what is sealed is compacted
 	}
 	switch c.DirtyMillionths = meta.Millionths(setting("min.cleanable.dirty.ratio")); c.DirtyMillionths {
@@ -63,4 +77,28 @@ func (b *Broker) fullConfig(topic string) log.Config {
 		c.DirtyMillionths++ // more than all: Kafka compacts above the ratio
 	}
 	return c
+}
+
+func (b *Broker) cleanupPolicy(topic string) []string {
+	return meta.SplitList(b.node.TopicSetting(topic, "cleanup.policy"))
+}
+
+// micros turns a setting in milliseconds into microseconds; -1 stays.
+func micros(ms int64) int64 {
+	if ms < 0 || ms > 1<<53 {
+		return -1
+	}
+	return ms * 1000
+}
+
+// limit turns a setting of which -1 is without limit, and 0 nothing at all,
+// into what a log takes for that.
+func limit(n int64) int64 {
+	switch {
+	case n < 0:
+		return math.MaxInt64
+	case n == 0:
+		return -1
+	}
+	return n
 }
