@@ -78,7 +78,7 @@ func (n *Node) fetchAnswered(r *kmsg.FetchResponse) {
 		n.found(p.CurrentLeader.LeaderEpoch, p.CurrentLeader.LeaderID)
 		if p.CurrentLeader.LeaderEpoch == n.epoch && p.CurrentLeader.LeaderID == nobody && from == n.leader {
 			// It has forgotten in a crash, or resigned.
-			n.become(headLeft, n.epoch, nobody)
+			n.become(leaderLeft, n.epoch, nobody)
 			n.succeed([]int32{n.c.Self})
 		}
 		return

@@ -49,12 +49,8 @@ func (n *Node) beginLeading(granting []int32) {
 	for _, id := range granting {
 		m.GrantingVoters = append(m.GrantingVoters, kmsg.LeaderChangeMessageVoter{VoterID: id})
 	}
-	var b batch.Builder
-	b.Add(n.c.Wall(n.now), []byte{0, 0, 0, 2}, m.AppendTo(nil), nil) // control record version 0, type 2: leader change
-	o := batch.NoProducer
-	o.Control = true
 	n.askPeers()
-	_, _ = n.append(b.Append(nil, o)) // an error has stopped the node
+	_, _ = n.append(batch.AppendControl(nil, batch.ControlLeaderChange, m.AppendTo(nil), n.c.Wall(n.now), batch.NoProducer)) // an error has stopped the node
 }
 
 // append adds a batch to the leader's log and tells those who wait for it.

@@ -278,7 +278,7 @@ func (n *Node) restartTimer() {
 func (n *Node) timeOut() {
 	switch {
 	case !n.voter:
-		n.become(headLeft, n.epoch, nobody)
+		n.become(leaderLeft, n.epoch, nobody)
 	case n.state == Leader:
 		n.Resign(n.now)
 	default:
@@ -303,7 +303,7 @@ func (n *Node) found(epoch, leader int32) {
 	case leader == nobody || leader == n.c.Self:
 		n.later(epoch) // we lead nothing that we do not know of
 	case epoch > n.epoch || n.leader == nobody && n.state != Leader:
-		if n.become(foundHead, epoch, leader) {
+		if n.become(foundLeader, epoch, leader) {
 			n.save()
 		}
 	}

@@ -193,7 +193,7 @@ func TestTail(t *testing.T) {
 // Each state makes every move or stays, and nobody but a candidate wins.
 func TestTransitions(t *testing.T) {
 	for s := range states {
-		if transitions[s][newEpoch] != Unattached || transitions[s][foundHead] != Follower {
+		if transitions[s][newEpoch] != Unattached || transitions[s][foundLeader] != Follower {
 			t.Errorf("%v does not obey a later epoch", s)
 		}
 		if (transitions[s][win] == Leader) != (s == Candidate) || (transitions[s][preWin] == Candidate) != (s == Prospective) {

@@ -49,14 +49,14 @@ func (s State) String() string {
 type move uint8
 
 const (
-	timeOut   move = iota // the election or fetch timer ran out
-	newEpoch              // a later epoch is known, but not its leader
-	foundHead             // the leader of this or a later epoch is known
-	grant                 // gave its vote to another in this epoch
-	preWin                // a majority would vote for it
-	win                   // a majority did
-	resign                // gives up leadership
-	headLeft              // the leader said that it gives up
+	timeOut     move = iota // the election or fetch timer ran out
+	newEpoch                // a later epoch is known, but not its leader
+	foundLeader             // the leader of this or a later epoch is known
+	grant                   // gave its vote to another in this epoch
+	preWin                  // a majority would vote for it
+	win                     // a majority did
+	resign                  // gives up leadership
+	leaderLeft              // the leader said that it gives up
 	moves
 )
 
@@ -66,10 +66,10 @@ const stays = states
 // transitions is every change of state there is. A node that is told of a
 // later epoch makes the move whatever it is.
 var transitions = [states][moves]State{
-	Unattached:  {timeOut: Prospective, newEpoch: Unattached, foundHead: Follower, grant: Unattached, preWin: stays, win: stays, resign: stays, headLeft: stays},
-	Follower:    {timeOut: Prospective, newEpoch: Unattached, foundHead: Follower, grant: stays, preWin: stays, win: stays, resign: stays, headLeft: Unattached},
-	Prospective: {timeOut: Prospective, newEpoch: Unattached, foundHead: Follower, grant: Unattached, preWin: Candidate, win: stays, resign: stays, headLeft: stays},
-	Candidate:   {timeOut: Prospective, newEpoch: Unattached, foundHead: Follower, grant: stays, preWin: stays, win: Leader, resign: stays, headLeft: stays},
-	Leader:      {timeOut: Resigned, newEpoch: Unattached, foundHead: Follower, grant: stays, preWin: stays, win: stays, resign: Resigned, headLeft: stays},
-	Resigned:    {timeOut: Prospective, newEpoch: Unattached, foundHead: Follower, grant: stays, preWin: stays, win: stays, resign: stays, headLeft: stays},
+	Unattached:  {timeOut: Prospective, newEpoch: Unattached, foundLeader: Follower, grant: Unattached, preWin: stays, win: stays, resign: stays, leaderLeft: stays},
+	Follower:    {timeOut: Prospective, newEpoch: Unattached, foundLeader: Follower, grant: stays, preWin: stays, win: stays, resign: stays, leaderLeft: Unattached},
+	Prospective: {timeOut: Prospective, newEpoch: Unattached, foundLeader: Follower, grant: Unattached, preWin: Candidate, win: stays, resign: stays, leaderLeft: stays},
+	Candidate:   {timeOut: Prospective, newEpoch: Unattached, foundLeader: Follower, grant: stays, preWin: stays, win: Leader, resign: stays, leaderLeft: stays},
+	Leader:      {timeOut: Resigned, newEpoch: Unattached, foundLeader: Follower, grant: stays, preWin: stays, win: stays, resign: Resigned, leaderLeft: stays},
+	Resigned:    {timeOut: Prospective, newEpoch: Unattached, foundLeader: Follower, grant: stays, preWin: stays, win: stays, resign: stays, leaderLeft: stays},
 }

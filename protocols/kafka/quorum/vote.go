@@ -241,7 +241,7 @@ func (n *Node) handleEnd(token uint64, r *kmsg.EndQuorumEpochRequest) {
 		}
 		out := kmsg.NewEndQuorumEpochResponseTopicPartition()
 		out.ErrorCode = n.leaderError(in.LeaderID, in.LeaderEpoch)
-		if out.ErrorCode == 0 && n.state == Follower && n.become(headLeft, n.epoch, nobody) {
+		if out.ErrorCode == 0 && n.state == Follower && n.become(leaderLeft, n.epoch, nobody) {
 			n.succeed(in.PreferredSuccessors)
 		}
 		out.LeaderID, out.LeaderEpoch = n.leader, n.epoch
