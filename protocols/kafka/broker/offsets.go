@@ -128,7 +128,7 @@ func (b *Broker) handleDeleteRecords(now int64, k *call, r *kmsg.DeleteRecordsRe
 		for j := range t.Partitions {
 			a := &t.Partitions[j]
 			o := kmsg.NewDeleteRecordsResponseTopicPartition()
-			o.Partition, o.LowWatermark = a.Partition, -1
+			o.Partition = a.Partition
 			o.LowWatermark, o.ErrorCode = b.deleteRecords(now, t.Topic, a.Partition, a.Offset)
 			topic.Partitions = append(topic.Partitions, o)
 		}

@@ -21,8 +21,9 @@ import (
 // producer's next marker here would end it, and commit what was aborted.
 //
 // The answer may be late as well: a marker that was written meanwhile makes it
-// void, and so does another leader epoch, even if it is ours again. Errors that pass are told as NOT_ENOUGH_REPLICAS, which every producer
-// takes for a reason to try again.
+// void, and so does another leader epoch, even if it is ours again. Errors that
+// pass are told as NOT_ENOUGH_REPLICAS, which every producer takes for a reason
+// to try again.
 
 // verification is a Produce that waits for a coordinator.
 type verification struct {

@@ -191,11 +191,7 @@ func (s *source) take(dst []Record, limit int, k *Consumer) ([]Record, error) {
 		s.openAt++
 		offset := s.openHead.BaseOffset + int64(r.OffsetDelta)
 		if offset >= s.next {
-			at := s.openHead.FirstTimestamp + r.TimestampDelta
-			if s.openHead.LogAppendTime() {
-				at = s.openHead.MaxTimestamp
-			}
-			dst = append(dst, Record{Offset: offset, Timestamp: at, LeaderEpoch: s.openHead.LeaderEpoch, Key: r.Key, Value: r.Value, Headers: r.Headers})
+			dst = append(dst, Record{Offset: offset, Timestamp: s.openHead.Timestamp(r), LeaderEpoch: s.openHead.LeaderEpoch, Key: r.Key, Value: r.Value, Headers: r.Headers})
 			s.next, s.epoch = offset+1, s.openHead.LeaderEpoch
 		}
 		if s.openAt == len(s.open) {

@@ -32,7 +32,8 @@ const (
 // without, to the last one before topics go by ID (Produce 13, Fetch 13,
 // OffsetCommit 10) or transactions by the second protocol of KIP-890
 // (Produce 12, AddPartitionsToTxn 4, EndTxn 5, TxnOffsetCommit 5). Broker 0.11, which
-// brought record batches (KIP-98), has all of these minimums.
+// brought record batches (KIP-98), has all of these minimums but that of
+// OffsetForLeaderEpoch, without which positions are not validated.
 var spoken = [apis]struct{ key, min, max int16 }{
 	apiProduce:         {int16(kmsg.Produce), 3, 11},
 	apiFetch:           {int16(kmsg.Fetch), 4, 12},

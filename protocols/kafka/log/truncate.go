@@ -74,9 +74,9 @@ func (l *Log) locate(now int64, s *segment, offset int64) (int64, error) {
 }
 
 // ResetTo empties the log and lets it begin at offset: for a follower that is
-// so far behind that its leader has deleted what it would need, or for one
-// that was given a snapshot. OffsetOutOfRange: offset is negative or above
-// 2^62. After KafkaStorageError the log has to be opened anew.
+// so far behind that its leader has deleted what it would need.
+// OffsetOutOfRange: offset is negative or above 2^62. After KafkaStorageError
+// the log has to be opened anew.
 func (l *Log) ResetTo(now, offset int64) error {
 	if offset < 0 || offset > maxOffset {
 		return kerr.OffsetOutOfRange

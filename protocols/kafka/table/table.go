@@ -104,7 +104,7 @@ func (t *Table) Row(value []byte) (int64, bool) {
 	return int64(uint64(key) * 0x9E3779B97F4A7C15 >> 11 % uint64(t.config.Rows)), ok
 }
 
-// Count is how many rows were written, and Recent are the last of them.
+// Count is how many rows were written in this life.
 func (t *Table) Count() int64 { return t.count }
 
 // Recent are the rows written last, the latest at the end. The caller must not

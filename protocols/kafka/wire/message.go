@@ -44,7 +44,7 @@ func (e *UnsupportedVersion) Error() string {
 // Answer appends the answer to an ApiVersions request that is too new: version
 // 0 with UNSUPPORTED_VERSION and the range of ApiVersions itself, so that the
 // client asks again (KIP-511). A Produce and a Fetch that are too old get one, too
-// (old.go). It reports false for all others. Call it while the frame is there.
+// (old.go). It reports false for all others.
 func (e *UnsupportedVersion) Answer(dst []byte) ([]byte, bool) {
 	a := Find(e.Key)
 	if a == nil || a.Key != apiVersionsKey {
