@@ -108,7 +108,7 @@ func (c *Cluster) Invoke(now int64, id uint64, method, key string) {
 	able := c.able(method)
 	switch {
 	case len(able) == 0:
-		one.failure = ErrNoProvider
+		one.failure, one.attempts = ErrNoProvider, 1
 		c.fail(now, one)
 	case c.config.Strategy == Broadcast:
 		for _, p := range able[1:] {

@@ -81,6 +81,21 @@ func TestStrategies(t *testing.T) {
 	}
 }
 
+// A call that found no provider has had its first attempt.
+func TestFailbackWithoutProviders(t *testing.T) {
+	for retries, want := range map[int]int{-1: 0, 1: 1, 3: 3} {
+		c := New(Config{Strategy: Failback, Retries: retries})
+		c.Invoke(0, 1, "place", "zoe")
+		got := 0
+		for ; c.Deadline() != machine.Never; got++ {
+			c.Tick(c.Deadline())
+		}
+		if got != want {
+			t.Errorf("Retries %d: tried again %d times, expected %d", retries, got, want)
+		}
+	}
+}
+
 // An empty list from the registry ends all calls, unless it is not believed.
 func TestEmptyList(t *testing.T) {
 	for _, keep := range []bool{false, true} {

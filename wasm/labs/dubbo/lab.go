@@ -15,7 +15,7 @@ const (
 
 // Dubbo is the lab rpc/dubbo.
 var Dubbo = lab.Lab{
-	ID: "rpc/dubbo", Version: 3, SameSince: 1,
+	ID: "rpc/dubbo", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A subscription ended after a provider's lease, before it was renewed.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("follow") == "watch" }},
@@ -30,6 +30,10 @@ var Dubbo = lab.Lab{
 		{Version: 3, Touches: forksMayMeet},
 		// Where packets were held back, the first orders came before the connections.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return lab.Physics(v).Reorder > 0 }},
+		// Failback asked once too often for a call that had found no provider.
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("cluster") == "failback" && (len(script) > 0 || lab.Physics(v).Loss > 0 || v.Int("providers") == 1)
+		}},
 	},
 	Title: lab.Text{En: "Dubbo: what happens when a provider fails", Zh: "Dubbo：服务提供者失败时会怎样"},
 	Claim: lab.Text{
