@@ -13,7 +13,7 @@ import (
 
 // GRPC is the lab rpc/grpc: the four kinds of call, and what ends them.
 var GRPC = lab.Lab{
-	ID: "rpc/grpc", Version: 5, SameSince: 1,
+	ID: "rpc/grpc", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Over 1,000 frames of cancelled calls ended a connection.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("calls")*v.Int("messages") > 200 }},
@@ -30,6 +30,8 @@ var GRPC = lab.Lab{
 		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
 			return lab.Mentions("shutdown")(v, script) || v.Time("pings") > 0
 		}},
+		// A bidirectional call of one message had two.
+		{Version: 6, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("messages") == 1 }},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{

@@ -209,6 +209,17 @@ func TestARefusedCallKeepsItsDeadline(t *testing.T) {
 	}
 }
 
+func TestAHaggleHasItsMessages(t *testing.T) {
+	for _, messages := range []int{1, 2, 3} {
+		w, _ := shutDown(t, 5*sim.Second, "kind", "bidi", "calls", "1", "tasks", "1", "messages", fmt.Sprint(messages))
+		for _, m := range w.Metrics() {
+			if (m.Name == "asked" || m.Name == "answered") && m.Value != float64(messages) {
+				t.Errorf("%s: %v, expected %d", m.Label.En, m.Value, messages)
+			}
+		}
+	}
+}
+
 // shutDown plays a run in which server/0 shuts down, and counts the calls that did not end with OK.
 func shutDown(t *testing.T, at sim.Time, settings ...string) (w *lab.World, failed int) {
 	t.Helper()

@@ -184,6 +184,9 @@ func (c *clientNode) first(h *sim.Host, t *task) {
 		c.send(h, t)
 	case bothStream:
 		t.offer = pb.Offer{Name: good.Name, Cents: good.Cents / 2}
+		if c.w.plan.messages == 1 { // the first offer is the last
+			t.offer.Cents = good.Cents
+		}
 		c.sends(h, t, &t.offer, false)
 	}
 }
