@@ -107,7 +107,7 @@ func (p *Producer) place(t *outTopic, m *Message, size int) bool {
 	b.builder.Add(m.Timestamp, m.Key, m.Value, m.Headers)
 	b.ids = append(b.ids, m.ID)
 	b.size += size
-	if b.builder.Bytes() >= p.config.BatchBytes {
+	if b.builder.Bytes() >= p.config.BatchBytes || len(b.ids) == p.config.BatchRecords {
 		b.sealed = true
 	}
 	if b.sealed || b.ripe {

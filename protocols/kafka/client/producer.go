@@ -43,6 +43,7 @@ type ProducerConfig struct {
 
 	LingerMicros          int64       // how long a batch waits to be filled; 0
 	BatchBytes            int         // 16 KiB
+	BatchRecords          int         // the most in a batch; any number
 	MaxRequestBytes       int         // 1 MiB; the limit of a record, too
 	BufferBytes           int         // of records not yet sent and answered; 32 MiB
 	MaxInFlight           int         // Produce requests under way to one broker; 5, and at most 5 when Idempotent

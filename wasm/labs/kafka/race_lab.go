@@ -9,7 +9,7 @@ import (
 
 // Disk is the lab queue/kafka-disk.
 var Disk = lab.Lab{
-	ID: "queue/kafka-disk", Version: 3, SameSince: 1,
+	ID: "queue/kafka-disk", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A rate counted the first batch, without its time.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("batch") > 1 }},
@@ -17,6 +17,8 @@ var Disk = lab.Lab{
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return beyond(lab.Physics(v), nearClients) > 0 || votersApart(v) > 0
 		}},
+		// A batch held fewer records than asked for.
+		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("batch") > 1 }},
 	},
 	Title: lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},
 	Claim: lab.Text{
@@ -116,7 +118,7 @@ func buildDisk(v lab.Values, seed uint64) (*lab.World, error) {
 	w := newCluster(seed, plan{
 		brokers: brokers, whole: brokers > 1, producers: 2, consumers: v.Int("consumers"), table: true,
 		topics: []string{"log", "table"}, records: 1 << 30, size: size,
-		produce: client.ProducerConfig{Acks: client.AcksAll, MaxInFlight: inFlight, BatchBytes: v.Int("batch") * size, Partitioner: client.RoundRobin},
+		produce: client.ProducerConfig{Acks: client.AcksAll, MaxInFlight: inFlight, BatchRecords: v.Int("batch"), BatchBytes: 1 << 20, Partitioner: client.RoundRobin},
 		window:  inFlight * v.Int("batch") * brokers, retry: 10 * sim.Millisecond, patience: max(2*sim.Second, 2*inFlight*tableBatch) + 12*more,
 		group:      func(int) string { return "" },
 		reads:      func(int) []string { return []string{"log"} },

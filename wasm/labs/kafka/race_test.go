@@ -150,6 +150,15 @@ func TestBatchesDoNotHelpTheTable(t *testing.T) {
 	}
 }
 
+// A batch has as many records as the form says, whatever their headers take.
+func TestTwoRecordsAreABatch(t *testing.T) {
+	_, one := playRace(t, sim.Forever)
+	_, two := playRace(t, sim.Forever, "batch", "2")
+	if two("log_rate") < 1.5*one("log_rate") {
+		t.Errorf("the log takes %v records a second in twos, and %v one by one", two("log_rate"), one("log_rate"))
+	}
+}
+
 // A disk's busy share is one of the time in which its side writes, without the cluster's start.
 func TestBusyWhileWriting(t *testing.T) {
 	if _, metric := playRace(t, sim.Forever, "partitions", "4", "brokers", "4"); metric("table_busy") < 99 {
