@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"math"
 	"reflect"
+	"strings"
 
 	"grapevine/protocols/cborhead"
 	"grapevine/wasm/api/smallcbor"
@@ -37,11 +38,17 @@ func AppendBulk(buf []byte, frame any) []byte {
 
 func appendStruct(buf []byte, v reflect.Value) []byte {
 	t := v.Type()
-	buf = cborhead.Append(buf, 0xa0, uint64(t.NumField()))
+	var names []string
+	var values []reflect.Value
 	for i := range t.NumField() {
-		name := t.Field(i).Tag.Get("cbor")
+		if name, optional := strings.CutSuffix(t.Field(i).Tag.Get("cbor"), ",omitempty"); !optional || !v.Field(i).IsZero() {
+			names, values = append(names, name), append(values, v.Field(i))
+		}
+	}
+	buf = cborhead.Append(buf, 0xa0, uint64(len(names)))
+	for i, name := range names {
 		buf = cborhead.Append(buf, 0x60, uint64(len(name)))
-		buf = appendValue(append(buf, name...), v.Field(i))
+		buf = appendValue(append(buf, name...), values[i])
 	}
 	return buf
 }
