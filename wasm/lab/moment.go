@@ -35,6 +35,7 @@ type Happened struct {
 
 	row   int         // of the lab's table; -1: a crash; below that the checks, from -2 on
 	event sim.EventID // the latest one when it came
+	place int         // among the moments as they are told, from 0: crashes of one instant share one
 }
 
 // IsCrash reports whether a node crashed.
@@ -139,7 +140,14 @@ func (m *moments) has(row int) bool {
 }
 
 func (m *moments) add(h Happened) {
-	if len(m.all) < maxMoments {
+	if n := len(m.all); n > 0 {
+		last := &m.all[n-1]
+		h.place = last.place + 1
+		if h.IsCrash() && last.IsCrash() && h.At == last.At {
+			h.place = last.place
+		}
+	}
+	if h.place < maxMoments {
 		m.all = append(m.all, h)
 	}
 }

@@ -22,3 +22,12 @@ func TestMomentsAfterAForkWithinAnInstant(t *testing.T) {
 		t.Errorf("two nodes crash, and the moments are %v", got)
 	}
 }
+
+// However many nodes crash at once, all are known, and so is what comes later.
+func TestMomentsOfManyCrashes(t *testing.T) {
+	const at = 100 * sim.Millisecond
+	p, _, _ := Open(Run{Lab: &crowded, Seed: 1, Settings: Settings("n", "300"), Script: []Action{{at, "crash node/1-250"}, {2 * at, "crash node/0"}}})
+	if got := advance(p, 2*at).Moments(); len(got) != 251 {
+		t.Errorf("250 nodes crash and then one more, and there are %d moments", len(got))
+	}
+}
