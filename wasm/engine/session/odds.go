@@ -121,7 +121,8 @@ func (o *odds) trial(after int) (trial, bool) {
 // isFault tells what harms a network from what mends it, and from a lab's own orders.
 func isFault(do string) bool {
 	verb, _, _ := strings.Cut(strings.TrimSpace(do), " ")
-	return slices.Contains([]string{"crash", "pause", "cut", "slow", "lose", "duplicate", "reorder"}, verb)
+	mendsDisk := strings.HasSuffix(do, " 1x")
+	return !mendsDisk && slices.Contains([]string{"crash", "pause", "cut", "slow", "lose", "duplicate", "reorder"}, verb)
 }
 
 // isOrder tells a lab's own orders.

@@ -27,3 +27,12 @@ func TestAFaultIsLeftOutWithWhatMendsItAndNoMore(t *testing.T) {
 		}
 	}
 }
+
+// Searches leave faults out, and must not leave a disk slow for ever.
+func TestADiskAsBeforeIsNoFault(t *testing.T) {
+	for do, want := range map[string]bool{"slow disk broker/0 1x": false, "slow disk broker/0 11x": true} {
+		if isFault(do) != want {
+			t.Errorf("%q is a fault: %v, expected %v", do, !want, want)
+		}
+	}
+}
