@@ -21,7 +21,7 @@
 //  1. Everything that changes while a run goes on can be reached from the nodes,
 //     in structs: what only closures hold is not there when a visitor goes back.
 //     A test over all labs goes back and forth.
-//  2. World.Finished and the checks that hold always are asked after every
+//  2. World.Net.Finished and the checks that hold always are asked after every
 //     event: they compare counters, they do not walk the nodes.
 //  3. Floats appear in probes (metrics, curves) only, never in what decides.
 //  4. What a visitor may read is a Text, in every language: labels, what checks

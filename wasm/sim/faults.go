@@ -8,7 +8,8 @@ import "slices"
 // Verb is what an action begins with: a Verb of Actions.
 func (a *Action) Verb() string { return a.kind.Verb }
 
-// Args are the words behind its verb. The caller must not change them.
+// Args are the words behind its verb; of a "send", those behind its nodes. The caller must
+// not change them.
 func (a *Action) Args() []string { return a.args }
 
 // FaultsOf returns the crashes, pauses and slow disks that a node suffered from at any

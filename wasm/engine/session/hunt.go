@@ -116,8 +116,8 @@ func (h *hunt) fault(after int) int {
 	return -1
 }
 
-// without leaves a fault out, and what mends it. A fault is never left without that: no
-// answer is right in a network that stays cut.
+// without leaves a fault out; with a cut, a crash or a pause, also what mends it. A fault is
+// never left without that: no answer is right in a network that stays cut.
 func without(script []lab.Action, i int) []lab.Action {
 	mends := strings.NewReplacer("cut ", "heal ", "crash ", "restart ", "pause ", "resume ").Replace(script[i].Do)
 	rest := slices.Delete(slices.Clone(script), i, i+1)
