@@ -92,7 +92,7 @@ export function readPath(text, isLab) {
 function readSection(heading, lines, first, mistakes) {
   /** @type {Section} */
   const section = { heading, before: lines, question: "", choices: [], right: -1, why: [], after: [], goal: null };
-  const asks = (/** @type {number} */ i) => lines[i].startsWith("??? ") && /^ {4}- \[/.test(lines[i + 1] ?? "");
+  const asks = (/** @type {number} */ i) => lines[i].startsWith("??? ") && /^ {4}- \[(?![^\]]*\]\()/.test(lines[i + 1] ?? ""); // a box, and no link
   let question = -1;
   lines.forEach((line, i) => {
     const [, lab, query, parts] = goalLink.exec(line) ?? [];

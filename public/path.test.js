@@ -151,3 +151,9 @@ test("our own paths have no mistakes, and the same steps in both languages", () 
 test("in a course that keeps marks, a path is a lesson like any other", () => {
   assert.equal(withoutGoals('[a](#queue/ptp?k=1 "end") and "b" (c "d")'), '[a](#queue/ptp?k=1) and "b" (c "d")');
 });
+
+test("an answer that lists links is no guess, and no mistake", () => {
+  const path = readPath('# A\n??? What else?\n    - [Kafka](#queue/kafka)\n\n[Play](#queue/ptp "end")', isLab);
+  assert.deepEqual(path.mistakes, []);
+  assert.equal(path.sections[0].question, "");
+});

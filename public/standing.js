@@ -32,8 +32,8 @@ export const joinAnswers = (first, others) => first.padEnd(others.length, "0").r
 /** @param {string} answers */
 export const countAnswers = (answers) => answers.replaceAll("0", "").length;
 
-/** A question whose answer begins with choices, and their lines: as ui/markdown.go reads it. */
-const withChoices = /^\?\?\? .*\n\s*?^( {4}- \[.*(?:\n {4}(?:- | {2} *\S).*)*)/gm;
+/** A question whose answer begins with choices, which links are not, and their lines: as ui/markdown.go reads it. */
+const withChoices = /^\?\?\? .*\n\s*?^( {4}- \[(?![^\]\n]*\]\().*(?:\n {4}(?:- | {2} *\S).*)*)/gm;
 
 /**
  * The right choices of a lesson's questions, by their places: a digit for each, as in

@@ -68,3 +68,7 @@ test("the score that is reported is the one that passes or fails", () => {
   assert.deepEqual(judge("212", "211", { ...graded, pass: 0.6667 }), { done: true, score: 0.6667, passed: true });
   assert.deepEqual(judge("212", "211", { ...graded, pass: 0.67 }), { done: true, score: 0.6667, passed: false });
 });
+
+test("an answer that lists links has no choices", () => {
+  assert.equal(rightChoices(`??? What next?\n    - [Kafka](#queue/kafka)\n\n${lesson}`), "21");
+});

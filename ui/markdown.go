@@ -83,18 +83,27 @@ func blocks(lines []string) []*Node {
 // question is one with its answer, which a click opens. If the answer begins with
 // choices, it is a fieldset, and ask lets the reader choose: the right one has a Key.
 func question(text, answer []*Node) *Node {
-	if len(answer) == 0 || answer[0].Tag != "ul" || !strings.HasPrefix(answer[0].Children[0].Children[0].Text, "[") {
+	if len(answer) == 0 || answer[0].Tag != "ul" || !hasBox(answer[0].Children[0]) {
 		return el("details.question", el("summary", text), el("div", answer))
 	}
 	found := false
 	for _, choice := range answer[0].Children {
-		mark, words, _ := strings.Cut(choice.Children[0].Text, "] ")
+		mark, words, spaced := strings.Cut(choice.Children[0].Text, "] ")
+		if !spaced || !hasBox(choice) {
+			continue
+		}
 		choice.Children[0].Text = words
 		if !found && (mark == "[x" || mark == "[X") {
 			choice.Key, found = "right", true
 		}
 	}
 	return el("fieldset.question", el("legend", text), answer[0], el("div", answer[1:]))
+}
+
+// hasBox reports whether a list's item begins with brackets, and these are no link's.
+func hasBox(item *Node) bool {
+	_, behind, _ := strings.Cut(plainText(item), "]")
+	return strings.HasPrefix(item.Children[0].Text, "[") && !strings.HasPrefix(behind, "(")
 }
 
 // heading is the level of a heading's line, 0 for any other.

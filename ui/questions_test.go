@@ -192,3 +192,18 @@ func TestOneChoiceIsRight(t *testing.T) {
 		t.Errorf("the choices are %q and %q, expected only the first to be right", choices[0].Key, choices[1].Key)
 	}
 }
+
+// public/standing.js counts the questions alike, or the marks go to the wrong ones.
+func TestLinksAreNoChoices(t *testing.T) {
+	for _, link := range []string{"[Kafka](#queue/kafka)", "[*Demers*](https://example.org/)"} {
+		if got := markdown("??? What next?\n    - " + link)[0]; got.Tag != "details" {
+			t.Errorf("%s gives %s, expected an answer that opens with a click", link, got.HTML())
+		}
+	}
+}
+
+func TestAChoiceWithoutABoxKeepsItsWords(t *testing.T) {
+	if got := plainText(markdown("??? Who?\n    - [x] One\n    - Two")[0]); got != "Who?OneTwo" {
+		t.Errorf("the question reads %q, expected both choices", got)
+	}
+}
