@@ -25,6 +25,7 @@ func TestFieldsOfAButton(t *testing.T) {
 	}{
 		{"my 5% bar", "", "send gossiper/3 bind my%205%25%20bar"},
 		{" ", "tea", ""},
+		{"茶\u3000水", "a;b", "send gossiper/3 bind 茶%E3%80%80水 a%3Bb"},
 		{"kitchen", "#", "send gossiper/3 bind kitchen #"},
 	} {
 		sent := len(b.sent)

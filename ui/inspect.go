@@ -2,8 +2,10 @@ package ui
 
 import (
 	"fmt"
+	"net/url"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"grapevine/wasm/api"
 )
@@ -208,10 +210,22 @@ func actFilled(m Model) (Model, []Effect) {
 		if text == "" && i < len(b.Fields)-1 {
 			return m, []Effect{Focus{fieldID(i)}}
 		}
-		word := strings.NewReplacer("%", "%25", " ", "%20").Replace(text)
-		form = strings.Replace(form, "{"+f.Name+"}", word, 1)
+		form = strings.Replace(form, "{"+f.Name+"}", oneWord(text), 1)
 	}
 	return carryOut(m, strings.TrimSpace(form))
+}
+
+// oneWord escapes what would end a word of an action, or the action in an embed code.
+func oneWord(text string) string {
+	var word strings.Builder
+	for _, r := range text {
+		if r == '%' || r == ';' || unicode.IsSpace(r) {
+			word.WriteString(url.PathEscape(string(r)))
+		} else {
+			word.WriteRune(r)
+		}
+	}
+	return word.String()
 }
 
 // button finds a button by its Form; nil: the lab has none like it.
