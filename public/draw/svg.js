@@ -112,9 +112,20 @@ export class SvgContext {
   rect(x, y, w, h) {
     this.path += `M${this.#at(x, y)}L${this.#at(x + w, y)}L${this.#at(x + w, y + h)}L${this.#at(x, y + h)}Z`;
   }
-  /** @param {number} x @param {number} y @param {number} w @param {number} h */
-  roundRect(x, y, w, h) {
-    this.rect(x, y, w, h);
+  /** @param {number} x @param {number} y @param {number} w @param {number} h @param {number} radius */
+  roundRect(x, y, w, h, radius) {
+    const [r, right, bottom] = [Math.min(radius, w / 2, h / 2), x + w, y + h];
+    if (r === 0) return this.rect(x, y, w, h);
+    this.moveTo(x + r, y);
+    this.lineTo(right - r, y);
+    this.quadraticCurveTo(right, y, right, y + r);
+    this.lineTo(right, bottom - r);
+    this.quadraticCurveTo(right, bottom, right - r, bottom);
+    this.lineTo(x + r, bottom);
+    this.quadraticCurveTo(x, bottom, x, bottom - r);
+    this.lineTo(x, y + r);
+    this.quadraticCurveTo(x, y, x + r, y);
+    this.path += "Z";
   }
   /** @param {number} x @param {number} y @param {number} r @param {number} from @param {number} to @param {boolean} [back] */
   arc(x, y, r, from, to, back = false) {

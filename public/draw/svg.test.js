@@ -45,3 +45,10 @@ test("a clip and a faint stroke end with what they were set for", () => {
   assert.match(svg, /stroke-width="1" opacity="0.5" clip-path="url\(#c0\)"/);
   assert.match(svg, /<path d="M7 5A2 2 0 0 1 3 5A2 2 0 0 1 7 5" fill="none" stroke="#000000" stroke-width="1"\/>/, "a whole circle, in two halves");
 });
+
+test("a box that is round on the stage is round in the file", () => {
+  const box = (/** @type {number} */ radius) => drawn((c) => (c.roundRect(0, 0, 40, 20, radius), c.fill()));
+  assert.match(box(0), /d="M0 0L40 0L40 20L0 20Z"/);
+  assert.match(box(9), /d="M9 0L31 0Q40 0 40 9L40 11Q40 20 31 20L9 20Q0 20 0 11L0 9Q0 0 9 0Z"/);
+  assert.match(box(15), /d="M10 0L30 0Q40 0 40 10L40 10/, "no rounder than it is high");
+});
