@@ -136,17 +136,10 @@ whenOpened("code", async () => {
 
 /** What Go's side of the page sees of this side. */
 const grapevine = {
-  link,
   stage,
   both,
-  get chart() {
-    return chart;
-  },
   get sequence() {
     return sequence;
-  },
-  get lang() {
-    return language();
   },
   /** @param {Uint8Array} command */
   post(command) {
