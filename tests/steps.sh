@@ -164,6 +164,7 @@ interop_tests() {
   need_debian python3-zmq python3-zmq
   need_npm tests/interop/bridge/testdata/dubbo "a client of Dubbo" --ignore-scripts
   check "vet of the interop tests" in_interop go vet ./...
+  check "stock tools" in_interop build_tools
   # They wait more than they compute; those that wait longest come first.
   check "interop" in_interop go_test -count=1 -p=3 -parallel=8 -timeout=30m ./rabbitmq ./bridge ./...
   if dubbo_is_refused; then
@@ -171,6 +172,12 @@ interop_tests() {
   else
     check "interop with dubbo-go" dubbo_tests
   fi
+}
+
+# Before the tests: a program cannot be run while another test's Go still writes it into the cache.
+build_tools() {
+  local tool
+  for tool in $(go list tool); do go tool -n "$tool" >/dev/null; done
 }
 
 in_interop() { (cd tests/interop && "$@"); }
