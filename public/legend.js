@@ -20,7 +20,7 @@ const words = {
   legend: { en: "Legend", zh: "图例" },
   packets: { en: "Packets", zh: "数据包" },
   crashed: { en: "crashed", zh: "已崩溃" },
-  cut: { en: "cut: nothing gets past the bar", zh: "已切断：消息过不了这道杠" },
+  cut: { en: "cut: at a bar, a line or a tint's edge", zh: "已切断：断在杠、线或色块边缘" },
 };
 
 export class Legend {
