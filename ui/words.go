@@ -147,7 +147,7 @@ var (
 	wNoSuchNode   = api.Text{En: "No node is called “%s”. The first one is %s, the last one %s.", Zh: "没有叫“%s”的节点。第一个是 %s，最后一个是 %s。"}
 	wUp           = api.Text{En: "running", Zh: "运行中"}
 	wCrashed      = api.Text{En: "crashed", Zh: "已崩溃"}
-	wCutLine      = api.Text{En: "cut: nothing gets past the bar", Zh: "已切断：消息过不了这道杠"}
+	wCutLine      = api.Text{En: "cut: at a bar, a line or a tint's edge", Zh: "已切断：断在杠、线或色块边缘"}
 	wPaused       = api.Text{En: "paused", Zh: "已暂停"}
 	wActions      = api.Text{En: "Do", Zh: "操作"}
 	wAsks         = api.Text{En: " …", Zh: "……"} // behind the name of a button that has fields
