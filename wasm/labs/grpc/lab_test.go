@@ -220,6 +220,22 @@ func TestAHaggleHasItsMessages(t *testing.T) {
 	}
 }
 
+// A client resets each call whose deadline passes. That is no attack, however many there are.
+func TestDeadlinesEndNoConnection(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1,
+		Settings: lab.Settings("kind", "unary", "calls", "2000", "tasks", "32", "deadline", "200ms", "think", "10ms", "work", "500ms", "jitter", "20ms")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+	}
+	for _, m := range p.World.Metrics() {
+		if m.Name == "connections" && m.Value != 1 {
+			t.Errorf("%s: %v, expected 1", m.Label.En, m.Value)
+		}
+	}
+}
+
 // shutDown plays a run in which server/0 shuts down, and counts the calls that did not end with OK.
 func shutDown(t *testing.T, at sim.Time, settings ...string) (w *lab.World, failed int) {
 	t.Helper()
