@@ -53,12 +53,13 @@ func NewTolerantServer(config Config) *Conn {
 }
 
 // maxStreams is how many calls may be open at once: as good as any number, as in Dubbo.
+// They may all time out at once, too: then as many resets come, and as many late answers.
 const maxStreams = 1 << 20
 
 func newConn(end func(grpc.Config) *grpc.Conn, config Config) *Conn {
 	config = config.WithDefaults()
 	c := grpc.Config{Subtype: hessian2, UserAgent: "grpc-grapevine-triple/1", MaxReceiveBytes: config.MaxBodyBytes, MaxSendBytes: config.MaxBodyBytes,
-		HTTP2: http2.Config{MaxStreams: maxStreams}}
+		HTTP2: http2.Config{MaxStreams: maxStreams, MaxResets: maxStreams, MaxIdleFrames: maxStreams}}
 	if config.HeartbeatMicros > 0 {
 		c.HTTP2.KeepaliveMicros, c.HTTP2.KeepaliveTimeoutMicros = config.HeartbeatMicros, 2*config.HeartbeatMicros
 	}

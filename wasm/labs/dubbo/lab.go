@@ -15,7 +15,7 @@ const (
 
 // Dubbo is the lab rpc/dubbo.
 var Dubbo = lab.Lab{
-	ID: "rpc/dubbo", Version: 4, SameSince: 1,
+	ID: "rpc/dubbo", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A subscription ended after a provider's lease, before it was renewed.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("follow") == "watch" }},
@@ -33,6 +33,10 @@ var Dubbo = lab.Lab{
 		// Failback asked once too often for a call that had found no provider.
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("cluster") == "failback" && (len(script) > 0 || lab.Physics(v).Loss > 0 || v.Int("providers") == 1)
+		}},
+		// Over Triple, a connection ended when over 500 calls in a row were given up.
+		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("protocol") == "tri" && (v.Int("calls")+len(script))*(1+max(v.Int("retries"), 3)) > 500
 		}},
 	},
 	Title: lab.Text{En: "Dubbo: what happens when a provider fails", Zh: "Dubbo：服务提供者失败时会怎样"},

@@ -2,6 +2,7 @@ package dubbo
 
 import (
 	"math"
+	"strconv"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -84,6 +85,19 @@ func TestReorderingLosesNoOrder(t *testing.T) {
 		for _, share := range []string{"10%", "100%"} {
 			if placed := played(t, nil, "delay", delay, "reorder", share, "timeout", "20s").Metrics()[1]; placed.Value != 20 {
 				t.Errorf("delay=%s reorder=%s: %s is %v, expected 20", delay, share, placed.Name, placed.Value)
+			}
+		}
+	}
+}
+
+// Over Triple a consumer resets each call that it gives up, and the provider's word on it
+// comes too late. Neither is an attack, however many there are.
+func TestTimeoutsEndNoConnection(t *testing.T) {
+	for calls, think := range map[int]string{230: "5ms", 1500: "0s"} {
+		w := played(t, nil, "protocol", "tri", "consumers", "1", "providers", "1", "calls", strconv.Itoa(calls), "think", think, "work", "2s", "queue", "10000")
+		for _, m := range w.Metrics() {
+			if (m.Name == "timeouts" || m.Name == "executed") && m.Value != float64(3*calls) {
+				t.Errorf("%d orders: %s is %v, expected three for each", calls, m.Name, m.Value)
 			}
 		}
 	}
