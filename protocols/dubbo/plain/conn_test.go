@@ -62,6 +62,7 @@ func TestTelnet(t *testing.T) {
 		{"invoke grapevine.Orders:2.0.0.place(7)\r\n", "Use default service grapevine.Orders:2.0.0.\r\nNo such service grapevine.Orders:2.0.0\r\ndubbo>"},
 		{"ls grapevine.Orders:1.0.0\r\n", "grapevine.Orders:1.0.0 (as provider):"},
 		{"invoke api.GreetingService:1.0.0.sayHello(\"a\")\r\n", "Use default service api.GreetingService.\r\nresult: \"Hello a\""},
+		{"invoke throw()\r\n", "Use default service grapevine.Orders.\r\nFailed to invoke method throw, cause: java.lang.Exception: thrown\r\ndubbo>"},
 		{"invoke place\r\n", "Invalid parameters, format: service.method(args)\r\ndubbo>"},
 		{"invoke place({)\r\n", "Invalid json argument, cause: "},
 		{"invoke sell(1)\r\n", "Use default service grapevine.Orders.\r\nNo such method sell in service grapevine.Orders\r\ndubbo>"},

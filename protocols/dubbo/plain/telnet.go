@@ -16,6 +16,7 @@ import (
 type telnet struct {
 	offer  Offer
 	chosen string // the service that cd has made the default, as it was typed
+	method string // that was invoked last
 }
 
 const prompt = "\r\ndubbo>"
@@ -138,10 +139,14 @@ func (t *telnet) invoke(text string) (*dubbo.Invocation, string) {
 	case i.Service != t.offer.Service, !slices.Contains(t.offer.Methods, i.Method) && !strings.HasPrefix(i.Method, "$"):
 		return nil, answer + "\r\nNo such method " + i.Method + " in service " + i.Service
 	}
+	t.method = i.Method
 	return i, answer
 }
 
 func (t *telnet) result(r dubbo.Result, micros int64) string {
+	if r.Threw {
+		return fmt.Sprintf("\r\nFailed to invoke method %s, cause: %s: %s%s", t.method, r.Value.Class, dubbo.Message(r.Value), prompt)
+	}
 	return fmt.Sprintf("\r\nresult: %s\r\nelapsed: %d ms.%s", format(r.Value), micros/1000, prompt)
 }
 
