@@ -9,6 +9,6 @@ const AnyOrigin = "Access-Control-Allow-Origin: *\r\n"
 
 // Preflight answers a request by OPTIONS.
 func Preflight(m *Message) string {
-	return "HTTP/1.1 204 No Content\r\n" + AnyOrigin + "Access-Control-Allow-Methods: POST\r\nAccess-Control-Allow-Headers: " +
+	return "HTTP/1.1 204 No Content\r\n" + m.Closing() + AnyOrigin + "Access-Control-Allow-Methods: POST\r\nAccess-Control-Allow-Headers: " +
 		m.Get("access-control-request-headers") + "\r\n\r\n"
 }

@@ -44,6 +44,15 @@ func (m *Message) Get(name string) string {
 	return ""
 }
 
+// Closing is the header field of the answer to a Last request, and "" for others. Clients
+// that do not find it may send their next request on the connection, whatever they asked for.
+func (m *Message) Closing() string {
+	if m.Last {
+		return "Connection: close\r\n"
+	}
+	return ""
+}
+
 // Continue is what a server says to who Waits.
 const Continue = "HTTP/1.1 100 Continue\r\n\r\n"
 
@@ -159,7 +168,9 @@ func (r *Reader) heed(m *Message, f Field) error {
 		}
 		r.waits = true
 	case "connection":
-		m.Last = m.Last || strings.EqualFold(f.Value, "close")
+		for option := range strings.SplitSeq(f.Value, ",") {
+			m.Last = m.Last || strings.EqualFold(strings.TrimSpace(option), "close")
+		}
 	}
 	return nil
 }

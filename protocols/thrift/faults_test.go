@@ -33,6 +33,19 @@ func TestHTTPFaults(t *testing.T) {
 	}
 }
 
+// Apache's example for Node asks for the connection's end with each call, and sends the next
+// one there unless the answer announces it.
+func TestHTTPAnnouncesItsEnd(t *testing.T) {
+	for field, ends := range map[string]bool{"close": true, "TE, Close": true, "keep-alive": false} {
+		s := NewServer(Config{Transport: HTTP})
+		s.Receive(0, []byte("POST / HTTP/1.1\r\nConnection: "+field+"\r\nContent-Length: 17\r\n\r\n"+message))
+		serve(0, s, new([]string))
+		if got := string(s.Output()); s.ended != ends || strings.Contains(got, "\r\nConnection: close\r\n") != ends {
+			t.Errorf("%s: the answer is %q, the connection ended: %v; expected an end, and word of it: %v", field, got, s.ended, ends)
+		}
+	}
+}
+
 // A request needs a response, also where its body is no message.
 func TestHTTPNoMessage(t *testing.T) {
 	s := NewServer(Config{Transport: HTTP, Protocol: wire.JSON})

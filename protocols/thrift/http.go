@@ -94,7 +94,8 @@ func (h *httpClient) next(b []byte) (found, error) {
 type httpServer struct {
 	reader   http1.Reader
 	protocol wire.Protocol
-	foreign  bool // the request is a page's of another site
+	foreign  bool   // the request is a page's of another site
+	closing  string // what its answer says of the connection's end
 }
 
 func (h *httpServer) next(b []byte) (f found, err error) {
@@ -106,7 +107,7 @@ func (h *httpServer) next(b []byte) (f found, err error) {
 		return f, overHTTP(err)
 	}
 	f = found{bytes: n, message: m.Body, protocol: h.protocol, last: m.Last}
-	h.foreign = m.Get("origin") != ""
+	h.foreign, h.closing = m.Get("origin") != "", m.Closing()
 	switch {
 	case m.Method == "OPTIONS":
 		f.aside, f.send = true, http1.Preflight(&m)
@@ -135,7 +136,7 @@ func overHTTP(err error) error {
 func (h *httpServer) begin(b []byte, _ *cover) []byte { return b }
 
 func (h *httpServer) end(b []byte, from int) []byte {
-	head := "HTTP/1.1 200 OK\r\n"
+	head := "HTTP/1.1 200 OK\r\n" + h.closing
 	if h.foreign {
 		head += http1.AnyOrigin
 	}

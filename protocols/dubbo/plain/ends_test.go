@@ -37,12 +37,13 @@ func TestAnswersAfterTheLastCall(t *testing.T) {
 	}
 }
 
-// Who asks for the connection's end may wait for it: so ApacheBench does.
+// Who asks for the connection's end may wait for it: so ApacheBench does. Node and Python
+// send their next request there, unless the answer announces the end.
 func TestLastRequest(t *testing.T) {
 	for _, head := range []string{"HTTP/1.0", "HTTP/1.1\r\nConnection: close"} {
 		got := talk(NewJSON(triple.NewServer(triple.Config{}), offer), []byte("GET /grapevine.Orders/place?id=7 "+head+"\r\n\r\n"))
-		if !strings.Contains(got, "200 OK") || !strings.Contains(got, "(ended)") {
-			t.Errorf("%q: %q, expected an answer and the end", head, got)
+		if !strings.Contains(got, "200 OK") || !strings.Contains(got, "\r\nConnection: close\r\n") || !strings.Contains(got, "(ended)") {
+			t.Errorf("%q: %q, expected an answer that announces the end, and the end", head, got)
 		}
 	}
 }

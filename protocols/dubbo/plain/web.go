@@ -44,8 +44,8 @@ func (w *web) next(in []byte) (call *dubbo.Invocation, answer string, n int, err
 	if m.Method == "OPTIONS" {
 		return nil, http1.Preflight(&m), n, nil
 	}
-	if w.fields = ""; m.Get("origin") != "" {
-		w.fields = http1.AnyOrigin
+	if w.fields = m.Closing(); m.Get("origin") != "" {
+		w.fields += http1.AnyOrigin
 	}
 	call, answer = w.read(&m)
 	return call, answer, n, nil
