@@ -5,16 +5,21 @@ import (
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/labs/rabbitmq"
 	"grapevine/wasm/labs/stompclient"
 	"grapevine/wasm/sim"
 )
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 6, SameSince: 5, // before that, the systems had unequal disks and packets
+	ID: "queue/compare", Version: 7, SameSince: 5, // before that, the systems had unequal disks and packets
 	Corrections: []lab.Correction{
 		// ActiveMQ's clients waited for ever for a CONNECTED that was lost.
 		{Version: 6, Touches: stompclient.MayLoseGreeting},
+		// RabbitMQ's consumer subscribed twice if its work ended just after it had connected again.
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			return rabbitmq.ReturnsAtWork(messages.WorkOf(v.Time("work"), v.Int("slow"), 0), v, script)
+		}},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

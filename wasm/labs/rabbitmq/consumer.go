@@ -15,6 +15,7 @@ type consumer struct {
 	member int
 	wanted string // the queue that a visitor has it consume; "": the lab's choice
 	ready  bool   // the broker knows it
+	asking int    // how many of its basic.consume are not answered yet
 	inbox  []delivery
 	jobs   []job // one, or none
 	done   messages.Received
@@ -62,7 +63,7 @@ func (c *consumer) heard(h *sim.Host, e *amqp.Event) {
 		}
 	case amqp.Answered:
 		if _, ok := e.Method.(*amqp.BasicConsumeOk); ok {
-			c.ready = true
+			c.ready, c.asking = true, c.asking-1
 			c.begins(h)
 		}
 	case amqp.Cancelled: // the queue has no master for a while
@@ -79,7 +80,7 @@ func (c *consumer) heard(h *sim.Host, e *amqp.Event) {
 		c.inbox = append(c.inbox, delivery{c.amqp, e.Tag, e.Consumer, number, e.Again})
 		c.begin(h)
 	case amqp.Closed, amqp.Over:
-		c.inbox, c.ready = nil, false // the broker gives them to others
+		c.inbox, c.ready, c.asking = nil, false, 0 // the broker gives them to others
 	}
 }
 
@@ -90,8 +91,14 @@ func (c *consumer) step(h *sim.Host, is messages.Turn, number int, queue string)
 }
 
 func (c *consumer) subscribe(now int64) {
-	c.amqp.Do(now, &amqp.BasicQos{PrefetchCount: uint16(c.w.plan.prefetch)}, &amqp.BasicConsume{Queue: c.queue(), ConsumerTag: c.queue(), NoAck: c.w.plan.noAck})
+	consume := &amqp.BasicConsume{Queue: c.queue(), ConsumerTag: c.queue(), NoAck: c.w.plan.noAck}
+	if c.amqp.Do(now, &amqp.BasicQos{PrefetchCount: uint16(c.w.plan.prefetch)}, consume) == nil {
+		c.asking++
+	}
 }
+
+// hasSubscribed says whether the broker knows it, or is about to. Who uses a tag twice loses the connection.
+func (c *consumer) hasSubscribed() bool { return c.ready || c.asking > 0 }
 
 // begin works on the next message, if it has one and nothing to do.
 func (c *consumer) begin(h *sim.Host) {
@@ -118,7 +125,7 @@ func (c *consumer) finish(h *sim.Host) {
 		c.answer(h, &j.Delivery)
 	}
 	c.begin(h)
-	if c.isOpen() && !c.ready {
+	if c.isOpen() && !c.hasSubscribed() {
 		c.subscribe(int64(h.Now()))
 	}
 }
@@ -178,7 +185,7 @@ func (c *consumer) Order(h *sim.Host, args []string) {
 	c.wanted = named(args[1:])[0]
 	if c.isOpen() {
 		now := int64(h.Now())
-		if c.ready {
+		if c.hasSubscribed() {
 			c.amqp.Do(now, &amqp.BasicCancel{ConsumerTag: old})
 		}
 		c.ready = false

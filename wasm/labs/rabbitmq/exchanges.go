@@ -10,7 +10,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 6, SameSince: 1, Older: neverRecovered,
+	ID: "queue/rabbitmq", Version: 7, SameSince: 1, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -65,6 +65,12 @@ var Exchanges = lab.Lab{
 		// A quorum queue delivered before its disk knew of it.
 		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("type") != "classic" || importsQuorum(v, script)
+		}},
+		// A consumer subscribed again before the broker had answered, and lost its connection or had two queues.
+		{Version: 7, Touches: losesQueue},
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			isPreset := isRun(v, script, lab.Settings("work", "1.5s"), restarts) || isRun(v, script, lab.Settings("work", "1.5s", "persistent", "false"), restarts)
+			return !isPreset && ReturnsAtWork(v.Time("work"), v, script)
 		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},

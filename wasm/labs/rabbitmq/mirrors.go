@@ -14,7 +14,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 11, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 12, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -64,6 +64,9 @@ var Mirrors = lab.Lab{
 		}},
 		// A client was told of a queue that not all brokers knew yet.
 		{Version: 11, Touches: meetsNewQueue},
+		// A consumer subscribed again before the broker had answered, and lost its connection or had two queues.
+		{Version: 12, Touches: losesQueue},
+		{Version: 12, Touches: troublesConsumers},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -47,3 +47,28 @@ func TestOrdersOutOfTurn(t *testing.T) {
 		})
 	}
 }
+
+// A consumer asks for one queue, and once: a broker closes the connection of who uses a tag twice.
+func TestAConsumerSubscribesOnce(t *testing.T) {
+	for _, c := range []struct {
+		name, settings, script string
+		at                     sim.Time // ms
+		queue                  string
+	}{
+		{"its work ends just after the order", "", "1.1s send consumer/0 consume kitchen", 1600, "kitchen"},
+		{"the order is given twice", "", "1.4s send consumer/0 consume kitchen; 1.4s send consumer/0 consume kitchen", 1900, "kitchen"},
+		{"the order is taken back at once", "", "1.4s send consumer/0 consume kitchen; 1.4s send consumer/0 consume bar", 1900, "bar"},
+		{"its work ends just after it has connected again", "work=1900ms", "1s crash broker/0; 1.1s restart broker/0", 2900, "bar"},
+	} {
+		p := opened(t, &Exchanges, "consumers=1 "+c.settings, c.script)
+		playTo(p, c.at*sim.Millisecond)
+		if at := p.World.Inspect(2)[0].Value.En; at != "to broker/0" {
+			t.Errorf("%s: its connection is %q", c.name, at)
+		}
+		for _, queue := range p.World.Inspect(1)[:2] {
+			if consumed := strings.HasSuffix(queue.Value.En, "consumers: 1"); consumed != (queue.Label.En == c.queue) {
+				t.Errorf("%s: %s has %s", c.name, queue.Label.En, queue.Value.En)
+			}
+		}
+	}
+}
