@@ -47,6 +47,7 @@ func refuseWith(format string, args ...any) error {
 var errAbrupt = errors.New("activemq: the connection is dropped without an answer, as ActiveMQ does")
 
 func (b *Broker) handle(now int64, c *conn, f *stomp.Frame) {
+	trim(f, c.in.Version)
 	for _, command := range commands {
 		if !strings.HasPrefix(f.Command, command.name) {
 			continue
@@ -72,6 +73,17 @@ func (b *Broker) handle(now int64, c *conn, f *stomp.Frame) {
 		return
 	}
 	b.refuse(now, c, f, &refusal{"Unknown STOMP action: " + f.Command, true})
+}
+
+// trim takes the spaces off a command, and in 1.0 off the values: who writes "ack: client"
+// means "client". Every CONNECT is read as 1.0.
+func trim(f *stomp.Frame, v stomp.Version) {
+	f.Command = strings.TrimSpace(f.Command)
+	if v == stomp.V10 {
+		for i, h := range f.Headers {
+			f.Headers[i].Value = strings.TrimSpace(h.Value)
+		}
+	}
 }
 
 // receipt says that a frame was done, if it asked to be told.

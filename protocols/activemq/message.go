@@ -72,17 +72,9 @@ const groupSequence = "JMSXGroupSeq"
 // number where one belongs, and so do we.
 func (c *conn) newMessage(now int64, f *stomp.Frame) (*message, error) {
 	m := &message{from: c.id, priority: 4, timestamp: c.broker.config.Wall(now), body: f.Body}
-	// A value is trimmed in 1.0: who writes "a: b" means "b".
-	get := func(name string) (string, bool) {
-		value, ok := f.Look(name)
-		if c.in.Version == stomp.V10 {
-			value = strings.TrimSpace(value)
-		}
-		return value, ok
-	}
 	var errs [4]error
 	number := func(name string, to *int64) (err error) {
-		if value, ok := get(name); ok {
+		if value, ok := f.Look(name); ok {
 			*to, err = strconv.ParseInt(value, 10, 64)
 		}
 		return err
@@ -93,10 +85,10 @@ func (c *conn) newMessage(now int64, f *stomp.Frame) (*message, error) {
 		return nil, errAbrupt
 	}
 	m.priority = int(max(0, min(priority, 9)))
-	m.correlation, _ = get("correlation-id")
-	m.kind, _ = get("type")
-	m.group, _ = get("JMSXGroupID")
-	if reply, ok := get("reply-to"); ok {
+	m.correlation = f.Get("correlation-id")
+	m.kind = f.Get("type")
+	m.group = f.Get("JMSXGroupID")
+	if reply, ok := f.Look("reply-to"); ok {
 		m.replyHeader = reply
 		if strings.HasPrefix(reply, "/") {
 			if to, err := c.parseDestinations(reply); err == nil && len(to) == 1 {
@@ -104,14 +96,12 @@ func (c *conn) newMessage(now int64, f *stomp.Frame) (*message, error) {
 			}
 		}
 	}
-	persistent, _ := get("persistent")
-	m.persistent = persistent == "true"
-	_, m.isBytes = get("content-length")
+	m.persistent = f.Get("persistent") == "true"
+	_, m.isBytes = f.Look("content-length")
 	for i, h := range f.Headers {
 		if slices.Contains(known, h.Name) && !(h.Value == "" && slices.Contains(kept, h.Name)) || slices.ContainsFunc(f.Headers[:i], func(o stomp.Header) bool { return o.Name == h.Name }) {
 			continue
 		}
-		h.Value, _ = get(h.Name)
 		if set, err := m.setByJMS(h); err != nil {
 			return nil, errAbrupt
 		} else if !set {
