@@ -159,18 +159,28 @@ func not(v value) expression {
 	})
 }
 
+// One side that is true decides an OR, one that is false an AND. Otherwise null spreads.
+func or(a, b value) expression  { return decidedBy(true, a, b) }
+func and(a, b value) expression { return decidedBy(false, a, b) }
+
+func decidedBy(decides bool, a, b value) expression {
+	return condition(func(m *message) any {
+		switch a, b := a(m), b(m); {
+		case a == decides || b == decides:
+			return decides
+		case a == nil || b == nil:
+			return nil
+		}
+		return !decides
+	})
+}
+
 // either reads conditions joined by OR, both those joined by AND. They bind less
 // than what compares, and NOT binds most: NOT a = b is (NOT a) = b.
 func (p *parser) either(depth int) expression {
 	one := p.both(depth)
 	for p.take("OR") {
-		a, b := one.condition(p), p.both(depth).condition(p)
-		one = condition(func(m *message) any {
-			if a(m) == true {
-				return true
-			}
-			return b(m)
-		})
+		one = or(one.condition(p), p.both(depth).condition(p))
 	}
 	return one
 }
@@ -178,13 +188,7 @@ func (p *parser) either(depth int) expression {
 func (p *parser) both(depth int) expression {
 	one := p.equality(depth)
 	for p.take("AND") {
-		a, b := one.condition(p), p.equality(depth).condition(p)
-		one = condition(func(m *message) any {
-			if v := a(m); v != true {
-				return v
-			}
-			return b(m)
-		})
+		one = and(one.condition(p), p.equality(depth).condition(p))
 	}
 	return one
 }
@@ -207,14 +211,14 @@ func (p *parser) equality(depth int) expression {
 	}
 }
 
-// equal says whether two are the same; two that are not there are.
+// equal says whether two are the same; two that are not there are. It is null if the left alone is.
 func equal(left, right expression) expression {
 	return condition(func(m *message) any {
 		a, b := left.value(m), right.value(m)
-		if a == nil || b == nil {
-			if a == b {
-				return true
-			}
+		switch {
+		case b == nil:
+			return a == nil
+		case a == nil:
 			return nil
 		}
 		order, ok := compare(a, b)
@@ -353,7 +357,7 @@ func (p *parser) operand(depth int) expression {
 	case kind == quoted && sign == "":
 		p.next()
 		return literal(token, aText)
-	case kind == word && sign == "":
+	case kind == word && sign == "" && !p.isWord("NULL"):
 		p.next()
 		return expression{header(token), aHeader}
 	}
