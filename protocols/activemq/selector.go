@@ -10,11 +10,11 @@ import (
 // A selector is SQL's condition on a message's headers: colour = 'red' AND price
 // > 10. A header that is not there is null, and so is what is said of it: only
 // what is true selects. Headers are text over STOMP; one that is compared with a
-// number is read as a number. What can be compared, and that text has no greater
-// and smaller, is ActiveMQ's choice.
+// number is read as a number of that kind: 10.5 is more than 10.0, and cannot be compared
+// with 10. That, and that text has no greater and smaller, is ActiveMQ's choice.
 //
-// Left out: arithmetic, which ActiveMQ takes and then fails at with each message,
-// as text cannot be multiplied.
+// Left out, and refused: functions such as REGEX, comments, numbers such as 1e3 and 10L,
+// and arithmetic, which ActiveMQ takes and then fails at, as text cannot be multiplied.
 type selector struct{ value value }
 
 func (s *selector) matches(m *message) bool { return s == nil || s.value(m) == true }
@@ -77,7 +77,7 @@ func compare(a, b any) (order int, ok bool) {
 			return a.compare(b), true
 		case string:
 			n, ok := parseDecimal(strings.TrimSpace(a))
-			return n.compare(b), ok
+			return n.compare(b), ok && (b.hasPoint || !n.hasPoint)
 		}
 	case string:
 		switch a := a.(type) {
@@ -106,17 +106,18 @@ func compare(a, b any) (order int, ok bool) {
 
 // decimal is a number as it was written, without zeros that say nothing.
 type decimal struct {
-	negative       bool
-	whole, decimal string
+	negative, hasPoint bool
+	whole, decimal     string
 }
 
 func parseDecimal(s string) (d decimal, ok bool) {
 	s, d.negative = strings.CutPrefix(s, "-")
-	whole, part, _ := strings.Cut(s, ".")
+	whole, part, hasPoint := strings.Cut(s, ".")
 	if whole+part == "" || strings.Trim(whole+part, "0123456789") != "" {
 		return decimal{}, false
 	}
 	d.whole, d.decimal = strings.TrimLeft(whole, "0"), strings.TrimRight(part, "0")
+	d.hasPoint = hasPoint
 	d.negative = d.negative && d.whole+d.decimal != ""
 	return d, true
 }

@@ -238,10 +238,16 @@ func (p *parser) comparison(depth int) expression {
 			one = p.ordered(one, p.operand(depth), func(order int) bool { return order < 0 })
 		case p.take("<="):
 			one = p.ordered(one, p.operand(depth), func(order int) bool { return order <= 0 })
+		case p.take("BETWEEN"):
+			one = and(p.bounds(one, depth, func(order int) bool { return order >= 0 }))
+		case p.isWord("IN"), p.isWord("LIKE"):
+			one = p.set(one)
 		case p.take("NOT"):
-			one = not(p.set(one, depth).value)
-		case p.isWord("BETWEEN"), p.isWord("IN"), p.isWord("LIKE"):
-			one = p.set(one, depth)
+			if p.take("BETWEEN") { // what is no number lies neither between nor outside
+				one = or(p.bounds(one, depth, func(order int) bool { return order < 0 }))
+			} else {
+				one = not(p.set(one).value)
+			}
 		default:
 			return one
 		}
@@ -265,19 +271,16 @@ func (p *parser) ordered(left, right expression, fits func(order int) bool) expr
 	})
 }
 
-// set reads what may stand behind NOT: IN, BETWEEN and LIKE.
-func (p *parser) set(left expression, depth int) expression {
+// bounds reads "low AND high", and says whether left fits low, and whether high fits left.
+func (p *parser) bounds(left expression, depth int, fits func(order int) bool) (low, high value) {
+	low = p.ordered(left, p.operand(depth), fits).value
+	p.expect("AND")
+	return low, p.ordered(p.operand(depth), left, fits).value
+}
+
+// set reads IN or LIKE.
+func (p *parser) set(left expression) expression {
 	switch {
-	case p.take("BETWEEN"):
-		low := p.ordered(left, p.operand(depth), func(order int) bool { return order >= 0 })
-		p.expect("AND")
-		high := p.ordered(left, p.operand(depth), func(order int) bool { return order <= 0 })
-		return condition(func(m *message) any {
-			if v := low.value(m); v != true {
-				return v
-			}
-			return high.value(m)
-		})
 	case p.take("IN"):
 		p.expect("(")
 		all := []string{p.quotedText()}
