@@ -35,6 +35,8 @@
 //     part back. A REQ that has lost its answer waits for ever. ReqRelaxed lets it ask
 //     again, and then it may take the answer to the older question, unless
 //     ReqCorrelate numbers them.
+//   - A ROUTER that got ErrAgain is not told Writable when that peer goes: a program that
+//     only waits to send waits for ever, as with libzmq.
 //   - A SUB's subscriptions stand in the queue with its mark: beyond it they are lost.
 //     A publisher throws away what nobody has subscribed to yet.
 //   - A second peer of a PAIR, or of one name at a ROUTER, is connected and never heard.

@@ -101,3 +101,21 @@ func TestWhyAGreetingNeverEnds(t *testing.T) {
 		t.Error(clauses)
 	}
 }
+
+// A ROUTER waits for the one peer that a message is for, though the others have room.
+func TestWhyAROUTERWaits(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Script: []lab.Action{{At: 400 * sim.Millisecond, Do: "crash dealer/1"}},
+		Settings: lab.Settings("pattern", "router-dealer", "mandatory", "true", "hwm", "1", "size", "20000", "messages", "30")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	past := p.Recall(sim.Forever)
+	past.Advance(1 << 20)
+	clauses := past.WhyCheck(1).Clauses()
+	for _, want := range []string{"the queue for dealer/1 is full", "dealer/1 crashes"} {
+		if !slices.ContainsFunc(clauses, func(c lab.Clause) bool { return strings.Contains(c.Text.En, want) }) {
+			t.Errorf("%q is not in %v", want, clauses)
+		}
+	}
+}

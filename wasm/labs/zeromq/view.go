@@ -117,6 +117,9 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteSends:
 		return lab.Say("gives #%d to its socket", "把 #%d 交给套接字", e.Value)
 	case noteBlocks:
+		if w.plan.pattern == routerDealer {
+			return lab.Say("has to wait with #%d: the queue for %s is full", "手里的 #%d 只能等着：给 %s 的队列满了", e.Value, w.net.Name(w.dealerOf(int(e.Value))))
+		}
 		return lab.Say("has to wait with #%d: every queue is full, or nobody is there", "手里的 #%d 只能等着：队列都满了，或者没有对端", e.Value)
 	case noteDrops:
 		number, peer, why := e.Value&0xffffffff, e.Value>>32&0xffffff, reasons[e.Value>>56]

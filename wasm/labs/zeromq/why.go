@@ -18,6 +18,9 @@ func (w *world) reasons() lab.Reasons {
 
 func (w *world) senderOf(number int) sim.NodeID { return w.senderID(int(w.All[number].Producer)) }
 
+// dealerOf is whom a ROUTER's message is for, unless it is for nobody.
+func (w *world) dealerOf(number int) sim.NodeID { return w.receiverID(number % w.plan.receivers) }
+
 // about is the last of these notes about a message before an event, or of all if that is nil.
 func (w *world) about(past *lab.Past, before *sim.Event, number int, codes ...uint16) *sim.Event {
 	return past.Last(before, messages.About(w.first, w.receiverID(w.plan.receivers), number, codes...))
@@ -262,6 +265,11 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		return messages.Sends(past, e)
 	case noteBlocks:
+		if w.plan.pattern == routerDealer {
+			dealer := []sim.NodeID{w.dealerOf(number)}
+			return lab.At(e.At, "this socket waits rather than drop", "这个套接字宁可等也不丢").
+				Because(past.Setting("mandatory"), past.Setting("hwm"), lab.Or(w.apart(past, e.Node, dealer, e.At, e.At), w.slower(past, e, dealer)))
+		}
 		causes := w.apart(past, e.Node, w.readers(-1), e.At, e.At)
 		if number < w.plan.hwm { // no queue can be full yet
 			return lab.At(e.At, "no peer is connected", "没有已连接的对端").Because(lab.Or(causes, early(past)), lab.If(w.plan.options.Immediate, messages.Setting(past, "immediate")))
@@ -309,7 +317,7 @@ func (w *world) nameless(past *lab.Past, e *sim.Event, number int) lab.Causes {
 	if stray := w.about(past, e, number, noteUnknown); stray != nil {
 		return past.Event(stray)
 	}
-	dealer := w.receiverID(number % w.plan.receivers)
+	dealer := w.dealerOf(number)
 	return lab.At(e.At, "%s is not connected", "%s 没有连上", w.net.Name(dealer)).Because(lab.Or(w.unaware(past, e.Node, dealer, e.At), past.Between(e.Node, dealer, 0, e.At), early(past)))
 }
 
