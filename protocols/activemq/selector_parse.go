@@ -159,18 +159,28 @@ func not(v value) expression {
 	})
 }
 
+// One side that is true decides an OR, one that is false an AND. Otherwise null spreads.
+func or(a, b value) expression  { return decidedBy(true, a, b) }
+func and(a, b value) expression { return decidedBy(false, a, b) }
+
+func decidedBy(decides bool, a, b value) expression {
+	return condition(func(m *message) any {
+		switch a, b := a(m), b(m); {
+		case a == decides || b == decides:
+			return decides
+		case a == nil || b == nil:
+			return nil
+		}
+		return !decides
+	})
+}
+
 // either reads conditions joined by OR, both those joined by AND. They bind less
 // than what compares, and NOT binds most: NOT a = b is (NOT a) = b.
 func (p *parser) either(depth int) expression {
 	one := p.both(depth)
 	for p.take("OR") {
-		a, b := one.condition(p), p.both(depth).condition(p)
-		one = condition(func(m *message) any {
-			if a(m) == true {
-				return true
-			}
-			return b(m)
-		})
+		one = or(one.condition(p), p.both(depth).condition(p))
 	}
 	return one
 }
@@ -178,13 +188,7 @@ func (p *parser) either(depth int) expression {
 func (p *parser) both(depth int) expression {
 	one := p.equality(depth)
 	for p.take("AND") {
-		a, b := one.condition(p), p.equality(depth).condition(p)
-		one = condition(func(m *message) any {
-			if v := a(m); v != true {
-				return v
-			}
-			return b(m)
-		})
+		one = and(one.condition(p), p.equality(depth).condition(p))
 	}
 	return one
 }
@@ -207,14 +211,14 @@ func (p *parser) equality(depth int) expression {
 	}
 }
 
-// equal says whether two are the same; two that are not there are.
+// equal says whether two are the same; two that are not there are. It is null if the left alone is.
 func equal(left, right expression) expression {
 	return condition(func(m *message) any {
 		a, b := left.value(m), right.value(m)
-		if a == nil || b == nil {
-			if a == b {
-				return true
-			}
+		switch {
+		case b == nil:
+			return a == nil
+		case a == nil:
 			return nil
 		}
 		order, ok := compare(a, b)
@@ -234,10 +238,16 @@ func (p *parser) comparison(depth int) expression {
 			one = p.ordered(one, p.operand(depth), func(order int) bool { return order < 0 })
 		case p.take("<="):
 			one = p.ordered(one, p.operand(depth), func(order int) bool { return order <= 0 })
+		case p.take("BETWEEN"):
+			one = and(p.bounds(one, depth, func(order int) bool { return order >= 0 }))
+		case p.isWord("IN"), p.isWord("LIKE"):
+			one = p.set(one)
 		case p.take("NOT"):
-			one = not(p.set(one, depth).value)
-		case p.isWord("BETWEEN"), p.isWord("IN"), p.isWord("LIKE"):
-			one = p.set(one, depth)
+			if p.take("BETWEEN") { // what is no number lies neither between nor outside
+				one = or(p.bounds(one, depth, func(order int) bool { return order < 0 }))
+			} else {
+				one = not(p.set(one).value)
+			}
 		default:
 			return one
 		}
@@ -261,19 +271,16 @@ func (p *parser) ordered(left, right expression, fits func(order int) bool) expr
 	})
 }
 
-// set reads what may stand behind NOT: IN, BETWEEN and LIKE.
-func (p *parser) set(left expression, depth int) expression {
+// bounds reads "low AND high", and says whether left fits low, and whether high fits left.
+func (p *parser) bounds(left expression, depth int, fits func(order int) bool) (low, high value) {
+	low = p.ordered(left, p.operand(depth), fits).value
+	p.expect("AND")
+	return low, p.ordered(p.operand(depth), left, fits).value
+}
+
+// set reads IN or LIKE.
+func (p *parser) set(left expression) expression {
 	switch {
-	case p.take("BETWEEN"):
-		low := p.ordered(left, p.operand(depth), func(order int) bool { return order >= 0 })
-		p.expect("AND")
-		high := p.ordered(left, p.operand(depth), func(order int) bool { return order <= 0 })
-		return condition(func(m *message) any {
-			if v := low.value(m); v != true {
-				return v
-			}
-			return high.value(m)
-		})
 	case p.take("IN"):
 		p.expect("(")
 		all := []string{p.quotedText()}
@@ -353,7 +360,7 @@ func (p *parser) operand(depth int) expression {
 	case kind == quoted && sign == "":
 		p.next()
 		return literal(token, aText)
-	case kind == word && sign == "":
+	case kind == word && sign == "" && !p.isWord("NULL"):
 		p.next()
 		return expression{header(token), aHeader}
 	}
