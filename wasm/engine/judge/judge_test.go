@@ -167,6 +167,15 @@ func TestPrograms(t *testing.T) {
 	}
 }
 
+// The clock waits for init, so nothing would end such a pause.
+func TestPauseBeforeInit(t *testing.T) {
+	t.Parallel()
+	const want = "the script pauses n0 before it can answer init"
+	if status, _, problems := judged("right", "-slow", "1", "-script", "0s pause n/0; 1s resume n/0"); status != notRun || !strings.Contains(problems, want) {
+		t.Errorf("status %d, expected %q:\n%s", status, want, problems)
+	}
+}
+
 // An error is an answer, and no success.
 func TestAvailabilityFlag(t *testing.T) {
 	t.Parallel()

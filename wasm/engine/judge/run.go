@@ -60,6 +60,8 @@ func (r *run) play(ctx context.Context) error {
 		}
 		if late := r.outside.Starting(); late < 0 {
 			waited = 0
+		} else if !begun && r.lab.World.Net.Paused(r.outside.Node(late)) {
+			return fmt.Errorf("the script pauses %s before it can answer init, and the clock waits for that: pause it at 1ms or later", r.outside.Name(late))
 		} else if waited += step; waited >= reminder && waited-step < reminder {
 			fmt.Fprintf(r.errs, "judge: waiting for %s to answer %s\n", r.outside.Name(late), r.outside.Greeting(late))
 		} else if waited > r.patience*time.Duration(r.slow) {
