@@ -130,24 +130,34 @@ func (t *logs) last(node int, before *op) any {
 		}
 		return next
 	}
-	more := false
 	got, _ := polled(before)
-	asked := before.asked.(polling).Offsets
-	for i := range logKeys {
-		key := logKey(i)
-		if list := got[key]; len(list) > 0 {
-			next.Offsets[key] = list[len(list)-1][0] + 1
-			if next.Offsets[key] <= asked[key] && t.w.plan.programs != nil {
-				return nil // the check "offsets" has failed, and nobody is to wait minutes for that verdict
-			}
-			// Polls that get no further go on until the run's time is up: never, if they take none.
-			more = more || next.Offsets[key] > asked[key] || before.ended > before.began
-		}
-	}
-	if !more {
+	asked := before.asked.(polling)
+	if !asked.brings(got) {
 		return nil
 	}
+	for i := range logKeys {
+		key := logKey(i)
+		switch from, wanted := asked.Offsets[key]; {
+		case !wanted:
+		case len(got[key]) > 0:
+			if next.Offsets[key] = got[key][len(got[key])-1][0] + 1; next.Offsets[key] <= from {
+				return nil // the check "offsets" has failed, and further polls would get no further
+			}
+		case slices.ContainsFunc(t.sent[key], func(r record) bool { return r.offset >= from }):
+			next.Offsets[key] = from // the other logs may have filled the answer
+		}
+	}
 	return next
+}
+
+// brings reports whether an answer has a message of some log that was asked for.
+func (p polling) brings(got map[string][][2]int) bool {
+	for i := range logKeys {
+		if _, wanted := p.Offsets[logKey(i)]; wanted && len(got[logKey(i)]) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 func polled(o *op) (map[string][][2]int, bool) {
@@ -196,10 +206,11 @@ func (t *logs) told(o *op) {
 			t.wrong.show(o, orText(o, lab.Say("the answer to a poll needs msgs, with a list of [offset, message] for each key: %s", "poll 的应答里要有 msgs，每个键对应一个由 [偏移量, 消息] 组成的列表：%s", inWords(o.answer))))
 			return
 		}
+		atEnd := o.number == 0 && !asked.brings(got)
 		for i := range logKeys {
 			key := logKey(i)
 			if from, wanted := asked.Offsets[key]; wanted {
-				t.look(o, key, from, got[key])
+				t.look(o, key, from, got[key], atEnd)
 			}
 			if list := got[key]; len(list) > 0 {
 				t.read[t.reader(key, o.node)] = list[len(list)-1][0]
@@ -276,8 +287,8 @@ func (w *world) duplicates() bool {
 	return w.plan.link.Duplicate > 0 || slices.ContainsFunc(w.net.Script(), func(a sim.Action) bool { return strings.Contains(a.Text, "duplicate ") })
 }
 
-// look judges what a poll from an offset on has got.
-func (t *logs) look(o *op, key string, from int, list [][2]int) {
+// look judges what a poll from an offset on has got. atEnd: the node has nothing more to show.
+func (t *logs) look(o *op, key string, from int, list [][2]int, atEnd bool) {
 	last := from - 1
 	for i, entry := range list {
 		if i == 0 && entry[0] < from {
@@ -296,7 +307,7 @@ func (t *logs) look(o *op, key string, from int, list [][2]int) {
 		if r.known > o.began && len(list) > 0 && s.skips(r.offset) {
 			t.lost.show(o, s.skipped(key, r), o.number, r.message)
 		}
-		skipped := r.offset >= from && r.known <= o.began && (r.offset <= last || o.number == 0 && len(list) == 0)
+		skipped := r.offset >= from && r.known <= o.began && (r.offset <= last || atEnd)
 		if skipped && !slices.ContainsFunc(list, func(entry [2]int) bool { return entry[0] == r.offset }) {
 			t.lost.show(o, lab.Say("n/%d does not have #%d, which was taken at offset %d of log %s", "n/%d 没有 #%d，它已写入日志 %[4]s 的偏移量 %[3]d", o.node, r.message, r.offset, key), r.message)
 		}
@@ -310,8 +321,18 @@ func (t *logs) checks() []lab.Check {
 	}
 }
 
-// mayGoUnread is the Touches of the correction that brought the check "read": the lab's own code is
-// read to the end unless there are faults, or the run is slow.
+// readingTime is what a run has on top for the polls at the end. Each may bring just one message,
+// and ask a service for each log.
+func (p *plan) readingTime() sim.Time {
+	if !p.polled {
+		return 0
+	}
+	trip := 2 * (p.link.Delay + p.link.Jitter)
+	return sim.Time(p.ops) * min(logKeys*trip, p.timeout)
+}
+
+// mayGoUnread is the Touches of the corrections to the polls at the end: the lab's own code is
+// read to the end, by two polls, unless there are faults, or the run is slow.
 func mayGoUnread(v lab.Values, script []lab.Action) bool {
 	link := lab.Physics(v)
 	trip := 2 * (link.Delay + link.Jitter)
@@ -320,10 +341,11 @@ func mayGoUnread(v lab.Values, script []lab.Action) bool {
 
 var logLab = newLab(lab.Lab{
 	ID: "own/log", Title: lab.Text{En: "Your own: a log, like Kafka's", Zh: "自己写：像 Kafka 那样的日志"},
-	Version: 3, SameSince: 1,
+	Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: runsAnswer},  // the answer tried again for longer than a client waits
 		{Version: 3, Touches: mayGoUnread}, // all checks held where the logs were not read to their end
+		{Version: 4, Touches: mayGoUnread}, // code with short polls failed, and that which ignores the offset was polled until the time was up
 	},
 	Claim: lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
 	Presets: []lab.Preset{

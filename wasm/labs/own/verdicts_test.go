@@ -184,12 +184,35 @@ func TestLastPolls(t *testing.T) {
 		"after a fault":       {lab: logLab, code: refuses("true", "11"), script: during(800, "cut n/0 n/1", 900, "heal"), want: "read: not judged: no node has shown its logs to their end"},
 		"only the start":      {lab: logLab, code: refuses("body.offsets[0] > 0", "13"), want: "read: not judged: no node has shown its logs to their end: n/1 answers poll"},
 		"c/0 is down":         {lab: logLab, script: []lab.Action{{At: sim.Second, Do: "crash c/0"}}, want: "read: not judged: c/0"},
-		"time is up":          {lab: logLab, settings: "clients 1 delay 300ms ops 100", want: "read: not judged: the time was up after"},
+		"time is up":          {lab: logLab, settings: "clients 25 every 1m ops 2", want: "read: not judged: the time was up after"},
 		"a long log and loss": {lab: logLab, code: strings.Replace(program("log.answer"), "slice(from)", "slice(from, from + 1)", 1), settings: "loss 10%"},
 		"time for one node":   {lab: logLab, code: strings.Replace(program("log.answer"), "slice(from)", "slice(from, from + 1)", 1), settings: "nodes 25 delay 100ms"},
 		"asked again":         {lab: logLab, script: during(1000, "cut n lin-kv", 12000, "heal")},
 		"never mended":        {lab: logLab, script: during(1000, "cut n lin-kv", 60000, "heal"), want: "read: not judged: no node has shown its logs to their end"},
 	})
+}
+
+// A poll may bring as few messages as the node likes, also none of some logs.
+func TestShortPolls(t *testing.T) {
+	brings := func(most, log string) string {
+		return strings.NewReplacer("const msgs = {};", "const msgs = {}; let room = "+most+";", "(await read(key)).slice(from)", log+".slice(from, from + room)",
+			"[from + i, msg]);", "[from + i, msg]); room -= msgs[key].length;").Replace(program("log.answer"))
+	}
+	const whole = "(await read(key))"
+	expect(t, map[string]verdict{
+		"ten in all":       {lab: logLab, code: brings("10", whole)},
+		"one, and slowly":  {lab: logLab, code: brings("1", whole), settings: "delay 250ms ops 90 clients 1"},
+		"never the newest": {lab: logLab, code: brings("10", whole+`.slice(0, key === "0" ? -1 : undefined)`), want: "kept: n/0 does not have #"},
+	})
+}
+
+// Polls that get no further are not made until the time is up.
+func TestPollsThatIgnoreTheOffset(t *testing.T) {
+	code := strings.Replace(program("log.answer"), "= body.offsets[key];", "= 0;", 1)
+	p := play(t, lab.Run{Lab: &logLab.Lab, Seed: 1, Script: []lab.Action{{Do: "send n program " + pack(code)}}})
+	if names, _ := failed(p); names != "offsets" || p.CutOff() {
+		t.Errorf("%q fails at %v, expected offsets, and an end in time", names, p.Now())
+	}
 }
 
 // Where there is one copy, a request may wait for as long as nodes cannot reach one another: Maelstrom lets it.

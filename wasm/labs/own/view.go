@@ -76,7 +76,7 @@ func (w *world) world() *lab.World {
 		Dissect: func(_ uint8, payload []byte) field.Field { return maelstrom.Dissect(payload) },
 		Why:     lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck},
 		Import:  w.importFile, Export: w.exportFile, Frail: p.frail, Spared: p.clients, Calm: p.calm / 2,
-		End:      starts + sim.Time(p.ops)*max(p.every, 20*sim.Millisecond) + p.calm + sim.Time(p.nodes)*p.timeout + 60*sim.Second,
+		End:      starts + sim.Time(p.ops)*max(p.every, 20*sim.Millisecond) + p.calm + sim.Time(p.nodes)*p.timeout + p.readingTime() + 60*sim.Second,
 		CurveMax: int64(p.ops),
 		Curves: []lab.Curve{
 			{ID: "answered", Label: lab.Text{En: "requests answered", Zh: "已应答的请求"}, Color: lab.Green, Measure: func() int64 { return int64(w.count(answered)) }},
