@@ -24,7 +24,8 @@ import (
 // Where a node takes pages (lab.Listener.Web), a connection that begins with the
 // request for one carries the same stream in WebSocket's frames, wherever these begin
 // and end. Clients of STOMP get texts, as far as it is text that is sent: some of them
-// read nothing else. All others get bytes, and those of Thrift one answer in each frame.
+// read nothing else. All others get bytes. Those of STOMP and Thrift get one of their
+// protocol's messages in each frame.
 //
 // Any page that somebody visits could try this. Those from elsewhere are other
 // machines' programs, and refused unless these may come: -allow-remote.
@@ -33,7 +34,7 @@ import (
 type page struct {
 	*websocket.Conn
 	texts bool
-	out   io.Writer // takes the stream: the page itself, or what finds Thrift's answers in it
+	out   io.Writer // takes the stream: the page itself, or what finds the messages in it
 }
 
 // isPage reports whether a connection begins as a page's does. Browsers send the whole
@@ -50,8 +51,13 @@ func (c *conn) serve(first []byte) {
 	if request, err := http.ReadRequest(in); err == nil {
 		websocket.Server{Handshake: c.admit, Handler: func(socket *websocket.Conn) {
 			p := &page{Conn: socket, texts: strings.Contains(strings.Join(socket.Config().Protocol, ""), "stomp")}
-			if p.out = p; strings.HasPrefix(c.live.targets[c.member].Name, "Thrift") {
+			switch speaks := c.live.targets[c.member].Name; {
+			case strings.HasPrefix(speaks, "Thrift"):
 				p.out = &thriftAnswers{to: p}
+			case speaks == "STOMP": // not all of its clients name a protocol
+				p.out, p.texts = &stompFrames{to: p}, true
+			default:
+				p.out = p
 			}
 			c.mu.Lock()
 			c.page = p
