@@ -32,6 +32,9 @@ var around string
 
 var aroundProgram = goja.MustCompile("around.js", around, false)
 
+// ErrInterpreter is said of code at which goja itself fails.
+var ErrInterpreter = &Mistake{Text: "the interpreter has failed at this code, which may be right: write it in simpler steps"}
+
 // Realm is the JavaScript of one run. Each node's code is a function of its own in it.
 type Realm struct {
 	vm      *goja.Runtime
@@ -39,6 +42,7 @@ type Realm struct {
 	spent   effort
 	maxWork int64           // of one call
 	alone   []*goja.Promise // have failed, and nobody has heard of it yet
+	broken  bool            // goja has panicked, and is not to be trusted any more
 
 	// See around.js.
 	begin, handle, wake, refuse, missed, look   goja.Callable
@@ -176,7 +180,7 @@ func (r *Realm) after(millis goja.Value, t timer) int {
 func (r *Realm) enter(n *Node, run func() error) error {
 	before, spent := r.at, r.spent
 	r.at, r.spent = n, effort{}
-	err := run()
+	err := r.guard(run)
 	r.at, r.spent = before, spent
 	if err == nil {
 		return nil
@@ -191,20 +195,33 @@ func (r *Realm) enter(n *Node, run func() error) error {
 	return err
 }
 
+// guard keeps a panic of goja's from ending the program: it may be a grader's, or the edge.
+func (r *Realm) guard(run func() error) (err error) {
+	if r.broken {
+		return ErrInterpreter
+	}
+	defer func() {
+		if recover() != nil {
+			r.broken, err = true, ErrInterpreter
+		}
+	}()
+	return run()
+}
+
 // Begin begins a node's life: its code runs once, and says what it listens to.
 func (r *Realm) Begin(code *Code, host Host, me string, nodes []string) *Node {
 	n := &Node{realm: r, host: host, handlers: map[handled]goja.Value{}, timers: map[int]timer{}, questions: map[int64]*question{}}
-	function, err := r.vm.RunProgram(code.program)
-	if err == nil {
-		names := make([]any, len(nodes))
-		for i, name := range nodes {
-			names[i] = name
-		}
-		err = r.enter(n, func() (err error) {
-			n.state, err = r.begin(goja.Undefined(), function, r.vm.ToValue(me), r.vm.NewArray(names...))
-			return err
-		})
+	names := make([]any, len(nodes))
+	for i, name := range nodes {
+		names[i] = name
 	}
+	err := r.enter(n, func() error {
+		function, err := r.vm.RunProgram(code.program)
+		if err == nil {
+			n.state, err = r.begin(goja.Undefined(), function, r.vm.ToValue(me), r.vm.NewArray(names...))
+		}
+		return err
+	})
 	if err != nil {
 		r.alone = nil
 		n.end(err)

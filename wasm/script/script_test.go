@@ -3,6 +3,7 @@ package script
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -210,5 +211,21 @@ func TestLogIsEachNodesOwn(t *testing.T) {
 	}
 	if got, want := strings.Join(h.said, "|"), `log ["n0"]|log ["n1"]`; got != want {
 		t.Errorf("got %s, expected %s", got, want)
+	}
+}
+
+// A fault of the interpreter's ends the nodes of that run, and not the program.
+func TestInterpreterFails(t *testing.T) {
+	code, err := Compile(`on("x", async () => { log([1, me.f?.(...await [1]), 2]) }); on("y", () => log("on"))`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	realm, h := NewRealm(), &teller{}
+	one, other := realm.Begin(code, h, "n0", nil), realm.Begin(code, h, "n1", nil)
+	one.Receive("c1", []byte(`{"type":"x"}`))
+	other.Receive("c1", []byte(`{"type":"y"}`))
+	late := realm.Begin(code, h, "n2", nil)
+	if want := slices.Repeat([]string{"threw " + ErrInterpreter.Text}, 3); !slices.Equal(h.said, want) || !one.Over() || !other.Over() || !late.Over() {
+		t.Errorf("got %q, expected %q", h.said, want)
 	}
 }
