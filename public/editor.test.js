@@ -11,7 +11,8 @@ import { forMaelstrom } from "./maelstrom.js";
 test("code saved for Maelstrom speaks its protocol by itself", async () => {
   const dir = await mkdtemp(path.join(tmpdir(), "node-"));
   const file = path.join(dir, "node.cjs");
-  await writeFile(file, forMaelstrom('on("echo", async (body) => { rpc("n1", {}, 0); await new Promise((done) => after(5, done)); return { type: "echo_ok", echo: `${me} of ${nodes.length}: ${body.echo}` }; });'));
+  await writeFile(file, forMaelstrom('on("echo", async (body) => { rpc("n1", {}, 0); await new Promise((done) => after(5, done)); return { type: "echo_ok", echo: `${me} of ${nodes.length}: ${body.echo}` }; }); on("time", () => ({ now: now() }));'));
+  const before = Date.now();
   const program = spawn(process.execPath, [file], { stdio: ["pipe", "pipe", "inherit"] });
   const lines = createInterface({ input: program.stdout })[Symbol.asyncIterator]();
   const ask = async (/** @type {object} */ body) => {
@@ -24,6 +25,7 @@ test("code saved for Maelstrom speaks its protocol by itself", async () => {
   assert.deepEqual(await ask({ type: "init", msg_id: 1, node_id: "n0", node_ids: ["n0", "n1"] }), { src: "n0", dest: "c1", body: { type: "init_ok", in_reply_to: 1 } });
   assert.deepEqual((await ask({ type: "echo", msg_id: 2, echo: "hi" })).body, { type: "echo_ok", echo: "n0 of 2: hi", in_reply_to: 2 });
   assert.deepEqual((await ask({ type: "read", msg_id: 3 })).body, { type: "error", code: 10, text: 'there is no on("read", ...)', in_reply_to: 3 });
+  assert.ok((await ask({ type: "time", msg_id: 4 })).body.now >= before, "the clock begins anew with each program");
   program.stdin.end();
   await once(program, "exit");
   await rm(dir, { recursive: true });

@@ -11,9 +11,8 @@ const state = {};
 const nodes = [];
 let me = "";
 let asked = 0;
-const born = Date.now();
 
-const now = () => Date.now() - born;
+const now = () => Date.now(); // one clock for all nodes, which goes on after a restart
 const log = (...all) => console.error(...all);
 const on = (type, handler) => void handlers.set(type, handler);
 const send = (dest, body) => console.log(JSON.stringify({ src: me, dest, body }));
