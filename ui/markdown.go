@@ -55,7 +55,8 @@ func blocks(lines []string) []*Node {
 			if line[0] != '-' {
 				tag = "ol"
 			}
-			list := el(tag)
+			number, _, _ := strings.Cut(line, ". ")
+			list := el(tag, when(tag == "ol" && number != "1", attr("start", number)))
 			for len(lines) > 0 && item(lines[0]) != "" && (lines[0][0] == '-') == (tag == "ul") {
 				text := item(lines[0])
 				lines = lines[1:]
