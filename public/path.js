@@ -7,6 +7,7 @@
 // the engine reports, and writes the lesson as it stands at each step, in the Markdown
 // that the page shows (ui/markdown.go). docs/lessons.md is for who writes one.
 
+import { choicesOf, rightOf } from "./choices.js";
 import { fill, say } from "./draw/theme.js";
 
 /** @typedef {{lab: string, version: number, settings: Map<string, string>, parts: string[], line: number}} Goal */
@@ -92,46 +93,34 @@ export function readPath(text, isLab) {
 function readSection(heading, lines, first, mistakes) {
   /** @type {Section} */
   const section = { heading, before: lines, question: "", choices: [], right: -1, why: [], after: [], goal: null };
-  const asks = (/** @type {number} */ i) => lines[i].startsWith("??? ") && /^ {4}- \[(?![^\]]*\]\()/.test(lines[i + 1] ?? ""); // a box, and no link
   let question = -1;
   lines.forEach((line, i) => {
     const [, lab, query, parts] = goalLink.exec(line) ?? [];
     if (parts && section.goal) mistakes.push({ line: first + i, text: say(words.oneGoal) });
     else if (parts && !heading) mistakes.push({ line: first + i, text: say(words.noHeading) });
     else if (parts) section.goal = { lab, ...settingsOf(query), parts: parts.split(",").map((part) => part.trim()), line: first + i };
-    if (!asks(i)) return;
+    const { choices } = choicesOf(lines, i);
+    if (choices.length === 0) return;
     if (question < 0 && !section.goal) question = i;
-    const marks = choicesOf(lines, i).map((choice) => choice.slice(0, 3));
+    const marks = choices.map(({ box, words }) => box || words);
     if (marks.length < 2 || marks.length > 9 || marks.filter((mark) => mark === "[x]").length !== 1) {
       mistakes.push({ line: first + i, text: fill(words.oneRight, marks.join(" ")) });
     }
   });
   if (!section.goal || question < 0) return section;
 
-  let end = question + 1;
+  const { choices, end: why } = choicesOf(lines, question);
+  let end = why;
   while (end < lines.length && /^( {4}|\s*$)/.test(lines[end])) end++;
-  const choices = choicesOf(lines, question);
-  const told = lines.slice(question + 1, end);
   return {
     ...section,
     before: lines.slice(0, question),
     question: lines[question].slice(4),
-    choices: choices.map((choice) => choice.slice(4)),
-    right: choices.findIndex((choice) => choice.startsWith("[x]")),
-    why: told.slice([...told, ""].findIndex((line) => !line.trim())).map((line) => line.slice(4)),
+    choices: choices.map((choice) => choice.words),
+    right: rightOf(choices),
+    why: lines.slice(why, end).map((line) => line.slice(4)),
     after: lines.slice(end),
   };
-}
-
-/** The choices below a question, "[x] The right one" for instance, each in one line. @param {string[]} lines @param {number} question */
-function choicesOf(lines, question) {
-  /** @type {string[]} */
-  const choices = [];
-  for (let i = question + 1; /^ +\S/.test(lines[i] ?? ""); i++) {
-    if (lines[i].startsWith("    - ")) choices.push(lines[i].slice(6).replace(/^\[X\]/, "[x]"));
-    else choices.push(`${choices.pop()} ${lines[i].trim()}`);
-  }
-  return choices;
 }
 
 /** A link's parameters, and the lab's version that it is of, as api.ReadLink has it. @param {string} query */

@@ -157,3 +157,14 @@ test("an answer that lists links is no guess, and no mistake", () => {
   assert.deepEqual(path.mistakes, []);
   assert.equal(path.sections[0].question, "");
 });
+
+test("a guess has the choices that the page would show", () => {
+  const step = (/** @type {string} */ below) => {
+    const path = readPath(`# A\n??? Who?\n${below}\n\n[b](#queue/ptp "end")`, isLab);
+    const [{ choices, right, why }] = stepsOf(path);
+    return [choices, right, why.join("\n").trim(), path.mistakes.length];
+  };
+  assert.deepEqual(step("\n    - [ ] All\n    - [x] One\n\n    They share."), [["All", "One"], 1, "They share.", 0]);
+  assert.deepEqual(step("    - [ ] All\n    - [x] One\n    They share."), [["All", "One"], 1, "They share.", 0]);
+  assert.deepEqual(step("    - [ ]全部\n    - [x]一个"), [["[ ]全部", "[x]一个"], -1, "", 1]);
+});

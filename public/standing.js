@@ -1,5 +1,7 @@
 // How far somebody is with a lesson, and what mark that makes.
 
+import { choicesOf, rightOf } from "./choices.js";
+
 /**
  * @typedef {object} Standing
  * @property {string} answers a digit for each question, 0 for none yet: as ui/questions.go has them
@@ -32,18 +34,17 @@ export const joinAnswers = (first, others) => first.padEnd(others.length, "0").r
 /** @param {string} answers */
 export const countAnswers = (answers) => answers.replaceAll("0", "").length;
 
-/** A question whose answer begins with choices, which links are not, and their lines: as ui/markdown.go reads it. */
-const withChoices = /^\?\?\? .*\n\s*?^( {4}- \[(?![^\]\n]*\]\().*(?:\n {4}(?:- | {2} *\S).*)*)/gm;
-
 /**
  * The right choices of a lesson's questions, by their places: a digit for each, as in
  * the answers. It is 0 where no choice is right.
  * @param {string} lesson in Markdown
  */
 export function rightChoices(lesson) {
-  return [...lesson.replaceAll("\r\n", "\n").matchAll(withChoices)]
-    .map(([, choices]) => choices.split(/^ {4}- /m).findIndex((choice) => /^\[x\] /i.test(choice)))
-    .map((place) => Math.max(place, 0))
+  const lines = lesson.replaceAll("\r\n", "\n").split("\n");
+  return lines
+    .map((_, i) => choicesOf(lines, i).choices)
+    .filter((choices) => choices.length > 0)
+    .map((choices) => rightOf(choices) + 1)
     .join("");
 }
 

@@ -83,6 +83,7 @@ func blocks(lines []string) []*Node {
 
 // question is one with its answer, which a click opens. If the answer begins with
 // choices, it is a fieldset, and ask lets the reader choose: the right one has a Key.
+// public/choices.js reads them alike.
 func question(text, answer []*Node) *Node {
 	if len(answer) == 0 || answer[0].Tag != "ul" || !hasBox(answer[0].Children[0]) {
 		return el("details.question", el("summary", text), el("div", answer))
