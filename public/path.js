@@ -221,18 +221,21 @@ export const isOurs = (name) => /^[a-z0-9-]+$/.test(name);
 /** A path's text as that of any lesson. @param {string} text */
 export const withoutGoals = (text) => text.replace(/(\]\(#[^")]*) "[^"]*"\)/g, "$1)");
 
+/** In bold by itself, the choice "No" would be a link to the preset "No feedback". @param {string} choice */
+const quoted = (choice) => `“${choice}”`;
+
 /** @param {Section} section @param {number} guess */
 function atHand({ before, question, choices, after }, guess) {
   if (!question) return before;
   if (guess < 0) return [...before, "", `??? ${question}`, ...choices.map((choice) => `    - [ ] ${choice}`), ""];
-  return [...before, "", `${say(words.expect)}**${choices[guess]}**`, "", ...after];
+  return [...before, "", `${say(words.expect)}**${quoted(choices[guess])}**`, "", ...after];
 }
 
 /** @param {Section} section @param {number} guess */
 function explained({ question, choices, right, why }, guess) {
   if (!question) return [];
-  const found = `**${choices[right]}**`;
+  const found = `**${quoted(choices[right])}**`;
   if (guess === right) return [say(words.right) + found, "", ...why];
   if (guess < 0) return [question, "", `${say(words.shown)}${found}`, "", ...why];
-  return [say(words.wrong) + choices[guess], "", `${say(words.shown)}${found}`, "", ...why];
+  return [say(words.wrong) + quoted(choices[guess]), "", `${say(words.shown)}${found}`, "", ...why];
 }

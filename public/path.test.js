@@ -101,12 +101,12 @@ test("a guess comes first, then the run, then the answer", () => {
   assert.match(guess, /- Repair it/);
 
   const play = writePath(path, { done: 0, guess: 0, before: null });
-  assert.match(play, /You expect: \*\*Both\*\*[^]*\[Play it\]\(#queue\/ptp\?commit=before\)/);
+  assert.match(play, /You expect: \*\*“Both”\*\*[^]*\[Play it\]\(#queue\/ptp\?commit=before\)/);
   assert.doesNotMatch(play, /They share/);
 
   const next = writePath(path, { done: 1, guess: -1, before: 0 });
-  assert.match(next, /# ✓ Who gets it\?[^]*You expected: Both[^]*shown: \*\*One of them\*\*[^]*They share[^]*# 2\/2 Repair it[^]*\[Again\]\(#queue\/ptp\?commit=before#measures\)/);
-  assert.match(writePath(path, { done: 1, guess: -1, before: 1 }), /As you expected: \*\*One of them/);
+  assert.match(next, /# ✓ Who gets it\?[^]*You expected: “Both”[^]*shown: \*\*“One of them”\*\*[^]*They share[^]*# 2\/2 Repair it[^]*\[Again\]\(#queue\/ptp\?commit=before#measures\)/);
+  assert.match(writePath(path, { done: 1, guess: -1, before: 1 }), /As you expected: \*\*“One of them/);
 
   const done = writePath(path, { done: 2, guess: -1, before: null });
   assert.match(done, /\?\?\? ✓ Who gets it\?\n {4}[^]*\?\?\? ✓ Repair it[^]*# Well done/);
