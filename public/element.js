@@ -48,6 +48,17 @@ export function keepDrawn(id, draw) {
   draw();
 }
 
+/**
+ * Scrolls a panel to something in it. scrollIntoView would also scroll the page that holds the lab.
+ * @param {Element} element @param {"top" | "middle"} where in the panel it shall stand
+ */
+export function scrollPanelTo(element, where) {
+  const panel = /** @type {Element} */ (element.closest(".sheet-body"));
+  const { top, height } = element.getBoundingClientRect();
+  const above = where === "top" ? 0 : (panel.clientHeight - height) / 2;
+  panel.scrollTop += top - panel.getBoundingClientRect().top - above;
+}
+
 /** Puts a file among the visitor's downloads. @param {string} name @param {Blob} content */
 export function download(name, content) {
   const href = URL.createObjectURL(content);

@@ -4,7 +4,7 @@
 
 import { decode, frameName } from "./draw/frames.js";
 import { fill, language } from "./draw/theme.js";
-import { addStyle } from "./element.js";
+import { addStyle, scrollPanelTo } from "./element.js";
 import { isOurs, mistakeIn, placeOf, reached, readPath, stepsOf, withoutGoals, writePath } from "./path.js";
 import { isLab } from "./program.js";
 import { query } from "./query.js";
@@ -128,7 +128,8 @@ function tick() {
   show();
   page().stage.say(fill(words.done, step.heading.replace(/^#+ /, "")));
   // What has just been explained begins the text that is seen.
-  if (step.question) [...document.querySelectorAll(".lesson > h3")].find((heading) => heading.textContent?.startsWith("✓"))?.scrollIntoView();
+  const explained = [...document.querySelectorAll(".lesson > h3")].find((heading) => heading.textContent?.startsWith("✓"));
+  if (step.question && explained) scrollPanelTo(explained, "top");
 }
 
 /**
