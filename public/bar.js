@@ -41,7 +41,8 @@ export class Bar {
       this.dragging = true;
       seek(Math.round((Number(el("time").value) / 1000) * this.end));
     };
-    el("time").onchange = () => (this.dragging = false);
+    // No change is told of a drag that ends where it began.
+    el("time").onchange = el("time").onpointerup = () => (this.dragging = false);
     el("speed").onchange = () => speed(Number(el("speed").value));
     el("whole").hidden = !document.fullscreenEnabled; // a page may not allow it, a phone may not have it
     el("whole").onclick = () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()).catch(() => {});
