@@ -16,13 +16,16 @@ import { catalogue, compiled, StartError } from "./engine.js";
 import { noteFlying } from "./flying.js";
 import "./gestures.js";
 import { Guest } from "./guest.js";
-import { tellHost } from "./host.js";
+import { framed, tellHost } from "./host.js";
 import { keepForOffline } from "./keep.js";
 import { whenOpened } from "./later.js";
+import { reloadAsMeant } from "./meant.js";
 import { beginChange, hideNotice, showFailure, showProgress, showStarting } from "./notice.js";
 import { programOf } from "./program.js";
 import { Recording } from "./recording.js";
 import { Switchboard } from "./switchboard.js";
+
+if (framed && reloadAsMeant()) await new Promise(() => {}); // nothing is told of the run that was not meant
 
 const link = location.hash.slice(1);
 

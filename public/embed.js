@@ -17,7 +17,7 @@ import { fitFrame } from "./fit.js";
 import { hearHost, Report, tellHost } from "./host.js";
 import { keepIfWatched } from "./keep.js";
 import { Legend } from "./legend.js";
-import { meantBy } from "./meant.js";
+import { reloadAsMeant } from "./meant.js";
 import { opening } from "./moments.js";
 import { beginWait, hideNotice, showFailure, showProgress, showStarting } from "./notice.js";
 import { Poster } from "./poster.js";
@@ -27,12 +27,7 @@ import { Rest } from "./rest.js";
 import { leadTo, offer } from "./wayout.js";
 import { Why } from "./why.js";
 
-const meant = meantBy(location.href);
-if (meant !== location.href) {
-  history.replaceState(history.state, "", meant);
-  location.reload();
-  await new Promise(() => {}); // nothing is told of the run that was not meant
-}
+if (reloadAsMeant()) await new Promise(() => {}); // nothing is told of the run that was not meant
 
 const failed = { en: "Something in this lab failed. Reload to try again.", zh: "实验出错。请重新载入再试。" };
 

@@ -18,6 +18,15 @@ export function meantBy(href) {
   return address.href;
 }
 
+/** Loads this page anew if its address is not as it was meant, and says whether it does. */
+export function reloadAsMeant() {
+  const meant = meantBy(location.href);
+  if (meant === location.href) return false;
+  history.replaceState(history.state, "", meant);
+  location.reload();
+  return true;
+}
+
 /** @param {string} text */
 function unescaped(text) {
   try {
