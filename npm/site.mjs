@@ -5,7 +5,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import zlib from "node:zlib";
-import { filesIn, removeVersions, versionIn } from "../tools/site/folder.mjs";
+import { filesIn, removeCompressed, removeVersions, versionIn } from "../tools/site/folder.mjs";
 
 export const site = fileURLToPath(new URL("../build/package/site", import.meta.url));
 
@@ -34,6 +34,6 @@ async function put(name, dir) {
     const file = to.slice(0, -".br".length);
     await writeFile(file + ".gz", await promisify(zlib.gzip)(plain));
     await writeFile(file, plain);
-  }
+  } else await removeCompressed(to);
   await copyFile(from, to);
 }

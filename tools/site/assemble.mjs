@@ -22,7 +22,7 @@ import path from "node:path";
 import { parseArgs, promisify } from "node:util";
 import zlib from "node:zlib";
 import { decode } from "../../public/draw/frames.js";
-import { filesIn, removeVersions, versionIn } from "./folder.mjs";
+import { filesIn, removeCompressed, removeVersions, versionIn } from "./folder.mjs";
 import { writeHeaders } from "./headers.mjs";
 import { pictureOf } from "./picture.mjs";
 import { slimOf } from "./slim.mjs";
@@ -214,6 +214,7 @@ async function classic(name) {
 async function put(name, bytes) {
   const file = path.join(dir, name);
   const shrinks = compressible.has(path.extname(name)) && bytes.length > worthCompressingBytes;
+  if (!shrinks) await removeCompressed(file);
   if (await isUpToDate(file, bytes, shrinks)) return;
   await mkdir(path.dirname(file), { recursive: true });
   if (shrinks) {

@@ -21,6 +21,11 @@ export async function versionIn(dir) {
   }
 }
 
+/** Removes what a file has left from when it was large enough to be compressed: servers would send that. @param {string} file */
+export async function removeCompressed(file) {
+  for (const suffix of [".br", ".gz"]) await rm(file + suffix, { force: true });
+}
+
 /** @param {string} dir @param {string[]} kept */
 export async function removeVersions(dir, kept) {
   for (const name of await readdir(dir)) {
