@@ -9,7 +9,7 @@ import { Bar } from "./bar.js";
 import { addressOf, Caption } from "./caption.js";
 import { passTurns } from "./clicker.js";
 import { encodeCommand } from "./draw/commands.js";
-import { decode, decodeBulk, frameName } from "./draw/frames.js";
+import { decode, frameName } from "./draw/frames.js";
 import { Stage } from "./draw/stage.js";
 import { say } from "./draw/theme.js";
 import { catalogue, StartError, startEngine } from "./engine.js";
@@ -113,17 +113,9 @@ const onframe = {
 /** @param {Uint8Array} bytes */
 function route(bytes) {
   const name = frameName(bytes);
-  if (name === "scene") {
-    const scene = /** @type {import("./draw/frames.js").Scene} */ (decodeBulk(bytes));
-    if (!run) legend.show(scene);
-    stage.setScene(scene);
-  } else if (name === "cards") {
-    stage.setCards(/** @type {import("./draw/cards.js").CardsFrame} */ (decodeBulk(bytes)));
-  } else if (name === "picture") {
-    stage.setPicture(/** @type {import("./draw/frames.js").Picture} */ (decodeBulk(bytes)));
-  } else {
-    onframe[name]?.(decode(bytes));
-  }
+  if (name === "scene" && !run) legend.show(decode(bytes));
+  stage.take(bytes);
+  onframe[name]?.(decode(bytes));
 }
 
 /** What the visitor does is meant for the instant on the stage. @param {Parameters<typeof encodeCommand>[0]} command */
