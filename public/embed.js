@@ -9,7 +9,7 @@ import { Bar } from "./bar.js";
 import { addressOf, Caption } from "./caption.js";
 import { passTurns } from "./clicker.js";
 import { encodeCommand } from "./draw/commands.js";
-import { decode, decodeBulk, frameName } from "./draw/frames.js";
+import { decode, frameName } from "./draw/frames.js";
 import { Stage } from "./draw/stage.js";
 import { say } from "./draw/theme.js";
 import { catalogue, StartError, startEngine } from "./engine.js";
@@ -17,7 +17,7 @@ import { fitFrame } from "./fit.js";
 import { hearHost, Report, tellHost } from "./host.js";
 import { keepIfWatched } from "./keep.js";
 import { Legend } from "./legend.js";
-import { meantBy } from "./meant.js";
+import { reloadAsMeant } from "./meant.js";
 import { opening } from "./moments.js";
 import { beginWait, hideNotice, showFailure, showProgress, showStarting } from "./notice.js";
 import { Poster } from "./poster.js";
@@ -27,12 +27,7 @@ import { Rest } from "./rest.js";
 import { leadTo, offer } from "./wayout.js";
 import { Why } from "./why.js";
 
-const meant = meantBy(location.href);
-if (meant !== location.href) {
-  history.replaceState(history.state, "", meant);
-  location.reload();
-  await new Promise(() => {}); // nothing is told of the run that was not meant
-}
+if (reloadAsMeant()) await new Promise(() => {}); // nothing is told of the run that was not meant
 
 const failed = { en: "Something in this lab failed. Reload to try again.", zh: "实验出错。请重新载入再试。" };
 
@@ -118,17 +113,9 @@ const onframe = {
 /** @param {Uint8Array} bytes */
 function route(bytes) {
   const name = frameName(bytes);
-  if (name === "scene") {
-    const scene = /** @type {import("./draw/frames.js").Scene} */ (decodeBulk(bytes));
-    if (!run) legend.show(scene);
-    stage.setScene(scene);
-  } else if (name === "cards") {
-    stage.setCards(/** @type {import("./draw/cards.js").CardsFrame} */ (decodeBulk(bytes)));
-  } else if (name === "picture") {
-    stage.setPicture(/** @type {import("./draw/frames.js").Picture} */ (decodeBulk(bytes)));
-  } else {
-    onframe[name]?.(decode(bytes));
-  }
+  if (name === "scene" && !run) legend.show(decode(bytes));
+  stage.take(bytes);
+  onframe[name]?.(decode(bytes));
 }
 
 /** What the visitor does is meant for the instant on the stage. @param {Parameters<typeof encodeCommand>[0]} command */

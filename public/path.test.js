@@ -101,12 +101,12 @@ test("a guess comes first, then the run, then the answer", () => {
   assert.match(guess, /- Repair it/);
 
   const play = writePath(path, { done: 0, guess: 0, before: null });
-  assert.match(play, /You expect: \*\*Both\*\*[^]*\[Play it\]\(#queue\/ptp\?commit=before\)/);
+  assert.match(play, /You expect: \*\*“Both”\*\*[^]*\[Play it\]\(#queue\/ptp\?commit=before\)/);
   assert.doesNotMatch(play, /They share/);
 
   const next = writePath(path, { done: 1, guess: -1, before: 0 });
-  assert.match(next, /# ✓ Who gets it\?[^]*You expected: Both[^]*shown: \*\*One of them\*\*[^]*They share[^]*# 2\/2 Repair it[^]*\[Again\]\(#queue\/ptp\?commit=before#measures\)/);
-  assert.match(writePath(path, { done: 1, guess: -1, before: 1 }), /As you expected: \*\*One of them/);
+  assert.match(next, /# ✓ Who gets it\?[^]*You expected: “Both”[^]*shown: \*\*“One of them”\*\*[^]*They share[^]*# 2\/2 Repair it[^]*\[Again\]\(#queue\/ptp\?commit=before#measures\)/);
+  assert.match(writePath(path, { done: 1, guess: -1, before: 1 }), /As you expected: \*\*“One of them/);
 
   const done = writePath(path, { done: 2, guess: -1, before: null });
   assert.match(done, /\?\?\? ✓ Who gets it\?\n {4}[^]*\?\?\? ✓ Repair it[^]*# Well done/);
@@ -156,4 +156,15 @@ test("an answer that lists links is no guess, and no mistake", () => {
   const path = readPath('# A\n??? What else?\n    - [Kafka](#queue/kafka)\n\n[Play](#queue/ptp "end")', isLab);
   assert.deepEqual(path.mistakes, []);
   assert.equal(path.sections[0].question, "");
+});
+
+test("a guess has the choices that the page would show", () => {
+  const step = (/** @type {string} */ below) => {
+    const path = readPath(`# A\n??? Who?\n${below}\n\n[b](#queue/ptp "end")`, isLab);
+    const [{ choices, right, why }] = stepsOf(path);
+    return [choices, right, why.join("\n").trim(), path.mistakes.length];
+  };
+  assert.deepEqual(step("\n    - [ ] All\n    - [x] One\n\n    They share."), [["All", "One"], 1, "They share.", 0]);
+  assert.deepEqual(step("    - [ ] All\n    - [x] One\n    They share."), [["All", "One"], 1, "They share.", 0]);
+  assert.deepEqual(step("    - [ ]全部\n    - [x]一个"), [["[ ]全部", "[x]一个"], -1, "", 1]);
 });

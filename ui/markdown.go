@@ -55,7 +55,8 @@ func blocks(lines []string) []*Node {
 			if line[0] != '-' {
 				tag = "ol"
 			}
-			list := el(tag)
+			number, _, _ := strings.Cut(line, ". ")
+			list := el(tag, when(tag == "ol" && number != "1", attr("start", number)))
 			for len(lines) > 0 && item(lines[0]) != "" && (lines[0][0] == '-') == (tag == "ul") {
 				text := item(lines[0])
 				lines = lines[1:]
@@ -82,6 +83,7 @@ func blocks(lines []string) []*Node {
 
 // question is one with its answer, which a click opens. If the answer begins with
 // choices, it is a fieldset, and ask lets the reader choose: the right one has a Key.
+// public/choices.js reads them alike.
 func question(text, answer []*Node) *Node {
 	if len(answer) == 0 || answer[0].Tag != "ul" || !hasBox(answer[0].Children[0]) {
 		return el("details.question", el("summary", text), el("div", answer))
