@@ -37,7 +37,8 @@ var AntiEntropy = lab.Lab{
 		fanoutParam(1, maxFanout), clockParam(),
 		periodParam(sim.Second),
 	}, linkParams(250*sim.Millisecond, 250*sim.Millisecond, 0)...),
-	Moments: replicaMoments,
+	Moments: append([]lab.Moment{healing, // and the newcomer's first timer:
+		{Kind: sim.KindWake, Words: lab.Text{En: "{node} joins with an empty store.", Zh: "{node} 带着空库加入。"}}}, replicaMoments...),
 	Presets: []lab.Preset{
 		{ID: "full", Label: lab.Text{En: "Send everything", Zh: "发送全部数据"}, About: "all-equal", Measures: []string{"bytes"}, Settings: lab.Settings("compare", "full")},
 		{ID: "repair", Label: lab.Text{En: "Regular repair, a checksum first", Zh: "定期修复，先比校验和"},
@@ -114,6 +115,7 @@ func buildAntiEntropy(v lab.Values, seed uint64) (*lab.World, error) {
 	net.Connect(role, role, physics)
 	w := r.world(net, from+1)
 	w.End = from + antiEntropyPeriods*c.period
+	w.Quiet = func(e *sim.Event) bool { return noHealing(net, e) || e.Kind == sim.KindWake && int(e.Node) != c.joiner }
 	w.CurveMax = int64(n)
 	w.Curves = r.antiEntropyCurves()
 	if c.together {

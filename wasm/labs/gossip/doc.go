@@ -11,6 +11,7 @@
 //	tally.go       what a population counts as it happens
 //	metrics.go     those counts as metrics; the other roles have theirs in *_metrics.go
 //	*params.go     the parameters that several labs have
+//	healing.go     the caption for the end of a cut
 //	theory.go      what the papers expect, drawn beside what is measured
 //	why.go         by whom news came to a node, and where it got stuck; why_*.go for each role
 //

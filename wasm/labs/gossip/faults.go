@@ -44,7 +44,7 @@ var Faults = lab.Lab{
 		clockParam(),
 		periodParam(sim.Second),
 	}, linkParams(200*sim.Millisecond, 100*sim.Millisecond, 50_000)...),
-	Moments: []lab.Moment{{Note: noteHeard}, {Note: noteRemoved}},
+	Moments: []lab.Moment{{Note: noteHeard}, healing},
 	Presets: []lab.Preset{
 		{ID: "calm", Label: lab.Text{En: "No faults, a thousand nodes", Zh: "没有故障，一千个节点"},
 			Settings: calm("n", "1000")},
@@ -136,6 +136,7 @@ func buildFaults(v lab.Values, seed uint64) (*lab.World, error) {
 		p.cutForGood = v.Time("cut")
 	}
 	w := p.world()
+	w.Quiet = func(e *sim.Event) bool { return noHealing(p.net, e) }
 	lastFault := sim.Time(0)
 	for _, step := range scriptFaults(v, seed) {
 		lastFault = max(lastFault, step.At)

@@ -190,3 +190,31 @@ func TestNoHearingHasNoTime(t *testing.T) {
 		}
 	}
 }
+
+func TestHealingAndJoiningHaveCaptions(t *testing.T) {
+	joins := "9s gossiper/11 joins with an empty store."
+	for _, c := range []struct {
+		run  lab.Run
+		want []string
+	}{
+		{lab.Run{Lab: &Faults}, []string{"10s The network is whole again."}},
+		{lab.Run{Lab: &Faults, Settings: lab.Settings("heal", "0s")}, nil},
+		{lab.Run{Lab: &Faults, Script: []lab.Action{{Do: "slow gossiper 1s"}, {At: sim.Second, Do: "heal"}}}, nil},
+		{lab.Run{Lab: &Faults, Script: []lab.Action{{Do: "cut gossiper/1-2"}, {At: sim.Second, Do: "heal gossiper/1"}}}, nil},
+		{lab.Run{Lab: &AntiEntropy}, []string{joins}},
+		{lab.Run{Lab: &AntiEntropy, Settings: lab.Settings("join", "0s")}, nil},
+		{lab.Run{Lab: &AntiEntropy, Script: []lab.Action{{Do: "cut gossiper/3"}, {At: 5 * sim.Second, Do: "heal"}}}, []string{"5s The network is whole again.", joins}},
+	} {
+		c.run.Seed = 1
+		p, _ := ended(t, c.run, "")
+		var got []string
+		for _, m := range p.Moments() {
+			if strings.Contains(m.Text.En, "whole") || strings.Contains(m.Text.En, "joins") {
+				got = append(got, m.At.String()+" "+m.Text.En)
+			}
+		}
+		if !slices.Equal(got, c.want) {
+			t.Errorf("%s %v %v: %q, expected %q", c.run.Lab.ID, c.run.Settings, c.run.Script, got, c.want)
+		}
+	}
+}
