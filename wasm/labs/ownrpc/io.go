@@ -74,7 +74,7 @@ var IO = lab.Lab{
 		lab.SpanParam("limit", 5*sim.Second, 600*sim.Second, lab.Text{En: "Limit", Zh: "时限"},
 			lab.Text{En: "How long an answer may take.", Zh: "应答最多可以用多久。"}),
 	}, lab.LinkParams(20*sim.Millisecond, 5*sim.Millisecond, 0)...),
-	Moments:       []lab.Moment{{Note: noteIOTakes}, {Note: noteIOStalls}, {Note: noteIORefuses}},
+	Moments:       ioMoments,
 	Presets:       ioPresets,
 	States:        ioStates,
 	Signs:         ioSigns,
@@ -84,6 +84,11 @@ var IO = lab.Lab{
 	Orders:        []lab.Button{{Role: "client", Form: "send {a} burst", Label: lab.Text{En: "All ask at once", Zh: "一起发请求"}}},
 	Build:         buildIO,
 }
+
+// No note tells of a full pool: its moment is the next packet there (see ioWorld.quiet).
+var ioMoments = []lab.Moment{{Note: noteIOTakes}, {Note: noteIOStalls}, {Note: noteIORefuses},
+	{Kind: sim.KindDeliver, Words: lab.Text{En: "{node} has no thread free: a new connection waits until another is closed.",
+		Zh: "{node} 没有空闲线程了：新连接只能排队，等别的连接关闭。"}}}
 
 // hasNoQueue reports whether there is a pool for which no connection may wait. Version 1
 // turned all away there, also while threads were free.

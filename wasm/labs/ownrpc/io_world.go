@@ -101,6 +101,7 @@ func (w *ioWorld) world() *lab.World {
 		Talk:     talkIO,
 		Doing:    doingIO,
 		Say:      w.say,
+		Quiet:    w.quiet,
 		Why:      w.reasons(),
 		Metrics:  w.metrics,
 		Curves:   w.curves(),
@@ -220,6 +221,15 @@ func doingIO(e *sim.Event) lab.Doing {
 		return lab.Resting
 	}
 	return lab.Unsaid
+}
+
+// quiet is for the packets that come where no connection waits for a thread of the pool.
+func (w *ioWorld) quiet(e *sim.Event) bool {
+	if e.Kind != sim.KindDeliver {
+		return false
+	}
+	s, _ := w.server(e.Node)
+	return s == nil || s.queue.len() == 0
 }
 
 func (w *ioWorld) say(e *sim.Event) lab.Text {

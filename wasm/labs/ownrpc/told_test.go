@@ -212,3 +212,22 @@ func TestRegistryTellsThatNoCallGotThrough(t *testing.T) {
 		expectCheck(t, played(t, &Registry, lab.Settings(c.name, c.value), sim.Forever), "dead-calls", lab.Held, c.detail)
 	}
 }
+
+func TestAFullPoolHasACaption(t *testing.T) {
+	for _, c := range []struct {
+		settings []string
+		want     int
+	}{{nil, 1}, {[]string{"n", "100", "ramp", "40s"}, 1}, {[]string{"pool", "48"}, 0}, {[]string{"model", "threads"}, 0}} {
+		p, got := played(t, &IO, lab.Settings(c.settings...), 12*sim.Second), 0
+		for _, m := range p.Moments() {
+			if strings.HasPrefix(m.Text.En, "pool/0 has no thread free") {
+				if got++; m.At < 8*sim.Second { // the twenty-first comes no sooner
+					t.Errorf("%v: already at %v", c.settings, m.At)
+				}
+			}
+		}
+		if got != c.want {
+			t.Errorf("%v: %d captions, expected %d", c.settings, got, c.want)
+		}
+	}
+}
