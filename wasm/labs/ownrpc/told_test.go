@@ -231,3 +231,11 @@ func TestAFullPoolHasACaption(t *testing.T) {
 		}
 	}
 }
+
+func TestLeavingTheRegistryHasACaption(t *testing.T) {
+	p := played(t, &Registry, nil, 13*sim.Second, lab.Action{At: 12 * sim.Second, Do: "send server/1 leave"})
+	all := p.Moments()
+	if last := all[len(all)-1].Text.En; last != "registry/0 takes server/1 off the list: it left." {
+		t.Errorf("the last caption is %q", last)
+	}
+}
