@@ -115,23 +115,28 @@ func TestEveryRequestOfClientsIsDecided(t *testing.T) {
 	}
 }
 
-// Consumers of kafkajs give up at any other error.
-func TestATopicToComeHasNoLeaderYet(t *testing.T) {
+// Consumers of kafkajs, which asks in version 6, give up at any error but the first; kafka-ts at any but the second.
+func TestATopicToCome(t *testing.T) {
 	k := newAlone(t, broker.Limits{})
 	conn := k.Accept(k.now, 1)
-	for _, create := range []bool{true, false} {
-		name, want := "to-come", kerr.LeaderNotAvailable
-		if !create {
-			name, want = "unknown", kerr.UnknownTopicOrPartition
-		}
-		asked := &kmsg.MetadataRequest{Version: 6, AllowAutoTopicCreation: create, Topics: []kmsg.MetadataRequestTopic{{Topic: &name}}}
+	for _, c := range []struct {
+		name    string
+		version int16
+		create  bool
+		want    *kerr.Error
+	}{
+		{"to-come", 6, true, kerr.LeaderNotAvailable},
+		{"to-come-too", 12, true, kerr.UnknownTopicOrPartition},
+		{"unknown", 6, false, kerr.UnknownTopicOrPartition},
+	} {
+		asked := &kmsg.MetadataRequest{Version: c.version, AllowAutoTopicCreation: c.create, Topics: []kmsg.MetadataRequestTopic{{Topic: &c.name}}}
 		k.Receive(k.now, conn, wire.AppendRequest(nil, 1, "", asked))
 		_, answer, err := wire.ParseResponse(k.drain(conn)[4:], asked)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := answer.(*kmsg.MetadataResponse).Topics[0].ErrorCode; got != want.Code {
-			t.Errorf("%s: %v, expected %v", name, kerr.ErrorForCode(got), want)
+		if got := answer.(*kmsg.MetadataResponse).Topics[0].ErrorCode; got != c.want.Code {
+			t.Errorf("%s: %v, expected %v", c.name, kerr.ErrorForCode(got), c.want)
 		}
 	}
 }

@@ -18,13 +18,16 @@ import (
 // the listener that the client came to. A topic that is not there is created if
 // the client and auto.create.topics.enable allow; the client gets
 // UNKNOWN_TOPIC_OR_PARTITION and asks again. Consumers of kafkajs would give up
-// at that, so programs outside get LEADER_NOT_AVAILABLE, as from a Kafka with
-// ZooKeeper. The controller's id is that of a broker that sends on what is for
-// the active controller.
+// at that, so programs outside that speak no newer version than it does get
+// LEADER_NOT_AVAILABLE, as from a Kafka with ZooKeeper. The controller's id is
+// that of a broker that sends on what is for the active controller.
 //
 // There are no ACLs, so who asks what they may do is told: everything.
 //
 // Versions: Metadata 0 to 12, DescribeCluster 0 to 2, DescribeTopicPartitions 0.
+
+// kafkajsMetadata is the newest version of Metadata that kafkajs speaks.
+const kafkajsMetadata = 6
 
 // All that one may do to the cluster and to a topic, as sets of bits by ACL operation.
 const (
@@ -86,7 +89,7 @@ func (b *Broker) handleMetadata(now int64, k *call, r *kmsg.MetadataRequest) {
 				missing.ErrorCode = kerr.InvalidTopicException.Code
 			default:
 				missing.ErrorCode = kerr.UnknownTopicOrPartition.Code
-				if (r.AllowAutoTopicCreation || r.Version < 4) && b.createOnUse(now, *asked.Topic) && k.conn.listener > 0 {
+				if (r.AllowAutoTopicCreation || r.Version < 4) && b.createOnUse(now, *asked.Topic) && k.conn.listener > 0 && r.Version <= kafkajsMetadata {
 					missing.ErrorCode = kerr.LeaderNotAvailable.Code
 				}
 			}

@@ -26,7 +26,7 @@ func (b *brokerNode) advise(why error) {
 	tell.Tell(fmt.Sprintf("%s hangs up on a program: %v", name, why))
 }
 
-// tellNotCreated says why a program waits for a topic in vain: it only hears that there is no leader yet.
+// tellNotCreated says why a program waits for a topic in vain: it only hears that the topic is not there yet.
 func (b *brokerNode) tellNotCreated(topic string, why error) {
 	if tell := b.w.tell; tell != nil && tell.Tell != nil {
 		tell.Tell(fmt.Sprintf("the topic %s is not created, and programs that use it wait: %v", topic, why))
