@@ -233,8 +233,10 @@ func (w *cluster) membership(r *consumerNode) lab.Row {
 		default:
 			say(lab.Say("generation %d", "第 %d 代", generation), lab.Blue, lab.Usual)
 		}
+	case "leaving":
+		say(lab.Text{En: "leaves", Zh: "离开中"}, lab.Grey, lab.Hatched)
 	default:
-		say(lab.Text{En: "is out", Zh: "已被移出"}, lab.Pink, lab.Crossed)
+		say(lab.Text{En: "is out", Zh: "已被移出"}, lab.Grey, lab.Crossed)
 	}
 	return row
 }

@@ -6,9 +6,11 @@ import "grapevine/wasm/lab"
 
 var (
 	signLeads = lab.Sign{Cell: lab.Cell{Text: lab.Plain("★")}, Label: lab.Text{En: "leads the partition", Zh: "分区的主副本"}}
-	signKey   = lab.Sign{Cell: lab.Cell{Color: lab.Green}, Label: lab.Text{En: "a record, in the colour of its key", Zh: "一条记录，颜色表示它的键"}}
 	signNever = lab.Sign{Cell: lab.Cell{Color: lab.Pink, Look: lab.Crossed}, Label: lab.Text{En: "committed, never done", Zh: "提交了却没处理"}}
 )
+
+// signKey has an offset in it: a sign without a text is read out with the cells of its colour, here those of one key.
+var signKey = lab.Sign{Cell: lab.Cell{Text: lab.Plain("7"), Color: lab.Green}, Label: lab.Text{En: "a record, in the colour of its key", Zh: "一条记录，颜色表示它的键"}}
 
 var queueSigns = []lab.Sign{
 	{Cell: lab.Cell{Color: lab.Orange, Look: lab.Lit}, Label: lab.Text{En: "is being worked on", Zh: "正在处理"}},
