@@ -161,10 +161,14 @@ func (b *Broker) giveUp(now int64, node int32) {
 	if other := b.image.Broker(node); other != nil && !other.Fenced {
 		return
 	}
-	for _, p := range []purpose{forMarkers, forTxns} {
-		if l := b.links[linkKey{node, p}]; l != nil && l.conn != nil {
-			b.hangup(now, l.conn)
-		}
+	b.abandon(now, node, forMarkers)
+	b.abandon(now, node, forTxns)
+}
+
+// abandon ends a link's connection, if it has one: what was asked on it fails.
+func (b *Broker) abandon(now int64, node int32, p purpose) {
+	if l := b.links[linkKey{node, p}]; l != nil && l.conn != nil {
+		b.hangup(now, l.conn)
 	}
 }
 

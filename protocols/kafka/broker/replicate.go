@@ -49,6 +49,7 @@ type fetcher struct {
 	syncing    int          // of them
 	first      int          // whose turn it is to be first
 	busy       bool         // a Fetch is under way
+	life       int64        // the leader's broker epoch when that was sent
 	dirty      bool         // among Broker.dirtyFetchers
 	request    kmsg.FetchRequest
 	timer      timers.Timer[alarm] // ends a pause of all
@@ -76,12 +77,24 @@ func (p *partition) follow(b *Broker, now int64) {
 		f.timer.Of = f
 		b.fetchers[p.leader] = f
 	}
+	if f.busy && f.life != b.lifeOf(f.node) {
+		// A crash has swallowed that Fetch. Until it timed out, the in-sync set would go on without us.
+		b.abandon(now, f.node, forReplicas)
+	}
 	i, _ := slices.BinarySearchFunc(f.partitions, p, comparePartitions)
 	f.partitions = slices.Insert(f.partitions, i, p)
 	p.fetch.fetcher = f
 	b.tell(Event{Kind: Follows, Topic: p.topic, Part: p.id.Partition, Node: p.leader, Epoch: p.leaderEpoch})
 	p.awaitSync(b, now)
 	b.dirtyFetcher(f)
+}
+
+// lifeOf is a broker's epoch in the image, -1 if it has none.
+func (b *Broker) lifeOf(node int32) int64 {
+	if other := b.image.Broker(node); other != nil {
+		return other.Epoch
+	}
+	return -1
 }
 
 // stopFollowing ends it. An answer that is under way will be passed over.
@@ -167,7 +180,7 @@ func (f *fetcher) send(b *Broker, now int64) {
 	if len(topics) == 0 {
 		return
 	}
-	f.busy = true
+	f.busy, f.life = true, b.lifeOf(f.node)
 	b.ask(now, f.node, forReplicas, followUp{what: followUpFetch, fetcher: f}, r, b.config.Settings.ReplicaFetchWaitMicros+b.config.Settings.RequestMicros)
 }
 

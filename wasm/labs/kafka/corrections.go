@@ -111,5 +111,19 @@ func renumbered(several bool) func(lab.Values, []lab.Action) bool {
 	}
 }
 
+// leadsAgain reports whether a broker that restarted may have come to lead, while a follower still
+// waited for a Fetch that the crash had swallowed. Not so if the network is good, and no more befalls
+// the brokers than the crash of one: another leads from then on.
+func leadsAgain(v lab.Values, script []lab.Action) bool {
+	faults := slices.DeleteFunc(slices.Clone(script), func(a lab.Action) bool {
+		verb, who, _ := strings.Cut(a.Do, " ")
+		client := strings.HasPrefix(who, "consumer") || strings.HasPrefix(who, "producer")
+		return client || verb == "restart" || verb == "heal" || verb == "resume"
+	})
+	one := len(faults) == 1 && strings.HasPrefix(faults[0].Do, "crash broker/") && !strings.ContainsAny(faults[0].Do, "-,")
+	link := lab.Physics(v)
+	return v.Int("brokers") > 1 && lab.Mentions("restart")(v, script) && len(faults) > 0 && (!one || link.Loss > 0 || beyond(link, nearBrokers) > 0)
+}
+
 // undoes is the action that ends a fault.
 var undoes = map[string]string{"crash": "restart", "pause": "resume", "cut": "heal", "slow": "heal", "lose": "heal"}

@@ -43,7 +43,7 @@ func TestLargeRecordsAreRead(t *testing.T) {
 		{&Kafka, []string{"size", "100000", "late", "15s", "brokers", "1"}},
 		{&Idempotence, []string{"size", "100000", "delay", "200ms"}},
 	} {
-		run := lab.Run{Lab: c.lab, Version: c.lab.Version - 1, Seed: 1, Settings: lab.Settings(c.settings...)}
+		run := lab.Run{Lab: c.lab, Version: 3, Seed: 1, Settings: lab.Settings(c.settings...)}
 		p, _, err := lab.Open(run)
 		if err != nil {
 			t.Fatal(err)

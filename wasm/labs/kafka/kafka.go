@@ -12,7 +12,7 @@ import (
 
 // Kafka is the lab queue/kafka.
 var Kafka = lab.Lab{
-	ID: "queue/kafka", Version: 5, SameSince: 1, Older: oneOwnReplica,
+	ID: "queue/kafka", Version: 6, SameSince: 1, Older: oneOwnReplica,
 	Corrections: []lab.Correction{
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
 			// Compaction took a segment that it had compressed anew to the same size for unchanged.
@@ -26,6 +26,9 @@ var Kafka = lab.Lab{
 		}},
 		{Version: 5, Touches: bulky},
 		{Version: 5, Touches: renumbered(true)},
+		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Int("own-replicas") > 1 && leadsAgain(v, script)
+		}},
 	},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{

@@ -37,3 +37,27 @@ func TestGroupsOutliveABroker(t *testing.T) {
 		t.Errorf("in version 1 the group has committed %d times without its coordinator", n)
 	}
 }
+
+// A broker that is back and leads again has the follower that outlived it, though that one's
+// last Fetch was never answered.
+func TestFollowerOutlivesItsLeader(t *testing.T) {
+	run := lab.Run{Lab: &Replicas, Version: 5, Seed: 1, Settings: lab.Settings("partitions", "1", "records", "60"), Scripted: true,
+		Script: []lab.Action{{At: 6 * sim.Second, Do: "crash broker/0"}, {At: 12 * sim.Second, Do: "restart broker/0"}, {At: 18 * sim.Second, Do: "crash broker/1"}}}
+	if run.Repeats() {
+		t.Error("older links get no notice")
+	}
+	p, faults, err := lab.Open(run)
+	if err != nil || len(faults) > 0 {
+		t.Fatal(err, faults)
+	}
+	refused := 0
+	p.World.Net.Journal.OnEvent = func(e *sim.Event) {
+		if e.Kind == sim.KindNote && e.Code == noteRefused {
+			refused++
+		}
+	}
+	p.Advance(60*sim.Second, 1<<30)
+	if refused > 0 {
+		t.Errorf("records were refused %d times, though two of three brokers were up", refused)
+	}
+}

@@ -11,7 +11,7 @@ import (
 
 // Replicas is the lab queue/kafka-replicas.
 var Replicas = lab.Lab{
-	ID: "queue/kafka-replicas", Version: 5, SameSince: 1, Older: oneOwnReplica,
+	ID: "queue/kafka-replicas", Version: 6, SameSince: 1, Older: oneOwnReplica,
 	Corrections: []lab.Correction{
 		{Version: 3, Touches: correctedCluster},
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -20,6 +20,12 @@ var Replicas = lab.Lab{
 		{Version: 5, Touches: bulky},
 		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
 			return acksOf(v) == client.AcksAll && renumbered(true)(v, script)
+		}},
+		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool {
+			if len(script) == 0 { // it may stand for the lab's own
+				script = replicasScript(v, 1)
+			}
+			return v.Int("replicas") > 1 && leadsAgain(v, script)
 		}},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},

@@ -257,7 +257,7 @@ func TestWhichRunsWereRenumbered(t *testing.T) {
 		{&Replicas, nil, nil, false},
 		{&Replicas, nil, []lab.Action{at(5, "crash broker/0-1")}, true},
 		{&Replicas, []string{"acks", "1"}, []lab.Action{at(5, "crash broker/0-1")}, false},
-		{&Replicas, nil, []lab.Action{at(5, "crash broker/0-1"), at(9, "restart broker/0-1")}, false},
+		{&Replicas, nil, []lab.Action{at(5, "crash broker/0"), at(9, "restart broker/0")}, false},
 		{&Kafka, nil, []lab.Action{at(5, "crash consumer/0")}, false},
 		{&Groups, nil, []lab.Action{at(5, "crash broker/0")}, false},
 		{&Groups, nil, []lab.Action{at(5, "cut broker/0 to producer"), at(130, "heal")}, true},
