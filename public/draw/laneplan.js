@@ -131,7 +131,8 @@ export function lanesOnScreen(scene, wanted, w, h, scale) {
   if (large.cards) return large;
   const small = lanesPlan(scene, wanted.map((size) => ({ w: size.w / scale, h: size.h / scale, whole: (size.whole ?? 0) / scale })), w, h, 1);
   if (small.cards) return { ...small, cards: { ...small.cards, zoom: 1 / scale } };
-  // Dots: as few lanes abreast as leave room for them between the names.
+  // Dots: two lanes abreast if they are larger so; else as few as leave room for them between the names.
+  if (double.r > single.r) return double;
   return [single, double].find((plan) => plan.spacing > 0) ?? lanesPlan(scene, wanted, w, h, scale, lanesOf(scene).length);
 }
 

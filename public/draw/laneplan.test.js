@@ -59,6 +59,12 @@ test("above a phone's open panel, names and dots keep apart and on the stage", (
   }
 });
 
+test("above a phone's open panel, lanes stand two abreast where that keeps the dots large", () => {
+  for (const h of [124, 160, 200]) {
+    assert.equal(lanesOnScreen({ ...scene, nodes: 16, roles: four }, four.map(() => ({ w: 150, whole: 110, h: 60 })), 375, h, 1).r, 8, `on a stage ${h} high`);
+  }
+});
+
 test("on a small phone the dots have the names that their cards would have", () => {
   const lanes = { ...scene, nodes: 16, roles: four };
   const plan = lanesOnScreen(lanes, four.map(() => ({ w: 150, whole: 110, h: 60 })), 375, 350, 1);
