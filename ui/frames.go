@@ -23,13 +23,15 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Opening {
 			return m, nil // of the run before
 		}
-		wasFinished, before := m.Status.Finished, m.moment()
+		wasFinished, before, causeBefore := m.Status.Finished, m.moment(), m.cause()
 		if m.Scrubbing {
 			frame.End = m.Status.End // the timeline keeps its scale under the hand
 		}
 		m.passed(frame.Link)
 		m.Status = frame
-		switch moment := m.moment(); {
+		switch moment, cause := m.moment(), m.cause(); {
+		case cause != nil && cause != causeBefore:
+			m.Narration = m.say(cause.Text.Sentence())
 		case frame.Finished && !wasFinished, wasFinished && !frame.Finished && moment == nil:
 			m.Narration = m.standing()
 		case moment != nil && moment != before:
@@ -79,10 +81,16 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 	case api.Odds:
 		if m.Odds != nil {
 			m.Odds = &frame
+			if runs, all := counted(&frame); all > 0 && runs == all {
+				m.Narration = spoken(m.decided(&frame)...)
+			}
 		}
 	case api.Hunt:
 		if m.Hunt.Check == frame.Check {
 			m.Hunt = frame
+			if frame.Over {
+				m.Narration = spoken(viewHunt(&m, frame.Check))
+			}
 		}
 	case api.Compared:
 		if m.Compared != nil {

@@ -79,7 +79,7 @@ func updateInspect(m Model, msg Msg) (Model, []Effect) {
 		if i := m.failure(); i >= 0 {
 			ask.Do = m.Status.Checks[i].Name
 		}
-		return m, []Effect{command(ask)}
+		return m, []Effect{command(ask), Focus{"panel-title"}}
 	case StopOdds:
 		m.OddsStopped = true
 		return m, []Effect{command(api.Command{Verb: api.AskOdds})}

@@ -59,6 +59,14 @@ func el(name string, parts ...Part) *Node {
 	return n
 }
 
+// spoken is the words of a view, without its elements.
+func spoken(nodes ...*Node) (words string) {
+	for _, n := range nodes {
+		words += n.Text + spoken(n.Children...)
+	}
+	return words
+}
+
 // add puts more parts behind those that an element has.
 func (n *Node) add(parts ...Part) {
 	for _, part := range parts {

@@ -144,5 +144,5 @@ func askCompare(m Model) (Model, []Effect) {
 		return m, nil
 	}
 	m.Panel, m.Compared = Measures, &api.Compared{}
-	return m, []Effect{command(api.Command{Verb: api.Compare, Run: &link.Run})}
+	return m, []Effect{command(api.Command{Verb: api.Compare, Run: &link.Run}), Focus{"panel-title"}}
 }

@@ -20,10 +20,8 @@ func viewOdds(m *Model) *Node {
 		section.add(el("p.quiet", Attr{"key", "told"}, m.say(wWaiting)))
 		return section
 	}
-	runs, all, how := 0, o.Rounds*len(o.Chances), wOddsHow
-	for _, c := range o.Chances {
-		runs += c.Runs
-	}
+	runs, all := counted(o)
+	how := wOddsHow
 	if runs < all && m.OddsStopped {
 		how = wOddsFew
 		section.add(el("p", Attr{"key", "told"}, m.say(wOddsStopped, runs, all), " ", button("plain", AskOdds{}, m.say(wTryAgain))))
@@ -51,6 +49,14 @@ func viewOdds(m *Model) *Node {
 	}
 	section.add(list, el("p.quiet", m.say(how, o.Rounds)))
 	return section
+}
+
+// counted is how many runs have ended, and how many there are to be.
+func counted(o *api.Odds) (runs, all int) {
+	for _, c := range o.Chances {
+		runs += c.Runs
+	}
+	return runs, o.Rounds * len(o.Chances)
 }
 
 // rate is how many runs end in a second.
