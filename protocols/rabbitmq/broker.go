@@ -181,6 +181,7 @@ func (b *Broker) settle(now int64) {
 			b.noteMarks(now, b.marked.next())
 		default:
 			b.tellHeld()
+			b.tellClients()
 			if b.gathers {
 				b.sayGathered()
 			}

@@ -111,7 +111,8 @@ func (b *Broker) hello(l *link) *hello {
 	if b.leaving {
 		as = stopped // nobody is to join it any more
 	}
-	return &hello{uint8(b.self), uint8(as), l.number, b.life, b.version, uint64(with), uint8(b.senior), uint32(len(b.conns))}
+	l.clients = uint32(len(b.conns))
+	return &hello{uint8(b.self), uint8(as), l.number, b.life, b.version, uint64(with), uint8(b.senior), l.clients}
 }
 
 func (b *Broker) announce() {

@@ -365,6 +365,8 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		} else if made, ok := m.(*queueMade); ok && made.Number == 0 && b.standing == running {
 			b.change(now, made, nil)
 		}
+	case *clients:
+		b.nodes[l.node].says.Clients = m.Count
 	case *side:
 		b.compare(now, l, m)
 	case *giveUp:

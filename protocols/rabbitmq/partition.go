@@ -74,6 +74,23 @@ func (b *Broker) side() *side {
 	return s
 }
 
+// clients is how many a node has now, for its senior.
+type clients struct{ Count uint32 }
+
+func (*clients) ID() amqp.ID                       { return ownClass | 82 }
+func (m *clients) Arguments(see func(string, any)) { see("count", &m.Count) }
+
+// tellClients keeps the senior node's figures true while nodes are missing, which may be another side.
+func (b *Broker) tellClients() {
+	if b.config.Partitions != Autoheal || b.standing != running || b.running.size() == len(b.nodes) {
+		return
+	}
+	if l, count := b.linkTo(b.senior), uint32(len(b.conns)); l != nil && l.clients != count {
+		l.clients = count
+		l.say(&clients{count})
+	}
+}
+
 // beats says whether one side goes on when the other begins anew.
 func (s *side) beats(other *side) bool {
 	if s.Clients != other.Clients {

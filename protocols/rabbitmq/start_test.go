@@ -139,3 +139,39 @@ func TestLoserWaitsForTheWinner(t *testing.T) {
 		t.Errorf("after %d restarts node 1 runs with %v, expected one, and both", restarts, with)
 	}
 }
+
+// The side with more clients wins, at whichever of its nodes they are, and whenever they have come.
+func TestAutohealCountsTheClientsOfAllNodes(t *testing.T) {
+	for _, c := range []struct {
+		name          string
+		alone         int
+		before, after []int // the nodes of the clients that come before the cut, and during it
+		loser         int
+	}{
+		{"they came before", 2, []int{1, 1, 2}, nil, 2},
+		{"they came meanwhile", 2, []int{2}, []int{1, 1}, 2},
+		{"the senior node is alone", 0, []int{0}, []int{2, 2}, 0},
+		{"the single node has more", 2, []int{1, 2, 2}, nil, 0},
+	} {
+		w := newWorld(t, Config{Partitions: Autoheal, TickMicros: 2_000_000}, 3)
+		w.run(1_000_000)
+		for _, node := range c.before {
+			w.client(node)
+		}
+		w.isolate(c.alone)
+		for _, node := range c.after {
+			w.client(node)
+		}
+		loser := -1
+		w.watch = func(node int, e Event) {
+			if e.Kind == Restart && loser < 0 {
+				loser = node
+			}
+		}
+		w.heal()
+		w.run(5_000_000)
+		if loser != c.loser {
+			t.Errorf("%s: node %d is the first to begin anew, expected %d", c.name, loser, c.loser)
+		}
+	}
+}

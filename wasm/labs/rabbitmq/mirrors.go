@@ -67,6 +67,8 @@ var Mirrors = lab.Lab{
 		// A consumer subscribed again before the broker had answered, and lost its connection or had two queues.
 		{Version: 12, Touches: losesQueue},
 		{Version: 12, Touches: troublesConsumers},
+		// Autoheal did not count all of a side's clients, and could throw away the side that had more.
+		{Version: 12, Touches: weighsSides},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
@@ -244,6 +246,11 @@ func meetsNewQueue(v lab.Values, script []lab.Action) bool {
 	soon := v.Time("from") < 2*tick+10*delay || v.Int("producers") > v.Int("brokers")
 	ordered := slices.ContainsFunc([]string{"producer", "-queue", "-exchange", "bind", orderImport}, func(word string) bool { return lab.Mentions(word)(v, script) })
 	return soon || ordered || isUneven(v, script) || tick <= tickDelays*delay || script[0].At < 25*delay
+}
+
+// weighsSides says whether a side of several brokers may have to know its clients for autoheal.
+func weighsSides(v lab.Values, script []lab.Action) bool {
+	return v.Choice("partitions") == "autoheal" && v.Int("brokers") > 2 && !isRun(v, script, twoHalves, splits)
 }
 
 // The settings of the presets, in their order.
