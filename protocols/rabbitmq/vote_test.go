@@ -3,6 +3,7 @@ package rabbitmq
 import (
 	"testing"
 
+	"grapevine/protocols/amqp"
 	"grapevine/protocols/rabbitmq/raft"
 )
 
@@ -26,4 +27,29 @@ func TestVoteOutlastsCrash(t *testing.T) {
 			t.Errorf("node %d has voted for %d in term %d, and its disk has %+v", slow, was.Vote, was.Term, kept)
 		}
 	}
+}
+
+// Two of five members are cut off, the leader among them. They find only one of the others again,
+// which deposes it. The three are a majority, if the leader's follower no longer counts on it.
+func TestFollowerOfADeposedLeaderVotes(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 5)
+	w.run(1_000_000)
+	declare := declaration("q")
+	declare.Declared = declare.Declared.Set("x-quorum-initial-group-size", int64(5))
+	w.client(0).ask(declare)
+	w.run(1_000_000)
+	for i := range 6 {
+		w.cut(i%2, 2+i/2, true)
+	}
+	w.run(5_000_000)
+	leader := w.nodes[2].broker.queues[1].quorum.node.Leader()
+	w.crash(leader)
+	w.crash(2 + (leader-1)%3)
+	w.run(5_000_000)
+	w.heal()
+	w.run(5_000_000)
+	c := w.client(0)
+	c.ask(&amqp.ConfirmSelect{})
+	c.publish("q", "one")
+	c.expect("basic.ack")
 }

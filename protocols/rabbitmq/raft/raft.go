@@ -32,36 +32,6 @@ const (
 	Leader
 )
 
-// Message is what members say to one another.
-type Message struct {
-	Kind        MessageKind
-	Term        uint64
-	Index       uint64 // Append: of the entry before Entries. Vote: of the last one. Appended: of the last one that is on disk there
-	EntryTerm   uint64 // of that entry
-	Commit      uint64 // Append: up to there all is decided
-	Entries     []Entry
-	Snapshot    []byte // of Install
-	OK          bool   // of Appended and Voted
-	Preliminary bool   // of Vote and Voted: it binds nobody yet
-}
-
-// AwaitsDisk says whether the message counts on its sender's vote. It may leave only when the disk
-// has what was to be stored before it: a member that forgot its vote in a crash could give another.
-func (m *Message) AwaitsDisk() bool {
-	return !m.Preliminary && (m.Kind == Vote || m.Kind == Voted && m.OK)
-}
-
-// MessageKind says what a Message is.
-type MessageKind uint8
-
-const (
-	Append MessageKind = iota
-	Appended
-	Vote
-	Voted
-	Install // a snapshot, to a member that lacks what is in the log no more
-)
-
 // Event is what Poll gives.
 type Event struct {
 	Kind    EventKind
@@ -437,6 +407,9 @@ func (n *Node) judge(from int, m *Message) {
 	newer := cmp.Or(cmp.Compare(m.EntryTerm, n.lastTerm()), cmp.Compare(m.Index, n.last())) >= 0
 	ok := newer
 	if m.Preliminary {
+		if from == n.leader {
+			n.follow(n.Term, -1) // it was deposed: without heart-beats nothing else would tell
+		}
 		ok = ok && m.Term > n.Term && n.leader < 0
 	} else if ok = ok && m.Term == n.Term && (n.Vote < 0 || n.Vote == from) && n.role == Follower; ok {
 		n.Vote = from

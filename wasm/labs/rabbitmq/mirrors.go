@@ -69,6 +69,8 @@ var Mirrors = lab.Lab{
 		{Version: 12, Touches: troublesConsumers},
 		// Autoheal did not count all of a side's clients, and could throw away the side that had more.
 		{Version: 12, Touches: weighsSides},
+		// A quorum queue's member refused its vote while it counted on a leader that was deposed.
+		{Version: 12, Touches: deposesUnheard},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
@@ -251,6 +253,14 @@ func meetsNewQueue(v lab.Values, script []lab.Action) bool {
 // weighsSides says whether a side of several brokers may have to know its clients for autoheal.
 func weighsSides(v lab.Values, script []lab.Action) bool {
 	return v.Choice("partitions") == "autoheal" && v.Int("brokers") > 2 && !isRun(v, script, twoHalves, splits)
+}
+
+// deposesUnheard says whether a quorum queue's leader may be deposed, and a follower not hear of it.
+func deposesUnheard(v lab.Values, script []lab.Action) bool {
+	if v.Int("brokers") == 2 || v.Choice("queue") != "quorum" && !importsQuorum(v, script) || isRun(v, script, quorumHalves, splits) {
+		return false
+	}
+	return isUneven(v, script) || lab.Mentions("cut")(v, script) || lab.Mentions("pause")(v, script)
 }
 
 // The settings of the presets, in their order.
