@@ -47,6 +47,7 @@ func TestAbort(t *testing.T) {
 func TestNoAcknowledgementHasNoTime(t *testing.T) {
 	h := New(1, lab.Text{}, lab.Text{})
 	h.Settle(5, h.Begin(0, 0, -1, 0), Failed, -1, -1)
+	h.Assume(5, h.Begin(5, 0, -1, 0))
 	for _, m := range h.Waits() {
 		if !math.IsNaN(m.Value) {
 			t.Errorf("%s is %v", m.Name, m.Value)

@@ -29,7 +29,7 @@ func (h *History) Reading() []lab.Metric {
 // Waits are how long acknowledgements took; without any, they are not measured.
 func (h *History) Waits() []lab.Metric {
 	var took, worst sim.Time
-	taken := 0
+	taken := -h.Assumed // those have waited for nothing, and add no time
 	for i := range h.All {
 		if m := &h.All[i]; m.Fate == Acked {
 			taken++
