@@ -277,9 +277,10 @@ func (p *partition) converge(b *Broker, now int64, epoch int32, end int64) error
 	return p.truncate(b, now, min(oursEnd, p.log.End()))
 }
 
+// truncate cuts the log, even before its start: after an unclean election the logs may part there.
 func (p *partition) truncate(b *Broker, now, to int64) error {
 	from := p.log.End()
-	end, err := p.log.TruncateTo(now, max(to, p.log.Start()))
+	end, err := p.log.TruncateTo(now, to)
 	if err != nil {
 		return err
 	}
