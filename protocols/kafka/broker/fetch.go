@@ -189,7 +189,7 @@ func (b *Broker) answerFetch(now int64, w *fetchWait, last bool) bool {
 		return false
 	}
 	answer, size, at, urgent := b.readFetch(now, w)
-	if !last && !urgent && size < int(w.request.MinBytes) {
+	if !last && !urgent {
 		return false
 	}
 	b.dropFetch(w)
@@ -228,8 +228,8 @@ func (b *Broker) hasNews(w *fetchWait) bool {
 	return none
 }
 
-// readFetch makes the answer. It is urgent when it has an error, size is the
-// bytes of its batches, and at is when the disk has read them.
+// readFetch makes the answer. It is urgent when it has an error or enough to say,
+// size is the bytes of its batches, and at is when the disk has read them.
 func (b *Broker) readFetch(now int64, w *fetchWait) (answer *kmsg.FetchResponse, size int, at int64, urgent bool) {
 	r := w.request
 	answer = r.ResponseKind().(*kmsg.FetchResponse)
@@ -237,6 +237,7 @@ func (b *Broker) readFetch(now int64, w *fetchWait) (answer *kmsg.FetchResponse,
 	// The fuller the broker, the shorter its answers.
 	left := min(int(r.MaxBytes), b.config.Limits.MaxFetchBytes, max(b.config.Limits.MaxHeldBytes-b.held, 0)/4)
 	at, urgent = now, len(r.Topics) == 0
+	missing := int(r.MinBytes)
 	for i := range r.Topics {
 		t := &r.Topics[i]
 		answer.Topics[i].Topic, answer.Topics[i].TopicID = t.Topic, t.TopicID
@@ -282,13 +283,14 @@ func (b *Broker) readFetch(now int64, w *fetchWait) (answer *kmsg.FetchResponse,
 			if size > 0 {
 				read = p.log.ReadWithin
 			}
-			batches, done, err := read(now, a.FetchOffset, min(int(a.PartitionMaxBytes), left), limit)
+			room := min(int(a.PartitionMaxBytes), left)
+			batches, done, err := read(now, a.FetchOffset, room, limit)
 			for w.call.conn.listener > 0 && !hasRecords(batches) {
 				next := endOf(batches)
 				if next <= a.FetchOffset || next >= limit {
 					break // nothing was read, or nothing follows
 				}
-				batches, done, err = read(now, next, min(int(a.PartitionMaxBytes), left), limit)
+				batches, done, err = read(now, next, room, limit)
 			}
 			if err != nil {
 				o.ErrorCode, urgent = asCode(err), true
@@ -296,6 +298,9 @@ func (b *Broker) readFetch(now int64, w *fetchWait) (answer *kmsg.FetchResponse,
 			}
 			if len(batches) > 0 {
 				o.RecordBatches = batches
+			}
+			if missing -= len(batches); missing > 0 && len(batches) > 0 && endOf(batches) < limit {
+				missing -= max(room-len(batches), 0) // more is there: Kafka fills the room with a part of the next batch
 			}
 			size += len(batches)
 			left -= len(batches)
@@ -309,7 +314,7 @@ func (b *Broker) readFetch(now int64, w *fetchWait) (answer *kmsg.FetchResponse,
 			}
 		}
 	}
-	return answer, size, at, urgent
+	return answer, size, at, urgent || missing <= 0
 }
 
 // endOf is the offset behind whole batches.

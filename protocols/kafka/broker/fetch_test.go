@@ -115,3 +115,26 @@ func TestFetchPassesOverWhatCompactionLeaves(t *testing.T) {
 		t.Errorf("%v came, expected %s", got, want)
 	}
 }
+
+// A reader that is behind does not wait for MinBytes, though whole batches do not
+// fill its answer to the byte, or their segment ends. At the log's end it waits.
+func TestFetchWaitsOnlyAtTheEnd(t *testing.T) {
+	for _, segment := range []string{"1000000", "10000"} {
+		c := start(t, kafkatest.Config{Brokers: 1, Settings: quick})
+		create(t, c, 1, "t", 1, 1, "segment.bytes", segment)
+		for range 5 {
+			produced2(t, c, 0, string(make([]byte, 9_000)))
+		}
+		for _, from := range []int64{0, 4} {
+			r := fetchFrom("t", 0, from, 5000)
+			r.MinBytes, r.Topics[0].Partitions[0].PartitionMaxBytes = 20_000, 20_000
+			before := c.Now
+			if _, err := c.Dial(0).AskAs(r, 12); err != nil {
+				t.Fatal(err)
+			}
+			if took := c.Now - before; (took >= 5*second) != (from == 4) {
+				t.Errorf("segments of %s bytes, from offset %d of 5: answered after %d us", segment, from, took)
+			}
+		}
+	}
+}
