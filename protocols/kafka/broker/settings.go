@@ -41,7 +41,7 @@ func (b *Broker) readConfig(topic string) log.Config {
 	policy := b.cleanupPolicy(topic)
 	c := log.Config{
 		SegmentBytes:       number("segment.bytes"),
-		SegmentMicros:      micros(number("segment.ms")),
+		SegmentMicros:      span("segment.ms"),
 		JitterMicros:       span("segment.jitter.ms"),
 		IndexIntervalBytes: max(number("index.interval.bytes"), 1),
 		IndexBytes:         number("segment.index.bytes"),

@@ -142,6 +142,12 @@ var topicSettings = []settingShown{
 		return len(s.Disk(0).Contents("t-0/00000000000000000000.index")) > 0
 	}},
 	{"max.compaction.lag.ms", "10000", "86400000", append([]string{"min.cleanable.dirty.ratio", "1"}, compacted...), func(s *shop) bool { return s.spare() < 6 }},
+	{"max.compaction.lag.ms", "5000", "60000", []string{"cleanup.policy", "compact", "segment.ms", "9223372036854775807"}, func(s *shop) bool {
+		s.puts(1)
+		s.Run(10 * second)
+		s.puts(1)
+		return len(s.log().Segments()) == 2
+	}},
 	{"max.message.bytes", "1000", "2000", nil, func(s *shop) bool {
 		return s.put("k", strings.Repeat("v", 1500), 0).ErrorCode == kerr.MessageTooLarge.Code
 	}},
