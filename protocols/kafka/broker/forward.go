@@ -15,7 +15,7 @@ import (
 // Behaviour: a broker that is not the active controller sends such requests on
 // to it (KIP-590) and gives its answer back. While there is none, or when it
 // turned out not to be it any more, the request waits and is sent again, until
-// it has taken as long as its sender would wait: REQUEST_TIMED_OUT.
+// Settings.RequestMicros are over, whatever timeout it names: REQUEST_TIMED_OUT.
 //
 // Not done: Envelope. The request itself is sent, by a client whose id says
 // that it is a broker; its principal and host are lost, which nobody asks for.

@@ -25,7 +25,7 @@
 // One record's journey: Propose appends a batch to the leader's log, and wakes
 // the fetches of followers that wait. A follower appends what it gets, waits
 // until its disk has it, and fetches from behind it, which tells the leader
-// so. When a majority of the voters has it, the leader among them, the high
+// so. When a majority of the voters has it, with or without the leader, the high
 // watermark moves over it; followers learn of that by their next answer, at
 // once. It is then committed: no election can lose it.
 //
