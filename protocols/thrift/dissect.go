@@ -103,7 +103,11 @@ func (s *dissection) message(f *field.Field, fromClient bool) {
 	}
 	understood := false
 	if s.Transport == HTTP {
-		understood = s.httpHead(f)
+		var chunked bool
+		if understood, chunked = s.httpHead(f); chunked {
+			s.chunks(f, fromClient)
+			understood = false // nothing is left of the body
+		}
 	} else if n, ok := s.number(to, "frame length", frameHead); ok {
 		s.within(int(n))
 		understood = s.Transport == Framed || s.isMessage() || s.header(to)
@@ -131,9 +135,10 @@ func (s *dissection) within(n int) {
 	}
 }
 
-// httpHead shows the lines in front of a message; false: there are more to come.
-func (s *dissection) httpHead(f *field.Field) bool {
-	length := 0
+// httpHead shows the lines in front of a message, and says whether they are all there,
+// and whether chunks follow.
+func (s *dissection) httpHead(f *field.Field) (ended, chunked bool) {
+	length, inChunks := 0, false
 	for isFirst := true; s.at < s.end; isFirst = false {
 		line, _, whole := bytes.Cut(s.said[s.at:], []byte("\r\n"))
 		text, n := show(line), len(line)+2
@@ -141,24 +146,64 @@ func (s *dissection) httpHead(f *field.Field) bool {
 		switch {
 		case !whole:
 			s.leaf(&f.Children, "cut off", text, n)
-			return false
+			return false, false
 		case isFirst:
 			s.leaf(&f.Children, "first line", text, n)
 		case len(line) == 0:
 			s.leaf(&f.Children, "end of head", "", n)
-			s.within(length)
-			return true
+			if !inChunks {
+				s.within(length)
+			}
+			return true, inChunks
 		case isField:
 			if value = strings.TrimSpace(value); strings.EqualFold(name, "content-length") {
 				length, _ = strconv.Atoi(value)
 				length = max(length, 0)
 			}
+			inChunks = inChunks || strings.EqualFold(name, "transfer-encoding")
 			s.leaf(&f.Children, name, value, n)
 		default:
 			s.leaf(&f.Children, "not understood", text, n)
 		}
 	}
-	return false
+	return false, false
+}
+
+// chunks shows a body that comes in them (RFC 9112 section 7.1). A message that is spread
+// over several is shown without its fields.
+func (s *dissection) chunks(f *field.Field, fromClient bool) {
+	to := &f.Children
+	for isFirst := true; ; isFirst = false {
+		line, rest, whole := bytes.Cut(s.said[s.at:], []byte("\r\n"))
+		if s.short = !whole; s.short {
+			return
+		}
+		digits, _, _ := strings.Cut(string(line), ";") // an extension may follow
+		length, err := strconv.ParseUint(strings.TrimSpace(digits), 16, 31)
+		if err != nil {
+			s.fault = "no length of a chunk"
+			return
+		}
+		n := int(length)
+		s.leaf(to, "chunk length", strconv.Itoa(n), len(line)+2)
+		switch {
+		case n == 0:
+			trailers := bytes.Index(s.said[s.at-2:], []byte("\r\n\r\n"))
+			if s.short = trailers < 0; !s.short {
+				s.within(trailers + 2)
+				s.leaf(to, "end of chunks", "", s.end-s.at)
+			}
+			return
+		case isFirst && bytes.HasPrefix(rest[min(n, len(rest)):], []byte("\r\n0\r\n")):
+			s.within(n)
+			s.body(f, fromClient)
+			s.rest(to)
+			s.end, s.fault = len(s.said), ""
+		default:
+			s.leaf(to, "part of a message", "", n)
+		}
+		s.leaf(to, "end of chunk", "", 2)
+	}
 }
 
 // header shows what the header transport puts in front of a message; false: that

@@ -101,6 +101,26 @@ func TestDissect(t *testing.T) {
 	})
 }
 
+// Node's client sends a call as one chunk; others cut it where they like.
+func TestDissectChunks(t *testing.T) {
+	c := NewClient(Config{Transport: Buffered})
+	c.Call(0, "Orders:place", order{}, Options{})
+	call := c.Output()
+	const head = "POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n"
+	said := fmt.Appendf(nil, head+"%x\r\n%s\r\n0\r\n\r\n", len(call), call)
+	said = fmt.Appendf(said, head+"3;a=b\r\n%s\r\n%x\r\n%s\r\n0\r\nA: b\r\n\r\n", call[:3], len(call)-3, call[3:])
+	d := Dissector{Transport: HTTP, Describe: described}
+	top := d.Dissect(said, true)
+	var b strings.Builder
+	tree(&b, top, said, 0)
+	if got := b.String(); len(top) != 2 || !strings.Contains(got, "    customer: tea") || strings.Count(got, "part of a message") != 2 || strings.Contains(got, "not understood") {
+		t.Errorf("expected a call with its fields, and one in two parts:\n%s", got)
+	}
+	for n := range len(said) + 1 {
+		covered(t, d.Dissect(said[:n], true), said[:n])
+	}
+}
+
 func FuzzDissect(f *testing.F) {
 	for p := range wire.Protocol(4) {
 		for by := range Transport(4) {
@@ -109,6 +129,7 @@ func FuzzDissect(f *testing.F) {
 			f.Add(uint8(p)<<2|uint8(by), c.Output())
 		}
 	}
+	f.Add(uint8(HTTP), []byte("POST /\r\nTransfer-Encoding: chunked\r\n\r\n1\r\n!\r\n0\r\n\r\n"))
 	f.Fuzz(func(t *testing.T, how uint8, said []byte) {
 		d := Dissector{Protocol: wire.Protocol(how >> 2 & 3), Transport: Transport(how & 3), Describe: described}
 		covered(t, d.Dissect(said, how>>4&1 == 0), said)
