@@ -73,7 +73,7 @@ func (d *dissector) frame() {
 		}
 		name, value, _ := strings.Cut(text, ":")
 		switch {
-		case name == "content-length" && length < 0:
+		case name == "content-length" && length < 0 && hasBody(f.Name):
 			if bytes, err := strconv.Atoi(strings.TrimSpace(value)); err == nil && bytes >= 0 {
 				length = bytes
 			}

@@ -30,6 +30,14 @@ func TestDissect(t *testing.T) {
 	}
 }
 
+// Some clients acknowledge with all the headers of the MESSAGE.
+func TestDissectLengthWithoutBody(t *testing.T) {
+	const want = "[ACK ] command=ACK content-length=3 end of headers= NUL=end of frame\n[BEGIN ] command=BEGIN end of headers= NUL=end of frame\n"
+	if got := flat(Dissect([]byte("ACK\ncontent-length:3\n\n\x00BEGIN\n\n\x00"))); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
 func FuzzDissect(f *testing.F) {
 	f.Add([]byte("\nSEND\ndestination:/queue/a\ncontent-length:2\n\na\x00\x00\n\nACK\r\nid:1\r\n\r\n\x00MESS"))
 	f.Add([]byte("SEND\ncontent-length:1\n\nabc\x00"))
