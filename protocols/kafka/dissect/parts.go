@@ -187,7 +187,9 @@ func (p *parts) Leaf(l schema.Leaf) {
 	case schema.TagCount:
 		p.leaf(tagsName, sayCount(l.Length), end)
 	case schema.TagHead:
-		p.leaf("tag and size", strconv.Itoa(l.Length), end)
+		_, tag := binary.Uvarint(p.left())
+		size, _ := binary.Uvarint(p.left()[tag:])
+		p.leaf("tag and size", strconv.Itoa(l.Length)+", "+plural(int(size), "byte"), end)
 	case schema.UnknownTag:
 		p.leaf("unknown tagged field", show(p.b[content:end]), end)
 	case schema.TagRest:
