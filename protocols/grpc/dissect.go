@@ -119,7 +119,7 @@ func (t *talk) data(b []byte, offset int) []field.Field {
 		}
 		n := min(t.size-t.seen, len(b))
 		if n > 0 {
-			out = append(out, leaf("part of a message", fmt.Sprintf("bytes %d to %d of %d", t.seen, t.seen+n, t.size), offset, n))
+			out = append(out, leaf("part of a message", fmt.Sprintf("bytes %d to %d of %d", t.seen, t.seen+n-1, t.size), offset, n))
 		}
 		t.seen += n
 		b, offset = b[n:], offset+n

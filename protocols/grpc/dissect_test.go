@@ -53,6 +53,18 @@ func shopTalk(t testing.TB) (client, server []byte) {
 	return client, server
 }
 
+// The last byte is named, as it is for the segment around it.
+func TestDissectPartsOfAMessage(t *testing.T) {
+	const said = "\x00\x00\x07\x00\x00\x00\x00\x00\x01" + "\x00\x00\x00\x00\x05ab" + "\x00\x00\x03\x00\x00\x00\x00\x00\x01" + "cde"
+	var b strings.Builder
+	render(&b, Dissector{}.Dissect([]byte(said), false), "")
+	for _, want := range []string{"bytes 0 to 1 of 5", "bytes 2 to 4 of 5"} {
+		if !strings.Contains(b.String(), want) {
+			t.Errorf("%q is not in\n%s", want, b.String())
+		}
+	}
+}
+
 func render(b *strings.Builder, list []field.Field, indent string) {
 	for _, f := range list {
 		fmt.Fprintf(b, "%s%d+%d %s = %s\n", indent, f.Offset, f.Length, f.Name, f.Value)
