@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"go/token"
 	"os"
 	"path/filepath"
 	"strings"
@@ -53,7 +54,11 @@ func write(path string) error {
 	if err != nil {
 		return err
 	}
-	code, err := generate(string(text), filepath.Base(dir), filepath.Base(path))
+	pkg := filepath.Base(dir)
+	if !token.IsIdentifier(pkg) {
+		return fmt.Errorf("the package would be called %q, after the folder, which Go does not allow: rename the folder", pkg)
+	}
+	code, err := generate(string(text), pkg, filepath.Base(path))
 	if err != nil {
 		return err
 	}
