@@ -51,7 +51,7 @@ func (d *dissector) leaf(name string, n int, show func(b []byte) string) {
 	d.at += len(b)
 }
 
-// group puts what inside finds under a name. It is told what it can call itself.
+// group puts what inside finds under a name, with the value that inside returns.
 func (d *dissector) group(name string, inside func() (value string)) {
 	above, from := d.fields, d.at
 	d.fields = nil

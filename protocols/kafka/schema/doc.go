@@ -24,8 +24,8 @@
 // Fields stand in the order of kmsg's structures, which is that of the bytes;
 // tagged fields come last in the bytes, wherever they stand.
 //
-// The names are kmsg's, in the guide's spelling; where the two differ, the
-// guide's.
+// The names are spelled as in the guide. Where its word is another than kmsg's, most
+// are kmsg's: topic and partition, where the guide has name and partition_index.
 //
 // Left out: APIs that are not in wire's table, and the headers of messages.
 package schema

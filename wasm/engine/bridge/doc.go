@@ -27,8 +27,8 @@
 // waits. A slow node leaves them in the stream and in the reader's chunk, and
 // the program's socket fills.
 //
-// A page in a browser has such a stream too, by WebSocket (web.go; web_thrift.go
-// gives it Thrift's answers one by one). A program that
+// A page in a browser has such a stream too, by WebSocket (web.go; web_stomp.go and
+// web_thrift.go give it those protocols' messages one by one). A program that
 // speaks TLS, or a protocol that no node knows, has none, and is told of (foreign.go).
 //
 // # Datagrams
