@@ -45,7 +45,7 @@ export class Attempt {
    * @param {object} events
    * @param {(statement: object) => void} events.onstatement hears all that is said of the learner
    * @param {(taken: boolean) => void} events.onreport hears whether the course has taken the latest report
-   * @param {() => void} events.onovertaken another window or device has answers that this one lacked: now it has them too
+   * @param {() => void} events.onovertaken there are answers that the lesson's frame lacks, of another window or device for example
    */
   constructor({ platform, records, registration }, lesson, learner, events) {
     this.platform = platform;
@@ -110,6 +110,8 @@ export class Attempt {
 
   /** @param {Answer} answer */
   answer(answer) {
+    // The first answer counts, also where the lesson's frame has not heard of it.
+    if (this.lesson.graded && Number(this.standing.answers[answer.question - 1])) return this.events.onovertaken();
     this.standing.answers = withAnswer(this.standing.answers, answer.question, answer.number);
     return this.report(answer);
   }

@@ -288,3 +288,13 @@ test("a statement that the store forbids does not hold up the mark", async () =>
     assert.equal(store.verbs(), expected);
   }
 });
+
+test("a question that the frame asks again keeps its first answer, where that counts", async () => {
+  for (const graded of [true, false]) {
+    const store = course();
+    let overtaken = 0;
+    const attempt = await visit(await launch(), graded, () => overtaken++);
+    for (const choice of [1, 2]) await answer(attempt, 1, choice);
+    assert.deepEqual([await store.standing(), overtaken, store.verbs()], graded ? ["1", 1, "initialized answered"] : ["2", 0, "initialized answered answered"]);
+  }
+});

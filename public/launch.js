@@ -123,9 +123,18 @@ function listen(frame, attempt) {
       return;
     }
     tellParent(data);
-    if (data.event === "answer") attempt.answer(data);
-    else if (data.event === "finished") attempt.finish();
+    if (data.event === "answer") {
+      attempt.answer(data);
+      noteAnswers(/** @type {Window} */ (source), attempt.standing.answers);
+    } else if (data.event === "finished") attempt.finish();
   });
+}
+
+/** The lesson's frame may be reloaded by itself, and then has the answers of its address. @param {Window} lesson @param {string} answers */
+function noteAnswers({ history, location }, answers) {
+  const address = new URL(location.href);
+  address.searchParams.set("answers", answers);
+  history.replaceState(history.state, "", address);
 }
 
 launch().catch((error) => {

@@ -116,11 +116,11 @@ test("a platform that has lost its network is not believed, and one that needed 
 });
 
 /** A visit by a browser that takes itself for online, to a platform that says "true" and has nothing. @param {() => Promise<unknown>} server */
-async function visitAt(server) {
+async function visitAt(server, graded = true) {
   for (const [name, value] of Object.entries({ fetch: server, navigator: { onLine: true } })) Object.defineProperty(globalThis, name, { value, configurable: true });
   const /** @type {boolean[]} */ reports = [];
   const events = { onstatement() {}, onreport: (/** @type {boolean} */ taken) => reports.push(taken), onovertaken() {} };
-  return { attempt: new Attempt({ platform: await platformWith({}), records: null }, { run: "gossip/rumor", right: "21", graded: true, pass: 0.6 }, "a", events), reports };
+  return { attempt: new Attempt({ platform: await platformWith({}), records: null }, { run: "gossip/rumor", right: "21", graded, pass: 0.6 }, "a", events), reports };
 }
 
 /** The answers with which the next visit begins. */
@@ -150,7 +150,7 @@ test("a server that has turned the question down from the start is no cause for 
   for (const failure of failures) {
     course();
     let /** @type {() => Promise<unknown>} */ server = failure;
-    const { attempt, reports } = await visitAt(() => server());
+    const { attempt, reports } = await visitAt(() => server(), false); // in practice one may answer again
     await answer(attempt, 1, 2);
     assert.deepEqual([reports, localStorage.getItem(attempt.storedAs) ?? ""], [[true, true], ""]);
     server = async () => ({ status: 200 });
