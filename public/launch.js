@@ -77,7 +77,8 @@ async function launch() {
 
   const [lab] = run.split("?");
   const named = query.get("lesson");
-  const text = await fetch(placeOf(named || lab.replace("/", "-"), root.lang));
+  // Fetched as the frame does (given.js), or a lesson that was corrected would be marked by its old text.
+  const text = await fetch(placeOf(named || lab.replace("/", "-"), root.lang), { cache: named ? "no-cache" : "default" });
   if (text.status === 404) return notify(run === root.dataset.run && !named ? "withheld" : "none"); // a package has its own lesson
   if (!text.ok) throw new Error(`the lesson of ${lab}: ${text.status}`);
   const pass = records?.masteryScore ?? parseFloat(root.dataset.pass || "") / 100;
