@@ -100,6 +100,8 @@ async function launch() {
   document.body.append(frame);
   attempt.report();
 
+  // The run is in the fragment, and a new fragment alone does not load a page.
+  if (!expected) addEventListener("hashchange", () => location.reload());
   addEventListener("pagehide", () => attempt.close());
   // Out of the browser's memory comes a page whose session is over.
   addEventListener("pageshow", ({ persisted }) => persisted && (platform ? platform.reopen() : location.reload()));
