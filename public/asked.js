@@ -24,7 +24,7 @@ system.addEventListener("change", paint);
 paint();
 
 /** The stage alone is shown. */
-export const alone = query.get("show") === "stage";
+export const alone = query.get("show")?.toLowerCase() === "stage";
 root.dataset.show = alone ? "stage" : "playback";
 
 /** Other runs are out of reach. */

@@ -11,7 +11,7 @@ export function keepEarlyClick() {
     removeEventListener("click", remember);
     // A course page that shows everything shows the lesson, where there is room beside the picture.
     const lesson = document.querySelector('#tab-lesson[aria-expanded="false"]');
-    if (!early && lesson && /[?&]show=all(&|$)/.test(location.search) && matchMedia("(min-width: 66rem)").matches) early = lesson.id;
+    if (!early && lesson && /[?&]show=all(&|$)/i.test(location.search) && matchMedia("(min-width: 66rem)").matches) early = lesson.id;
     document.getElementById(early)?.click();
   };
 }
