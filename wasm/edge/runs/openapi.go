@@ -25,6 +25,12 @@ func catalogue(w http.ResponseWriter, _ *http.Request) {
 func describe(all []*lab.Lab) object {
 	schemas := object{
 		"Error": object{"type": "object", "required": []string{"error"}, "properties": object{"error": object{"type": "string"}}},
+		"Unfinished": object{
+			"type":        "object",
+			"description": "What stands in the place of a run that turns out to be beyond a limit.",
+			"required":    []string{"error", "seed"},
+			"properties":  object{"error": object{"type": "string"}, "seed": object{"type": "integer", "minimum": 0}},
+		},
 		"Run": object{
 			"type":        "object",
 			"description": "What ./build.sh run -json prints for a seed.",
@@ -52,6 +58,7 @@ func describe(all []*lab.Lab) object {
 		"type": "string", "maxLength": handler.MaxLinkBytes, "examples": []string{"gossip/rumor?k=1&seed=3"},
 		"description": "A run as the address bar has it. The labs and their parameters are among the schemas.",
 	}}}}
+	line := object{"oneOf": []object{{"$ref": "#/components/schemas/Run"}, {"$ref": "#/components/schemas/Unfinished"}}}
 	return object{
 		"openapi": "3.1.0",
 		"info": object{"title": "Grapevine", "version": "1", "license": object{"name": "Apache-2.0", "identifier": "Apache-2.0"},
@@ -68,7 +75,7 @@ func describe(all []*lab.Lab) object {
 					queryOf("seeds", "The seeds, both included; without it that of the link.", "1..50"),
 					queryOf("until", "The instant of virtual time at which to stop. Without it, a link with t= stops there; 99h plays the whole run.", "2.5s"),
 				}},
-				"200", answerOf("application/x-ndjson", object{"$ref": "#/components/schemas/Run"}, "One line for each seed, in order."),
+				"200", answerOf("application/x-ndjson", line, "One line for each seed, in order."),
 				"400", failure("The link or a parameter is wrong."), "401", failure("The key is wrong."), "403", failure("Runs are off."),
 				"413", failure("The body is too long."), "422", failure("This is beyond a limit."))},
 			"/api/links": object{"put": operation("shorten", "Give a run a short link", object{"requestBody": link},

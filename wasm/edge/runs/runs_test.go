@@ -2,7 +2,9 @@ package runs
 
 import (
 	"encoding/json"
+	"maps"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
@@ -30,6 +32,23 @@ func TestKey(t *testing.T) {
 		if w.Code != c.status {
 			t.Errorf("key %q, header %q: %d %s, expected %d", c.key, c.header, w.Code, w.Body, c.status)
 		}
+	}
+}
+
+// A client that is made from the description has to read the line of a run that needs too much, too.
+func TestUnfinishedIsDescribed(t *testing.T) {
+	r := httptest.NewRequest("POST", "/api/run", strings.NewReader("gossip/rumor?n=2000"))
+	r.Header.Set("Authorization", "Bearer word")
+	w := httptest.NewRecorder()
+	New("word", 1).ServeHTTP(w, r)
+	var line object
+	if err := json.Unmarshal(w.Body.Bytes(), &line); err != nil || w.Code != 200 {
+		t.Fatalf("%d %s", w.Code, w.Body)
+	}
+	schema, _ := describe(nil)["components"].(object)["schemas"].(object)["Unfinished"].(object)
+	required, _ := schema["required"].([]string)
+	if keys := slices.Sorted(maps.Keys(line)); !slices.Equal(keys, required) {
+		t.Errorf("the line has %v, its description %v", keys, required)
 	}
 }
 
