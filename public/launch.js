@@ -77,7 +77,8 @@ async function launch() {
 
   const [lab] = run.split("?");
   const named = query.get("lesson");
-  const text = await fetch(placeOf(named || lab.replace("/", "-"), root.lang));
+  // Fetched as the frame does (given.js), or a lesson that was corrected would be marked by its old text.
+  const text = await fetch(placeOf(named || lab.replace("/", "-"), root.lang), { cache: named ? "no-cache" : "default" });
   if (text.status === 404) return notify(run === root.dataset.run && !named ? "withheld" : "none"); // a package has its own lesson
   if (!text.ok) throw new Error(`the lesson of ${lab}: ${text.status}`);
   const pass = records?.masteryScore ?? parseFloat(root.dataset.pass || "") / 100;
@@ -99,6 +100,8 @@ async function launch() {
   document.body.append(frame);
   attempt.report();
 
+  // The run is in the fragment, and a new fragment alone does not load a page.
+  if (!expected) addEventListener("hashchange", () => location.reload());
   addEventListener("pagehide", () => attempt.close());
   // Out of the browser's memory comes a page whose session is over.
   addEventListener("pageshow", ({ persisted }) => persisted && (platform ? platform.reopen() : location.reload()));
@@ -123,9 +126,18 @@ function listen(frame, attempt) {
       return;
     }
     tellParent(data);
-    if (data.event === "answer") attempt.answer(data);
-    else if (data.event === "finished") attempt.finish();
+    if (data.event === "answer") {
+      attempt.answer(data);
+      noteAnswers(/** @type {Window} */ (source), attempt.standing.answers);
+    } else if (data.event === "finished") attempt.finish();
   });
+}
+
+/** The lesson's frame may be reloaded by itself, and then has the answers of its address. @param {Window} lesson @param {string} answers */
+function noteAnswers({ history, location }, answers) {
+  const address = new URL(location.href);
+  address.searchParams.set("answers", answers);
+  history.replaceState(history.state, "", address);
 }
 
 launch().catch((error) => {
