@@ -182,6 +182,9 @@ func TestLabsAreComplete(t *testing.T) {
 		for _, p := range l.Params {
 			text("label of "+p.Name, p.Label)
 			text("help of "+p.Name, p.Help)
+			if values := l.Defaults(); values.Set(p.Name, p.Format(p.Default)) != nil {
+				t.Errorf("%s does not take its own %s=%s", l.ID, p.Name, p.Format(p.Default))
+			}
 			for _, o := range p.Choices {
 				text("label of "+p.Name+"="+o.Value, o.Label)
 			}

@@ -1,6 +1,7 @@
 package own
 
 import (
+	"cmp"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -30,10 +31,8 @@ type defaults struct {
 
 // newLab completes a task's lab with what all have in common.
 func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLab {
-	every := d.every
-	if every == 0 {
-		every = 100 * sim.Millisecond
-	}
+	period := lab.PeriodParam("every", cmp.Or(d.every, 100*sim.Millisecond), 60*sim.Second, lab.Text{En: "One every", Zh: "请求间隔"}, lab.Text{En: "How long it is from one request to the next, whoever makes it.", Zh: "不管由谁发出，隔多久发一个请求。"})
+	period.Min = min(period.Min, period.Default)
 	l.Version = max(l.Version, 1)
 	l.Params = []lab.Param{
 		{Name: "program", Kind: lab.Choice, Label: lab.Text{En: "Code of the lab", Zh: "代码（实验自带）"},
@@ -45,7 +44,7 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 		lab.IntParam("nodes", d.nodes, 1, 25, lab.Text{En: "Nodes", Zh: "节点数"}, lab.Text{En: "How many nodes run the code.", Zh: "有几个节点运行这份代码。"}),
 		lab.IntParam("clients", d.clients, 1, 25, lab.Text{En: "Clients", Zh: "客户端数"}, lab.Text{En: "How many clients ask, each one thing after the other.", Zh: "有几个客户端发请求，每个都一问一答。"}),
 		lab.IntParam("ops", d.ops, 1, 2000, lab.Text{En: "Requests", Zh: "请求数"}, lab.Text{En: "How many requests they make in all.", Zh: "一共发出多少个请求。"}),
-		lab.PeriodParam("every", every, 60*sim.Second, lab.Text{En: "One every", Zh: "请求间隔"}, lab.Text{En: "How long it is from one request to the next, whoever makes it.", Zh: "不管由谁发出，隔多久发一个请求。"}),
+		period,
 	}
 	if d.grid {
 		l.Params = append(l.Params, lab.IntParam("budget", 0, 0, 1000, lab.Text{En: "Messages for each, at most", Zh: "每条最多转发"},
