@@ -36,6 +36,9 @@ func cutAction(text string) (one, rest string, more bool) {
 		rest := text[i+utf8.RuneLen(r):]
 		next := strings.TrimLeft(Plain(rest[:min(len(rest), maxTimeBytes)]), "; ")
 		at, do, _ := strings.Cut(next, " ")
+		if unit, after, _ := strings.Cut(do, " "); isNumber(at) && isUnit(unit) {
+			at, do = at+unit, after
+		}
 		if _, err := ParseTime(compact(Bare(at))); err == nil && strings.TrimSpace(do) != "" {
 			return text[:i], strings.TrimLeft(rest, breaks+" \t"), true
 		}
@@ -48,11 +51,24 @@ const breaks = ";；\r\n\u2028\u2029\u0085"
 
 func parseAction(text string) (Action, error) {
 	var words []string // the time first
-	for _, word := range strings.Fields(text) {
+	for line := range strings.Lines(text) {
+		words = appendWords(words, line)
+	}
+	if len(words) < 2 {
+		return Action{}, clause("%q: expected a time and an action, such as \"1.5s crash gossiper/3\"",
+			"%q：应写成时刻加操作，例如 \"1.5s crash gossiper/3\"", Shorten(strings.TrimSpace(text)))
+	}
+	at, err := ParseTime(words[0])
+	return Action{At: at, Do: strings.Join(words[1:], " ")}, err
+}
+
+// appendWords adds those of a line to an action's words, up to its comment.
+func appendWords(words []string, line string) []string {
+	for _, word := range strings.Fields(line) {
 		if !isFree(words) {
 			word = Bare(compact(word))
 			if strings.HasPrefix(word, "#") {
-				break // a comment
+				break
 			}
 			if last := len(words) - 1; last >= 0 && isUnit(word) && isNumber(words[last]) {
 				words[last] += word // "1.5 s", "10 %"
@@ -63,12 +79,7 @@ func parseAction(text string) (Action, error) {
 			words = append(words, word)
 		}
 	}
-	if len(words) < 2 {
-		return Action{}, clause("%q: expected a time and an action, such as \"1.5s crash gossiper/3\"",
-			"%q：应写成时刻加操作，例如 \"1.5s crash gossiper/3\"", Shorten(strings.TrimSpace(text)))
-	}
-	at, err := ParseTime(words[0])
-	return Action{At: at, Do: strings.Join(words[1:], " ")}, err
+	return words
 }
 
 // IsCode reports whether an action gives nodes code that a student has written.

@@ -37,3 +37,22 @@ func TestParseActionsPartsThem(t *testing.T) {
 		}
 	}
 }
+
+// What is read in a file's line is read behind a break too, and no comment takes the next line with it.
+func TestParseActionsLosesNoLine(t *testing.T) {
+	want := []Action{{1_500_000, "crash gossiper/3"}, {6_000_000, "restart gossiper/3"}}
+	for _, text := range []string{
+		"1.5 s crash gossiper/3; 6 s restart gossiper/3",
+		"1.5s crash gossiper/3 # down\n6 s restart gossiper/3",
+		"1.5s crash gossiper/3 # down\n# for long\n6s restart gossiper/3",
+	} {
+		if got, err := ParseActions(text); err != nil || !slices.Equal(got, want) {
+			t.Errorf("%q: %v, %v; expected %v", text, got, err, want)
+		}
+	}
+	// A line without a time goes on with the action, as it does without a comment: the network refuses that.
+	got, err := ParseActions("1.5s crash gossiper/3 # down\n6 restart gossiper/3")
+	if want := []Action{{1_500_000, "crash gossiper/3 6 restart gossiper/3"}}; err != nil || !slices.Equal(got, want) {
+		t.Errorf("%v, %v; expected %v", got, err, want)
+	}
+}
