@@ -228,6 +228,11 @@ func (p *Play) forgetChecksAfter(t sim.Time) {
 	for i := range p.checks {
 		s := &p.checks[i]
 		atEnd := s.Check.Kind == Finally || s.Check.Kind == Always && s.State == Held || s.Check.Kind == Sometimes && s.State == Failed
+		// One that asks whether the run is over has failed with its last step, and holds again now.
+		if p.finished && s.Check.Kind == Always && s.State == Failed && s.At == t && s.Check.Holds() {
+			atEnd = true
+			p.moments.forgetFailure(i)
+		}
 		if s.At > t || atEnd {
 			*s = Standing{Check: s.Check}
 		}

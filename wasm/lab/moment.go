@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -128,6 +129,11 @@ func (m *moments) fails(number int, s *Standing) {
 		}
 		m.add(Happened{At: s.At, Text: Text{found.En, found.Zh + "。"}, Slower: 2, row: row, event: m.seen})
 	}
+}
+
+// forgetFailure takes back what fails has added.
+func (m *moments) forgetFailure(number int) {
+	m.all = slices.DeleteFunc(slices.Clone(m.all), func(h Happened) bool { return h.row == -2-number })
 }
 
 func (m *moments) has(row int) bool {

@@ -185,8 +185,8 @@ func (p *Play) fork(do string, act func(string) (sim.Action, error)) error {
 	if _, err := act(do); err != nil {
 		return p.refusal(err)
 	}
-	p.finished = false
 	p.forgetChecksAfter(now)
+	p.finished = false
 	p.moments.forgetAfter(now, sim.EventID(p.World.Net.Journal.Total()))
 	p.curves.forgetAfter(now)
 	p.keys.forgetAfter(p.World.Net, now)

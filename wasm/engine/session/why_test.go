@@ -1,11 +1,13 @@
 package session_test
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
 	"grapevine/wasm/api"
+	"grapevine/wasm/engine/session"
 )
 
 // Each subject is answered for the instant at which the visitor stands, and asking leaves the
@@ -88,6 +90,32 @@ func TestStoryWithoutAnAcknowledgement(t *testing.T) {
 		}
 		if len(want) > 0 {
 			t.Errorf("%s: the story of #%d lacks %q: %+v", c.link, c.number, want, story.Events)
+		}
+	}
+}
+
+// A check that has failed only because the run was over is open again when an action makes the run go on.
+func TestActingAtTheEndGivesTheRunOfItsLink(t *testing.T) {
+	for link, do := range map[string]string{
+		"queue/idempotence?idempotent=false&do=0s+crash+consumer/0;3.5s+cut+broker/0+to+producer;6.5s+heal": "restart consumer/0",
+		"queue/rabbitmq-mirrors?do=0s+crash+broker;0s+crash+producer":                                       "restart broker",
+	} {
+		s, latest := visit(t, link)
+		s.Command(api.Command{Verb: api.Act, Do: do})
+		s.Command(api.Command{Verb: api.Play})
+		rest(s)
+		replay, replayed := visit(t, latest["status"].(api.Status).Link)
+		if got, want := latest["status"].(api.Status).Checks, replayed["status"].(api.Status).Checks; !reflect.DeepEqual(got, want) {
+			t.Errorf("the checks are %v, and by the run's link %v", got, want)
+		}
+		for _, s := range []*session.Session{s, replay} {
+			s.Command(api.Command{Verb: api.Why, Question: &api.Question{About: api.AboutCheck}})
+			rest(s)
+		}
+		for _, frame := range []string{"answer", "moments"} {
+			if got, want := latest[frame], replayed[frame]; !reflect.DeepEqual(got, want) {
+				t.Errorf("%v, and by the run's link %v", got, want)
+			}
 		}
 	}
 }
