@@ -10,7 +10,7 @@ import (
 
 // TestMarksKept: a mark stays where others lose theirs: when somebody comes back to the
 // course by the browser's button, whose memory has a page that the platform is done with,
-// when he reloads the lesson alone, and when it was open in a second window, that closes last.
+// when he reloads the lesson alone or the page within it, and when it was open in a second window, that closes last.
 func TestMarksKept(t *testing.T) {
 	const answered = lesson + `?.querySelector(".standing")?.textContent.includes("1 of 2 answered")`
 	const passed = `(({ cmi }) => (cmi.core ? cmi.core.lesson_status : cmi.success_status) === "passed" && cmi.suspend_data === "21 done")(JSON.parse(localStorage.kept))`
@@ -32,6 +32,9 @@ func TestMarksKept(t *testing.T) {
 		tab.Expect("404")                 // the program is there in its packed form only
 		tab.Expect("is already finished") // and the reloaded page asks for it
 		answer(tab, lesson, "Many")
+		tab.Wait(`localStorage.kept && JSON.parse(localStorage.kept).cmi.suspend_data.startsWith("2")`)
+		browser.Eval[any](tab, `void (frames[0].frames[0].older = true, frames[0].frames[0].location.reload())`)
+		tab.Wait(`!frames[0].frames[0].older && ` + answered)
 		browser.Eval[any](tab, `void (location.href = "away.html")`)
 		tab.Wait(`document.body?.textContent.includes("Elsewhere")`)
 		tab.Back()
