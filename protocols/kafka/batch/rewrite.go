@@ -31,7 +31,8 @@ func Recompress(dst, b []byte, codec Codec, limits Limits) ([]byte, error) {
 
 // Rewrite appends the batch of header h with no records but these, which are
 // some of its own, or none: what compaction does. Everything else stays: the
-// offsets that the batch takes, its producer and sequence, its codec.
+// offsets that the batch takes, its producer and sequence, its codec. But one
+// without records is a bare header, as in Kafka: kcat aborts at compressed nothing.
 func Rewrite(dst []byte, h Header, records []Record) []byte {
 	b := Builder{first: h.FirstTimestamp, latest: h.MaxTimestamp}
 	for i := range records {
@@ -39,8 +40,12 @@ func Rewrite(dst []byte, h Header, records []Record) []byte {
 		b.AddAt(r.OffsetDelta, h.FirstTimestamp+r.TimestampDelta, r.Key, r.Value, r.Headers)
 	}
 	b.next = h.LastOffsetDelta + 1
+	codec := h.Codec()
+	if len(records) == 0 {
+		codec = None
+	}
 	start := len(dst)
-	dst = b.Append(dst, Options{Codec: h.Codec(), ProducerID: h.ProducerID, ProducerEpoch: h.ProducerEpoch, BaseSequence: h.BaseSequence,
+	dst = b.Append(dst, Options{Codec: codec, ProducerID: h.ProducerID, ProducerEpoch: h.ProducerEpoch, BaseSequence: h.BaseSequence,
 		Transactional: h.Transactional(), Control: h.Control(), BaseOffset: h.BaseOffset, LeaderEpoch: h.LeaderEpoch})
 	if h.LogAppendTime() {
 		SetAppendTime(dst[start:], h.MaxTimestamp)

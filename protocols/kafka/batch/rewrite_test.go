@@ -24,8 +24,11 @@ func TestRewriteKeepsAllButRecords(t *testing.T) {
 				t.Fatalf("%v, %d records: %v, %d of %d bytes", codec, len(some), err, size, len(got))
 			}
 			if h.BaseOffset != 1000 || h.LeaderEpoch != 3 || h.LastOffset() != 1003 || h.LastSequence() != want.LastSequence() ||
-				h.Attributes != want.Attributes || h.ProducerID != 7 || h.ProducerEpoch != 2 || int(h.Records) != len(some) {
+				h.Attributes&^codecMask != want.Attributes&^codecMask || h.ProducerID != 7 || h.ProducerEpoch != 2 || int(h.Records) != len(some) {
 				t.Errorf("%v, %d records: %+v", codec, len(some), h)
+			}
+			if len(some) > 0 && h.Codec() != codec || len(some) == 0 && (h.Codec() != None || size != HeaderBytes) {
+				t.Errorf("%v, %d records: %d bytes of %v, expected that codec, or a bare header where none is left", codec, len(some), size, h.Codec())
 			}
 			back, err := Records(nil, got, Limits{})
 			if err != nil || len(back) != len(some) {
