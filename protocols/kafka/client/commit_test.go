@@ -75,6 +75,31 @@ func TestCommitOfOneThrownOut(t *testing.T) {
 	}
 }
 
+// What was read in a generation that is lost is not committed in the next: others have
+// read on since, and the group would go back.
+func TestCommitOfOneForgottenWhileJoining(t *testing.T) {
+	const join = 11
+	f := newFake(t, Config{})
+	beat, committed := f.coordinatorOf()
+	r := newTaker(t, f, shared(ConsumerConfig{Assignors: []Assignor{CooperativeSticky}}))
+	r.until("assigned", func() bool { return r.k.Membership() == "stable" })
+	r.said()
+	good := f.answers[join]
+	f.answers[join] = func(*asked) kmsg.Response {
+		f.answers[join] = good
+		resp := kmsg.NewPtrJoinGroupResponse()
+		resp.ErrorCode = kerr.UnknownMemberID.Code
+		return resp
+	}
+	f.delay, *beat = 10_000, kerr.RebalanceInProgress.Code
+	r.until("joining", r.k.member.between)
+	f.do(func(now int64) { _ = r.k.Commit(now, []Offset{{Topic: "t", LeaderEpoch: -1}}) })
+	r.run(f.now + 1_000_000)
+	if got := r.said(); got != "commit failed t-0@0 UNKNOWN_MEMBER_ID; lost "+all6+"; joined 2; assigned "+all6 || len(committed) != 0 {
+		t.Error(got)
+	}
+}
+
 // Who closes while joining does not wait for a generation to commit in.
 func TestCloseWhileJoining(t *testing.T) {
 	f, r, _, _ := between(t)

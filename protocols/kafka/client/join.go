@@ -104,8 +104,8 @@ func (m *member) notJoined(resp *kmsg.JoinGroupResponse, err error) {
 		m.id = resp.MemberID
 		m.join()
 	case err == kerr.UnknownMemberID || err == kerr.IllegalGeneration:
-		m.id, m.generation = "", -1
-		k.unassign(k.owned(), Lost)
+		m.id = ""
+		m.lose()
 		m.later()
 	case fatalGroupError(err):
 		k.stop(err)

@@ -160,15 +160,22 @@ func (m *member) committed() {
 
 // expel is told that the coordinator knows nothing of this member.
 func (m *member) expel() {
-	m.id, m.generation = "", -1
-	m.k.commits.giveUp(kerr.UnknownMemberID)
-	m.k.unassign(m.k.owned(), Lost)
-	m.k.workBy = math.MaxInt64
+	m.id = ""
+	m.lose()
 	if m.move(expelled) {
 		m.join()
 	} else if m.state == leaving { // the commits that it waited for are over
 		m.leave()
 	}
+}
+
+// lose ends a generation that goes on without us. Commits that wait end with it: in
+// the next one they would be taken, and undo what others have committed since.
+func (m *member) lose() {
+	m.generation = -1
+	m.k.commits.giveUp(kerr.UnknownMemberID)
+	m.k.unassign(m.k.owned(), Lost)
+	m.k.workBy = math.MaxInt64
 }
 
 // close begins to leave.
@@ -257,9 +264,7 @@ func (m *member) workOverdue() {
 		k.coordinate(mainLane, m.leaveRequest(), k.client.config.RequestTimeoutMicros, func(kmsg.Response, error) {})
 		m.id = ""
 	}
-	m.generation = -1
-	k.unassign(k.owned(), Lost)
-	k.workBy = math.MaxInt64
+	m.lose()
 }
 
 // beat sends a heartbeat.
