@@ -173,12 +173,10 @@ func (t *txn) breaks(b *outgoing, err error) bool {
 	switch {
 	case !t.on():
 		return false
-	case err == kerr.MessageTooLarge && len(b.ids) > 1:
-		return t.state == broken || t.state == aborting // its halves would wait for the next transaction
-	case err == kerr.OutOfOrderSequenceNumber && b.target.series.outstanding[0] != b:
-		return false // an older one failed, and both come again
-	case mayPass(err) && !sequenceLost(err):
-		return t.state == broken || t.state == aborting // no need to try again
+	case err == kerr.MessageTooLarge && len(b.ids) > 1, // it comes again in halves
+		err == kerr.OutOfOrderSequenceNumber && b.target.series.outstanding[0] != b, // an older one failed, and both come again
+		mayPass(err) && !sequenceLost(err):
+		return t.state == broken || t.state == aborting // then it would come again in the next transaction
 	}
 	if final(err) {
 		t.stop(err)

@@ -42,3 +42,34 @@ func TestAbortAfterAnUnansweredAdd(t *testing.T) {
 		t.Errorf("EndTxn came %d times, expected once", s.requests[end])
 	}
 }
+
+// A batch is refused since the one before it has failed, and that one is on its way again when
+// the transaction is aborted. Nothing of it goes into the next transaction.
+func TestAbortLeavesNoBatchBehind(t *testing.T) {
+	const produce = 0
+	s := newSender(t, ProducerConfig{Acks: AcksAll, TransactionalID: "x"})
+	s.transactionsOf()
+	able := func() bool { return s.p.Transaction() == "able" }
+	s.take()
+	s.until("initialized", able)
+	s.do(func(now int64) { _ = s.p.Begin(now) })
+	s.send(0, 1)
+	s.settle()
+
+	s.delay = 500_000
+	s.answers[produce] = failing(kerr.NotEnoughReplicas, 0, 1)
+	s.send(0, 1)
+	s.run(s.now + 400_000)
+	s.answers[produce] = failing(kerr.OutOfOrderSequenceNumber, 0, 1)
+	s.send(0, 1)
+	s.until("sent again", func() bool { return s.values(0) == "0 1" })
+	s.do(func(now int64) { _ = s.p.Abort(now) })
+	s.until("aborted", able)
+
+	s.do(func(now int64) { _ = s.p.Begin(now) })
+	s.send(0, 1)
+	s.settle()
+	if got := s.values(0); got != "0 1 3" {
+		t.Errorf("the log has %q, expected 0 1 3: record 2 was aborted", got)
+	}
+}
