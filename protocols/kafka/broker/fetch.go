@@ -285,7 +285,11 @@ func (b *Broker) readFetch(now int64, w *fetchWait) (answer *kmsg.FetchResponse,
 			}
 			room := min(int(a.PartitionMaxBytes), left)
 			batches, done, err := read(now, a.FetchOffset, room, limit)
-			for w.call.conn.listener > 0 && !hasRecords(batches) {
+			for w.call.conn.listener > 0 {
+				if kept := withRecords(batches); len(kept) > 0 {
+					batches = kept
+					break
+				}
 				next := endOf(batches)
 				if next <= a.FetchOffset || next >= limit {
 					break // nothing was read, or nothing follows
@@ -329,18 +333,23 @@ func endOf(batches []byte) (next int64) {
 	return next
 }
 
-// hasRecords reports whether there is anything in whole batches. Compaction leaves some
-// without records where Kafka's leaves none, and kafkajs, when it gets no others, asks
-// for the same offset for ever: programs outside get what follows.
-func hasRecords(batches []byte) bool {
+// withRecords moves those of whole batches that have records to the front, and returns
+// them. Compaction leaves some without where Kafka's leaves none. kafka-go panics at two
+// in a row, and kafkajs, when it gets no others, asks for the same offset for ever:
+// programs outside get the others, or what follows.
+func withRecords(batches []byte) []byte {
+	kept := batches[:0]
 	for len(batches) > 0 {
 		h, size, err := batch.Peek(batches)
-		if err != nil || size > len(batches) || h.Records > 0 {
-			return true
+		if err != nil || size > len(batches) {
+			return append(kept, batches...)
+		}
+		if h.Records > 0 {
+			kept = append(kept, batches[:size]...)
 		}
 		batches = batches[size:]
 	}
-	return false
+	return kept
 }
 
 // noBatches is empty, and not null, which some clients take for an error.

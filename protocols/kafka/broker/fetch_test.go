@@ -138,3 +138,29 @@ func TestFetchWaitsOnlyAtTheEnd(t *testing.T) {
 		}
 	}
 }
+
+// Nor does it get batches without records between the others, where segments were merged.
+func TestFetchLeavesOutEmptiedBatches(t *testing.T) {
+	s := &shop{t: t, Cluster: start(t, kafkatest.Config{Brokers: 1, Settings: quick})}
+	create(t, s.Cluster, 1, "t", 1, 1, "cleanup.policy", "compact", "segment.ms", "100", "min.cleanable.dirty.ratio", "0")
+	for _, key := range "abbbbc" {
+		s.put(string(key), "value", 0)
+		s.Run(second)
+	}
+	s.Run(60 * second)
+	answer, err := s.DialAt(0, 1).AskAs(fetchFrom("t", 0, 0, 0), 12)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var bases []int64
+	for rest := answer.(*kmsg.FetchResponse).Topics[0].Partitions[0].RecordBatches; len(rest) > 0; {
+		h, size, err := batch.Parse(rest)
+		if err != nil {
+			t.Fatal(err)
+		}
+		bases, rest = append(bases, h.BaseOffset), rest[size:]
+	}
+	if want := "[0 4]"; fmt.Sprint(bases) != want {
+		t.Errorf("the batches %v came, expected %s", bases, want)
+	}
+}
