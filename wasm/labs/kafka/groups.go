@@ -9,7 +9,7 @@ import (
 
 // Groups is the lab queue/kafka-groups.
 var Groups = lab.Lab{
-	ID: "queue/kafka-groups", Version: 5, SameSince: 1,
+	ID: "queue/kafka-groups", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		// A run ended before a long session did.
@@ -22,6 +22,12 @@ var Groups = lab.Lab{
 		{Version: 4, Touches: earlyJoins},
 		{Version: 5, Touches: bulky},
 		{Version: 5, Touches: renumbered(false)},
+		// A member that was forgotten while it joined committed what it had lost, in its next generation.
+		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool {
+			link := lab.Physics(v)
+			return v.Choice("assignor") == string(client.CooperativeSticky) &&
+				(len(script) > 0 || link.Loss > 0 || 6*(link.Delay+link.Jitter) > v.Time("session") || bulky(v, script))
+		}},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{

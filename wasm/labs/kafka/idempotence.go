@@ -9,7 +9,7 @@ import (
 
 // Idempotence is the lab queue/idempotence.
 var Idempotence = lab.Lab{
-	ID: "queue/idempotence", Version: 4, SameSince: 1,
+	ID: "queue/idempotence", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -22,6 +22,10 @@ var Idempotence = lab.Lab{
 		{Version: 4, Touches: renumbered(false)},
 		// A request that was given up came late. An empty script may stand for the lab's own cut.
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("txn") > 0 }},
+		// A batch that was refused while its transaction was aborted went into the next one.
+		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Int("txn") > 0 && lab.Mentions("restart broker")(v, script)
+		}},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

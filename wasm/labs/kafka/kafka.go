@@ -29,6 +29,10 @@ var Kafka = lab.Lab{
 		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Int("own-replicas") > 1 && leadsAgain(v, script)
 		}},
+		// A batch that compaction had emptied was still compressed.
+		{Version: 6, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Choice("cleanup") == "compact" && v.Choice("codec") != "none"
+		}},
 	},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{
