@@ -200,4 +200,22 @@ func TestForksAfterGoingBack(t *testing.T) {
 	}
 }
 
+// Before the first acknowledgement the race has not begun, though the visitor has seen its end.
+func TestARaceBeginsAnewAfterGoingBack(t *testing.T) {
+	run := lab.Run{Lab: Find("queue/kafka-disk"), Settings: lab.Settings("batch", "20"), Seed: 1}
+	p := play(t, run)
+	if err := p.SeekFrom(100 * sim.Millisecond); err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(100*sim.Millisecond, 1<<30)
+	if err := p.Insert("slow producer/0 300ms"); err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<30)
+	run.Script, run.Scripted = p.Script()
+	if forked, straight := seen(p), seen(play(t, run)); forked != straight {
+		t.Errorf("as a script:\n%s", difference(forked, straight))
+	}
+}
+
 const forkSteps = 16_000 // enough for keyframes

@@ -39,7 +39,7 @@ type cluster struct {
 	lives    []*brokerNode // of each broker, the last one that has begun
 	surveyed *survey       // the last one
 
-	onFirstAck func(producer int) // nil: nobody wants to know
+	race *race // of queue/kafka-disk. No snapshot would have it if only closures did
 
 	asked       bool  // the run is played to answer "why?"
 	lostRecords []int // as lost last found them

@@ -65,7 +65,7 @@ func (r *race) over() bool {
 
 func (r *race) world() *lab.World {
 	w := r.w
-	w.net.Finished, w.onFirstAck = r.over, func(sender int) { r.setUp[sender] = r.worked(sender) }
+	w.net.Finished, w.race = r.over, r
 	world := w.world(r.checkTenTimes(), r.checkOnDisk())
 	tableDisk := w.tableDisks.Member(0)
 	world.Curves = []lab.Curve{
