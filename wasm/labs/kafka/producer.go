@@ -159,8 +159,8 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 	switch e.Kind {
 	case client.Acked:
 		l.Settle(h.Now(), int(e.ID), messages.Acked, e.Partition, e.Offset)
-		if l.acks[s.member]++; l.acks[s.member] == 1 && s.w.race != nil {
-			s.w.race.setUp[s.member] = s.w.race.worked(s.member)
+		if l.acks[s.member]++; s.w.race != nil {
+			s.w.race.hearsAck(s.member)
 		}
 		l.lastAck[s.member] = h.Now()
 		if s.w.unconfirmed() {

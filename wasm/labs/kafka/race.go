@@ -22,24 +22,22 @@ type race struct {
 // acked is how many of a producer's records count as written.
 func (r *race) acked(sender int) int { return r.w.history.acks[sender] }
 
-// began is when a producer's first record was acknowledged; 0: it was not yet.
-func (r *race) began(sender int) sim.Time {
-	if r.first[sender] == 0 && r.acked(sender) > 0 {
-		for i := range r.w.history.All {
-			if o := &r.w.history.All[i]; int(o.Producer) == sender && o.Fate == messages.Acked {
-				r.first[sender], r.before[sender] = o.Settled, min(r.acked(sender), r.batch)
-				break
-			}
-		}
+// hearsAck starts a producer's clock with its first acknowledgement.
+func (r *race) hearsAck(sender int) {
+	now := r.w.net.Now()
+	if r.acked(sender) == 1 {
+		r.first[sender], r.setUp[sender] = now, r.worked(sender)
 	}
-	return r.first[sender]
+	if now == r.first[sender] {
+		r.before[sender] = min(r.acked(sender), r.batch)
+	}
 }
 
+// began is when a producer's first record was acknowledged; 0: it was not yet.
+func (r *race) began(sender int) sim.Time { return r.first[sender] }
+
 // timed is how many of a producer's records were written since then.
-func (r *race) timed(sender int) int {
-	r.began(sender)
-	return r.acked(sender) - r.before[sender]
-}
+func (r *race) timed(sender int) int { return r.acked(sender) - r.before[sender] }
 
 // rate is how many records a second a producer gets written. Batches are acknowledged whole, so
 // it holds from one to the next, until that one is overdue.

@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"math"
 	"strings"
 	"testing"
 
@@ -180,5 +181,26 @@ func TestSyncsAreTheDisksWork(t *testing.T) {
 	}
 	if why := past.World().Why.Check(past, "ten-times"); !strings.HasPrefix(why[0].Text.En, "the log waits for its disk") {
 		t.Errorf("the log is slow, because %s", why[0].Text.En)
+	}
+}
+
+// The race's clock begins with the first acknowledgement, whenever somebody looks at it.
+func TestLookingStartsNoClock(t *testing.T) {
+	script := []lab.Action{{At: 5106 * sim.Microsecond, Do: "lose broker 20%"}, {At: 4700 * sim.Millisecond, Do: "heal"}}
+	var metrics [2][]lab.Metric
+	for i, every := range []sim.Time{sim.Millisecond, 3600 * sim.Second} {
+		p, _, err := lab.Open(lab.Run{Lab: &Disk, Seed: 1, Settings: lab.Settings("partitions", "20"), Script: script, Scripted: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for over := false; !over; {
+			over = p.Advance(p.Now()+every, 1<<20) == sim.Finished
+			metrics[i] = p.World.Metrics()
+		}
+	}
+	for i, often := range metrics[0] {
+		if once := metrics[1][i]; often.Value != once.Value && !math.IsNaN(once.Value) {
+			t.Errorf("%s is %v, and %v when it is looked at", once.Name, once.Value, often.Value)
+		}
 	}
 }
