@@ -28,6 +28,13 @@ func Mentions(words string) func(Values, []Action) bool {
 	}
 }
 
+// IsRun says whether a run has just these settings and actions: a Touches spares a preset by it.
+func IsRun(v Values, script []Action, settings []Setting, actions []Action) bool {
+	set := v.Settings(false)
+	return len(set) == len(settings) && slices.Equal(script, actions) &&
+		!slices.ContainsFunc(set, func(s Setting) bool { return !slices.Contains(settings, s) })
+}
+
 // defaultsOf returns the values that a link of this version means where it says
 // nothing; version 0 is the present one.
 func (l *Lab) defaultsOf(version int) Values {

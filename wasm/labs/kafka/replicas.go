@@ -25,7 +25,7 @@ var Replicas = lab.Lab{
 			if len(script) == 0 { // it may stand for the lab's own
 				script = replicasScript(v, 1)
 			}
-			return v.Int("replicas") > 1 && leadsAgain(v, script)
+			return v.Int("replicas") > 1 && leadsAgain(v, script) && !lab.IsRun(v, script, leaderAlone, aheadAndGone)
 		}},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
@@ -55,13 +55,7 @@ var Replicas = lab.Lab{
 	Moments: cachedMoments,
 	Presets: []lab.Preset{
 		{ID: "leader-alone", Label: lab.Text{En: "Acknowledged by the leader alone", Zh: "只等主副本确认"}, Fails: "kept", Remedy: "acks=all",
-			Settings: lab.Settings("acks", "1", "every", "100ms", "records", "80", "partitions", "1"),
-			Script: []lab.Action{
-				{At: 5 * sim.Second, Do: "slow broker/0 to broker/1-2 500ms"},
-				{At: 6 * sim.Second, Do: "crash broker/0"},
-				{At: 8 * sim.Second, Do: "heal"},
-				{At: 12 * sim.Second, Do: "restart broker/0"},
-			}},
+			Settings: leaderAlone, Script: aheadAndGone},
 		{ID: "unclean", Label: lab.Text{En: "An unclean election", Zh: "非同步副本当选（unclean 选举）"}, Fails: "kept read-stays", Remedy: "unclean=false",
 			Settings: lab.Settings("unclean", "true", "min-insync", "1", "partitions", "1", "replicas", "2"), Script: oneAfterTheOther},
 		{ID: "clean", Label: lab.Text{En: "The same crashes, clean elections only", Zh: "同样的崩溃，只允许同步副本当选"},
@@ -83,6 +77,16 @@ var Replicas = lab.Lab{
 	Script: replicasScript,
 	Orders: []lab.Button{orderOneMore, orderSlowDisk, orderFastDisk},
 	Build:  buildReplicas,
+}
+
+var leaderAlone = lab.Settings("acks", "1", "every", "100ms", "records", "80", "partitions", "1")
+
+// aheadAndGone lets a leader crash while its followers are behind.
+var aheadAndGone = []lab.Action{
+	{At: 5 * sim.Second, Do: "slow broker/0 to broker/1-2 500ms"},
+	{At: 6 * sim.Second, Do: "crash broker/0"},
+	{At: 8 * sim.Second, Do: "heal"},
+	{At: 12 * sim.Second, Do: "restart broker/0"},
 }
 
 // oneAfterTheOther lets a follower crash, then its leader, which is alone in

@@ -161,21 +161,14 @@ var Mirrors = lab.Lab{
 	},
 }
 
-// isRun says whether a run has just these settings and actions.
-func isRun(v lab.Values, script []lab.Action, settings []lab.Setting, actions []lab.Action) bool {
-	set := v.Settings(false)
-	return len(set) == len(settings) && slices.Equal(script, actions) &&
-		!slices.ContainsFunc(set, func(s lab.Setting) bool { return !slices.Contains(settings, s) })
-}
-
 // followsAgain says whether a message may cross a mirror's second follow. In the lab's own runs none does.
 func followsAgain(v lab.Values, script []lab.Action) bool {
-	return v.Choice("queue") == "mirrored" && v.Int("brokers") > 2 && !isRun(v, script, nil, nil) && !isRun(v, script, atOnce, nil)
+	return v.Choice("queue") == "mirrored" && v.Int("brokers") > 2 && !lab.IsRun(v, script, nil, nil) && !lab.IsRun(v, script, atOnce, nil)
 }
 
 // troublesBrokers says whether brokers may meet at other instants than in those of the lab's own runs that were right.
 func troublesBrokers(v lab.Values, script []lab.Action) bool {
-	if isRun(v, script, oneLate, lateMirror("crash broker/0")) || isRun(v, script, twoPaused, oneOfTwo) || isRun(v, script, quorumHalves, splits) {
+	if lab.IsRun(v, script, oneLate, lateMirror("crash broker/0")) || lab.IsRun(v, script, twoPaused, oneOfTwo) || lab.IsRun(v, script, quorumHalves, splits) {
 		return false
 	}
 	link := lab.Physics(v)
@@ -186,7 +179,7 @@ func troublesBrokers(v lab.Values, script []lab.Action) bool {
 
 // joinsInTrouble says whether a broker may join one that is alone, or meet others in the midst of a fault.
 func joinsInTrouble(v lab.Values, script []lab.Action) bool {
-	if isRun(v, script, twoPaused, oneOfTwo) || isRun(v, script, quorumHalves, splits) {
+	if lab.IsRun(v, script, twoPaused, oneOfTwo) || lab.IsRun(v, script, quorumHalves, splits) {
 		return false
 	}
 	link := lab.Physics(v)
@@ -238,7 +231,7 @@ func declaresInTrouble(v lab.Values, script []lab.Action) bool {
 // meetsNewQueue says whether a client may declare a queue that its broker has only just heard of, or
 // in the midst of a fault.
 func meetsNewQueue(v lab.Values, script []lab.Action) bool {
-	if isRun(v, script, atOnce, nil) {
+	if lab.IsRun(v, script, atOnce, nil) {
 		return false
 	}
 	if len(script) == 0 { // the lab may play its own
@@ -252,12 +245,12 @@ func meetsNewQueue(v lab.Values, script []lab.Action) bool {
 
 // weighsSides says whether a side of several brokers may have to know its clients for autoheal.
 func weighsSides(v lab.Values, script []lab.Action) bool {
-	return v.Choice("partitions") == "autoheal" && v.Int("brokers") > 2 && !isRun(v, script, twoHalves, splits)
+	return v.Choice("partitions") == "autoheal" && v.Int("brokers") > 2 && !lab.IsRun(v, script, twoHalves, splits)
 }
 
 // deposesUnheard says whether a quorum queue's leader may be deposed, and a follower not hear of it.
 func deposesUnheard(v lab.Values, script []lab.Action) bool {
-	if v.Int("brokers") == 2 || v.Choice("queue") != "quorum" && !importsQuorum(v, script) || isRun(v, script, quorumHalves, splits) {
+	if v.Int("brokers") == 2 || v.Choice("queue") != "quorum" && !importsQuorum(v, script) || lab.IsRun(v, script, quorumHalves, splits) {
 		return false
 	}
 	return isUneven(v, script) || lab.Mentions("cut")(v, script) || lab.Mentions("pause")(v, script)
