@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"grapevine/protocols/dubbo"
 	"grapevine/protocols/dubbo/hessian"
@@ -77,6 +78,8 @@ func (w *web) read(m *http1.Message) (call *dubbo.Invocation, answer string) {
 		return nil, w.failure(no.Status, no.Text)
 	}
 	switch {
+	case !utf8.ValidString(unescaped(query)), isForm && !utf8.ValidString(unescaped(string(m.Body))), kind == "application/json" && !utf8.Valid(m.Body):
+		return nil, w.failure(400, "the arguments are not UTF-8: send them as that, on Windows from a file that is saved so")
 	case m.Method == "GET", len(m.Body) == 0 && (kind == "" || kind == "application/json"):
 		i.Arguments = fields(query)
 	case w.proto: // Dubbo's library for Node

@@ -31,6 +31,10 @@ func TestBodies(t *testing.T) {
 		{coded("gzip", packed(gzip.NewWriter, strings.Repeat(" ", maxBodyBytes+1))), "413", "expected at most 8388608 bytes"},
 		{post("", isJSON, "\ufeff[\"a\"]"), "200", `"Hello a"`},
 		{post("", isJSON, "'[{id:7}]'"), "400", "What came: '[{id:7}]'"},
+		{post("?x=%E6%9D%8E", isJSON, `["李"]`), "200", `"Hello 李"`},
+		{post("", isJSON, "[\"\xc0\xee\"]"), "400", "not UTF-8"}, // GBK
+		{post("", "Content-Type: application/x-www-form-urlencoded\r\n", "name=%C0%EE"), "400", "not UTF-8"},
+		{post("?name=%C0%EE", "", ""), "400", "not UTF-8"},
 		{greet + "?name=a HTTP/1.1\r\n\r\n", "200", `"Hello a"`},
 		{post("?name=a", "", ""), "200", `"Hello a"`},
 		{post("?name=a", isJSON, ""), "200", `"Hello a"`},
