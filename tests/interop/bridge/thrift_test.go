@@ -112,3 +112,17 @@ func TestThriftProtocolOverHTTP(t *testing.T) {
 		}
 	}
 }
+
+// Clients let a program put TFramedTransport around THttpClient, as around a socket.
+func TestThriftFramesOverHTTP(t *testing.T) {
+	t.Parallel()
+	cluster := labtest.Start(t, "rpc/thrift", "delay=0s", "work=10ms", "transport=http")
+	const framed = "\x00\x00\x00\x15\x80\x01\x00\x01\x00\x00\x00\x08testVoid\x00\x00\x00\x07\x00"
+	if answer, err := http.Post("http://"+cluster.Addr, "application/x-thrift", strings.NewReader(framed)); err == nil {
+		answer.Body.Close()
+	}
+	want := "server/0 expects TBinaryProtocol over THttpClient, and a program puts TFramedTransport around its calls: take that out of the program"
+	if told := cluster.Told(); !strings.Contains(told, want) {
+		t.Errorf("the bridge tells %q, expected %q in it", told, want)
+	}
+}

@@ -53,14 +53,18 @@ const FirstBytes = 8
 func (v *visitor) look() {
 	transport, protocol, known := thrift.Recognise(v.first)
 	enough := len(v.first) >= FirstBytes
+	by := transport // over HTTP: how the message lies in the body
 	if known && transport == thrift.HTTP && v.server.w.plan.heard == thrift.HTTP {
 		body := v.first
-		for by := transport; enough && known && by == thrift.HTTP; by, protocol, known = thrift.Recognise(body) { // OPTIONS has none
+		for ; enough && known && by == thrift.HTTP; by, protocol, known = thrift.Recognise(body) { // OPTIONS has none
 			_, body, _ = bytes.Cut(body, []byte("\r\n\r\n"))
 			enough = len(body) >= FirstBytes
 		}
 	}
-	if v.seen = enough; enough && known {
+	if v.seen = enough; enough && known && transport == thrift.HTTP && (by == thrift.Framed || by == thrift.Header) {
+		v.told = true
+		v.server.say(v.server.expects() + ", and a program puts " + transportClasses[by] + " around its calls: take that out of the program")
+	} else if enough && known {
 		v.told = v.server.advise(transport, protocol)
 	} else if way := ForeignWay(v.first); enough && way != "" {
 		v.told = true
