@@ -133,7 +133,12 @@ var topicSettings = []settingShown{
 	{"compression.type", "gzip", "producer", nil, func(s *shop) bool { s.puts(1); return s.batches()[0].Codec() == batch.Gzip }},
 	{"compression.type", "zstd", "gzip", nil, func(s *shop) bool { return s.toldOldReader() == kerr.UnsupportedCompressionType.Code }},
 	{"compression.type", "gzip", "zstd", nil, func(s *shop) bool { return s.toldOldReader() == 0 }},
-	{"delete.retention.ms", "0", "86400000", append([]string{"min.cleanable.dirty.ratio", "0"}, compacted...), func(s *shop) bool { return s.spare() == 2 }},
+	{"delete.retention.ms", "0", "86400000", append([]string{"min.cleanable.dirty.ratio", "0"}, compacted...), func(s *shop) bool {
+		first := s.spare()
+		s.puts(1) // for a second compaction
+		s.Run(20 * second)
+		return s.records() == first
+	}},
 	{"flush.messages", "1", "9", nil, func(s *shop) bool { return s.lost() == 0 }},
 	{"flush.messages", "3", "9", nil, func(s *shop) bool { return s.lost() == 2 }},
 	{"flush.ms", "10000", "60000", nil, func(s *shop) bool { return s.lost() == 0 }},

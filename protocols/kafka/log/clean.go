@@ -29,6 +29,12 @@ type cleaning struct {
 	new  []cleanSegment
 }
 
+// pass is a compaction that is over.
+type pass struct {
+	ms   int64 // when
+	done int64 // offsets below were compacted
+}
+
 // cleanSegment is a new segment and those whose place it takes.
 type cleanSegment struct {
 	segment *segment
@@ -39,9 +45,9 @@ type cleanSegment struct {
 // Compact begins to compact the sealed segments below the high watermark, if
 // the configuration says so: of records with the same key the latest stays,
 // with its offset; records of aborted transactions go, and those without a
-// key; tombstones and markers go when their timestamps are old enough. It
-// reports whether there was anything to do. To be called now and then: Kafka's
-// cleaner looks every 15 seconds.
+// key; markers go when their timestamps are old enough, and tombstones when
+// their first compaction is (KIP-534). It reports whether there was anything to
+// do. To be called now and then: Kafka's cleaner looks every 15 seconds.
 func (l *Log) Compact(now, highWatermark int64) (begun bool, err error) {
 	l.settle(now)
 	stable := l.LastStable(highWatermark)
@@ -66,6 +72,7 @@ func (l *Log) Compact(now, highWatermark int64) (begun bool, err error) {
 	}
 	c := cleaner{log: l, now: now, segments: ready, kept: map[int64]bool{},
 		old: ms - l.config.TombstoneMicros/1000}
+	c.horizon = l.horizon(c.old)
 	if err := c.run(); err != nil {
 		c.abandon()
 		return false, kerr.KafkaStorageError
@@ -73,6 +80,16 @@ func (l *Log) Compact(now, highWatermark int64) (begun bool, err error) {
 	l.cleaning = &c.result
 	l.settle(now)
 	return true, nil
+}
+
+// horizon is the offset below which all was compacted by the time old, in ms. It
+// forgets the passes that it will not need again.
+func (l *Log) horizon(old int64) (offset int64) {
+	passes := l.passes
+	for i := 0; i < len(passes) && passes[i].ms <= old; i++ {
+		offset, l.passes = passes[i].done, passes[i:]
+	}
+	return offset
 }
 
 // overdue reports whether something new in these segments has waited for
@@ -101,6 +118,7 @@ func (l *Log) replace(now int64) {
 		}
 	}
 	l.cleaned = c.done
+	l.passes = append(l.passes, pass{l.config.Wall(now), c.done})
 }
 
 func (l *Log) replaceOne(now int64, n *cleanSegment) bool {
@@ -139,7 +157,8 @@ type cleaner struct {
 	log      *Log
 	now      int64
 	segments []*segment
-	old      int64 // tombstones and markers before this go, ms
+	old      int64 // markers before this go, ms
+	horizon  int64 // tombstones below this offset go
 	result   cleaning
 
 	latest  map[string]int64 // the last offset of each key; only looked up, never walked
@@ -337,11 +356,12 @@ func (c *cleaner) clean(n *cleanSegment, h *batch.Header, b []byte, lastOfSegmen
 }
 
 func (c *cleaner) stays(h *batch.Header, r *batch.Record) bool {
-	if r.Key == nil || r.Value == nil && h.Timestamp(r) < c.old {
+	offset := h.BaseOffset + int64(r.OffsetDelta)
+	if r.Key == nil || r.Value == nil && offset < c.horizon {
 		return false
 	}
 	latest, known := c.latest[string(r.Key)]
-	return !known || latest <= h.BaseOffset+int64(r.OffsetDelta)
+	return !known || latest <= offset
 }
 
 // isLatest reports whether a batch is the latest of its producer, which tells

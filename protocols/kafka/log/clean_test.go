@@ -193,13 +193,15 @@ func TestCompactionLeavesOneRecordAKey(t *testing.T) {
 	if l.Bytes() > before/5 || l.Start() != 0 || l.segments[0].base != 0 {
 		t.Errorf("%d bytes of %d are left from %d on", l.Bytes(), before, l.Start())
 	}
-	wall += 24*3600*1000 + 1 // the tombstones are old now
-	for range 100 {
-		put("a", "later")
+	for range 2 { // the last tombstones were not sealed yet
+		wall += 24*3600*1000 + 1
+		for range 100 {
+			put("a", "later")
+		}
+		offsets = compact()
 	}
-	offsets = compact()
 	if len(offsets["c0"])+len(offsets["c1"])+len(offsets["c2"]) != 0 || len(offsets["b"]) != 1 {
-		t.Errorf("a day later there are %v", offsets)
+		t.Errorf("two days later there are %v", offsets)
 	}
 	b.Add(0, nil, []byte("no key"), nil)
 	if _, _, err := l.Append(0, b.Append(nil, batch.NoProducer), 0); err == nil {

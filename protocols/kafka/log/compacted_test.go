@@ -72,8 +72,8 @@ func TestCompactedToTheSameSize(t *testing.T) {
 		l.mustAppend(t, 0, keyed(0, []byte("0"), nil))
 		l.mustAppend(t, 0, one(0, batch.NoProducer))
 		l.mustCompact(t, 1_000_000)
-		if values, _ := replay(t, l, 1_000_000); values["0"] != "" {
-			t.Errorf("the deleted key is back: %q", values["0"])
+		if _, offsets := replay(t, l, 1_000_000); slices.Contains(offsets["0"], 0) {
+			t.Errorf("the deleted key's value is still there: %v", offsets["0"])
 		}
 		return
 	}
@@ -89,5 +89,24 @@ func TestMaxTimestampAfterCompaction(t *testing.T) {
 	l.mustCompact(t, 0)
 	if offset, ms, ok := l.MaxTimestamp(0); offset != 1 || ms != 500 || !ok {
 		t.Errorf("the latest is %d at offset %d (%v), expected 500 at 1", ms, offset, ok)
+	}
+}
+
+// A tombstone's time runs from its first compaction, whatever its timestamp (KIP-534):
+// who has read the value just before has that long to hear of the deletion.
+func TestTombstoneOutlastsItsValue(t *testing.T) {
+	const second = 1_000_000
+	l := open(t, NewMemory(), Config{SegmentBytes: 1, Compact: true, DirtyMillionths: -1, TombstoneMicros: 10 * second})
+	l.mustAppend(t, 0, keyed(0, []byte("gone"), []byte("value")))
+	l.mustAppend(t, 0, keyed(0, []byte("gone"), nil))
+	for _, step := range []struct {
+		now  int64
+		left []int64
+	}{{60 * second, []int64{1}}, {69 * second, []int64{1}}, {71 * second, nil}} {
+		l.mustAppend(t, step.now, one(0, batch.NoProducer))
+		l.mustCompact(t, step.now)
+		if _, offsets := replay(t, l, step.now); !slices.Equal(offsets["gone"], step.left) {
+			t.Errorf("after %d s the key is at %v, expected %v", step.now/second, offsets["gone"], step.left)
+		}
 	}
 }

@@ -25,7 +25,8 @@ type Log struct {
 	unsealed   int   // segments that are syncing
 	readyAt    int64 // when Open was done reading
 	cleaning   *cleaning
-	cleaned    int64 // offsets below were compacted since Open
+	cleaned    int64  // offsets below were compacted since Open
+	passes     []pass // the compactions since Open, as far as tombstones wait for them
 
 	// Reused by one call after the other.
 	buffer  []byte

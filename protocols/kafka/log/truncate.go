@@ -48,6 +48,9 @@ func (l *Log) TruncateTo(now, offset int64) (end int64, err error) {
 		l.writeStart(now)
 	}
 	l.cleaned = min(l.cleaned, l.end)
+	for i := range l.passes {
+		l.passes[i].done = min(l.passes[i].done, l.end)
+	}
 	l.flush.done, l.flush.end = min(done, l.end), min(l.flush.end, l.end)
 	l.flush.unsynced = min(l.flush.unsynced, l.end)
 	for i := range l.flush.written {
@@ -91,7 +94,7 @@ func (l *Log) ResetTo(now, offset int64) error {
 	l.start, l.end = offset, offset
 	l.epochs, l.producers, l.txns = nil, producers{}, txns{}
 	l.flush = newFlushing(offset)
-	l.cleaned = 0
+	l.cleaned, l.passes = 0, nil
 	return nil
 }
 
