@@ -440,6 +440,9 @@ func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
 			ch.conn.say(ch.number, &amqp.QueueDeleteOk{QueuePurgeOk: amqp.QueuePurgeOk{Messages: uint32(messages)}})
 		}
 	}
+	if m.Queue == "" && ch.lastQueue == "" {
+		return noneDeclared()
+	}
 	q, err := ch.queue(oneLine(m.Queue))
 	switch {
 	case err == nil:
