@@ -24,6 +24,9 @@ func (p *process) consume(c *command) *amqp.Error {
 	} else {
 		n.limit = c.channelLimit()
 	}
+	if p.queue.isQuorum() && p.queue.settings.singleActive {
+		n.priority = 0 // they take over in the order in which they came
+	}
 	p.queueUp(n)
 	if p.queue.settings.singleActive && p.active == nil {
 		p.active = n
