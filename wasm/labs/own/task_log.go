@@ -139,6 +139,8 @@ func (t *logs) last(node int, before *op) any {
 		key := logKey(i)
 		switch from, wanted := asked.Offsets[key]; {
 		case !wanted:
+		case len(t.at[key]) > len(t.w.ops) && !t.w.duplicates():
+			return nil // more messages than requests: the check "offsets" has failed, and this log may have no end
 		case len(got[key]) > 0:
 			if next.Offsets[key] = got[key][len(got[key])-1][0] + 1; next.Offsets[key] <= from {
 				return nil // the check "offsets" has failed, and further polls would get no further

@@ -79,7 +79,7 @@ func TestWords(t *testing.T) {
 		"skips one":      {verdict{lab: logLab, code: with(program("log.answer"), "[from + i, msg])", "[from + i, msg]).slice(1)"), want: "poll_ok"}, "kept", ""},
 		"polled":         {verdict{lab: logLab, code: program("log.answer")}, "read", "holds, but"},
 		"one is polled":  {verdict{lab: logLab, code: program("log.answer"), script: []lab.Action{{Do: "crash n/1"}}, want: "were not read to their end: n/1"}, "read", ""},
-		"endless polls":  {verdict{lab: logLab, code: with(program("log.answer"), "[from + i, msg])", "[from + i, msg]).concat([[from + 99, 1]])"), want: "the time was up while c/0 asked"}, "read", "fewer"},
+		"endless polls":  {verdict{lab: logLab, code: with(program("log.answer"), "[from + i, msg])", "[from + i, msg]).concat([[from + 99, 1]])"), settings: "duplicate 1%", want: "the time was up while c/0 asked"}, "read", "fewer"},
 		"20 for 22":      {verdict{lab: registerLab, code: with(central, "22", "20"), want: "got “error, code 20”"}, "one-copy", ""},
 		"11 for 0":       {verdict{lab: registerLab, code: with(central, "100)", "100).catch((e) => { throw e.code ? e : { code: 11 }; })"), settings: "nodes 2 clients 2", script: during(800, "cut n/0 to n/1", 2500, "heal"), want: "It would fit if"}, "one-copy", ""},
 		"aborts in vain": {verdict{lab: transactionsLab, code: aborts, script: during(820, "lose lin-kv to n/1 50%", 1500, "heal"), want: "a message from lin-kv/0 does not reach n/1: cas_ok"}, "committed", ""},

@@ -208,10 +208,16 @@ func TestShortPolls(t *testing.T) {
 
 // Polls that get no further are not made until the time is up.
 func TestPollsThatIgnoreTheOffset(t *testing.T) {
-	code := strings.Replace(program("log.answer"), "= body.offsets[key];", "= 0;", 1)
-	p := play(t, lab.Run{Lab: &logLab.Lab, Seed: 1, Script: []lab.Action{{Do: "send n program " + pack(code)}}})
-	if names, _ := failed(p); names != "offsets" || p.CutOff() {
-		t.Errorf("%q fails at %v, expected offsets, and an end in time", names, p.Now())
+	for name, mistake := range map[string][2]string{
+		"always from 0":    {"= body.offsets[key];", "= 0;"},
+		"numbered anew":    {".slice(from)", ""},
+		"one past the end": {"(await read(key)).slice(from)", "[(await read(key))[from]]"},
+	} {
+		code := strings.Replace(program("log.answer"), mistake[0], mistake[1], 1)
+		p := play(t, lab.Run{Lab: &logLab.Lab, Seed: 1, Script: []lab.Action{{Do: "send n program " + pack(code)}}})
+		if names, _ := failed(p); names != "offsets" || p.CutOff() {
+			t.Errorf("%s: %q fails at %v, expected offsets, and an end in time", name, names, p.Now())
+		}
 	}
 }
 
