@@ -201,6 +201,7 @@ func TestHealingAndJoiningHaveCaptions(t *testing.T) {
 		{lab.Run{Lab: &Faults, Settings: lab.Settings("heal", "0s")}, nil},
 		{lab.Run{Lab: &Faults, Script: []lab.Action{{Do: "slow gossiper 1s"}, {At: sim.Second, Do: "heal"}}}, nil},
 		{lab.Run{Lab: &Faults, Script: []lab.Action{{Do: "cut gossiper/1-2"}, {At: sim.Second, Do: "heal gossiper/1"}}}, nil},
+		{lab.Run{Lab: &Faults, Script: []lab.Action{{Do: "cut gossiper/1-2"}, {At: sim.Second, Do: "slow gossiper 1s"}}}, nil},
 		{lab.Run{Lab: &AntiEntropy}, []string{joins}},
 		{lab.Run{Lab: &AntiEntropy, Settings: lab.Settings("join", "0s")}, nil},
 		{lab.Run{Lab: &AntiEntropy, Script: []lab.Action{{Do: "cut gossiper/3"}, {At: 5 * sim.Second, Do: "heal"}}}, []string{"5s The network is whole again.", joins}},
