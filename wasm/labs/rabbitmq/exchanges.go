@@ -66,6 +66,8 @@ var Exchanges = lab.Lab{
 		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("type") != "classic" || importsQuorum(v, script)
 		}},
+		// Messages without confirms counted as confirmed in no time.
+		{Version: 7, Touches: lacksConfirms},
 		// A consumer subscribed again before the broker had answered, and lost its connection or had two queues.
 		{Version: 7, Touches: losesQueue},
 		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {

@@ -20,7 +20,7 @@ var Mirrors = lab.Lab{
 		// An imported queue that asked for its client's node was put where the fewest were.
 		{Version: 6, Touches: lab.Mentions("client-local")},
 		// A run ended while messages were under way of which nobody had a copy.
-		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return !v.Bool("confirms") }},
+		{Version: 7, Touches: lacksConfirms},
 		// Work that outlasted a connection was acknowledged on the next.
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Time("work") > redialAfter }},
 		// A run's time was up before the others had missed a broker that was away.
@@ -64,6 +64,8 @@ var Mirrors = lab.Lab{
 		}},
 		// A client was told of a queue that not all brokers knew yet.
 		{Version: 11, Touches: meetsNewQueue},
+		// Messages without confirms counted as confirmed in no time.
+		{Version: 12, Touches: lacksConfirms},
 		// A consumer subscribed again before the broker had answered, and lost its connection or had two queues.
 		{Version: 12, Touches: losesQueue},
 		{Version: 12, Touches: troublesConsumers},
@@ -242,6 +244,8 @@ func meetsNewQueue(v lab.Values, script []lab.Action) bool {
 	ordered := slices.ContainsFunc([]string{"producer", "-queue", "-exchange", "bind", orderImport}, func(word string) bool { return lab.Mentions(word)(v, script) })
 	return soon || ordered || isUneven(v, script) || tick <= tickDelays*delay || script[0].At < 25*delay
 }
+
+func lacksConfirms(v lab.Values, _ []lab.Action) bool { return !v.Bool("confirms") }
 
 // weighsSides says whether a side of several brokers may have to know its clients for autoheal.
 func weighsSides(v lab.Values, script []lab.Action) bool {
