@@ -12,7 +12,7 @@ import (
 var healing = lab.Moment{Kind: sim.KindRule, Every: true, Words: lab.Text{En: "The network is whole again.", Zh: "网络恢复连通。"}}
 
 // noHealing reports whether an event is an action on rules other than a "heal" of all places
-// during a cut. No other action is as short, and its event comes before the rules are lifted.
+// during a cut. The event has the length of its action, and comes before the rules are lifted.
 func noHealing(net *sim.Network, e *sim.Event) bool {
 	cuts := func(r sim.Rule) bool { return r.Verdict.Drop == sim.WhyCut }
 	return e.Kind == sim.KindRule && (int(e.Size) != len("heal") || !slices.ContainsFunc(net.Rules(), cuts))
