@@ -6,9 +6,21 @@ export class Drafts {
   /** @param {string} lab */
   constructor(lab) {
     this.key = `grapevine-code-${lab}`;
-    this.text = stored(this.key); // the latest, "" if there is none
+    this.latest = "";
     this.before = stored(`${this.key}-before`); // what was theirs until they went on with other code
-    this.link = stored(`${this.key}-link`); // the code in the page's link, packed, when the latest was written
+    this.link = ""; // the code in the page's link, packed, when the latest was written
+    this.seen = ""; // what the browser had when this page last looked; it may refuse the latest
+  }
+
+  /** The latest, "" if there is none. Another tab may have written it: then its link and what was before come along. */
+  get text() {
+    const text = stored(this.key);
+    if (text !== this.seen) {
+      this.latest = this.seen = text;
+      this.before = stored(`${this.key}-before`);
+      this.link = stored(`${this.key}-link`);
+    }
+    return this.latest;
   }
 
   /** Whether the latest comes before the code of a link. @param {string} packed "" if it has none */
@@ -18,12 +30,14 @@ export class Drafts {
 
   /** @param {string} text @param {string} packed the code in the page's link @param {boolean} anew it does not go on from the latest */
   write(text, packed, anew) {
-    if (anew && this.text && this.text !== text) this.before = this.text;
-    this.text = text;
+    const last = this.text;
+    if (anew && last && last !== text) this.before = last;
+    this.latest = text;
     this.link = packed;
     store(this.key, text);
     store(`${this.key}-before`, this.before);
     store(`${this.key}-link`, packed);
+    this.seen = stored(this.key);
   }
 
   /** What else is theirs, "" if nothing is. @param {string} source what the editor shows */

@@ -39,6 +39,15 @@ test("who goes on with other code can have their own back, and the other again",
   assert.equal(drafts.beside("mine"), "theirs, changed more");
 });
 
+test("a second tab does not write over what the first has kept", () => {
+  const [first, second] = [new Drafts("own/broadcast"), new Drafts("own/broadcast")];
+  first.write("an hour's work", "", true);
+  assert.equal(second.text, "an hour's work");
+  second.write("one key", "", true);
+  assert.equal(new Drafts("own/broadcast").beside("one key"), "an hour's work");
+  assert.equal(first.beside("an hour's work"), "one key");
+});
+
 test("where nothing can be stored, the page still knows", () => {
   Object.defineProperty(globalThis, "localStorage", { get: () => { throw new Error("denied"); } });
   const drafts = new Drafts("own/echo");
