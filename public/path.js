@@ -50,6 +50,10 @@ const words = {
   oneGoal: { en: "a step has one link with a goal in quotes. This is its second.", zh: "一个步骤只能有一个带引号目标的链接，这是第二个。" },
   noHeading: { en: "a step begins with a heading, such as # Who gets it?", zh: "每个步骤要以标题开头，例如 # 谁会收到？" },
   oneRight: { en: "a question has two to nine choices, and one of them is right: - [x]. This one has %s.", zh: "一道题有两到九个选项，其中一个正确，写成 - [x]。这道题的选项是 %s。" },
+  noChoice: {
+    en: "this is shown as text, not as a choice. Choices stand right below the line with ???, and begin with four spaces and a hyphen.",
+    zh: "这一行会显示成普通文字，而不是选项。选项要紧接在 ??? 那一行下面，以四个空格和一个连字符开头。",
+  },
   noGoal: { en: "this run cannot show “%s”. Expected end, moment 2, a setting such as n=50, or a check with held or failed: %s.", zh: "这次运行不会出现“%s”。可以写 end、moment 2、n=50 这样的设置，或者检验名加 held 或 failed：%s。" },
   line: { en: "Line %s:", zh: "第 %s 行：" },
   expect: { en: "You expect: ", zh: "你的预测：" },
@@ -60,6 +64,7 @@ const words = {
 };
 
 const goalLink = /\]\(#([a-z0-9/-]+)\??([^")]*) "([^"]*)"\)/;
+const rightBox = /^\s*([-*+]|\d+\.)\s*\[x\](?!\()/i; // in a list of any kind, and no link
 const leadsSomewhere = /^(\?[^"]*|#[a-z0-9-]+\/[a-z0-9-]+([?#][^"]*)?( "[^"]+")?)$/;
 
 /**
@@ -94,13 +99,16 @@ function readSection(heading, lines, first, mistakes) {
   /** @type {Section} */
   const section = { heading, before: lines, question: "", choices: [], right: -1, why: [], after: [], goal: null };
   let question = -1;
+  let behindChoices = 0;
   lines.forEach((line, i) => {
+    if (i >= behindChoices && rightBox.test(line)) mistakes.push({ line: first + i, text: say(words.noChoice) });
     const [, lab, query, parts] = goalLink.exec(line) ?? [];
     if (parts && section.goal) mistakes.push({ line: first + i, text: say(words.oneGoal) });
     else if (parts && !heading) mistakes.push({ line: first + i, text: say(words.noHeading) });
     else if (parts) section.goal = { lab, ...settingsOf(query), parts: parts.split(",").map((part) => part.trim()), line: first + i };
-    const { choices } = choicesOf(lines, i);
+    const { choices, end } = choicesOf(lines, i);
     if (choices.length === 0) return;
+    behindChoices = end;
     if (question < 0 && !section.goal) question = i;
     const marks = choices.map(({ box, words }) => box || words);
     if (marks.length < 2 || marks.length > 9 || marks.filter((mark) => mark === "[x]").length !== 1) {

@@ -135,6 +135,13 @@ test("a mistake is told with its line", () => {
   assert.equal(mistakeIn(goal, run({}, {}, "queue/kafka")), null, "only its lab can tell");
 });
 
+test("choices that would be shown as text, the right one marked, are a mistake", () => {
+  const lines = (/** @type {string} */ text) => readPath(text, isLab).mistakes.map(({ line }) => line);
+  for (const sign of ["\t-", "  -", "-", "    *", "    1."]) assert.deepEqual(lines(`# A\n??? Who?\n${sign} [ ] All\n${sign} [X] One`), [4], sign);
+  assert.deepEqual(lines("??? Who,\n    then?\n    - [x] One\n    - [ ] All"), [3]);
+  assert.deepEqual(lines("??? Who?\n    - [x] One\n    - [ ] All\n\n- [x](#queue/ptp)\n- [ ] Read this"), []);
+});
+
 const read = (/** @type {string} */ name) => readFileSync(new URL(`lessons/${name}`, import.meta.url), "utf8");
 
 test("our own paths have no mistakes, and the same steps in both languages", () => {
