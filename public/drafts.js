@@ -23,6 +23,11 @@ export class Drafts {
     return this.latest;
   }
 
+  /** Whether the browser has taken the latest. In a frame of another site it may take nothing. */
+  get isKept() {
+    return this.text === this.seen;
+  }
+
   /** Whether the latest comes before the code of a link. @param {string} packed "" if it has none */
   isAhead(packed) {
     return this.text !== "" && (packed === "" || packed === this.link);

@@ -14,6 +14,7 @@ Object.defineProperty(globalThis, "localStorage", { value: storage, configurable
 test("what was written for a lab is there the next time, and for no other lab", () => {
   new Drafts("own/echo").write("mine", "", false);
   assert.equal(new Drafts("own/echo").text, "mine");
+  assert.equal(new Drafts("own/echo").isKept, true);
   assert.equal(new Drafts("own/log").text, "");
 });
 
@@ -53,4 +54,5 @@ test("where nothing can be stored, the page still knows", () => {
   const drafts = new Drafts("own/echo");
   drafts.write("mine", "", false);
   assert.equal(drafts.beside("theirs"), "mine");
+  assert.equal(drafts.isKept, false);
 });

@@ -90,7 +90,8 @@ export class Editor {
         EditorView.updateListener.of((update) => {
           if (!update.docChanged) return;
           if (!this.showing) this.keep(update.startState.doc.toString());
-          this.tell(this.source === this.runs ? words.running : words.changed);
+          const changed = this.drafts.isKept ? words.changed : words.notKept;
+          this.tell(this.source === this.runs ? words.running : changed);
         }),
       ],
     });
