@@ -57,7 +57,10 @@ export async function read() {
     if (query.has("marks")) return above + withoutGoals(text);
     path = readPath(text, isLab);
   } catch (error) {
-    return tell(words[/** @type {keyof typeof words} */ (error instanceof Error ? "fetch" : error)]);
+    const why = /** @type {keyof typeof words} */ (error instanceof Error ? "fetch" : error);
+    // With marks, words in its place would count as a lesson without questions. So the page offers to try again.
+    if (why === "fetch" && query.has("marks")) throw new Error(address);
+    return tell(words[why]);
   }
   write = () => above + writePath(path, standing, stepsOf(path).flatMap(({ goal }) => (goal && mistakeIn(goal, run)) ?? []));
   standing.done = Math.min(standing.done, stepsOf(path).length);

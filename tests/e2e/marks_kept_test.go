@@ -95,3 +95,22 @@ func TestLessonWithheld(t *testing.T) {
 	tab.Expect("404")
 	tab.Wait(`document.getElementById("notice")?.textContent.includes(".md")`)
 }
+
+// TestLessonComesLate: a teacher's lesson that cannot be fetched is not taken for one
+// without questions, and can be asked for again.
+func TestLessonComesLate(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS(browser.Built(t, "site"))); err != nil {
+		t.Fatal(err)
+	}
+	site, _ := plainServer(t, dir)
+	tab := chromium(t).Open(site + "index.html?lang=en&marks=graded&lesson=own.md#gossip/rumor")
+	tab.Expect("404")
+	again := `[...document.querySelectorAll("#panel button")].find((button) => button.textContent === "Try again")`
+	tab.Wait(again)
+	if err := os.WriteFile(filepath.Join(dir, "own.md"), []byte(asked), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	browser.Eval[any](tab, again+`.click()`)
+	tab.Wait(`document.querySelector(".standing")?.textContent.includes("0 of 2 answered")`)
+}
