@@ -53,9 +53,9 @@ func (c *conn) serve(first []byte) {
 			p := &page{Conn: socket, texts: strings.Contains(strings.Join(socket.Config().Protocol, ""), "stomp")}
 			switch speaks := c.live.targets[c.member].Name; {
 			case strings.HasPrefix(speaks, "Thrift"):
-				p.out = &thriftAnswers{to: p}
+				p.out = thriftAnswers(p)
 			case speaks == "STOMP": // not all of its clients name a protocol
-				p.out, p.texts = &stompFrames{to: p}, true
+				p.out, p.texts = stompFrames(p), true
 			default:
 				p.out = p
 			}
@@ -116,3 +116,22 @@ func (h hijacked) Hijack() (net.Conn, *bufio.ReadWriter, error) { return h.tcp, 
 func (hijacked) Header() http.Header                            { return nil }
 func (hijacked) Write([]byte) (int, error)                      { return 0, http.ErrHijacked }
 func (hijacked) WriteHeader(int)                                {}
+
+// wholeMessages writes each message of a stream at once, and alone.
+type wholeMessages struct {
+	to   io.Writer
+	next func(held []byte) int // the length of the first one; 0: it is not all there
+	held []byte                // the beginning of the next one
+}
+
+// Write takes bytes of the stream, and passes on the messages that they complete.
+func (w *wholeMessages) Write(b []byte) (int, error) {
+	w.held = append(w.held, b...)
+	for n := w.next(w.held); n > 0; n = w.next(w.held) {
+		if _, err := w.to.Write(w.held[:n]); err != nil {
+			return 0, err
+		}
+		w.held = w.held[n:]
+	}
+	return len(b), nil
+}

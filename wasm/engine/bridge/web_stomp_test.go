@@ -48,7 +48,7 @@ func TestSTOMPFramesInAnySplit(t *testing.T) {
 	all := []byte(strings.Join(want, ""))
 	for size := range len(all) {
 		var got frameList
-		frames := stompFrames{to: &got}
+		frames := stompFrames(&got)
 		for piece := range slices.Chunk(all, size+1) {
 			frames.Write(piece)
 		}

@@ -46,7 +46,7 @@ func TestAnswersWhereverTheyAreCut(t *testing.T) {
 		all := []byte(strings.Repeat(answer, 3))
 		for size := 1; size <= len(all); size++ {
 			var got frames
-			to := &thriftAnswers{to: &got}
+			to := thriftAnswers(&got)
 			for piece := range slices.Chunk(all, size) {
 				to.Write(piece)
 			}
