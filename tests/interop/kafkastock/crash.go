@@ -73,7 +73,9 @@ func RunKcatThroughCrash(t *testing.T, brokers []string, faults time.Duration) {
 	topic := Topic(t, brokers, 2, int16(len(brokers)), nil)
 	ctx, stop := context.WithTimeout(context.Background(), faults+2*patience)
 	defer stop()
-	write := exec.CommandContext(ctx, "kcat", "-b", at, "-P", "-t", topic, "-X", "acks=all", "-X", "enable.idempotence=true", "-X", "request.timeout.ms=3000", "-X", "socket.timeout.ms=5000")
+	// librdkafka does not dial a broker again until it needs it, so after crashes in turn it may take
+	// all for down (its issue 3090). It goes on by itself, but without -E kcat ends there.
+	write := exec.CommandContext(ctx, "kcat", "-b", at, "-P", "-E", "-t", topic, "-X", "acks=all", "-X", "enable.idempotence=true", "-X", "request.timeout.ms=3000", "-X", "socket.timeout.ms=5000")
 	in, err := write.StdinPipe()
 	if err != nil {
 		t.Fatal(err)
