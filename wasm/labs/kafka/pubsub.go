@@ -38,7 +38,7 @@ var PubSub = lab.Lab{
 			lab.Text{En: "How long the last subscriber works on each message.", Zh: "最后一个订阅者处理每条消息要多久。"}),
 		sizeParam(20), keysParam(0),
 	}, lab.LinkParams(60*sim.Millisecond, 0, 0)...),
-	Moments: sharedOut(lab.Text{En: "The subscribers are ready: each gets a copy of every record.", Zh: "订阅者已就位：每条记录，人手一份。"}),
+	Moments: sharedOut(lab.Text{En: "A subscriber is ready for its own copy of every record.", Zh: "一个订阅者已就位：每条记录它都会得到一份。"}),
 	Presets: []lab.Preset{
 		{ID: "away", Label: lab.Text{En: "Two are away: one durable, one not", Zh: "两个订阅者离开：一个持久，一个不持久"}, Fails: "all-read", Remedy: "durable=3",
 			Settings: lab.Settings("durable", "2", "records", "24", "slow", "100ms"),
@@ -86,6 +86,7 @@ func buildPubSub(v lab.Values, seed uint64) (*lab.World, error) {
 		copies:   copiesByNumber, brokerRows: topicRows,
 	})
 	world := w.world(w.checkACopyEach(), w.history.CheckOnce(), w.history.CheckOrder(), w.checkKept())
+	world.Adds = w.whoIsReady
 	last := v.Int("consumers") - 1
 	world.Curves = []lab.Curve{
 		{ID: "sent", Label: lab.Text{En: "records sent", Zh: "发送的记录"}, Color: lab.Grey, Measure: func() int64 { return int64(len(w.history.All)) }},
@@ -96,4 +97,13 @@ func buildPubSub(v lab.Values, seed uint64) (*lab.World, error) {
 			Measure: func() int64 { return int64(w.history.ReadsOf[last]) }})
 	}
 	return world, nil
+}
+
+// whoIsReady names the subscriber whose group has formed: each durable one is a group of its own.
+func (w *cluster) whoIsReady(e *sim.Event) lab.Text {
+	if e.Kind != sim.KindNote || e.Code != noteRebalanced {
+		return lab.Text{}
+	}
+	group, _, _ := unpack(e.Value)
+	return lab.Say("It is %s.", "它是 %s。", w.net.Name(w.members(group)[0]))
 }
