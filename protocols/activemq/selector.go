@@ -11,7 +11,8 @@ import (
 // > 10. A header that is not there is null, and so is what is said of it: only
 // what is true selects. Headers are text over STOMP; one that is compared with a
 // number is read as a number of that kind: 10.5 is more than 10.0, and cannot be compared
-// with 10. That, and that text has no greater and smaller, is ActiveMQ's choice.
+// with 10; nor can a number beyond 32 bits. That, and that text has no greater and smaller,
+// is ActiveMQ's choice.
 //
 // Left out, and refused: functions such as REGEX, comments, numbers such as 1e3 and 10L,
 // and arithmetic, which ActiveMQ takes and then fails at, as text cannot be multiplied.
@@ -33,20 +34,23 @@ func (e *entry) selectable() *message {
 // bool, or nil for null.
 type value func(m *message) any
 
-// headers are those that have a name of their own in selectors.
+// numbers and headers are those that have a name of their own in selectors.
+var numbers = map[string]func(m *message) int64{
+	"JMSPriority":       func(m *message) int64 { return int64(m.priority) },
+	"JMSTimestamp":      func(m *message) int64 { return m.timestamp },
+	"JMSExpiration":     func(m *message) int64 { return m.expires },
+	"JMSXDeliveryCount": func(m *message) int64 { return int64(m.cameBack + 1) },
+	groupSequence:       func(m *message) int64 { return m.sequence },
+}
+
 var headers = map[string]func(m *message) (string, bool){
-	"JMSMessageID":      func(m *message) (string, bool) { return m.id, true },
-	"JMSCorrelationID":  func(m *message) (string, bool) { return m.correlation, m.correlation != "" },
-	"JMSType":           func(m *message) (string, bool) { return m.kind, m.kind != "" },
-	"JMSReplyTo":        func(m *message) (string, bool) { return m.reply.key(), m.reply.name != "" },
-	"JMSDestination":    func(m *message) (string, bool) { return m.to.key(), true },
-	"JMSPriority":       func(m *message) (string, bool) { return strconv.Itoa(m.priority), true },
-	"JMSXGroupID":       func(m *message) (string, bool) { return m.group, m.group != "" },
-	"JMSTimestamp":      func(m *message) (string, bool) { return strconv.FormatInt(m.timestamp, 10), true },
-	"JMSExpiration":     func(m *message) (string, bool) { return strconv.FormatInt(m.expires, 10), true },
-	"JMSRedelivered":    func(m *message) (string, bool) { return strconv.FormatBool(m.cameBack > 0), true },
-	"JMSXDeliveryCount": func(m *message) (string, bool) { return strconv.Itoa(m.cameBack + 1), true },
-	groupSequence:       func(m *message) (string, bool) { return strconv.FormatInt(m.sequence, 10), true },
+	"JMSMessageID":     func(m *message) (string, bool) { return m.id, true },
+	"JMSCorrelationID": func(m *message) (string, bool) { return m.correlation, m.correlation != "" },
+	"JMSType":          func(m *message) (string, bool) { return m.kind, m.kind != "" },
+	"JMSReplyTo":       func(m *message) (string, bool) { return m.reply.key(), m.reply.name != "" },
+	"JMSDestination":   func(m *message) (string, bool) { return m.to.key(), true },
+	"JMSXGroupID":      func(m *message) (string, bool) { return m.group, m.group != "" },
+	"JMSRedelivered":   func(m *message) (string, bool) { return strconv.FormatBool(m.cameBack > 0), true },
 	"JMSDeliveryMode": func(m *message) (string, bool) {
 		if m.persistent {
 			return "PERSISTENT", true
@@ -56,6 +60,12 @@ var headers = map[string]func(m *message) (string, bool){
 }
 
 func header(name string) value {
+	if get := numbers[name]; get != nil {
+		return func(m *message) any {
+			d, _ := parseDecimal(strconv.FormatInt(get(m), 10))
+			return d
+		}
+	}
 	get := headers[name]
 	if get == nil {
 		get = func(m *message) (string, bool) { return m.property(name) }
@@ -77,7 +87,7 @@ func compare(a, b any) (order int, ok bool) {
 			return a.compare(b), true
 		case string:
 			n, ok := parseDecimal(strings.TrimSpace(a))
-			return n.compare(b), ok && (b.hasPoint || !n.hasPoint)
+			return n.compare(b), ok && n.width <= b.width
 		}
 	case string:
 		switch a := a.(type) {
@@ -106,18 +116,35 @@ func compare(a, b any) (order int, ok bool) {
 
 // decimal is a number as it was written, without zeros that say nothing.
 type decimal struct {
-	negative, hasPoint bool
-	whole, decimal     string
+	negative       bool
+	whole, decimal string
+	width          width
 }
 
+// width is the kind of a number. Each holds those before it.
+type width uint8
+
+const (
+	bits32 width = iota
+	bits64
+	withPoint
+)
+
 func parseDecimal(s string) (d decimal, ok bool) {
-	s, d.negative = strings.CutPrefix(s, "-")
+	if _, err := strconv.ParseInt(s, 10, 32); err != nil {
+		d.width = bits64
+	}
+	if s, d.negative = strings.CutPrefix(s, "-"); !d.negative {
+		s = strings.TrimPrefix(s, "+")
+	}
 	whole, part, hasPoint := strings.Cut(s, ".")
 	if whole+part == "" || strings.Trim(whole+part, "0123456789") != "" {
 		return decimal{}, false
 	}
 	d.whole, d.decimal = strings.TrimLeft(whole, "0"), strings.TrimRight(part, "0")
-	d.hasPoint = hasPoint
+	if hasPoint {
+		d.width = withPoint
+	}
 	d.negative = d.negative && d.whole+d.decimal != ""
 	return d, true
 }
