@@ -115,6 +115,8 @@ func (c *conn) next() (f found, m wire.Message, ok bool) {
 				f.send = no.Answer()
 			}
 			c.end(err)
+		} else if f.aside && f.last {
+			c.end(nil)
 		}
 		c.out.bytes = append(c.out.bytes, f.send...)
 		if c.ended || f.bytes == 0 {

@@ -37,11 +37,13 @@ func TestHTTPFaults(t *testing.T) {
 // one there unless the answer announces it.
 func TestHTTPAnnouncesItsEnd(t *testing.T) {
 	for field, ends := range map[string]bool{"close": true, "TE, Close": true, "keep-alive": false} {
-		s := NewServer(Config{Transport: HTTP})
-		s.Receive(0, []byte("POST / HTTP/1.1\r\nConnection: "+field+"\r\nContent-Length: 17\r\n\r\n"+message))
-		serve(0, s, new([]string))
-		if got := string(s.Output()); s.ended != ends || strings.Contains(got, "\r\nConnection: close\r\n") != ends {
-			t.Errorf("%s: the answer is %q, the connection ended: %v; expected an end, and word of it: %v", field, got, s.ended, ends)
+		for method, rest := range map[string]string{"POST": "Content-Length: 17\r\n\r\n" + message, "OPTIONS": "\r\n"} {
+			s := NewServer(Config{Transport: HTTP})
+			s.Receive(0, []byte(method+" / HTTP/1.1\r\nConnection: "+field+"\r\n"+rest))
+			serve(0, s, new([]string))
+			if got := string(s.Output()); s.ended != ends || strings.Contains(got, "\r\nConnection: close\r\n") != ends {
+				t.Errorf("%s with %s: the answer is %q, the connection ended: %v; expected an end, and word of it: %v", method, field, got, s.ended, ends)
+			}
 		}
 	}
 }
