@@ -103,10 +103,10 @@ func (s *dissection) message(f *field.Field, fromClient bool) {
 	}
 	understood := false
 	if s.Transport == HTTP {
-		var chunked bool
-		if understood, chunked = s.httpHead(f); chunked {
+		if ended, chunked := s.httpHead(f); chunked {
 			s.chunks(f, fromClient)
-			understood = false // nothing is left of the body
+		} else {
+			understood = ended
 		}
 	} else if n, ok := s.number(to, "frame length", frameHead); ok {
 		s.within(int(n))
@@ -138,7 +138,7 @@ func (s *dissection) within(n int) {
 // httpHead shows the lines in front of a message, and says whether they are all there,
 // and whether chunks follow.
 func (s *dissection) httpHead(f *field.Field) (ended, chunked bool) {
-	length, inChunks := 0, false
+	length := 0
 	for isFirst := true; s.at < s.end; isFirst = false {
 		line, _, whole := bytes.Cut(s.said[s.at:], []byte("\r\n"))
 		text, n := show(line), len(line)+2
@@ -151,16 +151,16 @@ func (s *dissection) httpHead(f *field.Field) (ended, chunked bool) {
 			s.leaf(&f.Children, "first line", text, n)
 		case len(line) == 0:
 			s.leaf(&f.Children, "end of head", "", n)
-			if !inChunks {
+			if !chunked {
 				s.within(length)
 			}
-			return true, inChunks
+			return true, chunked
 		case isField:
 			if value = strings.TrimSpace(value); strings.EqualFold(name, "content-length") {
 				length, _ = strconv.Atoi(value)
 				length = max(length, 0)
 			}
-			inChunks = inChunks || strings.EqualFold(name, "transfer-encoding")
+			chunked = chunked || strings.EqualFold(name, "transfer-encoding")
 			s.leaf(&f.Children, name, value, n)
 		default:
 			s.leaf(&f.Children, "not understood", text, n)

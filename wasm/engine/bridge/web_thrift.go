@@ -22,15 +22,15 @@ type thriftEnds struct {
 
 // next is the length of the first answer that is held; 0: it is not all there. What
 // cannot be read is not held back.
-func (a *thriftEnds) next(held []byte) int {
+func (e *thriftEnds) next(held []byte) int {
 	const enough = 8 // to tell how the server speaks
 	transport, protocol, known := thrift.Recognise(held)
 	switch {
 	case known && transport == thrift.Buffered:
-		if a.finder == nil {
-			a.finder = wire.NewFinder(protocol, math.MaxInt32)
+		if e.finder == nil {
+			e.finder = wire.NewFinder(protocol, math.MaxInt32)
 		}
-		if n, err := a.finder.Next(held); err == nil {
+		if n, err := e.finder.Next(held); err == nil {
 			return n
 		}
 	case known:

@@ -61,15 +61,25 @@ func (v *visitor) look() {
 			enough = len(body) >= FirstBytes
 		}
 	}
-	if v.seen = enough; enough && known && transport == thrift.HTTP && (by == thrift.Framed || by == thrift.Header) {
-		v.told = true
-		v.server.say(v.server.expects() + ", and a program puts " + transportClasses[by] + " around its calls: take that out of the program")
-	} else if enough && known {
-		v.told = v.server.advise(transport, protocol)
-	} else if way := ForeignWay(v.first); enough && way != "" {
-		v.told = true
-		v.server.say(v.server.expects() + ", and a program " + way)
+	if v.seen = enough; !enough {
+		return
 	}
+	switch {
+	case !known:
+		if way := ForeignWay(v.first); way != "" {
+			v.tellOf(way)
+		}
+	case transport == thrift.HTTP && (by == thrift.Framed || by == thrift.Header):
+		v.tellOf("puts " + transportClasses[by] + " around its calls: take that out of the program")
+	default:
+		v.told = v.server.advise(transport, protocol)
+	}
+}
+
+// tellOf names a program's way to speak that no setting of the bridge would suit.
+func (v *visitor) tellOf(way string) {
+	v.told = true
+	v.server.say(v.server.expects() + ", and a program " + way)
 }
 
 // ForeignWay says, by a connection's first bytes, what a program does that no server here
