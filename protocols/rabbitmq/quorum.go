@@ -228,7 +228,7 @@ func (m *quorum) settle(now int64) {
 	if from != math.MaxUint64 {
 		m.save(now, from)
 	}
-	m.compact()
+	m.compact(now)
 	m.handOver()
 	b.soon(m.node.Deadline())
 }
@@ -248,7 +248,12 @@ func (m *quorum) follow(now int64) {
 	m.handovers = line[handover]{}
 	clear(m.arrives)
 	b.processes = slices.DeleteFunc(b.processes, func(p *process) bool { return p.queue == q })
-	q.process = newProcess(now, q, m)
+	m.replayDecided(now)
+}
+
+// replayDecided gives the queue a new process, with what the log has come to as far as it is decided.
+func (m *quorum) replayDecided(now int64) {
+	m.queue.process = newProcess(now, m.queue, m)
 	s := &m.node.Saved
 	if s.Snapshot != nil {
 		m.restore(now, s.Snapshot)

@@ -221,14 +221,29 @@ func (m *quorum) save(now int64, from uint64) {
 }
 
 // compact replaces a long log by what it has come to.
-func (m *quorum) compact() {
+func (m *quorum) compact(now int64) {
 	p, s := m.queue.process, &m.node.Saved
 	if len(s.Log) < 4096+4*(p.count+p.taken.len()) || m.node.Decided() == s.Index {
 		return
 	}
-	var snapshot []byte
+	snapshot := m.snapshot(now)
+	m.node.Compact(snapshot)
+	m.broker.journal.live += int64(len(snapshot)) - m.bytes
+	m.bytes = int64(len(snapshot))
+}
+
+// snapshot writes down what is decided. A leader's process is ahead of that, by changes that another
+// member may never hear of before it takes over. So the log is replayed into a process that is thrown away.
+func (m *quorum) snapshot(now int64) (snapshot []byte) {
+	q, b := m.queue, m.broker
+	p := q.process
+	if m.leads && len(q.mirrors) > 0 { // a lone member has no rival
+		ahead, used := p, b.used
+		m.replayDecided(now)
+		p, q.process, b.used = q.process, ahead, used
+	}
 	for _, e := range p.entries() {
-		r := stored(m.queue, e)
+		r := stored(q, e)
 		snapshot = amqp.AppendMessage(snapshot, 0, &r, &e.msg.Message, 0)
 		if e.count > 0 || e.priority > 0 || e.reason != "" {
 			placed := m.placed(e)
@@ -236,9 +251,7 @@ func (m *quorum) compact() {
 			snapshot = amqp.AppendMethod(snapshot, 0, &placed)
 		}
 	}
-	m.node.Compact(snapshot)
-	m.broker.journal.live += int64(len(snapshot)) - m.bytes
-	m.bytes = int64(len(snapshot))
+	return snapshot
 }
 
 // quorumLogged is what the disk keeps of a member.

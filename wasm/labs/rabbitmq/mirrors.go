@@ -73,6 +73,8 @@ var Mirrors = lab.Lab{
 		{Version: 12, Touches: weighsSides},
 		// A quorum queue's member refused its vote while it counted on a leader that was deposed.
 		{Version: 12, Touches: deposesUnheard},
+		// A quorum queue's leader put into its snapshot what was not decided, and could lose messages later.
+		{Version: 12, Touches: takesSnapshots},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
@@ -258,6 +260,12 @@ func deposesUnheard(v lab.Values, script []lab.Action) bool {
 		return false
 	}
 	return isUneven(v, script) || lab.Mentions("cut")(v, script) || lab.Mentions("pause")(v, script)
+}
+
+// takesSnapshots says whether a quorum queue's log may grow to the 4,096 entries at which it is shortened.
+// A message makes three of them, and more when it is published or delivered again.
+func takesSnapshots(v lab.Values, script []lab.Action) bool {
+	return (v.Choice("queue") == "quorum" || importsQuorum(v, script)) && v.Int("producers")*v.Int("messages") > 200
 }
 
 // The settings of the presets, in their order.
