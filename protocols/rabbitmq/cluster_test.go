@@ -7,7 +7,7 @@ import (
 	"grapevine/protocols/amqp"
 )
 
-// A queue whose node is down is out for whoever asks, and no message is routed to it.
+// A queue without mirrors whose node is down is out for whoever asks, and no message is routed to it.
 // The words are RabbitMQ's.
 func TestQueueOfNodeThatIsDown(t *testing.T) {
 	w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 2)
@@ -29,6 +29,25 @@ func TestQueueOfNodeThatIsDown(t *testing.T) {
 	if all := c.hear(); len(all) != 1 || all[0].ID() != (&amqp.BasicReturn{}).ID() {
 		t.Errorf("the publisher heard %v, expected its message back", all)
 	}
+}
+
+// A mirrored queue that waits for its master refuses messages, as RabbitMQ's does. A confirm would lose them.
+func TestQueueThatWaitsForItsMasterRefuses(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, Policy: Policy{Mirrors: -1, PromoteOnlySynced: true}, TickMicros: 2_000_000}, 2)
+	w.run(1_000_000)
+	w.crash(1)
+	w.run(5_000_000)
+	c := w.client(0)
+	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c.publish("q", "the mirror lacks it")
+	w.start(1)
+	w.run(5_000_000)
+	w.crash(0)
+	w.run(5_000_000)
+	c = w.client(1)
+	c.ask(&amqp.ConfirmSelect{})
+	c.publish("q", "nobody can take it")
+	c.expect("basic.nack")
 }
 
 // Of what a mirror has when it is promoted, nobody knows what was delivered.
