@@ -3,7 +3,6 @@ package rabbitmq
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"grapevine/protocols/amqp"
 	"grapevine/protocols/rabbitmq"
@@ -163,109 +162,6 @@ var Mirrors = lab.Lab{
 		w := build(seed, p)
 		return w.world(w.checkKept(), w.checkOnce(), w.checkServes()), nil
 	},
-}
-
-// followsAgain says whether a message may cross a mirror's second follow. In the lab's own runs none does.
-func followsAgain(v lab.Values, script []lab.Action) bool {
-	return v.Choice("queue") == "mirrored" && v.Int("brokers") > 2 && !lab.IsRun(v, script, nil, nil) && !lab.IsRun(v, script, atOnce, nil)
-}
-
-// troublesBrokers says whether brokers may meet at other instants than in those of the lab's own runs that were right.
-func troublesBrokers(v lab.Values, script []lab.Action) bool {
-	if lab.IsRun(v, script, oneLate, lateMirror("crash broker/0")) || lab.IsRun(v, script, twoPaused, oneOfTwo) || lab.IsRun(v, script, quorumHalves, splits) {
-		return false
-	}
-	link := lab.Physics(v)
-	hurried := link.Delay > 20*sim.Millisecond || v.Time("tick") < 2*sim.Second // in the lab's own crash
-	hurried = hurried && (v.Int("brokers") > 2 || v.Choice("queue") == "quorum")
-	return hurried || link.Loss > 0 || link.Jitter > 0 || lab.Mentions("broker")(v, script)
-}
-
-// joinsInTrouble says whether a broker may join one that is alone, or meet others in the midst of a fault.
-func joinsInTrouble(v lab.Values, script []lab.Action) bool {
-	if lab.IsRun(v, script, twoPaused, oneOfTwo) || lab.IsRun(v, script, quorumHalves, splits) {
-		return false
-	}
-	link := lab.Physics(v)
-	if link.Delay > 20*sim.Millisecond || link.Loss > 0 || link.Jitter > 0 || link.Reorder > 0 || v.Time("tick") < 2*sim.Second || v.Int("brokers") == 2 {
-		return true
-	}
-	return slices.ContainsFunc(script, func(a lab.Action) bool {
-		ofClients := !strings.Contains(a.Do, "broker") && (strings.Contains(a.Do, "producer") || strings.Contains(a.Do, "consumer"))
-		return !ofClients && !slices.Contains(masterCrashes, a)
-	})
-}
-
-// isUneven says whether some packets take longer than others.
-func isUneven(v lab.Values, script []lab.Action) bool {
-	link := lab.Physics(v)
-	return link.Loss > 0 || link.Jitter > 0 || link.Reorder > 0 ||
-		slices.ContainsFunc([]string{"slow", "lose", "reorder"}, func(verb string) bool { return lab.Mentions(verb)(v, script) })
-}
-
-// outrunsMirrors says whether a message may reach a master before a mirror follows that.
-func outrunsMirrors(v lab.Values, script []lab.Action) bool {
-	return v.Choice("queue") == "mirrored" && (v.Int("producers") > 2 || isUneven(v, script))
-}
-
-// inheritsUnseen says whether a quorum queue's next leader may have a message that nobody publishes
-// again: it counted as lost, or as refused.
-func inheritsUnseen(v lab.Values, script []lab.Action) bool {
-	return !v.Bool("confirms") || lab.Mentions("producer")(v, script)
-}
-
-// mayNeverBegin says whether something may keep the brokers from finding one another at first.
-func mayNeverBegin(v lab.Values, script []lab.Action) bool {
-	if len(script) == 0 { // the lab may play its own
-		script = masterCrashes
-	}
-	delay := v.Time("delay")
-	return isUneven(v, script) || v.Time("tick") <= tickDelays*delay || script[0].At <= 10*delay
-}
-
-// declaresInTrouble says whether a fault may come while only some brokers know of a queue.
-func declaresInTrouble(v lab.Values, script []lab.Action) bool {
-	if len(script) == 0 { // the lab may play its own
-		script = masterCrashes
-	}
-	byHand := lab.Mentions("-queue")(v, script) || lab.Mentions(orderImport)(v, script)
-	return v.Int("brokers") > 2 && (byHand || script[0].At <= 25*v.Time("delay"))
-}
-
-// meetsNewQueue says whether a client may declare a queue that its broker has only just heard of, or
-// in the midst of a fault.
-func meetsNewQueue(v lab.Values, script []lab.Action) bool {
-	if lab.IsRun(v, script, atOnce, nil) {
-		return false
-	}
-	if len(script) == 0 { // the lab may play its own
-		script = masterCrashes
-	}
-	delay, tick := v.Time("delay"), v.Time("tick")
-	soon := v.Time("from") < 2*tick+10*delay || v.Int("producers") > v.Int("brokers")
-	ordered := slices.ContainsFunc([]string{"producer", "-queue", "-exchange", "bind", orderImport}, func(word string) bool { return lab.Mentions(word)(v, script) })
-	return soon || ordered || isUneven(v, script) || tick <= tickDelays*delay || script[0].At < 25*delay
-}
-
-func lacksConfirms(v lab.Values, _ []lab.Action) bool { return !v.Bool("confirms") }
-
-// weighsSides says whether a side of several brokers may have to know its clients for autoheal.
-func weighsSides(v lab.Values, script []lab.Action) bool {
-	return v.Choice("partitions") == "autoheal" && v.Int("brokers") > 2 && !lab.IsRun(v, script, twoHalves, splits)
-}
-
-// deposesUnheard says whether a quorum queue's leader may be deposed, and a follower not hear of it.
-func deposesUnheard(v lab.Values, script []lab.Action) bool {
-	if v.Int("brokers") == 2 || v.Choice("queue") != "quorum" && !importsQuorum(v, script) || lab.IsRun(v, script, quorumHalves, splits) {
-		return false
-	}
-	return isUneven(v, script) || lab.Mentions("cut")(v, script) || lab.Mentions("pause")(v, script)
-}
-
-// takesSnapshots says whether a quorum queue's log may grow to the 4,096 entries at which it is shortened.
-// A message makes three of them, and more when it is published or delivered again.
-func takesSnapshots(v lab.Values, script []lab.Action) bool {
-	return (v.Choice("queue") == "quorum" || importsQuorum(v, script)) && v.Int("producers")*v.Int("messages") > 200
 }
 
 // The settings of the presets, in their order.
