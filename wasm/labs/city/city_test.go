@@ -195,6 +195,9 @@ func TestTimesUntilACrashIsHeardOf(t *testing.T) {
 		{"3s crash shop/1", true, true},
 		{"2s crash customer/1; 3s crash shop/1", true, true},
 		{"2s pause customer/1; 3s crash shop/1; 5s restart shop/1; 7s cut shop/1; 9s heal", true, false},
+		{"3s crash shop/1; 3.05s restart shop/1; 4s pause shop/1; 7s resume shop/1", false, false},
+		{"3s crash shop/1; 3.05s restart shop/1; 7s cut shop/1; 10s heal", false, false},
+		{"3s crash shop/1; 4.7s restart shop/1", true, true}, // both hear of it after the restart
 	} {
 		for _, m := range play(t, lab.Run{Seed: 1, Script: actions(t, c.script)}).World.Metrics() {
 			if expected, ok := map[string]bool{"t_first": c.first, "t_all": c.all}[m.Name]; ok && (expected != (m.Value > 0) || !expected && !math.IsNaN(m.Value)) {

@@ -131,7 +131,7 @@ func (t *tally) crashed(now sim.Time, shop sim.NodeID) {
 // hears is a customer's news of a shop.
 func (w *world) hears(customer, shop sim.NodeID, is swim.State) {
 	t := &w.tally
-	if shop != t.fell || t.fellAt == 0 || t.last > 0 || is != swim.Suspect && is != swim.Faulty {
+	if shop != t.fell || t.fellAt == 0 || t.last > 0 || is != swim.Suspect && is != swim.Faulty || !w.justCrashed(shop) {
 		return
 	}
 	if t.noticed |= 1 << customer; t.first == 0 {
@@ -143,4 +143,14 @@ func (w *world) hears(customer, shop sim.NodeID, is swim.State) {
 		}
 	}
 	t.last = w.net.Now() - t.fellAt
+}
+
+// rumourPeriods is how long word of a crash may still go round after the restart.
+const rumourPeriods = 6
+
+// justCrashed reports whether doubts about a shop come from a crash, and not from a later fault.
+func (w *world) justCrashed(shop sim.NodeID) bool {
+	now := w.net.Now()
+	faults := w.net.FaultsOf(shop, now-rumourPeriods*w.plan.period, now)
+	return len(faults) > 0 && faults[len(faults)-1].Verb() == "crash"
 }
