@@ -206,6 +206,19 @@ func TestShortPolls(t *testing.T) {
 	})
 }
 
+// A node that leaves a log out and then refuses cannot be told from one with short polls that refuses.
+// So it is not judged, and another has to show its logs.
+func TestLogLeftOutBeforeAnError(t *testing.T) {
+	hides := func(who string) string {
+		return strings.Replace(program("log.answer"), `return { type: "poll_ok"`,
+			"if (Object.keys(msgs).length > 1 && "+who+`) { if (body.offsets[1] > 0) throw { code: 11 }; delete msgs[0]; } return { type: "poll_ok"`, 1)
+	}
+	expect(t, map[string]verdict{
+		"one node":  {lab: logLab, code: hides(`me === "n1"`)},
+		"all nodes": {lab: logLab, code: hides("true"), want: "read: not judged: no node has shown its logs to their end"},
+	})
+}
+
 // Polls that get no further are not made until the time is up.
 func TestPollsThatIgnoreTheOffset(t *testing.T) {
 	for name, mistake := range map[string][2]string{
