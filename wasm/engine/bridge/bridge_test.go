@@ -218,46 +218,46 @@ func wasReset(c *net.TCPConn) bool {
 	return errors.Is(err, syscall.ECONNRESET)
 }
 
-// A crash resets who is connected, and nobody gets through until the restart.
+// A crash resets who is connected, and until the restart who comes is refused and need not wait.
 // So does a cut.
 func TestFaults(t *testing.T) {
-	for _, script := range [][]string{
-		{"300ms crash server/0", "600ms restart server/0"},
-		{"300ms cut server/0", "600ms heal"},
-		{"300ms cut outside/0 to server/0", "600ms heal"},
-		{"300ms crash outside/0", "600ms restart outside/0"},
+	for fault, mend := range map[string]string{
+		"crash server/0":            "restart server/0",
+		"cut server/0":              "heal",
+		"cut outside/0 to server/0": "heal",
+		"crash outside/0":           "restart outside/0",
 	} {
-		b := start(t, script...)
-		c, other := dial(t, b, 0), dial(t, b, 1)
-		got := make([]byte, 1)
-		c.Write([]byte("x"))
-		if _, err := io.ReadFull(c, got); err != nil {
-			t.Fatalf("%q: before it: %v", script, err)
-		}
+		b := start(t)
+		other, c := dial(t, b, 1), taken(t, b)
+		soon(t, b, fault)
 		if !wasReset(c) {
-			t.Errorf("%q: the connection was closed otherwise than by RST", script)
+			t.Errorf("%s: the connection was closed otherwise than by RST", fault)
 		}
+		if !refuses(b.Nodes()[0].Addr) {
+			t.Errorf("%s: who comes later is not refused", fault)
+		}
+		soon(t, b, mend)
 		for !answers(t, b) {
 			time.Sleep(time.Millisecond)
 		}
 		other.SetReadDeadline(time.Now().Add(10 * time.Millisecond))
-		if _, err := other.Read(got); !errors.Is(err, os.ErrDeadlineExceeded) {
-			t.Errorf("%q: the other node's connection: %v", script, err)
+		if _, err := other.Read(make([]byte, 1)); !errors.Is(err, os.ErrDeadlineExceeded) {
+			t.Errorf("%s: the other node's connection: %v", fault, err)
 		}
 	}
 }
 
-// Who comes while the node is down, or cut off, is refused and need not wait.
-func TestRefusedWhileDown(t *testing.T) {
-	for _, script := range []string{"100ms crash server/0", "100ms cut server/0"} {
-		b := start(t, script)
-		if !wasReset(dial(t, b, 0)) {
-			t.Fatalf("%q: the connection was closed otherwise than by RST", script)
-		}
-		if _, err := net.Dial("tcp", b.Nodes()[0].Addr); !errors.Is(err, syscall.ECONNREFUSED) {
-			t.Errorf("%q: who comes later gets %v", script, err)
-		}
+// soon adds an action to the script. One that stood there from the start could come before the test is ready.
+func soon(t *testing.T, b *Bridge, text string) {
+	t.Helper()
+	b.live.mu.Lock()
+	defer b.live.mu.Unlock()
+	net := b.live.play.World.Net
+	action, err := net.ParseAction(b.live.now()+10*sim.Millisecond, text)
+	if err = errors.Join(err, net.Schedule(action)); err != nil {
+		t.Fatal(err)
 	}
+	b.live.settle(false)
 }
 
 // A broker gives up a connection with a frame too large; who writes on is reset

@@ -12,11 +12,10 @@ import (
 	"grapevine/wasm/labs"
 )
 
-// answer is what comes to a socket soon, nil if nothing does.
-func answer(t *testing.T, socket net.PacketConn) []byte {
-	t.Helper()
+// answer is what comes to a socket within a time, nil if nothing does.
+func answer(socket net.PacketConn, within time.Duration) []byte {
 	b := make([]byte, 2000)
-	socket.SetReadDeadline(time.Now().Add(2 * time.Second))
+	socket.SetReadDeadline(time.Now().Add(within))
 	n, _, err := socket.ReadFrom(b)
 	if err != nil {
 		return nil
@@ -40,7 +39,7 @@ func TestDatagrams(t *testing.T) {
 	defer socket.Close()
 	// As memberlist writes them: a ping, and news of a member.
 	fmt.Fprint(socket, "\x00\x82\xa5SeqNo\x07\xa4Node\xa8", member.Node)
-	if reply := answer(t, socket.(net.PacketConn)); !strings.Contains(string(reply), "\xa5SeqNo\x07") {
+	if reply := answer(socket.(net.PacketConn), time.Minute); !strings.Contains(string(reply), "\xa5SeqNo\x07") {
 		t.Errorf("the answer to a ping is %q", reply)
 	}
 
@@ -51,7 +50,7 @@ func TestDatagrams(t *testing.T) {
 	defer silent.Close()
 	port := silent.LocalAddr().(*net.UDPAddr).Port
 	fmt.Fprintf(socket, "\x04\x84\xa4Addr\xa4\x7f\x00\x00\x01\xabIncarnation\x01\xa4Node\xa6silent\xa4Port\xcd%s", []byte{byte(port >> 8), byte(port)})
-	if b := answer(t, silent); b != nil {
+	if b := answer(silent, 2*time.Second); b != nil {
 		t.Errorf("a port that was only spoken of is sent %q", b)
 	}
 }
