@@ -95,7 +95,6 @@ on("read", () => ({ type: "read_ok", messages: all }));`), 0o600); err != nil {
 	for name, lab := range map[string]string{"alone": "own/broadcast", "echo": "own/echo", "ids": "own/unique-ids", "broadcast": "own/broadcast", "counter": "own/counter",
 		"log": "own/log", "register": "own/register", "transactions": "own/transactions"} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
 			code, settings := "../../../wasm/labs/own/programs/"+name+".answer.js", []string{"ops=20", slow}
 			if name == "alone" {
 				code, settings = alone, []string{"ops=3", "nodes=1", slow}
@@ -114,6 +113,8 @@ on("read", () => ({ type: "read_ok", messages: all }));`), 0o600); err != nil {
 					t.Fatal(err)
 				}
 			}
+			// Only now: a process that another test starts meanwhile holds the file open, and then it cannot be run.
+			t.Parallel()
 			if broken := judged(t, lab, settings, file); len(broken) > 0 { // it says itself who runs it
 				t.Errorf("it breaks %v", broken)
 			}

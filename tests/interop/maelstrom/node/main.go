@@ -75,7 +75,8 @@ func (n *node) send(to string, b body) {
 	fmt.Printf("%s\n", line)
 }
 
-// rpc returns the answer, nil if there is none within a second.
+// rpc returns the answer, nil if another node gives none within a second. A service is never cut off,
+// and is waited for: a cas that was only late would append twice.
 func (n *node) rpc(to string, b body) body {
 	answer := make(chan body, 2) // a network may deliver it twice
 	n.mu.Lock()
@@ -84,6 +85,9 @@ func (n *node) rpc(to string, b body) body {
 	n.answers[n.sent] = answer
 	n.mu.Unlock()
 	n.send(to, b)
+	if to == "lin-kv" {
+		return <-answer
+	}
 	select {
 	case a := <-answer:
 		return a
@@ -196,12 +200,8 @@ func (n *node) log(key string) []any {
 		defer n.mu.Unlock()
 		return slices.Clone(n.logs[key])
 	}
-	for {
-		if answer := n.rpc("lin-kv", body{"type": "read", "key": key}); answer != nil {
-			all, _ := answer["value"].([]any)
-			return all
-		}
-	}
+	all, _ := n.rpc("lin-kv", body{"type": "read", "key": key})["value"].([]any)
+	return all
 }
 
 func (n *node) append(key string, what any) (offset int) {
@@ -214,7 +214,7 @@ func (n *node) append(key string, what any) (offset int) {
 	for {
 		log := n.log(key)
 		answer := n.rpc("lin-kv", body{"type": "cas", "key": key, "from": log, "to": append(slices.Clone(log), what), "create_if_not_exists": true})
-		if answer != nil && answer["type"] == "cas_ok" {
+		if answer["type"] == "cas_ok" {
 			return len(log)
 		}
 	}

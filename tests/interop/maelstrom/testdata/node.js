@@ -21,12 +21,16 @@ const committed = {};
 /** @param {string} dest @param {object} body */
 const send = (dest, body) => console.log(JSON.stringify({ src: me, dest, body }));
 
-/** The answer; null if there is none within a second. @param {string} dest @param {object} body @returns {Promise<any>} */
+/**
+ * The answer; null if another node gives none within a second. A service is never cut off,
+ * and is waited for: a cas that was only late would append twice.
+ * @param {string} dest @param {object} body @returns {Promise<any>}
+ */
 const rpc = (dest, body) =>
   new Promise((resolve) => {
     const id = ++sent;
     answers.set(id, resolve);
-    setTimeout(() => resolve(null), 1000);
+    if (dest !== "lin-kv") setTimeout(() => resolve(null), 1000);
     send(dest, { ...body, msg_id: id });
   });
 
@@ -42,12 +46,7 @@ const spread = (message) => {
 };
 
 /** @param {string} key @returns {Promise<number[]>} */
-const stored = async (key) => {
-  for (;;) {
-    const answer = await rpc("lin-kv", { type: "read", key });
-    if (answer) return answer.value ?? [];
-  }
-};
+const stored = async (key) => (await rpc("lin-kv", { type: "read", key })).value ?? [];
 
 /** @param {string} key @param {number} message */
 const append = async (key, message) => {
@@ -55,7 +54,7 @@ const append = async (key, message) => {
   for (;;) {
     const log = await stored(key);
     const answer = await rpc("lin-kv", { type: "cas", key, from: log, to: [...log, message], create_if_not_exists: true });
-    if (answer?.type === "cas_ok") return log.length;
+    if (answer.type === "cas_ok") return log.length;
   }
 };
 

@@ -18,7 +18,8 @@ def send(dest, body):
 
 
 def rpc(dest, body):
-    """The answer; None if there is none within a second."""
+    """The answer; None if another node gives none within a second. A service is never cut off,
+    and is waited for: a cas that was only late would append twice."""
     global sent
     with lock:
         sent += 1
@@ -26,7 +27,7 @@ def rpc(dest, body):
     answers[number] = queue.Queue()
     send(dest, {**body, "msg_id": number})
     try:
-        return answers[number].get(timeout=1)
+        return answers[number].get(timeout=None if dest == "lin-kv" else 1)
     except queue.Empty:
         return None
 
@@ -53,10 +54,7 @@ def count():
 
 
 def stored(key):
-    while True:
-        answer = rpc("lin-kv", {"type": "read", "key": key})
-        if answer:
-            return answer.get("value", [])
+    return rpc("lin-kv", {"type": "read", "key": key}).get("value", [])
 
 
 def append(key, message):
@@ -66,7 +64,7 @@ def append(key, message):
     while True:
         log = stored(key)
         answer = rpc("lin-kv", {"type": "cas", "key": key, "from": log, "to": log + [message], "create_if_not_exists": True})
-        if answer and answer["type"] == "cas_ok":
+        if answer["type"] == "cas_ok":
             return len(log)
 
 
