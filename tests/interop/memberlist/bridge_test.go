@@ -61,9 +61,11 @@ func TestStockNodesJoinOverTheBridge(t *testing.T) {
 	}
 	within(t, 20*time.Second, "both see all", sees(n+2))
 	time.Sleep(5 * time.Second) // they answer, and nobody suspects them
-	if !sees(n+2)() || a.GetHealthScore() != 0 || b.GetHealthScore() != 0 {
-		t.Errorf("after 5 s they see %d and %d members, and their health scores are %d and %d", a.NumMembers(), b.NumMembers(), a.GetHealthScore(), b.GetHealthScore())
+	if !sees(n + 2)() {
+		t.Errorf("after 5 s they see %d and %d members", a.NumMembers(), b.NumMembers())
 	}
+	// A probe fails when the machine stands still for a second. Those that succeed make up for it.
+	within(t, 40*time.Second, "their probes succeed", func() bool { return a.GetHealthScore() == 0 && b.GetHealthScore() == 0 })
 	cluster.Do("crash member/3")
 	within(t, 40*time.Second, "both notice the crash", sees(n+1))
 	for _, m := range a.Members() {

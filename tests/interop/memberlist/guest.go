@@ -134,10 +134,18 @@ func (c *cluster) carry(s *sim.Stream, pipe net.Conn) {
 	heard := make(chan []byte, 1000)
 	s.User = heard
 	go func() {
-		for b := range heard {
-			pipe.Write(b)
+		defer pipe.Close()
+		for {
+			select {
+			case b, open := <-heard:
+				if !open {
+					return
+				}
+				pipe.Write(b)
+			case <-c.over:
+				return
+			}
 		}
-		pipe.Close()
 	}()
 	go func() {
 		for b := make([]byte, 4096); ; {

@@ -6,18 +6,29 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/hashicorp/memberlist"
 )
+
+// inVirtualTime runs a subtest by a clock that goes on only while all wait. By the real one,
+// a machine that stands still for a moment makes members take each other for faulty.
+func inVirtualTime(t *testing.T, name string, test func(t *testing.T)) {
+	t.Run(name, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			defer time.Sleep(time.Minute) // until the stock node has given up its last streams
+			test(t)
+		})
+	})
+}
 
 // A stock node joins the lab's virtual cluster, is a member like the others, hears of
 // a crash there, and leaves.
 func TestStockNodeJoinsTheVirtualCluster(t *testing.T) {
 	const n = 10
 	for _, compression := range []bool{false, true} {
-		t.Run(fmt.Sprint("compression ", compression), func(t *testing.T) {
-			t.Parallel()
+		inVirtualTime(t, fmt.Sprint("compression ", compression), func(t *testing.T) {
 			c, err := newCluster(n, "period", "200ms", "timeout", "100ms", "delay", "1ms", "jitter", "1ms", "lifeguard", "true")
 			if err != nil {
 				t.Fatal(err)
@@ -74,8 +85,7 @@ func TestStockNodeJoinsTheVirtualCluster(t *testing.T) {
 func TestOnlyStreamsGetThrough(t *testing.T) {
 	const n = 5
 	for tcp, knows := range map[string]int{"true": n + 1, "false": n} {
-		t.Run("tcp="+tcp, func(t *testing.T) {
-			t.Parallel()
+		inVirtualTime(t, "tcp="+tcp, func(t *testing.T) {
 			c, err := newCluster(n, "period", "200ms", "timeout", "100ms", "delay", "1ms", "jitter", "1ms", "tcp", tcp)
 			if err != nil {
 				t.Fatal(err)
