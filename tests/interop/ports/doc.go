@@ -1,2 +1,2 @@
-// Package ports finds ports for real servers, which tests stop and start again.
+// Package ports finds ports for servers that are told their port, or that tests stop and start again.
 package ports

@@ -7,13 +7,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
 	"os/exec"
 	"strconv"
 	"testing"
 	"time"
 
 	"grapevine/protocols/zeromq/zeromqtest"
+	"grapevine/tests/interop/ports"
 )
 
 //go:embed testdata/sockets.py
@@ -188,12 +188,7 @@ func (m *mixed) Do(verb, name string, args []string) (parts [][]byte, said strin
 
 func (m *mixed) port(name string) string {
 	if m.ports[name] == "" {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			m.t.Fatal(err)
-		}
-		m.ports[name] = "tcp://" + l.Addr().String()
-		l.Close()
+		m.ports[name] = fmt.Sprint("tcp://127.0.0.1:", ports.Free(m.t, 1)[0])
 	}
 	return m.ports[name]
 }
