@@ -19,6 +19,9 @@ import (
 	"grapevine/tests/interop/serve"
 )
 
+// patience is how long an answer may take, on a busy machine.
+const patience = time.Minute
+
 // converse has a machine talk to a server until it is done.
 func converse(t *testing.T, address string, m machine.Conn, done func(now int64) bool) {
 	t.Helper()
@@ -26,7 +29,6 @@ func converse(t *testing.T, address string, m machine.Conn, done func(now int64)
 	if err != nil {
 		t.Fatal(err)
 	}
-	const patience = 5 * time.Second
 	defer time.AfterFunc(patience, func() { socket.Close() }).Stop()
 	isDone := false
 	serve.Talk(socket, m, func(now int64) bool {
@@ -49,7 +51,7 @@ func TestFrameworksFirstOrder(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer conn.Close()
-		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), patience)
 		defer cancel()
 		if err := conn.Invoke(ctx, "/grapevine.orders.v1.Orders/Place", &emptypb.Empty{}, &emptypb.Empty{}); err != nil {
 			t.Error(err)

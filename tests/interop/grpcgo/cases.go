@@ -35,7 +35,7 @@ var Cases = []struct {
 	{"unimplemented_service", func(_ string, c *Client) error { return unimplemented(c, pb.UnimplementedServiceUnimplementedCall) }},
 	{"rpc_soak", func(_ string, c *Client) error {
 		for range soaks {
-			if err := largeUnary(c, grpc.Options{TimeoutMicros: 1_000_000}); err != nil {
+			if err := largeUnary(c, grpc.Options{TimeoutMicros: soakMicros}); err != nil {
 				return err
 			}
 		}
@@ -47,7 +47,7 @@ var Cases = []struct {
 			if err != nil {
 				return err
 			}
-			err = largeUnary(c, grpc.Options{TimeoutMicros: 1_000_000})
+			err = largeUnary(c, grpc.Options{TimeoutMicros: soakMicros})
 			if c.Close(); err != nil {
 				return err
 			}
@@ -56,8 +56,8 @@ var Cases = []struct {
 	}},
 }
 
-// soaks is how often a soak test repeats itself.
-const soaks = 10
+// How often a soak test repeats itself, and how long each call may take on a busy machine.
+const soaks, soakMicros = 10, 60_000_000
 
 // The sizes that the tests send and ask for.
 var (

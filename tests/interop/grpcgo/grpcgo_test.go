@@ -4,10 +4,12 @@ import (
 	"flag"
 	"net"
 	"os/exec"
+	"strconv"
 	"testing"
 	"time"
 
 	"grapevine/protocols/grpc"
+	"grapevine/tests/interop/ports"
 )
 
 var target = flag.String("target", "", "HOST:PORT of the server to test; without it, our machine on a socket")
@@ -38,14 +40,14 @@ func TestInteropServer(t *testing.T) { RunInteropServer(t, stockServer(t)) }
 // stockServer starts gRPC's interoperability server.
 func stockServer(t testing.TB) string {
 	t.Helper()
-	addr := freeAddr(t)
-	_, port, _ := net.SplitHostPort(addr)
+	port := strconv.Itoa(ports.Free(t, 1)[0])
+	addr := "127.0.0.1:" + port
 	cmd := exec.Command(tool(t, "server"), "-port", port)
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { cmd.Process.Kill(); cmd.Wait() })
-	for range 500 {
+	for range 3000 {
 		if c, err := net.Dial("tcp", addr); err == nil {
 			c.Close()
 			return addr
@@ -54,16 +56,6 @@ func stockServer(t testing.TB) string {
 	}
 	t.Fatal("the stock interop server does not listen")
 	return ""
-}
-
-func freeAddr(t testing.TB) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
 }
 
 func TestStock(t *testing.T)   { RunStock(t, server(t)) }

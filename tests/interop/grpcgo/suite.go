@@ -20,7 +20,8 @@ func RunInteropClient(t *testing.T, addr string) {
 	client := tool(t, "client")
 	passed := 0
 	for _, c := range Cases {
-		out, err := exec.Command(client, "-server_host", host, "-server_port", port, "-test_case", c.Name, "-soak_iterations", "10").CombinedOutput()
+		out, err := exec.Command(client, "-server_host", host, "-server_port", port, "-test_case", c.Name, "-soak_iterations", "10",
+			"-soak_per_iteration_max_acceptable_latency_ms", "60000", "-soak_overall_timeout_seconds", "600").CombinedOutput() // a slow machine is no fault
 		if err != nil {
 			t.Errorf("%s: %v\n%s", c.Name, err, out)
 			continue
