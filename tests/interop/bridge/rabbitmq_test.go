@@ -4,10 +4,11 @@ import (
 	"context"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
+
+	"grapevine/wasm/engine/labtest"
 
 	amqp "github.com/rabbitmq/amqp091-go"
 )
@@ -19,39 +20,34 @@ func TestRabbitMQ(t *testing.T) {
 	if _, err := exec.LookPath("amqp-publish"); err != nil {
 		t.Skip("no amqp-tools here (on Debian: apt-get install amqp-tools)")
 	}
-	script := filepath.Join(t.TempDir(), "crash.txt")
-	// The lab's own queue has its master at broker/0, so the next one has it at broker/1.
-	if err := os.WriteFile(script, []byte("8s crash broker/1\n"), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	addrs := Play(t, "queue/rabbitmq-mirrors", "messages=1", "delay=0s", "from=0s", "-script", script)
-	tool := func(addr, name string, args ...string) (string, error) {
-		out, err := exec.Command(name, append([]string{"-u", "amqp://guest:guest@" + addr}, args...)...).CombinedOutput()
+	cluster := labtest.Start(t, "queue/rabbitmq-mirrors", "messages=1", "delay=0s", "from=0s")
+	tool := func(broker int, name string, args ...string) (string, error) {
+		out, err := exec.Command(name, append([]string{"-u", "amqp://guest:guest@" + cluster.Nodes[broker].Addr}, args...)...).CombinedOutput()
 		return strings.TrimSpace(string(out)), err
 	}
-	must := func(addr, name string, args ...string) string {
+	must := func(broker int, name string, args ...string) string {
 		t.Helper()
-		out, err := tool(addr, name, args...)
+		out, err := tool(broker, name, args...)
 		if err != nil {
 			t.Fatalf("%s %v: %v\n%s", name, args, err, out)
 		}
 		return out
 	}
-	must(addrs[2], "amqp-declare-queue", "-q", "q", "-d")
+	must(2, "amqp-declare-queue", "-q", "q", "-d")
 	for _, body := range []string{"hello", "again"} {
-		must(addrs[0], "amqp-publish", "-r", "q", "-p", "-b", body)
+		must(0, "amqp-publish", "-r", "q", "-p", "-b", body)
 	}
-	if got := must(addrs[2], "amqp-get", "-q", "q"); got != "hello" {
+	if got := must(2, "amqp-get", "-q", "q"); got != "hello" {
 		t.Errorf("got %q, expected hello", got)
 	}
-	for range 300 { // until the master is down, and until a mirror has taken over
-		if _, err := tool(addrs[1], "amqp-declare-queue", "-q", "probe"); err != nil {
-			if got, err := tool(addrs[2], "amqp-get", "-q", "q"); err == nil && got != "" {
-				if got != "again" {
-					t.Errorf("got %q after the crash, expected again", got)
-				}
-				return
+	// The lab's own queue has its master at broker/0, so the next one has it at broker/1.
+	cluster.Do("crash broker/1")
+	for range 600 { // until a mirror has taken over
+		if got, err := tool(2, "amqp-get", "-q", "q"); err == nil && got != "" {
+			if got != "again" {
+				t.Errorf("got %q after the crash, expected again", got)
 			}
+			return
 		}
 		time.Sleep(100 * time.Millisecond)
 	}
