@@ -206,10 +206,11 @@ func runGroup(t *testing.T, brokers []string, replicas int16) {
 	members[0].CloseAllowingRebalance() // leaves
 	produce(t, producer, topic, 300, 300)
 	wait(600)
-	groups, err := kadm.NewClient(producer).DescribeGroups(within(t), topic)
-	if g := groups[topic]; err != nil || g.State != "Stable" || len(g.Members) != 2 {
-		t.Errorf("the group: %v, state %q, %d members", err, g.State, len(g.Members))
-	}
+	// The one that left may have had no partition yet: then all is read before the rebalance ends.
+	Until(t, "the group is stable with two members", func() bool {
+		groups, err := kadm.NewClient(producer).DescribeGroups(within(t), topic)
+		return err == nil && groups[topic].State == "Stable" && len(groups[topic].Members) == 2
+	})
 }
 
 // runTransactions commits one and aborts one; then a group's offsets move in a
