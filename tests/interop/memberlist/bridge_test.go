@@ -60,12 +60,13 @@ func TestStockNodesJoinOverTheBridge(t *testing.T) {
 		return func() bool { return a.NumMembers() == members && b.NumMembers() == members }
 	}
 	within(t, 20*time.Second, "both see all", sees(n+2))
-	time.Sleep(5 * time.Second) // they answer, and nobody suspects them
-	if !sees(n + 2)() {
-		t.Errorf("after 5 s they see %d and %d members", a.NumMembers(), b.NumMembers())
-	}
-	// A probe fails when the machine stands still for a second. Those that succeed make up for it.
-	within(t, 40*time.Second, "their probes succeed", func() bool { return a.GetHealthScore() == 0 && b.GetHealthScore() == 0 })
+	calm := time.Now() // begins anew: a probe also fails when the machine stands still for a second
+	within(t, time.Minute, "for 5 s on end both see all, and no probe of theirs fails", func() bool {
+		if !sees(n+2)() || a.GetHealthScore() != 0 || b.GetHealthScore() != 0 {
+			calm = time.Now()
+		}
+		return time.Since(calm) > 5*time.Second
+	})
 	cluster.Do("crash member/3")
 	within(t, 40*time.Second, "both notice the crash", sees(n+1))
 	for _, m := range a.Members() {
