@@ -44,3 +44,17 @@ func TestCloseBeforeJoining(t *testing.T) {
 		t.Errorf("%d JoinGroup after Left; connections left over: %v", n, f.k())
 	}
 }
+
+// What was taken after the last commit would be worked on by the next member too.
+func TestNothingIsTakenAfterClose(t *testing.T) {
+	f := newFake(t, Config{})
+	f.coordinatorOf()
+	f.fill(0, 0, 10)
+	r := newTaker(t, f, shared(ConsumerConfig{Reset: ResetEarliest, AutoCommitMicros: 60_000_000}))
+	r.hold = true
+	r.until("fetched", func() bool { return slices.ContainsFunc(r.k.Positions(), func(p Position) bool { return p.Bytes > 0 }) })
+	r.k.Close(f.now)
+	if got, ok := r.k.Take(f.now, 100); ok {
+		t.Errorf("%d records are given after Close", len(got.Records))
+	}
+}

@@ -233,7 +233,7 @@ func (c ConsumerConfig) wrong() string {
 func (k *Consumer) Take(now int64, maxRecords int) (Records, bool) {
 	k.client.enter(now)
 	k.rest()
-	if k.closed || k.fatal != nil || maxRecords <= 0 {
+	if k.closed || k.member.state == leaving || k.fatal != nil || maxRecords <= 0 {
 		return Records{}, false
 	}
 	for range k.sources {
@@ -314,7 +314,7 @@ func (k *Consumer) announce() {
 }
 
 // Close commits (with AutoCommitMicros), leaves the group (unless InstanceID
-// is set) and ends: Left comes.
+// is set) and ends: Left comes. Take gives nothing more.
 func (k *Consumer) Close(now int64) {
 	k.client.enter(now)
 	if !k.closed {

@@ -142,10 +142,7 @@ func TestGroupOfThreeWithOneLeaving(t *testing.T) {
 			}
 			write(t, addrs, 500, 1000)
 			within(t, members[0].d, "all read", func() bool { return members[0].count() > 0 })
-			members[2].d.Do(func(now int64) {
-				members[2].hold = true // what it took after Close would not be committed
-				members[2].k.Close(now)
-			})
+			members[2].d.Do(func(now int64) { members[2].k.Close(now) })
 			within(t, members[2].d, "it has left", func() bool {
 				return slices.ContainsFunc(members[2].events, func(e client.ConsumerEvent) bool { return e.Kind == client.Left })
 			})
