@@ -30,3 +30,35 @@ export function choicesOf(lines, question) {
 
 /** The place of the right one, -1 if there is none. @param {Choice[]} choices */
 export const rightOf = (choices) => choices.findIndex(({ box }) => box === "[x]");
+
+/** @param {string} lesson */
+export const linesOf = (lesson) => lesson.split(/\r?\n/);
+
+/** The questions with choices: the line of each, from 1, and the place of its right choice. @param {string} lesson */
+export const questionsIn = (lesson) =>
+  linesOf(lesson).flatMap((_, i, lines) => {
+    const { choices } = choicesOf(lines, i);
+    return choices.length > 0 ? [{ line: i + 1, right: rightOf(choices) }] : [];
+  });
+
+/**
+ * A lesson with its answers indented by four spaces, where it has a tab, for example, or two spaces.
+ * One that has choices by four spaces stays as it is: answers are kept by their questions'
+ * places, and a further question would move those that students have given.
+ * @param {string} lesson
+ */
+export function reindented(lesson) {
+  if (questionsIn(lesson).length > 0) return lesson;
+  const lines = linesOf(lesson);
+  let indent = ""; // of the answer at hand
+  let behindQuestion = false;
+  for (const [i, line] of lines.entries()) {
+    if (line.trim() === "") continue;
+    const text = line.trimStart();
+    const space = line.slice(0, -text.length);
+    if (behindQuestion || !space) indent = space;
+    behindQuestion = line.startsWith("??? ");
+    if (indent && space.startsWith(indent)) lines[i] = `    ${space.slice(indent.length).replace(/[^ ]/g, "  ")}${text}`;
+  }
+  return lines.join("\n");
+}

@@ -2,10 +2,11 @@
 // of ours, such as path-queue, or somebody else's text. It is fetched here, and changes
 // with what the engine reports: see path.js. boot.js fetches this file when it is needed.
 
+import { reindented } from "./choices.js";
 import { decode, frameName } from "./draw/frames.js";
 import { fill, language } from "./draw/theme.js";
 import { addStyle, scrollPanelTo } from "./element.js";
-import { isOurs, mistakeIn, placeOf, reached, readPath, stepsOf, withoutGoals, writePath } from "./path.js";
+import { isOurs, mistakeIn, mistakesBetween, placeOf, reached, readPath, stepsOf, writeMarked, writePath } from "./path.js";
 import { isLab } from "./program.js";
 import { query } from "./query.js";
 import { store, stored } from "./storage.js";
@@ -52,10 +53,12 @@ export async function read() {
   const above = isOurs(name) ? "" : `${tell(words.whose)}\n\n`;
   path = { sections: [], mistakes: [] };
   try {
-    const text = await fetchText(address);
+    const [text, other] = await Promise.all([fetchText(address), fetchOther()]);
+    const found = readPath(text, isLab);
+    if (other) found.mistakes.push(...mistakesBetween(text, other));
     // In a course that keeps marks, the questions are asked as in any lesson.
-    if (query.has("marks")) return above + withoutGoals(text);
-    path = readPath(text, isLab);
+    if (query.has("marks")) return above + writeMarked(text, found.mistakes);
+    path = found;
   } catch (error) {
     const why = /** @type {keyof typeof words} */ (error instanceof Error ? "fetch" : error);
     // With marks, words in its place would count as a lesson without questions. So the page offers to try again.
@@ -66,6 +69,9 @@ export async function read() {
   standing.done = Math.min(standing.done, stepsOf(path).length);
   return (shown = write());
 }
+
+/** A teacher's lesson in the other language, "" if there is none. */
+const fetchOther = () => (name.includes("{lang}") ? fetchText(placeOf(name, language() === "zh" ? "en" : "zh")).catch(() => "") : "");
 
 /** What fails is told by a word: see words. @param {string} address */
 async function fetchText(address) {
@@ -78,7 +84,7 @@ async function fetchText(address) {
   let text = "";
   for (let bytes = 0; ; ) {
     const { done, value } = await reader.read();
-    if (done) return text;
+    if (done) return reindented(text);
     bytes += value.length;
     if (bytes > maxBytes) {
       reader.cancel();

@@ -7,7 +7,7 @@
 // the engine reports, and writes the lesson as it stands at each step, in the Markdown
 // that the page shows (ui/markdown.go). docs/lessons.md is for who writes one.
 
-import { choicesOf, rightOf } from "./choices.js";
+import { choicesOf, linesOf, questionsIn, rightOf } from "./choices.js";
 import { fill, say } from "./draw/theme.js";
 
 /** @typedef {{lab: string, version: number, settings: Map<string, string>, parts: string[], line: number}} Goal */
@@ -22,7 +22,12 @@ import { fill, say } from "./draw/theme.js";
  * @property {string[]} after
  * @property {Goal | null} goal null: it is no step
  */
-/** @typedef {{line: number, text: string}} Mistake */
+/**
+ * @typedef {object} Mistake
+ * @property {number} line
+ * @property {string} text
+ * @property {string} [marked] the text where marks are kept, which gives no answer away; none if marks do not suffer
+ */
 /** @typedef {{sections: Section[], mistakes: Mistake[]}} Path */
 /**
  * @typedef {object} Standing how far somebody is
@@ -49,10 +54,15 @@ const words = {
   noRun: { en: "(%s) leads to no run. Expected one as in the page's address: (#queue/ptp?records=5).", zh: "(%s) 打不开任何运行。请照页面地址来写：(#queue/ptp?records=5)。" },
   oneGoal: { en: "a step has one link with a goal in quotes. This is its second.", zh: "一个步骤只能有一个带引号目标的链接，这是第二个。" },
   noHeading: { en: "a step begins with a heading, such as # Who gets it?", zh: "每个步骤要以标题开头，例如 # 谁会收到？" },
-  oneRight: { en: "a question has two to nine choices, and one of them is right: - [x]. This one has %s.", zh: "一道题有两到九个选项，其中一个正确，写成 - [x]。这道题的选项是 %s。" },
+  oneRight: { en: "a question has two to nine choices, and one of them is right: - [x].", zh: "一道题有两到九个选项，其中一个正确，写成 - [x]。" },
+  boxes: { en: " This one has %s.", zh: "这道题的选项是 %s。" },
   noChoice: {
     en: "this is shown as text, not as a choice. Choices stand right below the line with ???, and begin with four spaces and a hyphen.",
     zh: "这一行会显示成普通文字，而不是选项。选项要紧接在 ??? 那一行下面，以四个空格和一个连字符开头。",
+  },
+  unlike: {
+    en: "from here on, the English and the Chinese lesson differ in their questions, or in the order of the choices. Until that is corrected, stay with one language: after a change, answers may be marked wrongly.",
+    zh: "从这里起，中英文讲解的题目或选项顺序不一致。改正之前请不要切换语言，否则答案可能被判错。",
   },
   noGoal: { en: "this run cannot show “%s”. Expected end, moment 2, a setting such as n=50, or a check with held or failed: %s.", zh: "这次运行不会出现“%s”。可以写 end、moment 2、n=50 这样的设置，或者检验名加 held 或 failed：%s。" },
   line: { en: "Line %s:", zh: "第 %s 行：" },
@@ -73,7 +83,7 @@ const leadsSomewhere = /^(\?[^"]*|#[a-z0-9-]+\/[a-z0-9-]+([?#][^"]*)?( "[^"]+")?
  * @returns {Path}
  */
 export function readPath(text, isLab) {
-  const lines = text.replaceAll("\r\n", "\n").split("\n");
+  const lines = linesOf(text);
   /** @type {Mistake[]} */
   const mistakes = [];
   /** @type {Section[]} */
@@ -101,7 +111,7 @@ function readSection(heading, lines, first, mistakes) {
   let question = -1;
   let behindChoices = 0;
   lines.forEach((line, i) => {
-    if (i >= behindChoices && rightBox.test(line)) mistakes.push({ line: first + i, text: say(words.noChoice) });
+    if (i >= behindChoices && rightBox.test(line)) mistakes.push({ line: first + i, text: say(words.noChoice), marked: say(words.noChoice) });
     const [, lab, query, parts] = goalLink.exec(line) ?? [];
     if (parts && section.goal) mistakes.push({ line: first + i, text: say(words.oneGoal) });
     else if (parts && !heading) mistakes.push({ line: first + i, text: say(words.noHeading) });
@@ -112,7 +122,8 @@ function readSection(heading, lines, first, mistakes) {
     if (question < 0 && !section.goal) question = i;
     const marks = choices.map(({ box, words }) => box || words);
     if (marks.length < 2 || marks.length > 9 || marks.filter((mark) => mark === "[x]").length !== 1) {
-      mistakes.push({ line: first + i, text: fill(words.oneRight, marks.join(" ")) });
+      const poll = marks.length <= 9 && marks.every((mark) => mark === "[ ]"); // with marks it gives no points, as meant
+      mistakes.push({ line: first + i, text: say(words.oneRight) + fill(words.boxes, marks.join(" ")), marked: poll ? undefined : say(words.oneRight) });
     }
   });
   if (!section.goal || question < 0) return section;
@@ -129,6 +140,18 @@ function readSection(heading, lines, first, mistakes) {
     why: lines.slice(why, end).map((line) => line.slice(4)),
     after: lines.slice(end),
   };
+}
+
+/**
+ * Answers are kept by their places, which have to mean the same in both languages.
+ * @param {string} text @param {string} other in the other language
+ * @returns {Mistake[]} the first difference, if there is one
+ */
+export function mistakesBetween(text, other) {
+  const [ours, theirs] = [text, other].map(questionsIn);
+  const unlike = ours.find(({ right }, i) => right !== theirs[i]?.right);
+  if (!unlike && ours.length === theirs.length) return [];
+  return [{ line: unlike?.line ?? linesOf(text.trimEnd()).length, text: say(words.unlike), marked: say(words.unlike) }];
 }
 
 /** A link's parameters, and the lab's version that it is of, as api.ReadLink has it. @param {string} query */
@@ -191,13 +214,19 @@ export function mistakeIn(goal, run) {
   return part === undefined ? null : { line: goal.line, text: fill(words.noGoal, part, checks.map(({ name }) => name).join(", ")) };
 }
 
+/** @param {number} line @param {string} text */
+const told = (line, text) => `**${fill(words.line, line)}** ${text}\n`;
+
+/** Writes a lesson for a course that keeps marks: all of it at once. @param {string} text @param {Mistake[]} mistakes */
+export const writeMarked = (text, mistakes) => [...mistakes.flatMap(({ line, marked }) => (marked ? told(line, marked) : [])), withoutGoals(text)].join("\n");
+
 /**
  * Writes the lesson as it stands.
  * @param {Path} path @param {Standing} standing @param {Mistake[]} [more] mistakes
  */
 export function writePath(path, standing, more = []) {
   const all = stepsOf(path).length;
-  const out = [...path.mistakes, ...more].map(({ line, text }) => `**${fill(words.line, line)}** ${text}\n`);
+  const out = [...path.mistakes, ...more].map(({ line, text }) => told(line, text));
   let number = 0;
   /** @type {string[]} */
   const later = [];
@@ -227,7 +256,7 @@ export const placeOf = (name, lang) => (isOurs(name) ? `lessons/${lang}/${name}.
 export const isOurs = (name) => /^[a-z0-9-]+$/.test(name);
 
 /** A path's text as that of any lesson. @param {string} text */
-export const withoutGoals = (text) => text.replace(/(\]\(#[^")]*) "[^"]*"\)/g, "$1)");
+const withoutGoals = (text) => text.replace(/(\]\(#[^")]*) "[^"]*"\)/g, "$1)");
 
 /** In bold by itself, the choice "No" would be a link to the preset "No feedback". @param {string} choice */
 const quoted = (choice) => `“${choice}”`;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { mistakeIn, paths, reached, readPath, stepsOf, withoutGoals, writePath } from "./path.js";
+import { mistakeIn, mistakesBetween, paths, reached, readPath, stepsOf, writeMarked, writePath } from "./path.js";
 
 Object.assign(globalThis, { document: { documentElement: { lang: "en" } } });
 
@@ -156,7 +156,25 @@ test("our own paths have no mistakes, and the same steps in both languages", () 
 });
 
 test("in a course that keeps marks, a path is a lesson like any other", () => {
-  assert.equal(withoutGoals('[a](#queue/ptp?k=1 "end") and "b" (c "d")'), '[a](#queue/ptp?k=1) and "b" (c "d")');
+  assert.equal(writeMarked('[a](#queue/ptp?k=1 "end") and "b" (c "d")', []), '[a](#queue/ptp?k=1) and "b" (c "d")');
+});
+
+test("there the mistakes are told that spoil marks, and give no answer away", () => {
+  const above = (/** @type {string} */ text) => writeMarked("", readPath(text, isLab).mistakes).trim();
+  assert.equal(above("??? Who?\n    - [x] One\n    - [ ] All\n    - [x] None"), "**Line 1:** a question has two to nine choices, and one of them is right: - [x].");
+  assert.match(above("??? Who?\n    - [ ]One\n    - [x]All"), /^\*\*Line 1:\*\* a question has/);
+  assert.match(above("??? Who?\n- [ ] One\n- [x] All"), /^\*\*Line 3:\*\* this is shown as text/);
+  assert.equal(above('??? Was it hard?\n    - [ ] Yes\n    - [ ] No\n\n[a](https://example.org) [b](#queue/ptp "end")'), "");
+});
+
+test("two languages in which the same answers make another mark are a mistake", () => {
+  const [one, two] = ["??? Who?\n    - [x] One\n    - [ ] All\n", "??? Who?\n    - [ ] All\n    - [x] One\n"];
+  const lines = (/** @type {string} */ text, /** @type {string} */ other) => mistakesBetween(text, other).map(({ line }) => line);
+  assert.deepEqual(lines(one + two, `# A\n\n${one}\n${two}`), []);
+  assert.deepEqual(lines(one + two, one + one), [4]);
+  assert.deepEqual(lines(one + two, two + one), [1]);
+  assert.deepEqual(lines(one + two, one), [4]);
+  assert.deepEqual(lines(one, one + two), [3]);
 });
 
 test("an answer that lists links is no guess, and no mistake", () => {

@@ -1,6 +1,6 @@
 // How far somebody is with a lesson, and what mark that makes.
 
-import { choicesOf, rightOf } from "./choices.js";
+import { questionsIn, reindented } from "./choices.js";
 
 /**
  * @typedef {object} Standing
@@ -40,11 +40,8 @@ export const countAnswers = (answers) => answers.replaceAll("0", "").length;
  * @param {string} lesson in Markdown
  */
 export function rightChoices(lesson) {
-  const lines = lesson.replaceAll("\r\n", "\n").split("\n");
-  return lines
-    .map((_, i) => choicesOf(lines, i).choices)
-    .filter((choices) => choices.length > 0)
-    .map((choices) => rightOf(choices) + 1)
+  return questionsIn(reindented(lesson))
+    .map(({ right }) => right + 1)
     .join("");
 }
 

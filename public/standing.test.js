@@ -21,6 +21,7 @@ const lesson = `# A lesson
 
 test("the right choices are those of the questions that have some", () => {
   assert.equal(rightChoices(lesson), "21");
+  assert.equal(rightChoices(lesson.replaceAll("    ", "\t")), "21");
   assert.equal(rightChoices("# None\n\n??? A guess?\n    Its answer.\n"), "");
 });
 
