@@ -81,6 +81,33 @@ func TestEscapedTwice(t *testing.T) {
 	}
 }
 
+// TestCapitals: settings are understood in capitals, and those in another's value are left alone.
+func TestCapitals(t *testing.T) {
+	t.Parallel()
+	site, _ := plainServer(t, browser.Built(t, "site"))
+	const asked = `["lang", "data-theme", "data-show"].map((name) => document.documentElement.getAttribute(name)) + " " + location.search.split("?").pop()`
+	for page, want := range map[string]string{"": "zh,dark, lang=EN", "embed.html": "zh,dark,stage lang=EN"} {
+		tab := chromium(t).Open(site + page + "?lang=ZH&theme=Dark&show=Stage&from=a?lang=EN")
+		if got := tab.Script(asked); got != want {
+			t.Errorf("/%s is asked for %q, expected %q", page, got, want)
+		}
+		tab.Close()
+	}
+}
+
+// TestDraggedBack: the timeline follows the run after a drag that ends where it began,
+// of which browsers tell no change.
+func TestDraggedBack(t *testing.T) {
+	t.Parallel()
+	site, _ := plainServer(t, browser.Built(t, "site"))
+	tab := chromium(t).Open(site + "embed.html#gossip/rumor?n=20&t=1s")
+	const timeline = `document.getElementById("time")`
+	tab.Wait(timeline + `.value > 0`)
+	tab.Script(timeline + `.value = 100, ["input", "pointerup"].map((what) => ` + timeline + `.dispatchEvent(new Event(what)))`)
+	tab.ClickOn(`document.getElementById("play")`)
+	tab.Wait(timeline + `.value > 110`)
+}
+
 // TestAsMeant: a run that was escaped as a whole plays, and so do settings that were added behind it.
 func TestAsMeant(t *testing.T) {
 	tab := chromium(t).Open(browser.Serve(t) + "embed.html#gossip%2Frumor%3Fn%3D20?theme=dark&autoplay")

@@ -139,9 +139,13 @@ test("a student's code is judged by the teacher's settings and faults, whatever 
 });
 
 test("the site is complete in a folder", () => {
-  assert.deepEqual(grapevine("site", "out").stderr, "");
   const site = path.join(fromFile, "out");
+  const stale = ["serve.json.br", "serve.json.gz"]; // of an earlier site, in which that file was larger
+  mkdirSync(site);
+  for (const name of stale) writeFileSync(path.join(site, name), "");
+  assert.deepEqual(grapevine("site", "out").stderr, "");
   const names = readdirSync(site, { recursive: true, encoding: "utf8" });
+  assert.deepEqual(names.filter((name) => stale.includes(name)), []);
   const programs = names.filter((name) => name.endsWith(".wasm"));
   assert.ok(names.includes("_headers") && programs.length > 8, names.join(" "));
   assert.equal(JSON.parse(readFileSync(path.join(site, "serve.json"), "utf8")).cleanUrls, false); // or `npx serve` drops what an embed asks for
