@@ -61,3 +61,13 @@ func TestFollowerOutlivesItsLeader(t *testing.T) {
 		t.Errorf("records were refused %d times, though two of three brokers were up", refused)
 	}
 }
+
+// Only in two presets does a follower wait for a leader that has restarted since.
+func TestWhichPresetsHadASwallowedFetch(t *testing.T) {
+	for _, p := range Replicas.Presets {
+		run := lab.Run{Lab: &Replicas, Version: 5, Settings: p.Settings, Script: p.Script}
+		if changed := p.ID == "clean" || p.ID == "random"; run.Repeats() == changed {
+			t.Errorf("%s: a notice is given: %v", p.ID, !changed)
+		}
+	}
+}

@@ -25,7 +25,9 @@ var Replicas = lab.Lab{
 			if len(script) == 0 { // it may stand for the lab's own
 				script = replicasScript(v, 1)
 			}
-			return v.Int("replicas") > 1 && leadsAgain(v, script) && !lab.IsRun(v, script, leaderAlone, aheadAndGone)
+			spared := lab.IsRun(v, script, leaderAlone, aheadAndGone) || lab.IsRun(v, script, uncleanPair, oneAfterTheOther) ||
+				lab.IsRun(v, script, onePartition, allAtOnce) || lab.IsRun(v, script, unsynced, allAtOnce)
+			return v.Int("replicas") > 1 && leadsAgain(v, script) && !spared
 		}},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
@@ -57,7 +59,7 @@ var Replicas = lab.Lab{
 		{ID: "leader-alone", Label: lab.Text{En: "Acknowledged by the leader alone", Zh: "只等主副本确认"}, Fails: "kept", Remedy: "acks=all",
 			Settings: leaderAlone, Script: aheadAndGone},
 		{ID: "unclean", Label: lab.Text{En: "An unclean election", Zh: "非同步副本当选（unclean 选举）"}, Fails: "kept read-stays", Remedy: "unclean=false",
-			Settings: lab.Settings("unclean", "true", "min-insync", "1", "partitions", "1", "replicas", "2"), Script: oneAfterTheOther},
+			Settings: uncleanPair, Script: oneAfterTheOther},
 		{ID: "clean", Label: lab.Text{En: "The same crashes, clean elections only", Zh: "同样的崩溃，只允许同步副本当选"},
 			Settings: lab.Settings("min-insync", "1", "partitions", "1", "replicas", "2"), Script: oneAfterTheOther},
 		{ID: "too-few", Label: lab.Text{En: "Too few in sync", Zh: "同步副本太少"},
@@ -67,9 +69,9 @@ var Replicas = lab.Lab{
 				{At: 13 * sim.Second, Do: "restart broker/1"},
 			}},
 		{ID: "restart", Label: lab.Text{En: "All brokers crash and restart", Zh: "所有代理崩溃后重启"},
-			Settings: lab.Settings("partitions", "1"), Script: allAtOnce},
+			Settings: onePartition, Script: allAtOnce},
 		{ID: "power", Label: lab.Text{En: "Power fails everywhere", Zh: "全部断电"}, Fails: "kept read-stays", Remedy: "sync=true",
-			Settings: lab.Settings("sync", "false", "partitions", "1"), Script: allAtOnce},
+			Settings: unsynced, Script: allAtOnce},
 		{ID: "random", Label: lab.Text{En: "Random faults", Zh: "随机故障"},
 			Settings: lab.Settings("faults", "random", "records", "120")},
 	},
@@ -79,7 +81,13 @@ var Replicas = lab.Lab{
 	Build:  buildReplicas,
 }
 
-var leaderAlone = lab.Settings("acks", "1", "every", "100ms", "records", "80", "partitions", "1")
+// The settings of presets that a correction spares.
+var (
+	leaderAlone  = lab.Settings("acks", "1", "every", "100ms", "records", "80", "partitions", "1")
+	uncleanPair  = lab.Settings("unclean", "true", "min-insync", "1", "partitions", "1", "replicas", "2")
+	onePartition = lab.Settings("partitions", "1")
+	unsynced     = lab.Settings("sync", "false", "partitions", "1")
+)
 
 // aheadAndGone lets a leader crash while its followers are behind.
 var aheadAndGone = []lab.Action{
