@@ -24,6 +24,13 @@ import (
 // void, and so does another leader epoch, even if it is ours again. Errors that
 // pass are told as NOT_ENOUGH_REPLICAS, which every producer takes for a reason
 // to try again.
+//
+// A log takes any sequence number from a producer that it does not know. So the
+// lowest that came to be verified is remembered, and no later one is taken
+// first: the batch that was refused could never be written behind it.
+
+// maxGuards bounds the guards that a partition keeps for batches that are to come again.
+const maxGuards = 1000
 
 // verification is a Produce that waits for a coordinator.
 type verification struct {
@@ -37,13 +44,17 @@ type verification struct {
 type verifiedPart struct {
 	partition   *partition
 	leaderEpoch int32 // of ours, when we asked
+	sequence    int32 // of the batch's first record
 	guard       *guard
 	err         *kerr.Error
 }
 
 // guard stands at a partition while a producer's transaction is verified, and
 // goes when a marker of the producer's is written.
-type guard struct{ users int }
+type guard struct {
+	users  int
+	lowest int32 // sequence of the batches that came
+}
 
 // unverified returns what has to be verified of a Produce; nil: nothing.
 func (b *Broker) unverified(k *call, r *kmsg.ProduceRequest) *verification {
@@ -71,7 +82,7 @@ func (b *Broker) unverified(k *call, r *kmsg.ProduceRequest) *verification {
 
 // add has a partition verified.
 func (v *verification) add(p *partition, h *batch.Header) {
-	one := verifiedPart{partition: p, leaderEpoch: p.leaderEpoch}
+	one := verifiedPart{partition: p, leaderEpoch: p.leaderEpoch, sequence: h.BaseSequence}
 	switch {
 	case v.request.TransactionID == nil:
 		one.err = kerr.TransactionalIDAuthorizationFailed
@@ -82,10 +93,11 @@ func (v *verification) add(p *partition, h *batch.Header) {
 			p.guards = map[int64]*guard{}
 		}
 		if one.guard = p.guards[h.ProducerID]; one.guard == nil {
-			one.guard = &guard{}
+			one.guard = &guard{lowest: one.sequence}
 			p.guards[h.ProducerID] = one.guard
 		}
 		one.guard.users++
+		one.guard.lowest = min(one.guard.lowest, one.sequence)
 		topics := &v.asked.Topics
 		if n := len(*topics); n == 0 || (*topics)[n-1].Topic != p.topic {
 			*topics = append(*topics, kmsg.AddPartitionsToTxnRequestTransactionTopic{Topic: p.topic})
@@ -139,14 +151,19 @@ func (b *Broker) verified(now int64, v *verification, answer kmsg.Response) {
 		if one.guard == nil {
 			continue
 		}
+		stranger := !p.log.Knows(producer)
+		// Its batches may yet be written, and a marker will then take the guard away.
+		keep := stranger && (one.err == nil || one.err == kerr.NotEnoughReplicas) && len(p.guards) <= maxGuards
 		switch {
 		case one.err != nil:
 		case p.leaderEpoch != one.leaderEpoch:
 			one.err = kerr.NotEnoughReplicas
 		case p.guards[producer] != one.guard && !p.log.InTransaction(producer, v.asked.ProducerEpoch):
 			one.err = kerr.InvalidTxnState
+		case stranger && one.sequence > one.guard.lowest:
+			one.err = kerr.OutOfOrderSequenceNumber
 		}
-		if one.guard.users--; one.guard.users == 0 && p.guards[producer] == one.guard {
+		if one.guard.users--; one.guard.users == 0 && !keep && p.guards[producer] == one.guard {
 			delete(p.guards, producer)
 		}
 	}

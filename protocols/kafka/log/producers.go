@@ -50,7 +50,7 @@ func (p *producer) check(h *batch.Header) error {
 		// producer and numbers nothing.
 		return nil
 	case p.epoch < 0:
-		// Its state may have been forgotten: it goes on from anywhere.
+		// Its state may have been forgotten: it goes on from anywhere (KIP-360).
 		return nil
 	case h.ProducerEpoch == p.epoch:
 		for _, b := range p.recent[:p.count] {
@@ -169,6 +169,9 @@ func (s *producers) forget(n int) {
 func (s *producers) expire(ms int64) {
 	s.list = slices.DeleteFunc(s.list, func(p *producer) bool { return p.open < 0 && p.timestamp < ms })
 }
+
+// Knows reports whether a producer's next sequence number is known. If not, any is taken.
+func (l *Log) Knows(producer int64) bool { return l.producers.known(producer).epoch >= 0 }
 
 // Producers lists what is known of producers, by id.
 func (l *Log) Producers() []Producer {
