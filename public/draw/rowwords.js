@@ -25,7 +25,7 @@ export function describeRow(row, signs = []) {
   if (row.form === "gauge" && row.cells.length > 0) parts.push(gaugeText(row.cells[0]));
   for (let i = 0; row.form !== "gauge" && i < row.cells.length; i++) {
     const cell = row.cells[i];
-    const meanings = signs.filter(({ mark, color, look }) => !mark && color === cell[2] && (look ?? "") === lookNames[cell[3]]);
+    const meanings = signsOf(cell, signs);
     const look = say(meanings.length === 1 ? meanings[0].label : looks[/** @type {keyof typeof looks} */ (cell[3])]);
     let text = cellText(cell);
     if (row.form === "table") text += ` = ${cellText(row.cells[++i] ?? ["", "", "", 0, 0, 0])}`;
@@ -37,4 +37,13 @@ export function describeRow(row, signs = []) {
   if (row.more) parts[row.form === "tail" ? "unshift" : "push"](`+${row.more}`);
   const all = parts.join(parts.some((part) => part.includes(", ")) && row.form === "table" ? "; " : ", "); // its values may be lists
   return label ? `${label}: ${all || say(none)}` : all;
+}
+
+/**
+ * The signs of a cell's look and colour. A record of a log has the colour of its key, which says nothing of how it stands: its signs have none.
+ * @param {import("./cells.js").Cell} cell @param {import("./frames.js").Sign[]} signs
+ */
+function signsOf(cell, signs) {
+  const isRecord = cell[5] < 0;
+  return signs.filter(({ mark, color, look }) => !mark && (isRecord ? !color : color === cell[2]) && (look ?? "") === lookNames[cell[3]]);
 }

@@ -10,6 +10,7 @@ var (
 )
 
 // signKey has an offset in it: a sign without a text is read out with the cells of its colour, here those of one key.
+// The signs for the looks of a log's records have no colour, and so are read out whatever the key.
 var signKey = lab.Sign{Cell: lab.Cell{Text: lab.Plain("7"), Color: lab.Green}, Label: lab.Text{En: "a record, in the colour of its key", Zh: "一条记录，颜色表示它的键"}}
 
 var queueSigns = []lab.Sign{
@@ -26,7 +27,7 @@ var topicSigns = []lab.Sign{
 
 var logSigns = []lab.Sign{
 	signLeads, signKey,
-	{Cell: lab.Cell{Color: lab.Green, Look: lab.Faded}, Label: lab.Text{En: "all have read it", Zh: "都读过了"}},
+	{Cell: lab.Cell{Look: lab.Faded}, Label: lab.Text{En: "all have read it", Zh: "都读过了"}},
 }
 
 var groupSigns = []lab.Sign{
@@ -40,8 +41,8 @@ var replicaSigns = []lab.Sign{
 	{Cell: lab.Cell{Text: lab.Plain("ISR")}, Label: lab.Text{En: "the brokers whose replicas are in sync", Zh: "有同步副本的代理"}},
 	{Cell: lab.Cell{Text: lab.Plain("HW")}, Label: lab.Text{En: "high watermark: read is what lies before it", Zh: "高水位：只能读到它之前的记录"}},
 	signKey,
-	{Cell: lab.Cell{Color: lab.Green, Look: lab.Hatched}, Label: lab.Text{En: "not yet on every replica in sync", Zh: "还没复制到所有同步副本"}},
-	{Cell: lab.Cell{Color: lab.Green, Look: lab.Crossed}, Label: lab.Text{En: "the leader does not have it", Zh: "主副本没有这条记录"}},
+	{Cell: lab.Cell{Look: lab.Hatched}, Label: lab.Text{En: "not yet on every replica in sync", Zh: "还没复制到所有同步副本"}},
+	{Cell: lab.Cell{Look: lab.Crossed}, Label: lab.Text{En: "the leader does not have it", Zh: "主副本没有这条记录"}},
 }
 
 var producerSigns = []lab.Sign{

@@ -9,7 +9,11 @@ import (
 )
 
 // readOut is the sign that a screen reader adds to a cell: one without a text, of its colour and look.
+// For a record of a log, it is one without a colour.
 func readOut(l *lab.Lab, c lab.Cell) string {
+	if c.Max < 0 {
+		c.Color = ""
+	}
 	for _, s := range l.Signs {
 		if s.Cell.Text.En == "" && s.Cell.Color == c.Color && s.Cell.Look == c.Look {
 			return s.Label.En
@@ -24,6 +28,25 @@ func TestNoKeyIsReadOut(t *testing.T) {
 			if said := readOut(l, lab.Cell{Color: color}); said != "" {
 				t.Errorf("%s: a record that is %s is read out as %q", l.ID, color, said)
 			}
+		}
+	}
+}
+
+func TestLooksOfALogAreReadOut(t *testing.T) {
+	for _, c := range []struct {
+		lab  *lab.Lab
+		look lab.Look
+		want string
+	}{
+		{&Kafka, lab.Faded, "all have read it"},
+		{&Replicas, lab.Hatched, "not yet on every replica in sync"},
+		{&Replicas, lab.Crossed, "the leader does not have it"},
+	} {
+		if said := readOut(c.lab, lab.Cell{Color: lab.Blue, Look: c.look, Max: -1}); said != c.want {
+			t.Errorf("%s: a record is read out as %q, expected %q", c.lab.ID, said, c.want)
+		}
+		if said := readOut(c.lab, lab.Cell{Color: lab.Green, Look: c.look}); said != "" {
+			t.Errorf("%s: what a producer has sent is read out as %q", c.lab.ID, said)
 		}
 	}
 }
