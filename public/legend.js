@@ -32,7 +32,7 @@ export class Legend {
   /** @param {Run} run */
   show({ states, kinds, signs }) {
     const nodes = (states ?? []).map(({ id, shape, color, label }) => entry(`node ${shape} c-${color}`, "", label, id));
-    const cells = (signs ?? []).map(({ look, color, mark, label }) => entry(`cell ${look ?? ""} c-${color}`, mark, label));
+    const cells = (signs ?? []).map(({ look, color = "grey", mark, label }) => entry(`cell ${look ?? ""} c-${color}`, mark, label));
     const packets = (kinds ?? []).filter((kind) => !kind.unused).map(({ color, mark, label }) => entry(`packet c-${color}`, mark, label));
     const isLong = nodes.length + cells.length + packets.length > maxUnfolded;
     // What a run may come to: see count.
