@@ -1,7 +1,7 @@
 // Cuts: between two nodes that cannot reach each other runs a broken line with
 // a bar across its middle. If only one direction is cut, an arrow runs into the bar.
 // A partition cuts hundreds of pairs: a line runs between the halves. Where they
-// are not side by side, the smaller stands on a tint. Of other cuts, each node has one short
+// are not side by side, and in a grid, the smaller stands on a tint. Of other cuts, each node has one short
 // stub with a bar, pointing to where its messages no longer get; a grid has no room for these.
 // A chosen node has its lines, if the picture has all pairs.
 
@@ -77,6 +77,7 @@ function drawLine(c, way, rim, both) {
 /** @param {CanvasRenderingContext2D} c @param {View} view */
 function drawMany(c, view) {
   const { picture, plan, theme } = view;
+  if (plan.grid && picture.apart_count) return tintRows(c, view, plan.grid);
   const halves = plan.cards ? null : halvesOf(picture);
   const line = halves && !plan.grid && divide(plan, halves);
   if (line) {
@@ -117,6 +118,23 @@ function tint(c, { x, y, r, spacing }, nodes, color) {
     c.moveTo(x[node] + radius, y[node]);
     c.arc(x[node], y[node], radius, 0, 2 * Math.PI);
   }
+  fillTint(c, color);
+}
+
+/** Tints the nodes that are apart: in a grid they follow one another, row by row. @param {CanvasRenderingContext2D} c @param {View} view @param {import("./layout.js").Grid} grid */
+function tintRows(c, { picture: { apart_first = 0, apart_count = 0 }, plan: { x, y, spacing }, theme }, { columns }) {
+  const end = apart_first + apart_count;
+  c.beginPath();
+  for (let node = apart_first; node < end; ) {
+    const count = Math.min(end - node, columns - (node % columns));
+    c.rect(x[node] - spacing / 2, y[node] - spacing / 2, count * spacing, spacing);
+    node += count;
+  }
+  fillTint(c, theme.color("pink"));
+}
+
+/** @param {CanvasRenderingContext2D} c @param {string} color */
+function fillTint(c, color) {
   c.fillStyle = color;
   c.globalAlpha = 0.3;
   c.fill();

@@ -43,3 +43,14 @@ test("where the halves are not side by side, no line runs, and the smaller is ti
     assert.deepEqual([line, tinted], [undefined, n / 3]);
   }
 });
+
+test("in a grid the nodes that are apart are tinted, however few of them the cuts name", () => {
+  const nodes = Array.from({ length: 5000 }, (_, i) => i);
+  const plan = { x: nodes.map((i) => 5 + 10 * (i % 100)), y: nodes.map((i) => 5 + 10 * Math.floor(i / 100)), spacing: 10, grid: { columns: 100 } };
+  const picture = { cut_from: Uint32Array.of(0), cut_to: Uint32Array.of(2600), cuts_hidden: 1_919_999, apart_first: 2530, apart_count: 200 };
+  /** @type {number[][]} */
+  const rows = [];
+  const c = Object.assign(new SvgContext(), { rect: (/** @type {number[]} */ ...box) => rows.push(box) });
+  drawCuts(/** @type {any} */ (c), /** @type {any} */ ({ plan, picture, theme: { color: () => "pink" } }));
+  assert.deepEqual(rows, [[300, 250, 700, 10], [0, 260, 1000, 10], [0, 270, 300, 10]]);
+});

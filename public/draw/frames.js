@@ -38,6 +38,7 @@
  * @property {Uint32Array} cut_from
  * @property {Uint32Array} cut_to
  * @property {number} cuts_hidden
+ * @property {number} [apart_first] @property {number} [apart_count] the nodes on one side of every cut
  * @property {Uint32Array} edge_from the connections of this instant, where they come and go
  * @property {Uint32Array} edge_to
  * @property {Uint8Array} edge_strong 1: drawn heavy
