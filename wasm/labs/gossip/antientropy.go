@@ -15,8 +15,8 @@ var AntiEntropy = lab.Lab{
 	ID: "gossip/anti-entropy", Version: 1,
 	Title: lab.Text{En: "Anti-entropy", Zh: "反熵传播"},
 	Claim: lab.Text{
-		En: "Everything is compared until all agree: nobody is missed for good and a newcomer is filled up, at a price in traffic that digests and hash trees bring down.",
-		Zh: "反复比对全部数据，直到人人一致：不会有谁永远落下，新来的节点也能补齐。代价是流量，而摘要和哈希树能把它降下来。"},
+		En: "Everything is compared until all agree: nobody is missed for good and a newcomer is filled up, at a price in traffic that digests and hash trees bring down by incremental sync.",
+		Zh: "反复比对全部数据，直到人人一致：不会有谁永远落下，新来的节点也能补齐。代价是流量，而用摘要或哈希树做增量同步，能把它降下来。"},
 	Params: append([]lab.Param{
 		{Name: "compare", Kind: lab.Choice, Default: 1,
 			Label: lab.Text{En: "Compare by", Zh: "比对方法"},

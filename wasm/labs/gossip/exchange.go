@@ -17,8 +17,8 @@ var Exchange = lab.Lab{
 	ID: "gossip/exchange", Version: 1,
 	Title: lab.Text{En: "Push, pull, push-pull", Zh: "推（Push）、拉（Pull）、推拉（Push/Pull）"},
 	Claim: lab.Text{
-		En: "Push sends keys, values and versions; pull sends keys and versions and gets what is newer; push-pull does both, and the newest version wins everywhere.",
-		Zh: "推：送出键、值和版本；拉：只送键和版本，换回更新的；推拉两样都做。最后，每个键都以最新的版本为准。"},
+		En: "Push sends keys, values and versions; pull sends keys and versions and gets what is newer; push-pull does both, and the newest version wins everywhere: eventual consistency.",
+		Zh: "推：送出键、值和版本；拉：只送键和版本，换回更新的；推拉两样都做。最后，每个键都以最新的版本为准：这就是最终一致性。"},
 	Params: append([]lab.Param{
 		flowParam(),
 		nodesParam(14, 200),

@@ -14,8 +14,8 @@ var Rumor = lab.Lab{
 	ID: "gossip/rumor", Version: 1,
 	Title: lab.Text{En: "Rumor mongering", Zh: "谣言传播"},
 	Claim: lab.Text{
-		En: "Only news is spread, and a rumour is dropped once it stops being news: light on the network, but some may never hear.",
-		Zh: "只传播新消息，一旦不再新鲜就不再传：网络负担轻，但可能有节点永远听不到。"},
+		En: "Only news is spread, and a rumour is dropped once it stops being news: light on the network, but some may never hear. This is the SIR model, a complex epidemic.",
+		Zh: "只传播新消息，一旦不再新鲜就不再传：网络负担轻，但可能有节点永远听不到。这就是 SIR 模型（复杂流行病）。"},
 	Params: append([]lab.Param{
 		nodesParam(50, 100_000),
 		lab.IntParam("k", 2, 1, 20, lab.Text{En: "k", Zh: "k"},

@@ -14,8 +14,8 @@ var Spread = lab.Lab{
 	ID: "gossip/spread", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: slowLinks}},
 	Title: lab.Text{En: "Spread", Zh: "消息扩散"},
 	Claim: lab.Text{
-		En: "Each node that has heard tells a few random others every period, never the same one twice, and soon all have heard.",
-		Zh: "每个听说了消息的节点，每个周期随机告诉几个还没告诉过的节点，很快所有节点都知道了。"},
+		En: "Each node that has heard tells a few random others every period, never the same one twice, and soon all have heard. This is the SI model, a simple epidemic.",
+		Zh: "每个听说了消息的节点，每个周期随机告诉几个还没告诉过的节点，很快所有节点都知道了。这就是 SI 模型（简单流行病）。"},
 	Params: append([]lab.Param{
 		nodesParam(50, 100_000),
 		fanoutParam(2, gossip.MaxRumorFanout),
