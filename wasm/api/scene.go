@@ -81,6 +81,10 @@ type Picture struct {
 	CutFrom    Uint32s `cbor:"cut_from"`
 	CutTo      Uint32s `cbor:"cut_to"`
 	CutsHidden int     `cbor:"cuts_hidden"`
+	// ApartFirst and ApartCount are the nodes that stand on one side of every cut,
+	// if there are such: it is enough to draw a partition of any size.
+	ApartFirst int `cbor:"apart_first,omitempty"`
+	ApartCount int `cbor:"apart_count,omitempty"`
 	// EdgeFrom and EdgeTo are the lasting connections of this instant, in worlds where
 	// they come and go; EdgeStrong is 1 for those that are drawn heavy.
 	EdgeFrom   Uint32s `cbor:"edge_from"`

@@ -88,6 +88,25 @@ func addCuts(p *api.Picture, rules []sim.Rule) {
 		}
 	}
 	p.CutsHidden = all - len(p.CutFrom)
+	apart := sideOf(cuts)
+	p.ApartFirst, p.ApartCount = int(apart.First), int(apart.Count)
+}
+
+// sideOf is the nodes that every cut has at one end. If both ends are such, it is the smaller; if neither, it is empty.
+func sideOf(cuts []sim.Rule) sim.Span {
+	if len(cuts) == 0 {
+		return sim.Span{}
+	}
+	sides := []sim.Span{cuts[0].From, cuts[0].To}
+	if sides[1].Count < sides[0].Count {
+		slices.Reverse(sides)
+	}
+	for _, side := range sides {
+		if !slices.ContainsFunc(cuts, func(r sim.Rule) bool { return r.From != side && r.To != side }) {
+			return side
+		}
+	}
+	return sim.Span{}
 }
 
 // pairsOf is between how many senders and receivers a rule holds; nobody is cut off from itself.

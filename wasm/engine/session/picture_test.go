@@ -96,6 +96,29 @@ func TestPictureLimits(t *testing.T) {
 	}
 }
 
+// A partition is told whole, also where the list of cuts has no room for all its nodes.
+func TestPictureTellsWhoIsApart(t *testing.T) {
+	for script, want := range map[string]sim.Span{
+		"cut node/0-1999 node/2000-3999":    {First: 0, Count: 2000},
+		"cut node/0-2999 to node/3000-3999": {First: 3000, Count: 1000},
+		"cut node/500-1499":                 {First: 500, Count: 1000},
+		"cut node/0-9;cut node/20 node/30":  {},
+		"cut node/0-9;heal":                 {},
+	} {
+		p := newPage(t)
+		p.open(0, api.Setting{Name: "n", Value: "4000"})
+		for do := range strings.SplitSeq(script, ";") {
+			p.order(api.Command{Verb: api.Act, Do: do})
+		}
+		f := p.bulk("picture")
+		first, _ := f["apart_first"].(uint64)
+		count, _ := f["apart_count"].(uint64)
+		if got := (sim.Span{First: sim.NodeID(first), Count: uint32(count)}); got != want {
+			t.Errorf("%s: apart are %v, expected %v", script, got, want)
+		}
+	}
+}
+
 // The chart's columns are as long as one another.
 func TestSeriesColumns(t *testing.T) {
 	p := newPage(t)
