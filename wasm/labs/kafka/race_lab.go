@@ -26,8 +26,8 @@ var Disk = lab.Lab{
 	},
 	Title: lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},
 	Claim: lab.Text{
-		En: "A log is written where it ends, so the disk's head stays where it is; a table is written all over, and the head has to move for each row. The same records, the same disk: one is many times as fast.",
-		Zh: "日志总写在末尾，磁头不用挪；表要写到各处，每一行磁头都得移动。同样的记录、同样的磁盘，速度差许多倍。"},
+		En: "A log is written where it ends, so the disk's head stays where it is; a table is written all over, and the head has to move for each row. The same records, the same disk: one has many times the throughput.",
+		Zh: "日志总写在末尾，磁头不用挪；表要写到各处，每一行磁头都得移动。同样的记录、同样的磁盘，吞吐量差许多倍。"},
 	Params: append([]lab.Param{
 		{Name: "disk", Kind: lab.Choice, Label: lab.Text{En: "Disk", Zh: "磁盘"},
 			Help: lab.Text{En: "A hard disk moves a head (8 ms); a solid-state one has none (60 µs).", Zh: "机械硬盘要移动磁头（8 毫秒）；固态盘没有磁头（60 微秒）。"},

@@ -13,8 +13,8 @@ var CallID = lab.Lab{
 	ID: "rpc/call-id", Version: 3, SameSince: 1, Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts},
 	Title: lab.Text{En: "Which function? Call IDs", Zh: "调用哪个函数？Call ID"},
 	Claim: lab.Text{
-		En: "A function pointer means nothing elsewhere. Each function has a Call ID, kept in a table at both ends; the tables may differ in size, but an entry they share must agree.",
-		Zh: "函数指针到了别的进程毫无意义。每个函数都有一个 Call ID，两端各有一张表；两张表可以大小不同，但共有的项必须一致。"},
+		En: "A function pointer means nothing elsewhere. Each function has a Call ID, kept in a hash table at both ends; the tables may differ in size, but an entry they share must agree.",
+		Zh: "函数指针到了别的进程毫无意义。每个函数都有一个 Call ID，两端各有一张哈希表；两张表可以大小不同，但共有的项必须一致。"},
 	Params: append(append([]lab.Param{
 		{Name: "tables", Kind: lab.Choice, Label: lab.Text{En: "The tables", Zh: "两端的表"},
 			Help: lab.Text{En: "How the client's table and the server's differ.", Zh: "客户端的表和服务器的表有什么不同。"},

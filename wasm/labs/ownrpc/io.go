@@ -18,8 +18,8 @@ var IO = lab.Lab{
 	},
 	Title: lab.Text{En: "Threads and event loops", Zh: "线程与事件循环"},
 	Claim: lab.Text{
-		En: "A thread that waits is in nobody's way, until there are thousands: each has a stack and must be switched to. A loop serves whoever is ready, keeps half a frame for later, and must never wait.",
-		Zh: "一个等待中的线程不碍事，成千上万个就不同了：每个都要占一块栈，轮到它还要切换。事件循环谁就绪就服务谁，半个帧先存着，但它自己绝不能等。"},
+		En: "A thread that blocks is in nobody's way, until there are thousands: each has a stack and must be switched to. A non-blocking loop, like Netty's, serves whoever is ready, keeps half a frame for later, and must never wait.",
+		Zh: "阻塞式 IO 里，一个等待中的线程不碍事，成千上万个就不同了：每个都要占一块栈，轮到它还要切换。非阻塞 IO 的事件循环（如 Netty）谁就绪就服务谁，半个帧先存着，但它自己绝不能等。"},
 	Params: append([]lab.Param{
 		{Name: "model", Kind: lab.Choice,
 			Label: lab.Text{En: "Server", Zh: "服务器"},

@@ -25,8 +25,8 @@ var Registry = lab.Lab{
 	}}, {Version: 3, Touches: changesMayCross}},
 	Title: lab.Text{En: "A service registry", Zh: "服务注册中心"},
 	Claim: lab.Text{
-		En: "Servers register, clients look up who is there: a crashed server stays listed until its lease ends, and calls go on when the registry itself is down.",
-		Zh: "服务器来注册，客户端来查询：崩溃的服务器要到租约到期才下线；注册中心自己宕机了，调用照样进行。"},
+		En: "Service addressing: servers register, clients look up who is there. A crashed server stays listed until its lease ends, and calls go on when the registry itself is down.",
+		Zh: "服务寻址：服务器来注册，客户端来查询。崩溃的服务器要到租约到期才下线；注册中心自己宕机了，调用照样进行。"},
 	Params: append([]lab.Param{
 		{Name: "balance", Kind: lab.Choice, Default: int64(byTurns),
 			Label:   lab.Text{En: "Load balancing", Zh: "负载均衡"},
