@@ -50,7 +50,7 @@ func replay(t *testing.T, link, want string) {
 	if got == want {
 		return
 	}
-	l, err := api.ParseLink(link)
+	l, err := api.ReadLink(link) // as the page and the command do
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,6 +20,8 @@ var Compare = lab.Lab{
 		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
 			return rabbitmq.ReturnsAtWork(messages.WorkOf(v.Time("work"), v.Int("slow"), 0), v, script)
 		}},
+		// Kafka's consumer took further records while it was leaving.
+		{Version: 7, Touches: lab.Mentions("leave")},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

@@ -80,6 +80,9 @@ func earlyJoin(v lab.Values, script []lab.Action, work sim.Time) bool {
 // earlyJoins is earlyJoin where all consumers work equally long.
 func earlyJoins(v lab.Values, script []lab.Action) bool { return earlyJoin(v, script, v.Time("work")) }
 
+// leavesAtOnce reports whether a consumer may have taken further records while it was leaving.
+var leavesAtOnce = lab.Mentions(orderLeave)
+
 // lateCommits is owedCommits where all consumers work equally long.
 func lateCommits(v lab.Values, script []lab.Action) bool {
 	return owedCommits(v, script, busyUntil(v, v.Time("work")))

@@ -28,6 +28,7 @@ var Groups = lab.Lab{
 			return v.Choice("assignor") == string(client.CooperativeSticky) &&
 				(len(script) > 0 || link.Loss > 0 || 6*(link.Delay+link.Jitter) > v.Time("session") || bulky(v, script))
 		}},
+		{Version: 6, Touches: leavesAtOnce},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{

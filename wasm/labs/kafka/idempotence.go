@@ -26,6 +26,7 @@ var Idempotence = lab.Lab{
 		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Int("txn") > 0 && lab.Mentions("restart broker")(v, script)
 		}},
+		{Version: 5, Touches: leavesAtOnce},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

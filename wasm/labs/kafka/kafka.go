@@ -33,6 +33,7 @@ var Kafka = lab.Lab{
 		{Version: 6, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Choice("cleanup") == "compact" && v.Choice("codec") != "none"
 		}},
+		{Version: 6, Touches: leavesAtOnce},
 	},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{

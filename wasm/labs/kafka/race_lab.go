@@ -23,6 +23,7 @@ var Disk = lab.Lab{
 		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
 			return len(script) > 0 && (v.Int("partitions") > 1 || v.Int("batch") > 1)
 		}},
+		{Version: 5, Touches: leavesAtOnce},
 	},
 	Title: lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},
 	Claim: lab.Text{

@@ -29,6 +29,7 @@ var Replicas = lab.Lab{
 				lab.IsRun(v, script, onePartition, allAtOnce) || lab.IsRun(v, script, unsynced, allAtOnce)
 			return v.Int("replicas") > 1 && leadsAgain(v, script) && !spared
 		}},
+		{Version: 6, Touches: leavesAtOnce},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
