@@ -134,9 +134,10 @@ func (t *talk) listen(wait time.Duration) (got bool, err error) {
 }
 
 // soon listens for a moment, and says whether something has come by then. It is for what must
-// not come: a server that is slower than that is not blamed.
+// not come: a server that is slower than that is not blamed. The moment grows with -wait, and is
+// 200 ms by default.
 func (t *talk) soon(came func() bool) bool {
-	for until := time.Now().Add(min(200*time.Millisecond, t.wait/4)); !came(); {
+	for until := time.Now().Add(t.wait / 25); !came(); {
 		if got, _ := t.listen(time.Until(until)); !got {
 			return false
 		}
