@@ -66,7 +66,7 @@ type partition struct {
 	waits      []ackWait
 	syncs      []ackWait // of acks=1 that wait for the disk, by offset
 	fetches    []parked
-	guards     map[int64]*guard // of producers whose transactions are being verified
+	guards     map[int64]*guard // by producer: see verify.go
 	loaded     bool             // of internal topics: the coordinator knows what is in it
 	lag        timers.Timer[alarm]
 

@@ -50,10 +50,11 @@ type verifiedPart struct {
 }
 
 // guard stands at a partition while a producer's transaction is verified, and
-// goes when a marker of the producer's is written.
+// goes when a marker of the producer's is written. For a producer that the log
+// does not know yet, it also stays between verifications.
 type guard struct {
-	users  int
-	lowest int32 // sequence of the batches that came
+	users  int   // verifications under way
+	lowest int32 // the lowest sequence number that came to be verified
 }
 
 // unverified returns what has to be verified of a Produce; nil: nothing.
@@ -152,7 +153,7 @@ func (b *Broker) verified(now int64, v *verification, answer kmsg.Response) {
 			continue
 		}
 		stranger := !p.log.Knows(producer)
-		// Its batches may yet be written, and a marker will then take the guard away.
+		// A stranger may send its first batch again: the guard stays, to remember which that is.
 		keep := stranger && (one.err == nil || one.err == kerr.NotEnoughReplicas) && len(p.guards) <= maxGuards
 		switch {
 		case one.err != nil:
