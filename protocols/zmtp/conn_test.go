@@ -169,6 +169,31 @@ func TestProperties(t *testing.T) {
 	}
 }
 
+// A text with its length in one byte may have 255: a password, or the name of a command or a property.
+func TestLongestNames(t *testing.T) {
+	long := strings.Repeat("n", 255)
+	check := func(_, password string) bool { return password == long }
+	_, told := meet(New(Config{SocketType: "DEALER", Username: "ann", Password: long}), New(Config{SocketType: "ROUTER", Server: true, Check: check}))
+	equal(t, told, "ready DEALER \"\" 3.1\n")
+
+	c := New(Config{SocketType: "ROUTER"})
+	sent := appendCommand([]byte(greeting30), "READY", appendProperty(nil, long, []byte("x")))
+	c.Receive(0, append(appendCommand(sent, long), "\x00\x02hi"...))
+	equal(t, hear(c), "ready  \"\" 3.0\nmessage [\"hi\"]\n")
+}
+
+// A message that waits for room is not taken for a command, whatever it begins with.
+func TestHoldAnyBytes(t *testing.T) {
+	push, pull := New(Config{SocketType: "PUSH"}), New(Config{SocketType: "PULL"})
+	meet(push, pull)
+	pull.Hold(true)
+	push.Send([][]byte{[]byte("\xff\xd8" + strings.Repeat("x", 300))}) // as a JPEG begins
+	_, told := meet(push, pull)
+	equal(t, told, "")
+	pull.Hold(false)
+	equal(t, hear(pull), "message [\"\\xff\\xd8"+strings.Repeat("x", 38)+"\"]\n")
+}
+
 func TestFaults(t *testing.T) {
 	ready := greeting30 + "\x04\x1a\x05READY\x0bSocket-Type\x00\x00\x00\x04PUSH"
 	for sent, want := range map[string]string{

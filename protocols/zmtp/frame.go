@@ -21,8 +21,11 @@ type frame struct {
 // isCare says whether a frame is about the connection alone: a command, but no
 // subscription.
 func (f frame) isCare() bool {
+	if f.flags&flagCommand == 0 {
+		return false
+	}
 	name, _, _ := command(f.body)
-	return f.flags&flagCommand != 0 && name != "SUBSCRIBE" && name != "CANCEL"
+	return name != "SUBSCRIBE" && name != "CANCEL"
 }
 
 // header reads a frame's flags and length, and how many bytes these take. 0: they
@@ -62,14 +65,12 @@ func appendCommand(b []byte, name string, body ...[]byte) []byte {
 
 // command takes a command apart; false: it is none.
 func command(b []byte) (name string, body []byte, ok bool) {
-	if len(b) == 0 || len(b) < 1+int(b[0]) {
-		// libzmq 4.3 spells ERROR so, by a slip: an escape took a letter too many.
-		if rest, found := bytes.CutPrefix(b, []byte("^RROR")); found {
-			return "ERROR", rest, true
-		}
-		return "", nil, false
+	name, body, ok = short(b)
+	// libzmq 4.3 spells ERROR so, by a slip: an escape took a letter too many.
+	if rest, found := bytes.CutPrefix(b, []byte("^RROR")); !ok && found {
+		return "ERROR", rest, true
 	}
-	return string(b[1 : 1+b[0]]), b[1+b[0]:], true
+	return name, body, ok
 }
 
 // short takes a text with its length in one byte off the beginning.
@@ -77,7 +78,8 @@ func short(b []byte) (text string, rest []byte, ok bool) {
 	if len(b) == 0 || len(b) < 1+int(b[0]) {
 		return "", nil, false
 	}
-	return string(b[1 : 1+b[0]]), b[1+b[0]:], true
+	end := 1 + int(b[0])
+	return string(b[1:end]), b[end:], true
 }
 
 // property takes a name and its value off the beginning.
