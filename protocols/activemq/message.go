@@ -30,10 +30,10 @@ type message struct {
 
 	synced int64 // when the disk has it, where somebody waits for that
 
-	refs   int    // entries and transactions that hold it
-	dead   bool   // it has gone to ActiveMQ.DLQ once, and does not again
-	number uint64 // in the journal; 0: not there
-	left   []uint64
+	refs   int      // entries and transactions that hold it
+	dead   bool     // it has gone to ActiveMQ.DLQ once, and does not again
+	number uint64   // in the journal; 0: not there
+	left   []uint64 // who still needs it there: see ending.who
 }
 
 // overheadBytes is what a message takes besides its body. ActiveMQ counts alike.

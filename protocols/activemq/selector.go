@@ -35,12 +35,12 @@ func (e *entry) selectable() *message {
 type value func(m *message) any
 
 // numbers and headers are those that have a name of their own in selectors.
-var numbers = map[string]func(m *message) int64{
-	"JMSPriority":       func(m *message) int64 { return int64(m.priority) },
-	"JMSTimestamp":      func(m *message) int64 { return m.timestamp },
-	"JMSExpiration":     func(m *message) int64 { return m.expires },
-	"JMSXDeliveryCount": func(m *message) int64 { return int64(m.cameBack + 1) },
-	groupSequence:       func(m *message) int64 { return m.sequence },
+var numbers = map[string]func(m *message) (int64, width){
+	"JMSPriority":       func(m *message) (int64, width) { return int64(m.priority), bits32 },
+	"JMSTimestamp":      func(m *message) (int64, width) { return m.timestamp, bits64 },
+	"JMSExpiration":     func(m *message) (int64, width) { return m.expires, bits64 },
+	"JMSXDeliveryCount": func(m *message) (int64, width) { return int64(m.cameBack + 1), bits32 },
+	groupSequence:       func(m *message) (int64, width) { return m.sequence, bits32 },
 }
 
 var headers = map[string]func(m *message) (string, bool){
@@ -62,7 +62,9 @@ var headers = map[string]func(m *message) (string, bool){
 func header(name string) value {
 	if get := numbers[name]; get != nil {
 		return func(m *message) any {
-			d, _ := parseDecimal(strconv.FormatInt(get(m), 10))
+			n, width := get(m)
+			d, _ := parseDecimal(strconv.FormatInt(n, 10))
+			d.width = width
 			return d
 		}
 	}

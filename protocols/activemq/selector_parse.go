@@ -288,7 +288,7 @@ func (p *parser) set(left expression) expression {
 			all = append(all, p.quotedText())
 		}
 		p.expect(")")
-		return p.textTest(left, func(text string) bool { return slices.Contains(all, text) })
+		return p.textTest(left, nil, func(text string) bool { return slices.Contains(all, text) })
 	case p.take("LIKE"):
 		pattern, escape := []rune(p.quotedText()), rune(0)
 		if p.take("ESCAPE") {
@@ -298,7 +298,7 @@ func (p *parser) set(left expression) expression {
 				p.fail()
 			}
 		}
-		return p.textTest(left, func(text string) bool { return like([]rune(text), pattern, escape) })
+		return p.textTest(left, false, func(text string) bool { return like([]rune(text), pattern, escape) })
 	}
 	p.fail()
 	return left
@@ -314,14 +314,17 @@ func (p *parser) quotedText() string {
 	return text
 }
 
-// textTest is for headers alone.
-func (p *parser) textTest(left expression, fits func(string) bool) expression {
+// textTest is for headers alone. With a number, such as JMSPriority, it comes to ofNumber.
+func (p *parser) textTest(left expression, ofNumber any, fits func(string) bool) expression {
 	if left.is != aHeader {
 		p.fail()
 	}
 	return condition(func(m *message) any {
-		if text, ok := left.value(m).(string); ok {
-			return fits(text)
+		switch v := left.value(m).(type) {
+		case string:
+			return fits(v)
+		case decimal:
+			return ofNumber
 		}
 		return nil
 	})
