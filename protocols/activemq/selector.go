@@ -50,7 +50,6 @@ var headers = map[string]func(m *message) (string, bool){
 	"JMSReplyTo":       func(m *message) (string, bool) { return m.reply.key(), m.reply.name != "" },
 	"JMSDestination":   func(m *message) (string, bool) { return m.to.key(), true },
 	"JMSXGroupID":      func(m *message) (string, bool) { return m.group, m.group != "" },
-	"JMSRedelivered":   func(m *message) (string, bool) { return strconv.FormatBool(m.cameBack > 0), true },
 	"JMSDeliveryMode": func(m *message) (string, bool) {
 		if m.persistent {
 			return "PERSISTENT", true
@@ -60,6 +59,9 @@ var headers = map[string]func(m *message) (string, bool){
 }
 
 func header(name string) value {
+	if name == "JMSRedelivered" {
+		return func(m *message) any { return m.cameBack > 0 }
+	}
 	if get := numbers[name]; get != nil {
 		return func(m *message) any {
 			n, width := get(m)

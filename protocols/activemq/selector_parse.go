@@ -131,17 +131,17 @@ const (
 )
 
 // condition is an expression where one is needed that is true or false. Of
-// headers none is, as all are text.
+// headers only JMSRedelivered can be true.
 func (e expression) condition(p *parser) value {
 	switch e.is {
 	case aCondition:
 		return e.value
 	case aHeader:
 		return func(m *message) any {
-			if e.value(m) == nil {
-				return nil
+			if v := e.value(m); v != nil {
+				return v == true
 			}
-			return false
+			return nil
 		}
 	}
 	p.fail()
@@ -314,8 +314,8 @@ func (p *parser) quotedText() string {
 	return text
 }
 
-// textTest is for headers alone. With a number, such as JMSPriority, it comes to ofNumber.
-func (p *parser) textTest(left expression, ofNumber any, fits func(string) bool) expression {
+// textTest is for headers alone. With one that is no text, such as JMSPriority, it comes to otherwise.
+func (p *parser) textTest(left expression, otherwise any, fits func(string) bool) expression {
 	if left.is != aHeader {
 		p.fail()
 	}
@@ -323,8 +323,8 @@ func (p *parser) textTest(left expression, ofNumber any, fits func(string) bool)
 		switch v := left.value(m).(type) {
 		case string:
 			return fits(v)
-		case decimal:
-			return ofNumber
+		case decimal, bool:
+			return otherwise
 		}
 		return nil
 	})
