@@ -134,10 +134,11 @@ func (t *talk) listen(wait time.Duration) (got bool, err error) {
 }
 
 // soon listens for a moment, and says whether something has come by then. It is for what must
-// not come: a server that is slower than that is not blamed. The moment grows with -wait, and is
-// 200 ms by default.
+// not come: a server that is slower than that is not blamed. The moment is 200 ms. It grows with
+// a -wait above the default, and shrinks only with a very short one.
 func (t *talk) soon(came func() bool) bool {
-	for until := time.Now().Add(t.wait / 25); !came(); {
+	moment := max(t.wait/25, min(200*time.Millisecond, t.wait/4))
+	for until := time.Now().Add(moment); !came(); {
 		if got, _ := t.listen(time.Until(until)); !got {
 			return false
 		}
