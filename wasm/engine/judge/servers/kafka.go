@@ -144,6 +144,7 @@ func (k *kafkaServer) tooNew() error {
 		return err
 	}
 	const version = 99
+	l.tooNew = true
 	k.correlation++
 	// All that the newest version has: kfake reads it before it looks at the version.
 	newer := apiVersions(0)

@@ -23,6 +23,7 @@ type kafkaLine struct {
 	last  int32 // the correlation id whose answer is looked at
 	// example is what a right answer may look like, for one that cannot be read.
 	example kmsg.Response
+	tooNew  bool // the request is of a version that no server knows
 }
 
 func (k *kafkaServer) connect() (*kafkaLine, error) {
@@ -119,11 +120,15 @@ func (l *kafkaLine) hear(id int32, r kmsg.Request) (kmsg.Response, error) {
 		if l.example != nil {
 			example = wire.AppendResponse(nil, id, l.example)
 		}
+		because, advice := "in which it was asked", "look at the request's api_version"
+		if l.tooNew {
+			because, advice = "which every client can read", "a refusal has those of version 0"
+		}
 		hint := ""
 		if v, ok := readableAs(frame, r); ok {
-			hint = fmt.Sprintf(". It has the fields of version %d: look at the request's api_version", v)
+			hint = fmt.Sprintf(". It has the fields of version %d: %s", v, advice)
 		}
-		return nil, l.resized(id, r, size, l.beside(example, "the answer to %s cannot be read as one of version %d, in which it was asked: %s%s", name, r.GetVersion(), plain(err), hint))
+		return nil, l.resized(id, r, size, l.beside(example, "the answer to %s cannot be read as one of version %d, %s: %s%s", name, r.GetVersion(), because, plain(err), hint))
 	}
 	l.whole(begin + size)
 	if _, _, err := wire.ParseResponse(frame[:size-1], r); err == nil { // its last byte belongs to no field
