@@ -31,18 +31,25 @@ type Config struct {
 	_ struct{}
 }
 
-// Tolerant returns c for a server that stock clients call. Their own servers have next to
-// none of http2's limits, and so they reach its defaults in ordinary use: they keep hundreds
-// of streams open, reset every call whose deadline passes, and have a window full of small
-// messages under way when an error ends their call. Windows that c leaves open are wider
-// than HTTP/2's own, as theirs are or become: by those, 1 MB takes 16 round trips.
+// Patient returns c for an end that does not take an honest peer for a flood. A client resets
+// every call whose deadline passes, and may send PINGs all the time; the answers to calls that
+// were given up may come all at once. http2's defaults end the connection for each of these.
+// The peer is told nothing of the change.
+func (c Config) Patient() Config {
+	h := &c.HTTP2
+	h.MaxResets, h.ResetsPerSecond = max(h.MaxResets, 100_000), max(h.ResetsPerSecond, 10_000)
+	h.MaxIdleFrames = max(h.MaxIdleFrames, 1<<22) // the connection's window holds fewer empty messages
+	return c
+}
+
+// Tolerant returns c for a server that stock clients call. It is Patient, and takes hundreds
+// of open streams, as their own servers do. Windows that c leaves open are wider than
+// HTTP/2's own, as theirs are or become: by those, 1 MB takes 16 round trips.
 func (c Config) Tolerant() Config {
 	h := &c.HTTP2
 	h.MaxStreams = max(h.MaxStreams, 1000)
-	h.MaxResets, h.ResetsPerSecond = max(h.MaxResets, 100_000), max(h.ResetsPerSecond, 10_000)
 	h.StreamWindowBytes, h.ConnWindowBytes = cmp.Or(h.StreamWindowBytes, 1<<20), cmp.Or(h.ConnWindowBytes, 16<<20)
-	h.MaxIdleFrames = max(h.MaxIdleFrames, 1<<22) // the connection's window holds fewer empty messages
-	return c
+	return c.Patient()
 }
 
 // NewTolerantServer is a server's end for other people's programs: it has the limits of

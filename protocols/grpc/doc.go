@@ -54,6 +54,7 @@
 // so its messages pile up in its own queue, until Send says ErrFull.
 //
 // A server for other people's programs is made by NewTolerantServer.
+// Ends that give up many calls, or PING often, need Config.Patient.
 //
 // Left out: choosing among several connections, retries and hedging, the
 // binary log, call credentials and TLS. A content-type such as application/grpc+json

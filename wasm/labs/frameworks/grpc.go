@@ -17,10 +17,10 @@ import (
 var grpcFramework = framework{
 	id: "grpc", name: "gRPC", color: lab.Orange, port: 50051,
 	client: func(p *plan) clientEnd {
-		conn := grpc.NewClient(grpc.Config{Authority: "shop.example"})
+		conn := grpc.NewClient(grpc.Config{Authority: "shop.example"}.Patient())
 		return &grpcClient{Conn: machine.FromHTTP2(conn), grpc: conn, timeout: int64(p.timeout)}
 	},
-	server: func(*serverNode) serverEnd { return newGRPCServer(grpc.NewServer(grpc.Config{})) },
+	server: func(*serverNode) serverEnd { return newGRPCServer(grpc.NewServer(grpc.Config{}.Patient())) },
 	dissect: func(said []byte, fromClient bool) []field.Field {
 		return grpc.Dissector{Registry: grpcRegistry, Method: func(uint32) string { return pb.OrdersPlace }}.Dissect(said, fromClient)
 	},

@@ -8,11 +8,13 @@ import (
 
 // Frameworks is the lab rpc/frameworks.
 var Frameworks = lab.Lab{
-	ID: "rpc/frameworks", Version: 2, SameSince: 1,
+	ID: "rpc/frameworks", Version: 3, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before calls arrived that their clients had given up.
 		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return orders.EndedEarly(v, script, v.Time("timeout")) }},
 		{Version: 2, Touches: orders.WaitedForCrashed},
+		// gRPC ended the connection on which hundreds of calls in a row were given up.
+		{Version: 3, Touches: givesUpMany},
 	},
 	Title: lab.Text{En: "gRPC, Thrift, Dubbo: one call, three ways", Zh: "gRPC、Thrift、Dubbo：同一个调用，三种做法"},
 	Claim: lab.Text{
@@ -47,4 +49,11 @@ var Frameworks = lab.Lab{
 		p := plan{calls: v.Int("calls"), retries: v.Int("retries"), think: v.Time("think"), work: v.Time("work"), timeout: v.Time("timeout"), link: lab.Physics(v)}
 		return newWorld(p, seed).world(), nil
 	},
+}
+
+// givesUpMany reports whether a client may give up over 250 calls.
+func givesUpMany(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	late := len(script) > 0 || link.Loss > 0 || v.Time("timeout") <= v.Time("work")+4*(link.Delay+link.Jitter)
+	return late && v.Int("calls")+len(script) > 250
 }

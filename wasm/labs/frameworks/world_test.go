@@ -39,3 +39,36 @@ func TestAFailedOrderMayYetBeExecuted(t *testing.T) {
 		}
 	}
 }
+
+// gRPC's client resets each call whose deadline passes, and its answer may still come.
+// Neither end takes that for a flood.
+func TestDeadlinesEndNoConnectionOfGRPC(t *testing.T) {
+	const calls = 2000
+	for name, c := range map[string]struct {
+		work   sim.Time
+		script []lab.Action
+	}{
+		"resets":       {work: sim.Second},
+		"late answers": {script: []lab.Action{{At: sim.Second, Do: "cut server to client"}, {At: 15 * sim.Second, Do: "heal"}}},
+	} {
+		var w *world
+		watched := Frameworks
+		watched.Build = func(v lab.Values, seed uint64) (*lab.World, error) {
+			w = newWorld(plan{calls: calls, work: c.work, timeout: 10 * sim.Millisecond, link: lab.Physics(v)}, seed)
+			return w.world(), nil
+		}
+		p, _, err := lab.Open(lab.Run{Lab: &watched, Seed: 1, Script: c.script})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+		}
+		told := map[string]int{}
+		for _, why := range w.lanes[0].why {
+			told[why.En]++
+		}
+		if told["DEADLINE_EXCEEDED"] != calls {
+			t.Errorf("%s: the client is told %v, expected DEADLINE_EXCEEDED %d times", name, told, calls)
+		}
+	}
+}

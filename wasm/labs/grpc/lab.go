@@ -11,9 +11,6 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// maxCalls is how many calls a client's program makes at most.
-const maxCalls = 100_000
-
 // GRPC is the lab rpc/grpc: the four kinds of call, and what ends them.
 var GRPC = lab.Lab{
 	ID: "rpc/grpc", Version: 7, SameSince: 1,
@@ -35,8 +32,10 @@ var GRPC = lab.Lab{
 		}},
 		// A bidirectional call of one message had two.
 		{Version: 6, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("messages") == 1 }},
-		// A server ended the connection on which over 500 calls in a row were given up.
-		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("calls") > 500 && v.Time("deadline") > 0 }},
+		// A connection was ended on which hundreds of calls in a row were given up, or over 100 PINGs a second went.
+		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Int("calls") > 150 && v.Time("deadline") > 0 || v.Time("keepalive") > 0 && v.Time("keepalive") < 10*sim.Millisecond
+		}},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{
@@ -56,7 +55,7 @@ var GRPC = lab.Lab{
 			lab.Text{En: "How many programs call.", Zh: "有多少个程序发起调用。"}),
 		lab.IntParam("servers", 1, 1, 3, lab.Text{En: "Servers", Zh: "服务器数"},
 			lab.Text{En: "How many servers there are; each client connects to one, and to the next when that leaves.", Zh: "有几台服务器；每个客户端连接其中一台，它离开了就换下一台。"}),
-		lab.IntParam("calls", 8, 1, maxCalls, lab.Text{En: "Calls", Zh: "调用次数"},
+		lab.IntParam("calls", 8, 1, 100_000, lab.Text{En: "Calls", Zh: "调用次数"},
 			lab.Text{En: "How many calls each client makes, one after the other.", Zh: "每个客户端依次发起多少次调用。"}),
 		lab.IntParam("tasks", 2, 1, maxTasks/2, lab.Text{En: "Calls at once", Zh: "同时的调用数"},
 			lab.Text{En: "How many calls each client has under way at once, all on one connection.", Zh: "每个客户端同时有多少个调用在路上，它们共用一条连接。"}),
@@ -169,10 +168,9 @@ func buildGRPC(v lab.Values, seed uint64) (*lab.World, error) {
 		metadata: v.Bool("metadata"), link: lab.Physics(v),
 	}}
 	w.plan.kind = kindNamed(v.Choice("kind"))
-	w.plan.config = grpc.Config{HTTP2: http2.Config{StreamWindowBytes: w.plan.window}}
+	w.plan.config = grpc.Config{HTTP2: http2.Config{StreamWindowBytes: w.plan.window}}.Patient()
 	w.plan.clientConfig = w.plan.config
 	w.plan.config.HTTP2.MinPingMicros = int64(v.Time("pings"))
-	w.plan.config.HTTP2.MaxResets = maxCalls // each that misses its deadline is reset
 	w.plan.clientConfig.Authority = "shop.example"
 	w.plan.clientConfig.HTTP2.KeepaliveMicros = int64(v.Time("keepalive"))
 	w.plan.clientConfig.HTTP2.KeepaliveTimeoutMicros = int64(v.Time("keepalive"))

@@ -220,18 +220,25 @@ func TestAHaggleHasItsMessages(t *testing.T) {
 	}
 }
 
-// A client resets each call whose deadline passes. That is no attack, however many there are.
-func TestDeadlinesEndNoConnection(t *testing.T) {
-	p, _, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1,
-		Settings: lab.Settings("kind", "unary", "calls", "2000", "tasks", "32", "deadline", "200ms", "think", "10ms", "work", "500ms", "jitter", "20ms")})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for p.Advance(sim.Forever, 1<<20) == sim.Budget {
-	}
-	for _, m := range p.World.Metrics() {
-		if m.Name == "connections" && m.Value != 1 {
-			t.Errorf("%s: %v, expected 1", m.Label.En, m.Value)
+// Resets, late answers and PINGs are no attack, however many there are.
+func TestNoConnectionEndsAsAFlood(t *testing.T) {
+	for name, run := range map[string]lab.Run{
+		"resets": {Settings: lab.Settings("kind", "unary", "calls", "2000", "tasks", "32", "deadline", "200ms", "think", "10ms", "work", "500ms", "jitter", "20ms")},
+		"late answers": {Settings: lab.Settings("kind", "unary", "calls", "6000", "tasks", "32", "deadline", "30ms", "think", "0s", "work", "0s", "keepalive", "0s"),
+			Script: []lab.Action{{At: 100 * sim.Millisecond, Do: "cut server to client"}, {At: 2 * sim.Second, Do: "heal"}}},
+		"PINGs": {Settings: lab.Settings("kind", "unary", "calls", "1", "deadline", "0s", "work", "30s", "keepalive", "5ms", "delay", "1ms")},
+	} {
+		run.Lab, run.Seed = &GRPC, 1
+		p, _, err := lab.Open(run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+		}
+		for _, m := range p.World.Metrics() {
+			if m.Name == "connections" && m.Value != 1 || m.Name == "unavailable" && m.Value != 0 {
+				t.Errorf("%s: %s: %v, expected one connection and no UNAVAILABLE", name, m.Label.En, m.Value)
+			}
 		}
 	}
 }
