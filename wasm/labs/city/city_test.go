@@ -231,3 +231,23 @@ func TestWhyGossipIsLate(t *testing.T) {
 		}
 	}
 }
+
+// A customer resets each call whose deadline passes. Its shop does not take that for a flood.
+func TestDeadlinesEndNoConnection(t *testing.T) {
+	var w *world
+	watched := Shop
+	watched.Build = func(v lab.Values, seed uint64) (*lab.World, error) {
+		w = newWorld(plan{customers: 1, shops: 1, orders: 1500, starts: begins, work: sim.Second, timeout: 10 * sim.Millisecond,
+			period: v.Time("period"), link: lab.Physics(v)}, seed)
+		return w.world(), nil
+	}
+	p, _, err := lab.Open(lab.Run{Lab: &watched, Seed: 1, Scripted: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+	}
+	if dialed := w.trade(w.first[roleCustomer]).(*customer).calls[0].dialed; dialed != begins {
+		t.Errorf("the connection is of %v, expected the first, of %v", dialed, begins)
+	}
+}

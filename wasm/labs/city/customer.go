@@ -145,7 +145,7 @@ func (c *customer) connTo(h *sim.Host, shop sim.NodeID) *callConn {
 			return conn
 		}
 	}
-	conn := &callConn{grpc: grpc.NewClient(grpc.Config{Authority: "shop.example"}), kind: kindControl, dialed: h.Now()}
+	conn := &callConn{grpc: grpc.NewClient(grpc.Config{Authority: "shop.example"}.Patient()), kind: kindControl, dialed: h.Now()}
 	conn.Conn = driver.Conn{Machine: machine.FromHTTP2(conn.grpc), Stream: h.Dial(shop, grpcPort), Marks: driver.MarkFunc(conn.mark)}
 	conn.Stream.User = conn
 	c.calls = append(c.calls, conn)

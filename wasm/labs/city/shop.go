@@ -61,7 +61,7 @@ func (s *shop) Opened(h *sim.Host, stream *sim.Stream) {
 		if !s.w.has(stream.Peer()) {
 			end = grpc.NewTolerantServer
 		}
-		conn := &callConn{grpc: end(grpc.Config{}), kind: kindControl}
+		conn := &callConn{grpc: end(grpc.Config{}.Patient()), kind: kindControl}
 		conn.Conn = driver.Conn{Machine: machine.FromHTTP2(conn.grpc), Stream: stream, Marks: driver.MarkFunc(conn.mark)}
 		stream.User = conn
 		s.conns = append(s.conns, conn)
