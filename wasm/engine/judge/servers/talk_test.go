@@ -1,0 +1,49 @@
+package servers
+
+import (
+	"net"
+	"strings"
+	"testing"
+	"time"
+)
+
+// deadline is a connection on which nothing comes. It keeps until when it was listened to.
+type deadline struct {
+	net.Conn
+	until time.Time
+}
+
+func (d *deadline) SetReadDeadline(t time.Time) error { d.until = t; return nil }
+func (d *deadline) Read([]byte) (int, error)          { return 0, net.ErrClosed }
+
+// A grader that shortens -wait still finds a server that says what it must not.
+func TestHowLongTheJudgeListensForWhatMustNotCome(t *testing.T) {
+	const ms = time.Millisecond
+	for wait, want := range map[time.Duration]time.Duration{400 * ms: 100 * ms, time.Second: 200 * ms, usualWait: 200 * ms, time.Minute: 2400 * ms} {
+		conn, before := &deadline{}, time.Now()
+		(&talk{conn: conn, wait: wait}).soon(func() bool { return false })
+		if got := conn.until.Sub(before); got < want { // a slow machine only makes it longer
+			t.Errorf("-wait %v: %v, expected %v", wait, got, want)
+		}
+	}
+}
+
+func TestTooNewDoesNotSayThatVersion0WasAskedFor(t *testing.T) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	go func() {
+		if conn, err := l.Accept(); err == nil {
+			defer conn.Close()
+			conn.Read(make([]byte, 1000))
+			// Error 35, with the fields of version 4.
+			conn.Write([]byte("\x00\x00\x00\x13\x00\x00\x00\x01\x00\x23\x02\x00\x12\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00"))
+		}
+	}()
+	status, said := run(t, "kafka", l.Addr().String(), "-stage", "too-new", "-wait", "1m")
+	if status != failed || !strings.Contains(said, "version 0, which every client can read") {
+		t.Errorf("status %d:\n%s", status, said)
+	}
+}
