@@ -223,7 +223,11 @@ func (m *quorum) save(now int64, from uint64) {
 // compact replaces a long log by what it has come to.
 func (m *quorum) compact(now int64) {
 	p, s := m.queue.process, &m.node.Saved
-	if len(s.Log) < 4096+4*(p.count+p.taken.len()) || m.node.Decided() == s.Index {
+	decided, held := int(m.node.Decided()-s.Index), p.count+p.taken.len()
+	if len(m.queue.mirrors) > 0 {
+		held += len(s.Log) - decided // what is still on its way between the members stays in the log
+	}
+	if len(s.Log) < 4096+4*held || decided == 0 {
 		return
 	}
 	snapshot := m.snapshot(now)

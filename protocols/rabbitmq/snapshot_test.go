@@ -21,9 +21,8 @@ func TestSnapshotHasOnlyWhatIsDecided(t *testing.T) {
 	w.cut(0, 2, true)
 	c.publish("q", "never decided")
 	c.say(1, &amqp.BasicReject{DeliveryTag: 1, Requeue: true})
-	for member := c.life.queues[1].quorum.node; member.Snapshot == nil; {
-		c.publish("q", "never decided")
-	}
+	member := c.life.queues[1].quorum
+	member.node.Compact(member.snapshot(w.agenda.Now))
 	w.run(5_000_000)
 
 	c = w.client(1)
@@ -51,5 +50,36 @@ func TestSnapshotHasOnlyWhatIsDecided(t *testing.T) {
 	w.run(1_000_000)
 	if got := c.bodies(); got != "confirmed" {
 		t.Errorf("the first leader delivers %q, expected \"confirmed\"", got)
+	}
+}
+
+// Between distant members thousands of entries wait for their decision. No snapshot gets rid of those,
+// so they are no reason to take one.
+func TestSnapshotsAreRare(t *testing.T) {
+	w := newWorld(t, Config{}, 3)
+	w.run(1_000_000)
+	c := w.client(0)
+	c.ask(declareQuorum(false))
+	c.ask(&amqp.BasicConsume{Queue: "q", NoAck: true})
+	w.delay = 20_000
+	var hundred []byte
+	for range 100 {
+		hundred = amqp.AppendMessage(hundred, 1, &amqp.BasicPublish{RoutingKey: "q"}, &amqp.Message{}, 0)
+	}
+	member := c.life.queues[1].quorum.node
+	snapshotsAt := map[uint64]bool{}
+	for millis := range 300 {
+		if millis < 100 {
+			c.write(hundred)
+		}
+		if w.run(1000); member.Snapshot != nil {
+			snapshotsAt[member.Index] = true
+		}
+	}
+	if got := len(c.hear()); got != 10_000 {
+		t.Errorf("%d of 10000 messages came", got)
+	}
+	if most := int(member.Decided() / 4096); len(snapshotsAt) == 0 || len(snapshotsAt) > most {
+		t.Errorf("%d snapshots were taken of %d entries, expected 1 to %d", len(snapshotsAt), member.Decided(), most)
 	}
 }
