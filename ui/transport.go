@@ -13,8 +13,7 @@ func updateTransport(m Model, msg Msg) (Model, []Effect) {
 		if m.Status.Finished {
 			return restart(m)
 		}
-		// Shown at once; the next Status confirms it.
-		m.Status.Playing = !m.Status.Playing
+		m.Status.Playing, m.Toggled = !m.Status.Playing, true
 		if m.Status.Playing {
 			return m, []Effect{command(api.Command{Verb: api.Play})}
 		}
