@@ -9,6 +9,13 @@ import (
 
 // Numbers about stores, for people to look at.
 
+// The labels of times that count from the last change, and not from the run's beginning.
+var (
+	meanCatchUp     = lab.Text{En: "mean time to catch up with the last change", Zh: "追上最后一次变动的平均用时"}
+	longestCatchUp  = lab.Text{En: "longest time to catch up with the last change", Zh: "追上最后一次变动的最长用时"}
+	roundsToCatchUp = lab.Text{En: "most rounds to catch up with the last change", Zh: "追上最后一次变动的最多轮数"}
+)
+
 // metrics measures from the last write or joining on, or from a node's restart if that
 // came later: how long until the nodes had all that is newest.
 func (r *replicas) metrics(net *sim.Network) []lab.Metric {
@@ -34,11 +41,11 @@ func (r *replicas) metrics(net *sim.Network) []lab.Metric {
 	return []lab.Metric{
 		{Name: "residue", Label: lab.Text{En: "nodes that lack something", Zh: "尚缺数据的节点比例"}, Value: per(int64(r.living-r.current), int64(r.living)), Unit: "ratio"},
 		{Name: "traffic", Label: lab.Text{En: "entries sent per node", Zh: "每节点发送的条目数"}, Value: float64(r.entriesSent) / n},
-		{Name: "t_avg", Label: lab.Text{En: "mean time to be up to date", Zh: "追上最新的平均时间"}, Value: mean / scale, Unit: unit},
-		{Name: "t_last", Label: lab.Text{En: "time until the last was", Zh: "最后一个追上的时间"}, Value: longest / scale, Unit: unit},
+		{Name: "t_avg", Label: meanCatchUp, Value: mean / scale, Unit: unit},
+		{Name: "t_last", Label: longestCatchUp, Value: longest / scale, Unit: unit},
 		{Name: "messages", Label: lab.Text{En: "messages", Zh: "消息数"}, Value: float64(net.Journal.Count(sim.KindSend))},
 		{Name: "bytes", Label: lab.Text{En: "bytes", Zh: "字节数"}, Value: float64(net.Journal.Bytes()), Unit: "bytes"},
-		{Name: "rounds", Label: lab.Text{En: "rounds until the last was", Zh: "到最后一个追上为止的轮数"}, Value: math.Ceil(longest / float64(r.config.period))},
+		{Name: "rounds", Label: roundsToCatchUp, Value: math.Ceil(longest / float64(r.config.period))},
 		{Name: "settled", Label: lab.Text{En: "conflicts settled", Zh: "裁决的冲突"}, Value: float64(r.settled)},
 	}
 }

@@ -256,3 +256,17 @@ func TestTheory(t *testing.T) {
 		}
 	}
 }
+
+// A run that ends at 27 s may show a time of 9 s: its label has to say from when it counts.
+func TestTimesSayThatTheyCountFromTheLastChange(t *testing.T) {
+	for _, l := range []*lab.Lab{&Exchange, &AntiEntropy, &Backup} {
+		for _, m := range playOut(t, l, 1, nil).World.Metrics() {
+			if m.Name != "t_avg" && m.Name != "t_last" && m.Name != "rounds" {
+				continue
+			}
+			if !strings.Contains(m.Label.En, "the last change") || !strings.Contains(m.Label.Zh, "最后一次变动") {
+				t.Errorf("%s: %s is called %q and %q", l.ID, m.Name, m.Label.En, m.Label.Zh)
+			}
+		}
+	}
+}
