@@ -27,7 +27,7 @@ func (b *backed) metrics(net *sim.Network) []lab.Metric {
 		{Name: "messages", Label: lab.Text{En: "messages", Zh: "消息数"}, Value: float64(net.Journal.Count(sim.KindSend))},
 		{Name: "bytes", Label: lab.Text{En: "bytes", Zh: "字节数"}, Value: float64(net.Journal.Bytes()), Unit: "bytes"},
 		{Name: "rounds", Label: roundsToCatchUp, Value: ifAny(reached, math.Ceil(float64(last)/float64(b.period)))},
-		{Name: "rumors", Label: lab.Text{En: "of these as rumours, per node", Zh: "其中，平均每个节点作为谣言发送的"}, Value: per(int64(b.rumors), n)},
+		{Name: "rumors", Label: lab.Text{En: "values and certificates sent as rumours, per node", Zh: "平均每个节点作为谣言发送的数据和证书数"}, Value: per(int64(b.rumors), n)},
 		{Name: "swept", Label: lab.Text{En: "times anti-entropy found one whom the rumour had missed", Zh: "反熵传播补上漏掉节点的次数"}, Value: float64(b.swept)},
 		{Name: "returned", Label: lab.Text{En: "times a node took the deleted value", Zh: "节点收下已删除数据的次数"}, Value: float64(b.returned)},
 	}
