@@ -41,7 +41,7 @@ let path = { sections: [], mistakes: [] };
 /** @type {import("./path.js").Standing} */
 const standing = { done: parseInt(stored(key)) || 0, guess: -1, before: null };
 /** @type {import("./path.js").Run} */
-const run = { opened: null, status: null, moments: [] };
+const run = { opened: null, status: null, moments: [], leftOver: true };
 let pending = false; // the run has not shown yet what the step at hand asks for
 let write = () => "";
 let shown = "";
@@ -112,11 +112,17 @@ function show() {
 /** Hears a small frame of the engine's. @param {Uint8Array} bytes */
 export function hear(bytes) {
   const frame = frameName(bytes);
-  if (frame === "opened") Object.assign(run, { opened: decode(bytes), status: null, moments: [] });
+  if (frame === "opened") begin(decode(bytes));
   else if (frame === "moments") run.moments = decode(bytes).moments ?? [];
   else if (frame === "status") run.status = decode(bytes);
   else return;
   tick();
+}
+
+/** A run has been opened, perhaps the same once more. @param {NonNullable<typeof run.opened>} opened */
+function begin(opened) {
+  if (run.opened && run.opened.link !== opened.link) run.leftOver = false;
+  Object.assign(run, { opened, status: null, moments: [] });
 }
 
 /** Ticks the step at hand off, if the run shows what it asks for. A guess comes first. */
@@ -132,6 +138,7 @@ function tick() {
     return;
   }
   pending = false;
+  run.leftOver = true;
   Object.assign(standing, { done: standing.done + 1, guess: -1, before: standing.guess });
   store(key, `${standing.done}/${steps.length}`);
   show();

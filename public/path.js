@@ -37,9 +37,10 @@ import { fill, say } from "./draw/theme.js";
  */
 /**
  * @typedef {object} Run as the engine has reported it
- * @property {{lab: string, run: {version?: number, params?: Setting[] | null}, values: Setting[]} | null} opened
+ * @property {{lab: string, link?: string, run: {version?: number, params?: Setting[] | null}, values: Setting[]} | null} opened
  * @property {{now: number, finished: boolean, checks?: {name: string, state: string}[] | null} | null} status
  * @property {{at: number}[]} moments
+ * @property {boolean} [leftOver] it has been open since before the step at hand
  */
 /** @typedef {{name: string, value: string}} Setting */
 
@@ -166,12 +167,12 @@ export const stepsOf = (path) => path.sections.filter((section) => section.goal)
 
 /**
  * Whether a run is the one that a goal is about, and shows all of it. The settings are
- * those of the link, but for the ones that the goal names.
+ * those of the link, but for the ones that the goal names: these the student changes during the step.
  * @param {Goal} goal @param {Run} run
  */
 export function reached(goal, run) {
   if (!run.opened || !run.status || run.opened.lab !== goal.lab || !goal.parts.every((part) => shows(part, run).seen)) return false;
-  const named = goal.parts.map((part) => part.split("=")[0]);
+  const named = run.leftOver ? [] : goal.parts.map((part) => part.split("=")[0]);
   const changed = new Map((run.opened.run.params ?? []).map(({ name, value }) => [name, value]));
   // A link of an older version of the lab may mean defaults that it does not name.
   const older = goal.version < (run.opened.run.version ?? 0);

@@ -73,6 +73,13 @@ test("a goal can be a moment, the end, and a setting that the visitor changes", 
   assert.equal(reached(first("end, commit=*"), run({ commit: "never" }, over)), true);
 });
 
+test("a run that is left over from before the step has no change of the student's", () => {
+  const goal = first("end, commit=*");
+  const over = { finished: true };
+  assert.equal(reached(goal, { ...run({}, over), leftOver: true }), false);
+  assert.equal(reached(goal, { ...run({ commit: "before" }, over), leftOver: true }), true, "it is that of the link");
+});
+
 test("a setting may be written in any way that the lab reads", () => {
   for (const [written, is, same] of /** @type {[string, string, boolean][]} */ ([
     ["1000ms", "1s", true], ["90s", "1m30s", true], ["300us", "300µs", true], ["0", "0s", true], ["0.07", "7%", true], ["on", "true", true], ["Pull", "pull", true], ["3.1.1", "3.1.1", true],
