@@ -5,12 +5,14 @@
 import { language, say } from "./draw/theme.js";
 import { button, download, keepDrawn, make, write } from "./element.js";
 import { programOf } from "./program.js";
+import { query } from "./query.js";
 import { zip } from "./zip.js";
 
 const words = {
   save: { en: "Save the package", zh: "保存课件包" },
   packing: { en: "Packing …", zh: "正在打包…" },
   failed: { en: "The files for it could not be fetched. Check the connection, then try again.", zh: "未能下载所需的文件，请检查网络连接后重试。" },
+  otherLesson: { en: "In the package the lab's own lesson gives the mark, not the one that is open here.", zh: "课件包里用来计分的是实验自带的讲解，不是现在打开的这篇。" },
 };
 
 /** What each lab needs of the version's folder; TestPackedHere holds this list to wasm/engine/scorm. */
@@ -27,7 +29,8 @@ function draw() {
   if (!copy) return;
   if (copy.parentElement?.lastElementChild !== trouble) copy.parentElement?.append(saver, trouble);
   write(saver, say(words[state === "packing" ? state : "save"]));
-  write(trouble, state === "failed" ? say(words.failed) : "");
+  const warning = query.get("lesson") ? say(words.otherLesson) : "";
+  write(trouble, state === "failed" ? say(words.failed) : warning);
 }
 
 async function save() {

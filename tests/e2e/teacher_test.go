@@ -45,3 +45,16 @@ func TestStepWaitsForTheStudent(t *testing.T) {
 	run.Finish()
 	tab.Wait(lesson + `.includes("Well done")`)
 }
+
+// TestPackageLacksTheTeachersLesson: the Share panel says so beside its button.
+func TestPackageLacksTheTeachersLesson(t *testing.T) {
+	t.Parallel()
+	tab := chromium(t).Open(browser.Serve(t) + "?lang=en&lesson=path-gossip#gossip/rumor")
+	tab.Wait(`document.querySelector(".lesson")`)
+	tab.Click("#tab-share")
+	const said = `document.querySelector("#share-marks ~ [role=status]")`
+	tab.Wait(said)
+	if !browser.Eval[bool](tab, said+`.textContent.includes("not the one that is open here")`) {
+		t.Errorf("beside the button stands %q", tab.Script(said+".textContent"))
+	}
+}

@@ -87,6 +87,9 @@ func (r *request) run(args []string, out, problems io.Writer) error {
 	}
 	r.WarnOfLink(problems, "scorm", which)
 	cmdline.WarnOfScript(problems, "scorm", p)
+	if slices.ContainsFunc(rest, namesLesson.MatchString) {
+		fmt.Fprintln(problems, "scorm: the link's lesson= is left out: a package has the lab's own lesson, and its questions give the mark")
+	}
 	zip, err := r.pack(which)
 	if err != nil {
 		return err
@@ -126,6 +129,9 @@ func (r *request) flags() []cmdline.Flag {
 
 // linked is the address of a run in the codes of the page's Share panel. It may hold an apostrophe.
 var linked = regexp.MustCompile(`(?:src|href)\s*=\s*(?:"([^"#]*#[^"]+)|'([^'#]*#[^']+))`)
+
+// namesLesson finds an address that shows another lesson than the lab's own.
+var namesLesson = regexp.MustCompile(`[?&;]lesson=[^&#]`)
 
 // labOf turns a lesson's name into that of its lab, and a code for another page into the
 // link in it; other words stay as they are.

@@ -125,6 +125,21 @@ func TestOlderLinks(t *testing.T) {
 	}
 }
 
+// Who packs the address of a lesson of their own hears that other questions will count.
+func TestLessonInTheLink(t *testing.T) {
+	for link, warns := range map[string]bool{
+		"https://example.org/?lesson=https://example.edu/a.md#gossip/rumor":                true,
+		`<iframe src="https://example.org/launch.html?lang=en&amp;lesson=a#gossip/rumor">`: true,
+		"https://example.org/?lang=en#gossip/rumor":                                        false,
+	} {
+		var said strings.Builder
+		status := Main([]string{"-site", site(t), filepath.Join(t.TempDir(), "a.zip"), link}, io.Discard, &said)
+		if status != 0 || strings.Contains(said.String(), "the lab's own lesson") != warns {
+			t.Errorf("%s: status %d, %q", link, status, &said)
+		}
+	}
+}
+
 // An action that does not do what it seems to say is packed, and who packs it hears of that.
 func TestDoubtfulScript(t *testing.T) {
 	for action, want := range map[string]string{
