@@ -76,6 +76,7 @@ const words = {
 
 const goalLink = /\]\(#([a-z0-9/-]+)\??([^")]*) "([^"]*)"\)/;
 const rightBox = /^\s*([-*+]|\d+\.)\s*\[x\](?!\()/i; // in a list of any kind, and no link
+const joinedBox = /^\?\?\? .* - \[x\] /i; // in the question's line, where formatters put it
 const leadsSomewhere = /^(\?[^"]*|#[a-z0-9-]+\/[a-z0-9-]+([?#][^"]*)?( "[^"]+")?)$/;
 
 /**
@@ -112,11 +113,12 @@ function readSection(heading, lines, first, mistakes) {
   let question = -1;
   let behindChoices = 0;
   lines.forEach((line, i) => {
-    if (i >= behindChoices && rightBox.test(line)) mistakes.push({ line: first + i, text: say(words.noChoice), marked: say(words.noChoice) });
+    const isStray = (i >= behindChoices && rightBox.test(line)) || joinedBox.test(line);
+    if (isStray) mistakes.push({ line: first + i, text: say(words.noChoice), marked: say(words.noChoice) });
     const [, lab, query, parts] = goalLink.exec(line) ?? [];
     if (parts && section.goal) mistakes.push({ line: first + i, text: say(words.oneGoal) });
     else if (parts && !heading) mistakes.push({ line: first + i, text: say(words.noHeading) });
-    else if (parts) section.goal = { lab, ...settingsOf(query), parts: parts.split(",").map((part) => part.trim()), line: first + i };
+    else if (parts) section.goal = { lab, ...settingsOf(query), parts: parts.split(/[,，]/).map((part) => part.trim()), line: first + i };
     const { choices, end } = choicesOf(lines, i);
     if (choices.length === 0) return;
     behindChoices = end;

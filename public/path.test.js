@@ -71,6 +71,7 @@ test("a goal can be a moment, the end, and a setting that the visitor changes", 
   assert.equal(reached(first("end, commit=after"), run({}, over)), true);
   assert.equal(reached(first("end, commit=after"), run({ records: "5" }, over)), false, "the other settings stay");
   assert.equal(reached(first("end, commit=*"), run({ commit: "never" }, over)), true);
+  assert.equal(reached(first("commit=after，end"), run({}, over)), true, "a Chinese comma");
 });
 
 test("a run that is left over from before the step has no change of the student's", () => {
@@ -171,6 +172,7 @@ test("there the mistakes are told that spoil marks, and give no answer away", ()
   assert.equal(above("??? Who?\n    - [x] One\n    - [ ] All\n    - [x] None"), "**Line 1:** a question has two to nine choices, and one of them is right: - [x].");
   assert.match(above("??? Who?\n    - [ ]One\n    - [x]All"), /^\*\*Line 1:\*\* a question has/);
   assert.match(above("??? Who?\n- [ ] One\n- [x] All"), /^\*\*Line 3:\*\* this is shown as text/);
+  assert.match(above("??? Who? - [ ] One - [x] All"), /^\*\*Line 1:\*\* this is shown as text/, "as Prettier leaves it");
   assert.equal(above('??? Was it hard?\n    - [ ] Yes\n    - [ ] No\n\n[a](https://example.org) [b](#queue/ptp "end")'), "");
 });
 
