@@ -77,7 +77,7 @@ const words = {
 const goalLink = /\]\(#([a-z0-9/-]+)\??([^")]*) "([^"]*)"\)/;
 const rightBox = /^\s*([-*+]|\d+\.)\s*\[x\](?!\()/i; // in a list of any kind, and no link
 const joinedBox = /^\?\?\? .* - \[x\] /i; // in the question's line, where formatters put it
-const leadsSomewhere = /^(\?[^"]*|#[a-z0-9-]+\/[a-z0-9-]+([?#][^"]*)?( "[^"]+")?)$/;
+const leadsSomewhere = /^(\?[^"“]*|#[a-z0-9-]+\/[a-z0-9-]+([?#][^"“]*)?( "[^"]+")?)$/;
 
 /**
  * Reads a lesson.

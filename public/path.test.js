@@ -131,6 +131,7 @@ test("a mistake is told with its line", () => {
   assert.match(told("[b](https://example.org)")[0], /^1 .*leads to no run/);
   assert.match(told("# A\r\n[b](#queue/ptp")[0], /^2 .*leads to no run/);
   assert.match(told('[b](?k=1 "end")')[0], /^1 .*leads to no run/);
+  assert.match(told("[b](#queue/ptp?k=1 “end”)")[0], /^1 .*leads to no run/);
   assert.match(told('[b](#queue/ptp "end")')[0], /^1 a step begins with a heading/);
   assert.match(told('# A\n[b](#queue/ptp "end")\n[c](#queue/ptp "end")')[0], /^3 a step has one link/);
   assert.match(told("\n??? A\n    - [ ] b\n    - [ ] c\n")[0], /^2 a question has .* This one has \[ \] \[ \]\./);
