@@ -37,9 +37,10 @@ import { fill, say } from "./draw/theme.js";
  */
 /**
  * @typedef {object} Run as the engine has reported it
- * @property {{lab: string, run: {version?: number, params?: Setting[] | null}, values: Setting[]} | null} opened
+ * @property {{lab: string, link?: string, run: {version?: number, params?: Setting[] | null}, values: Setting[]} | null} opened
  * @property {{now: number, finished: boolean, checks?: {name: string, state: string}[] | null} | null} status
  * @property {{at: number}[]} moments
+ * @property {boolean} [leftOver] it has been open since before the step at hand
  */
 /** @typedef {{name: string, value: string}} Setting */
 
@@ -75,7 +76,8 @@ const words = {
 
 const goalLink = /\]\(#([a-z0-9/-]+)\??([^")]*) "([^"]*)"\)/;
 const rightBox = /^\s*([-*+]|\d+\.)\s*\[x\](?!\()/i; // in a list of any kind, and no link
-const leadsSomewhere = /^(\?[^"]*|#[a-z0-9-]+\/[a-z0-9-]+([?#][^"]*)?( "[^"]+")?)$/;
+const joinedBox = /^\?\?\? .* - \[x\] /i; // in the question's line, where formatters put it
+const leadsSomewhere = /^(\?[^"“]*|#[a-z0-9-]+\/[a-z0-9-]+([?#][^"“]*)?( "[^"]+")?)$/;
 
 /**
  * Reads a lesson.
@@ -111,11 +113,12 @@ function readSection(heading, lines, first, mistakes) {
   let question = -1;
   let behindChoices = 0;
   lines.forEach((line, i) => {
-    if (i >= behindChoices && rightBox.test(line)) mistakes.push({ line: first + i, text: say(words.noChoice), marked: say(words.noChoice) });
+    const isStray = (i >= behindChoices && rightBox.test(line)) || joinedBox.test(line);
+    if (isStray) mistakes.push({ line: first + i, text: say(words.noChoice), marked: say(words.noChoice) });
     const [, lab, query, parts] = goalLink.exec(line) ?? [];
     if (parts && section.goal) mistakes.push({ line: first + i, text: say(words.oneGoal) });
     else if (parts && !heading) mistakes.push({ line: first + i, text: say(words.noHeading) });
-    else if (parts) section.goal = { lab, ...settingsOf(query), parts: parts.split(",").map((part) => part.trim()), line: first + i };
+    else if (parts) section.goal = { lab, ...settingsOf(query), parts: parts.split(/[,，]/).map((part) => part.trim()), line: first + i };
     const { choices, end } = choicesOf(lines, i);
     if (choices.length === 0) return;
     behindChoices = end;
@@ -166,12 +169,12 @@ export const stepsOf = (path) => path.sections.filter((section) => section.goal)
 
 /**
  * Whether a run is the one that a goal is about, and shows all of it. The settings are
- * those of the link, but for the ones that the goal names.
+ * those of the link, but for the ones that the goal names: these the student changes during the step.
  * @param {Goal} goal @param {Run} run
  */
 export function reached(goal, run) {
   if (!run.opened || !run.status || run.opened.lab !== goal.lab || !goal.parts.every((part) => shows(part, run).seen)) return false;
-  const named = goal.parts.map((part) => part.split("=")[0]);
+  const named = run.leftOver ? [] : goal.parts.map((part) => part.split("=")[0]);
   const changed = new Map((run.opened.run.params ?? []).map(({ name, value }) => [name, value]));
   // A link of an older version of the lab may mean defaults that it does not name.
   const older = goal.version < (run.opened.run.version ?? 0);

@@ -71,6 +71,14 @@ test("a goal can be a moment, the end, and a setting that the visitor changes", 
   assert.equal(reached(first("end, commit=after"), run({}, over)), true);
   assert.equal(reached(first("end, commit=after"), run({ records: "5" }, over)), false, "the other settings stay");
   assert.equal(reached(first("end, commit=*"), run({ commit: "never" }, over)), true);
+  assert.equal(reached(first("commit=after，end"), run({}, over)), true, "a Chinese comma");
+});
+
+test("a run that is left over from before the step has no change of the student's", () => {
+  const goal = first("end, commit=*");
+  const over = { finished: true };
+  assert.equal(reached(goal, { ...run({}, over), leftOver: true }), false);
+  assert.equal(reached(goal, { ...run({ commit: "before" }, over), leftOver: true }), true, "it is that of the link");
 });
 
 test("a setting may be written in any way that the lab reads", () => {
@@ -123,6 +131,7 @@ test("a mistake is told with its line", () => {
   assert.match(told("[b](https://example.org)")[0], /^1 .*leads to no run/);
   assert.match(told("# A\r\n[b](#queue/ptp")[0], /^2 .*leads to no run/);
   assert.match(told('[b](?k=1 "end")')[0], /^1 .*leads to no run/);
+  assert.match(told("[b](#queue/ptp?k=1 “end”)")[0], /^1 .*leads to no run/);
   assert.match(told('[b](#queue/ptp "end")')[0], /^1 a step begins with a heading/);
   assert.match(told('# A\n[b](#queue/ptp "end")\n[c](#queue/ptp "end")')[0], /^3 a step has one link/);
   assert.match(told("\n??? A\n    - [ ] b\n    - [ ] c\n")[0], /^2 a question has .* This one has \[ \] \[ \]\./);
@@ -164,6 +173,7 @@ test("there the mistakes are told that spoil marks, and give no answer away", ()
   assert.equal(above("??? Who?\n    - [x] One\n    - [ ] All\n    - [x] None"), "**Line 1:** a question has two to nine choices, and one of them is right: - [x].");
   assert.match(above("??? Who?\n    - [ ]One\n    - [x]All"), /^\*\*Line 1:\*\* a question has/);
   assert.match(above("??? Who?\n- [ ] One\n- [x] All"), /^\*\*Line 3:\*\* this is shown as text/);
+  assert.match(above("??? Who? - [ ] One - [x] All"), /^\*\*Line 1:\*\* this is shown as text/, "as Prettier leaves it");
   assert.equal(above('??? Was it hard?\n    - [ ] Yes\n    - [ ] No\n\n[a](https://example.org) [b](#queue/ptp "end")'), "");
 });
 
