@@ -22,7 +22,8 @@ func Eval[V any](tab *Tab, script string) V {
 	return value
 }
 
-// Wait waits until the JavaScript expression is true.
+// Wait waits until the JavaScript expression is true. One that reads a property of what
+// is not there is not true yet: a page that loads anew has not even its root at first.
 func (tab *Tab) Wait(expression string) {
 	tab.t.Helper()
 	tab.WaitFor(expression, Patience)
@@ -34,17 +35,21 @@ func (tab *Tab) WaitFor(expression string, limit time.Duration) {
 	ctx, cancel := context.WithTimeout(tab.ctx, limit)
 	defer cancel()
 	// Not by chromedp.Poll: it makes functions of texts, which the site's policy forbids.
+	var missing error
 	for {
 		seen, err := chromedp.Run(ctx, chromedp.Evaluate[bool]("Boolean("+expression+")"))
 		if seen {
 			return
 		}
 		if thrown := new(chromedp.ExceptionError); errors.As(err, &thrown) {
-			tab.must("see that "+expression, err)
+			if !strings.Contains(err.Error(), "TypeError: Cannot read properties of") {
+				tab.must("see that "+expression, err)
+			}
+			missing = err
 		}
 		select { // any other error is that of a page which is being left
 		case <-ctx.Done():
-			tab.must("see that "+expression, ctx.Err())
+			tab.must("see that "+expression, errors.Join(ctx.Err(), missing))
 		case <-time.After(50 * time.Millisecond):
 		}
 	}
