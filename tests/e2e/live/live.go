@@ -99,12 +99,14 @@ func (r *Run) Status() api.Status {
 // Finish plays to the end, as fast as it goes, and returns how it ended.
 func (r *Run) Finish() api.Status {
 	r.t.Helper()
+	r.page.Script("delete heard.status") // a run that is over already is played again
 	// In this order: a playing run could end between the two, and Play begins
 	// again from the end.
 	r.Send(api.Command{Verb: api.Play})
 	r.Send(api.Command{Verb: api.Speed, Speed: 0})
 	r.page.WaitFor("heard.status && heard.status.finished", r.Limit)
-	return r.Status()
+	// At another speed it has ended by itself, before the engine heard of this.
+	return r.Until("ended", func(s api.Status) bool { return s.Finished && s.Speed == 0 })
 }
 
 // Until waits for a status that holds, and returns it. The engine sends a few
