@@ -39,10 +39,12 @@ func samples(t *testing.T, site string) string {
 }
 
 // listens keeps what a page hears from the labs in it, and says what each has told last.
+// A run goes by the clock and may be over when a test looks, so hasPlayed asks all that was heard.
 const listens = `if (parent === self) {
 	globalThis.heard = [];
 	addEventListener("message", ({ data, source }) => heard.push({ ...data, source }));
 	globalThis.last = (event, frame) => heard.findLast((m) => m.event === event && (frame === undefined || m.source === frames[frame]));
+	globalThis.hasPlayed = () => heard.some((m) => m.event === "progress" && m.playing);
 }`
 
 // around opens a page with labs in it.
@@ -58,7 +60,7 @@ func TestSamples(t *testing.T) {
 	site, _ := plainServer(t, browser.Built(t, "site"))
 	elsewhere := samples(t, site)
 	tab := around(t, site, elsewhere+"sandboxed.html")
-	tab.Wait(`last("progress")?.playing`)
+	tab.Wait(`hasPlayed()`)
 	for _, page := range []string{"notebook", "strict-policy"} {
 		tab.Go(elsewhere + page + ".html")
 		tab.Wait(`last("ready")`)
@@ -83,9 +85,10 @@ func TestTalk(t *testing.T) {
 	tab := around(t, site, samples(t, site)+"events.html")
 	tab.Wait(`last("ready")?.duration === null`) // not started: nothing is downloaded for it
 	tab.Click("#play")
-	tab.Wait(`last("progress")?.playing && document.querySelector("output").value.includes(" of 7.9 s")`)
+	tab.Wait(`hasPlayed()`)
 	tab.Script(`lab.pause(), lab.seek(2.5), "sent"`)
-	tab.Wait(`last("progress").time === 2.5 && !last("progress").playing`)
+	tab.Wait(`last("progress").time === 2.5 && !last("progress").playing && document.querySelector("output").value === "2.5 of 7.9 s"`)
+	tab.Script(`last("finished") && heard.splice(0).length`) // on a slow machine the pause comes after the end
 	tab.Script(`lab.seek(1000), "sent"`)
 	tab.Wait(`last("finished")`)
 	for _, c := range []struct{ script, want string }{
@@ -104,9 +107,9 @@ func TestTalk(t *testing.T) {
 
 	// The full page talks alike. Its visitor is locked out of other runs, the page around is not.
 	tab.Script(`lab.setAttribute("show", "all"), heard.splice(0).length`)
-	tab.Wait(`last("ready")?.duration > 0 && last("progress")?.playing`)
+	tab.Wait(`last("ready")?.duration > 0 && hasPlayed()`)
 	tab.Script(`lab.run("gossip/rumor?n=24&seed=3"), "sent"`)
-	tab.Wait(`last("ready").link === "gossip/rumor?n=24&seed=3&v=1" && last("progress").playing`)
+	tab.Wait(`last("ready").link === "gossip/rumor?n=24&seed=3&v=1" && heard.slice(heard.indexOf(last("ready"))).some((m) => m.playing)`)
 	tab.Script(`lab.pause(), "sent"`)
 	tab.Wait(`!last("progress").playing`)
 
@@ -324,11 +327,11 @@ func TestSlideToCome(t *testing.T) {
 	site, _ := plainServer(t, browser.Built(t, "site"))
 	tab := pasted(t, site, `<iframe src="`+site+`embed.html?autoplay#gossip/rumor?n=20" width="600" height="450"></iframe>`)
 	tell := func(message string) { tab.Script(`frames[0].postMessage(` + message + `, "*"), "told"`) }
-	tab.Wait(`last("progress")?.playing`)
+	tab.Wait(`hasPlayed()`)
 	tell(`{ context: "grapevine", action: "seek", time: 1000 }`)
 	tab.Wait(`last("finished")`)
 	tell(`"slide:start"`)
-	tab.Wait(`last("progress").playing && last("progress").time < last("progress").duration`)
+	tab.Wait(`heard.slice(heard.findIndex((m) => m.event === "finished")).some((m) => m.playing && m.time < m.duration)`)
 
 	tell(`{ context: "grapevine", action: "seek", time: 1000 }`)
 	tab.Wait(`heard.filter((m) => m.event === "finished").length === 2`)

@@ -14,7 +14,7 @@ import (
 // TestSpacePlays: the space bar plays and pauses after whatever was clicked,
 // and leaves that alone. Fields, and switches reached by keyboard, keep it.
 func TestSpacePlays(t *testing.T) {
-	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#rpc/call-id")
+	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#rpc/call-id?calls=2000") // it must not end meanwhile
 	run := live.Attach(t, tab)
 	run.Until("plays", func(s api.Status) bool { return s.Playing && s.Now > 0 })
 	space := func(after string) {
