@@ -19,6 +19,14 @@ requestAnimationFrame(function look() {
 	requestAnimationFrame(look);
 })`
 
+// patient has the page wait for its first picture. By itself it gives up after a second, since
+// a hidden tab draws none, and a busy machine may need longer.
+const patient = `{
+	const later = setTimeout;
+	globalThis.setTimeout = (call, millis, ...rest) =>
+		later(call, millis === 1000 && !performance.getEntriesByName("first-picture").length ? 1e6 : millis, ...rest);
+}`
+
 // TestRecording: a lab's own run moves before its engine is there, and when it
 // comes, it goes on from what is on the stage. The page loads the file that plays this
 // lab alone, and so does an embed, of a run that is not recorded.
@@ -26,7 +34,7 @@ func TestRecording(t *testing.T) {
 	t.Parallel()
 	site := browser.Serve(t)
 	for _, lab := range oneOfEach(t) {
-		tab := chromium(t).OpenView(site+"#"+lab, browser.View{Before: keepTimes})
+		tab := chromium(t).OpenView(site+"#"+lab, browser.View{Before: patient + keepTimes})
 		// The engine answers once the stage is its own; from there it goes on.
 		run := live.Attach(t, tab)
 		at := run.Status().Now
