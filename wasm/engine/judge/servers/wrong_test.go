@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 	"unicode"
 
 	"grapevine/wasm/engine/labtest"
@@ -79,6 +80,22 @@ func doubled(words string, frames int) relay {
 	}}
 }
 
+// slowBeats is a server that promises a heart-beat every 500 ms, and sends one every 1.6 s. After one
+// that a busy machine has made late it leaves the next out: the two would seem to be in time.
+func slowBeats() relay {
+	var last time.Time
+	promise := replaced("heart-beat:2000,", "heart-beat:500,")
+	return relay{asks: replaced("heart-beat:0,500", "heart-beat:0,2000"), says: func(b []byte) []byte {
+		if string(b) == "\n" {
+			if time.Since(last) < 1500*time.Millisecond {
+				return nil
+			}
+			last = time.Now()
+		}
+		return promise(b)
+	}}
+}
+
 // onlyTwice is a server that delivers the message with these words no third time.
 func onlyTwice(words string) relay {
 	times := 0
@@ -118,8 +135,7 @@ func TestWrongSTOMP(t *testing.T) {
 			words: []string{"A message that was sent to a subscriber with ack:auto came again"}},
 		{name: "not again to one who waits", silent: true, stage: "lost", relay: onlyTwice("two teas"),
 			words: []string{"A consumer waited while the connection of another broke, which had not acknowledged its message: nothing came within 5s"}},
-		{name: "slow heart-beats", silent: true, stage: "heart-beat",
-			relay: relay{asks: replaced("heart-beat:0,500", "heart-beat:0,2000"), says: replaced("heart-beat:2000,", "heart-beat:500,")},
+		{name: "slow heart-beats", silent: true, stage: "heart-beat", relay: slowBeats(),
 			words: []string{"expected a heart-beat, an empty line, every 500ms"}},
 	})
 }
