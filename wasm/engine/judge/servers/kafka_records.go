@@ -250,7 +250,7 @@ func (k *kafkaServer) longPoll() error {
 	if err := l.say(wire.AppendRequest(nil, id, "judge", r)); err != nil {
 		return err
 	}
-	if early, _ := l.listen(k.wait * 3 / 50); early { // 300 ms by default
+	if early, _ := l.listen(l.moment(300 * time.Millisecond)); early {
 		if _, err := l.hear(id, r); err != nil {
 			return err
 		}

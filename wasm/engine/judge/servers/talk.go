@@ -133,12 +133,16 @@ func (t *talk) listen(wait time.Duration) (got bool, err error) {
 	return false, err
 }
 
+// moment is how long to listen for what must not come. It grows with a -wait above the default,
+// and shrinks only with a very short one.
+func (t *talk) moment(usual time.Duration) time.Duration {
+	return max(time.Duration(float64(usual)*float64(t.wait)/float64(usualWait)), min(usual, t.wait/4))
+}
+
 // soon listens for a moment, and says whether something has come by then. It is for what must
-// not come: a server that is slower than that is not blamed. The moment is 200 ms. It grows with
-// a -wait above the default, and shrinks only with a very short one.
+// not come: a server that is slower than that is not blamed.
 func (t *talk) soon(came func() bool) bool {
-	moment := max(t.wait/25, min(200*time.Millisecond, t.wait/4))
-	for until := time.Now().Add(moment); !came(); {
+	for until := time.Now().Add(t.moment(200 * time.Millisecond)); !came(); {
 		if got, _ := t.listen(time.Until(until)); !got {
 			return false
 		}

@@ -7,22 +7,11 @@ import (
 	"time"
 )
 
-// deadline is a connection on which nothing comes. It keeps until when it was listened to.
-type deadline struct {
-	net.Conn
-	until time.Time
-}
-
-func (d *deadline) SetReadDeadline(t time.Time) error { d.until = t; return nil }
-func (d *deadline) Read([]byte) (int, error)          { return 0, net.ErrClosed }
-
 // A grader that shortens -wait still finds a server that says what it must not.
 func TestHowLongTheJudgeListensForWhatMustNotCome(t *testing.T) {
 	const ms = time.Millisecond
 	for wait, want := range map[time.Duration]time.Duration{400 * ms: 100 * ms, time.Second: 200 * ms, usualWait: 200 * ms, time.Minute: 2400 * ms} {
-		conn, before := &deadline{}, time.Now()
-		(&talk{conn: conn, wait: wait}).soon(func() bool { return false })
-		if got := conn.until.Sub(before); got < want { // a slow machine only makes it longer
+		if got := (&talk{wait: wait}).moment(200 * ms); got != want {
 			t.Errorf("-wait %v: %v, expected %v", wait, got, want)
 		}
 	}
