@@ -27,10 +27,6 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Scrubbing {
 			frame.End = m.Status.End // the timeline keeps its scale under the hand
 		}
-		m.Toggled = m.Toggled && frame.Playing != m.Status.Playing && !frame.Finished
-		if m.Toggled {
-			frame.Playing = m.Status.Playing // the engine has not heard of it yet
-		}
 		m.passed(frame.Link)
 		m.Status = frame
 		switch moment, cause := m.moment(), m.cause(); {
@@ -149,7 +145,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 	}
 	broken := m.brokenBefore(frame.Run)
 	m.Status = api.Status{Playing: true, Speed: frame.StartSpeed, End: frame.EndMicros, Link: frame.Link, Script: frame.Run.Script}
-	m.Scrubbing, m.Waiting, m.GoesOn, m.Toggled = false, false, false, false
+	m.Scrubbing, m.Waiting, m.GoesOn = false, false, false
 	m.Moments = nil
 	m.Promised, m.Promising = m.Promising, ""
 	if m.Promised == "" {

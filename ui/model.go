@@ -104,8 +104,6 @@ type Model struct {
 	// GoesOn: something was done to a run that had ended, which plays on if there is
 	// more of it now.
 	GoesOn bool
-	// Toggled: Play or Pause was pressed, and no status has confirmed it yet.
-	Toggled bool
 	// Filling is the Form of the button whose fields are open, "" for none; Filled is
 	// what was typed into them, by their names, and stays for the next button.
 	Filling string

@@ -13,7 +13,8 @@ func updateTransport(m Model, msg Msg) (Model, []Effect) {
 		if m.Status.Finished {
 			return restart(m)
 		}
-		m.Status.Playing, m.Toggled = !m.Status.Playing, true
+		// Shown at once; the next Status confirms it.
+		m.Status.Playing = !m.Status.Playing
 		if m.Status.Playing {
 			return m, []Effect{command(api.Command{Verb: api.Play})}
 		}

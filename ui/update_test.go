@@ -328,33 +328,6 @@ func TestFinishedSaysWhatToDoNext(t *testing.T) {
 	}
 }
 
-func TestPlayButtonOutlastsOlderStatuses(t *testing.T) {
-	b := newBrowser(t)
-	expect := func(playing bool, when string) {
-		t.Helper()
-		if b.m.Status.Playing != playing {
-			t.Errorf("%s: playing is %v, expected %v", when, !playing, playing)
-		}
-	}
-	for _, playing := range []bool{false, true} {
-		b.send(TogglePlay{})
-		b.status(api.Status{Playing: !playing})
-		b.status(api.Status{Playing: !playing})
-		expect(playing, "before the engine has heard")
-		b.status(api.Status{Playing: playing})
-	}
-	b.status(api.Status{})
-	expect(false, "paused by the page around")
-	b.send(TogglePlay{})
-	b.status(api.Status{Finished: true})
-	expect(false, "at the end")
-
-	b = newBrowser(t)
-	b.send(TogglePlay{}, fakeOpened(api.Run{Lab: "gossip/rumor", Seed: 2}))
-	b.status(api.Status{})
-	expect(false, "a new run that waits")
-}
-
 func TestLesson(t *testing.T) {
 	b := newBrowser(t)
 	b.send(ShowPanel{Lesson})
