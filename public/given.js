@@ -26,8 +26,10 @@ const words = {
 
 const name = query.get("lesson") ?? "";
 const key = `grapevine-${name}`;
+const chosenKey = `grapevine-chosen:${name}`; // the settings that the student has last opened in the step at hand
 if (query.has("again")) {
   store(key, "");
+  store(chosenKey, "");
   const address = new URL(location.href);
   address.searchParams.delete("again");
   history.replaceState(null, "", address);
@@ -119,9 +121,17 @@ export function hear(bytes) {
   tick();
 }
 
-/** A run has been opened, perhaps the same once more. @param {NonNullable<typeof run.opened>} opened */
+/**
+ * A run has been opened, perhaps the same once more. What the student has chosen is still theirs after a reload.
+ * @param {NonNullable<typeof run.opened>} opened
+ */
 function begin(opened) {
-  if (run.opened && run.opened.link !== opened.link) run.leftOver = false;
+  const settings = JSON.stringify([opened.lab, opened.values]);
+  const isChosen = run.opened ? run.opened.link !== opened.link : stored(chosenKey) === settings;
+  if (isChosen) {
+    run.leftOver = false;
+    store(chosenKey, settings);
+  }
   Object.assign(run, { opened, status: null, moments: [] });
 }
 
@@ -139,6 +149,7 @@ function tick() {
   }
   pending = false;
   run.leftOver = true;
+  store(chosenKey, "");
   Object.assign(standing, { done: standing.done + 1, guess: -1, before: standing.guess });
   store(key, `${standing.done}/${steps.length}`);
   show();

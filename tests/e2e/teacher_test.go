@@ -9,6 +9,7 @@ import (
 
 // TestStepWaitsForTheStudent: the run of the first step plays on, and happens to have the
 // setting that the second asks for. That step is done only when the student has chosen it.
+// A reload changes neither.
 func TestStepWaitsForTheStudent(t *testing.T) {
 	t.Parallel()
 	host := teachersHost(t, func(string) string {
@@ -30,6 +31,11 @@ func TestStepWaitsForTheStudent(t *testing.T) {
 		how()
 		tab.Wait("heard.opened")
 	}
+	reload := func() {
+		tab.Reload()
+		tab.Wait(`document.querySelector(".lesson")?.innerText.includes("Repair it")`)
+		run = live.Attach(t, tab)
+	}
 	follow := func() { tab.ClickOn(`[...document.querySelectorAll(".lesson > p .try")].at(-1)`) }
 	const lesson = `document.querySelector(".lesson").innerText`
 
@@ -37,11 +43,14 @@ func TestStepWaitsForTheStudent(t *testing.T) {
 	open(follow)
 	tab.Wait(lesson + `.includes("✓ Look")`)
 	run.Finish()
+	reload()
+	run.Finish()
 	if browser.Eval[bool](tab, lesson+`.includes("Well done")`) {
 		t.Fatal("the second step is done, though the student has done nothing")
 	}
 	open(follow)
 	open(func() { pick(tab, "commit", "after") })
+	reload()
 	run.Finish()
 	tab.Wait(lesson + `.includes("Well done")`)
 }
