@@ -28,6 +28,7 @@ func TestPaths(t *testing.T) {
 		t.Run(c.family, func(t *testing.T) {
 			tab := chromium(t).Open(fmt.Sprintf("%s?lang=%s&lesson=path-%s#%s", browser.Serve(t), c.lang, c.family, c.first))
 			run := live.Attach(t, tab)
+			run.Finish() // a run that still plays could tick the first step off right after the guess
 			steps := browser.Eval[int](tab, `new Promise((done) => setInterval(() => {
 				const all = /^1\/(\d+) /m.exec(document.querySelector(".lesson")?.innerText ?? "");
 				if (all) done(Number(all[1]));
