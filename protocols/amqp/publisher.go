@@ -96,6 +96,9 @@ func (p *Publisher) send(now int64) {
 		p.underway++
 		l.tries++
 		if l.clientSeq = p.client.Publish(now, l.exchange, l.key, l.message, l.mandatory); l.clientSeq == 0 {
+			if p.sent > 1 { // the numbers stay sorted for settle, which finds the first of equal ones
+				l.clientSeq = p.letters.all()[p.sent-2].clientSeq
+			}
 			p.end(p.sent-1, Event{Kind: Refused, Code: SyntaxError, Text: "the exchange or the routing key has more than 255 bytes"})
 		}
 	}

@@ -147,3 +147,25 @@ func TestPublisherIsBlocked(t *testing.T) {
 		t.Errorf("it says %q", c.Output())
 	}
 }
+
+// TestPublisherOutOfOrder: confirms find their messages in any order, also beside one that
+// could not be published.
+func TestPublisherOutOfOrder(t *testing.T) {
+	c, p := greeted(t, 0), amqp.Publisher{}
+	p.Hear(0, c, &amqp.Event{Kind: amqp.Opened})
+	for _, key := range []string{"slow", "fast", strings.Repeat("long", 100), "fast"} {
+		p.Publish(0, "", key, text(""), false)
+	}
+	for _, tag := range []uint64{2, 3, 1} {
+		c.Receive(0, amqp.AppendMethod(nil, 1, &amqp.BasicAck{DeliveryTag: tag}))
+		e, _ := c.Poll()
+		p.Hear(0, c, &e)
+	}
+	var said []string
+	for e, ok := p.Poll(); ok; e, ok = p.Poll() {
+		said = append(said, strings.TrimSpace(tell(&e)))
+	}
+	if want := []string{"refused 3", "confirmed 2", "confirmed 4", "confirmed 1"}; !slices.Equal(said, want) || p.Waiting() != 0 {
+		t.Errorf("got %q, and %d wait; expected %q", said, p.Waiting(), want)
+	}
+}

@@ -113,6 +113,14 @@ func takesSnapshots(v lab.Values, script []lab.Action) bool {
 	return (v.Choice("queue") == "quorum" || importsQuorum(v, script)) && v.Int("producers")*v.Int("messages") > 200
 }
 
+// PublishesLongName says whether a visitor may publish with an exchange or a key of more than AMQP's 255 bytes.
+func PublishesLongName(_ lab.Values, script []lab.Action) bool {
+	return slices.ContainsFunc(script, func(a lab.Action) bool {
+		_, names, _ := strings.Cut(a.Do, " "+orderPublish+" ")
+		return len(names) > 255
+	})
+}
+
 // The rest finds the runs in which a consumer may subscribe while it works. Older versions
 // did so again if the work ended before the broker's answer.
 

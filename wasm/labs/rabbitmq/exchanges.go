@@ -74,6 +74,8 @@ var Exchanges = lab.Lab{
 			isPreset := lab.IsRun(v, script, lab.Settings("work", "1.5s"), restarts) || lab.IsRun(v, script, lab.Settings("work", "1.5s", "persistent", "false"), restarts)
 			return !isPreset && ReturnsAtWork(v.Time("work"), v, script)
 		}},
+		// A producer missed a confirm beside a message whose key was too long.
+		{Version: 7, Touches: PublishesLongName},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

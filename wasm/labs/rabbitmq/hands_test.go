@@ -69,3 +69,25 @@ func TestDefinitionsIntoARunAndOut(t *testing.T) {
 		}
 	}
 }
+
+// TestLongKey: the confirm of a message that no queue wants overtakes that of the one before it. It was
+// missed beside a key that cannot be published, and older links say that their run has changed.
+func TestLongKey(t *testing.T) {
+	var script []lab.Action
+	for _, key := range []string{"drink.hot", "none", strings.Repeat("x", 256), "drink.hot"} {
+		script = append(script, lab.Action{At: sim.Second, Do: "send producer/0 publish orders " + key})
+	}
+	for _, c := range played(t, 5*sim.Second, script...).Checks() {
+		if c.Check.Name == "routed" && !strings.HasPrefix(c.Check.Detail().En, "#3 fitted no binding") {
+			t.Errorf("routed: %s", c.Check.Detail().En)
+		}
+	}
+	for _, old := range []lab.Run{{Lab: &Exchanges, Version: 6}, {Lab: &Mirrors, Version: 11}} {
+		if old.Script = script[:2]; !old.Repeats() {
+			t.Errorf("%s: a link with short keys gets a notice", old.Lab.ID)
+		}
+		if old.Script = script; old.Repeats() {
+			t.Errorf("%s: a link with a long key gets no notice", old.Lab.ID)
+		}
+	}
+}

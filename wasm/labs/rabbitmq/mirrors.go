@@ -74,6 +74,8 @@ var Mirrors = lab.Lab{
 		{Version: 12, Touches: deposesUnheard},
 		// A quorum queue's leader put into its snapshot what was not decided, and could lose messages later.
 		{Version: 12, Touches: takesSnapshots},
+		// A producer missed a confirm beside a message whose key was too long.
+		{Version: 12, Touches: PublishesLongName},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
