@@ -146,15 +146,8 @@ func (j *journal) gone(e *entry) {
 	if e.number == 0 {
 		return
 	}
-	j.drop(e)
+	j.ends = append(j.ends, ending{e.message, e.who()})
 	j.frame("ACK", number("number", e.number), number("for", e.who()))
-}
-
-// drop is gone where the journal says so by other words.
-func (j *journal) drop(e *entry) {
-	if e.number != 0 {
-		j.ends = append(j.ends, ending{e.message, e.who()})
-	}
 }
 
 func (e *entry) who() uint64 {
@@ -177,9 +170,15 @@ func (j *journal) follower(is destination) {
 	}
 }
 
+// noDurable notes that a durable subscriber needs no message any more, not even one that an
+// open transaction holds.
 func (j *journal) noDurable(d *durable) {
-	if j.disk != nil {
-		j.frame("UNSUBSCRIBE", number("number", d.number))
+	if j.disk == nil {
+		return
+	}
+	j.frame("UNSUBSCRIBE", number("number", d.number))
+	for _, n := range slices.Sorted(maps.Keys(j.messages)) {
+		j.ends = append(j.ends, ending{j.messages[n], d.number})
 	}
 }
 

@@ -52,3 +52,24 @@ func TestEmptyQueueOfAVirtualTopic(t *testing.T) {
 		t.Errorf("the consumer gets %q, expected the message", got)
 	}
 }
+
+// A durable subscriber that is removed leaves nothing behind, however the transaction ends
+// in which it has acknowledged a message.
+func TestDurableRemovedInATransaction(t *testing.T) {
+	for _, ending := range []string{"COMMIT", "ABORT"} {
+		v := &virtual{now: 1, disk: &prototest.Disk{}}
+		v.start()
+		v.Open("a")
+		v.Write("a", []byte("CONNECT\naccept-version:1.1\nclient-id:c\n\n\x00"+
+			"SUBSCRIBE\nid:1\nack:client\ndestination:/topic/t\nactivemq.subscriptionName:s\n\n\x00SEND\ndestination:/topic/t\npersistent:true\n\ntea\x00"))
+		v.Do("wait 100")
+		got, _ := v.Read("a", 0)
+		_, id, _ := strings.Cut(string(got), "message-id:")
+		id, _, _ = strings.Cut(id, "\n")
+		v.Write("a", []byte("BEGIN\ntransaction:t\n\n\x00ACK\ntransaction:t\nsubscription:1\nmessage-id:"+id+"\n\n\x00"+
+			"UNSUBSCRIBE\nid:1\n\n\x00UNSUBSCRIBE\nid:1\nactivemq.subscriptionName:s\n\n\x00"+ending+"\ntransaction:t\n\n\x00"))
+		if used, _ := v.broker.Memory(); used != 0 || len(v.broker.journal.messages) != 0 {
+			t.Errorf("after %s the broker has %d bytes in memory and %d messages in its journal, expected none", ending, used, len(v.broker.journal.messages))
+		}
+	}
+}

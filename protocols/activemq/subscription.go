@@ -208,7 +208,7 @@ func (b *Broker) giveBack(s *subscription, all []*entry) {
 			e.queue.again = append(e.queue.again, e)
 			b.watch(e.queue, e)
 			b.markQueue(e.queue)
-		case e.home != nil:
+		case e.home != nil && !e.home.removed:
 			first = append(first, e)
 		default:
 			e.move(expire)

@@ -23,6 +23,7 @@ type durable struct {
 	selector     *selector
 	backlog      []*entry
 	sub          *subscription // nil: it is away
+	removed      bool
 }
 
 func (d *durable) takes(m *message) bool {
@@ -129,15 +130,13 @@ func (b *Broker) forgetDurable(now int64, client, name string, f *stomp.Frame) (
 
 func (b *Broker) removeDurable(now int64, d *durable, sync bool) (done int64, err error) {
 	b.journal.noDurable(d)
-	for _, e := range d.backlog {
-		b.journal.drop(e)
-	}
 	at := slices.Index(b.durables, d)
 	b.durables = slices.Delete(b.durables, at, at+1) // before keep, which may write all anew
 	if done, err = b.keep(now, sync); err != nil {
 		b.durables = slices.Insert(b.durables, at, d)
 		return 0, err
 	}
+	d.removed = true
 	for _, e := range d.backlog {
 		e.move(expire)
 		b.release(e.message)
