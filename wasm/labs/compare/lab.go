@@ -22,6 +22,8 @@ var Compare = lab.Lab{
 		}},
 		// Kafka's consumer took further records while it was leaving.
 		{Version: 7, Touches: lab.Mentions("leave")},
+		// RabbitMQ's producer missed a confirm beside a message whose key was too long.
+		{Version: 7, Touches: rabbitmq.PublishesLongName},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{
