@@ -262,11 +262,7 @@ func inTxn(id *string, producer int64, epoch int16, partition, sequence int32, v
 // is told then counts, but that is no reason to give the transaction up.
 func TestVerificationOverAnEpoch(t *testing.T) {
 	c := start(t, kafkatest.Config{Brokers: 4, Voters: 1, Settings: quick})
-	id, at := "", 0
-	for i := 0; at == 0 || at == 1; i++ { // not the controller, nor the leader
-		id = strconv.Itoa(i)
-		at = findCoordinator(t, c, 0, 1, id)
-	}
+	id, at := coordinatedApart(t, c)
 	createOn(t, c, 0, "t", 1, int32(5-at), int32(at))
 	producer := beginTxn(t, c, at, id)
 	c.Cut(1, at)

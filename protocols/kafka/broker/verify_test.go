@@ -13,11 +13,7 @@ import (
 // second taken, librdkafka would count both as written, and commit without the first.
 func TestSecondBatchWaitsForTheFirst(t *testing.T) {
 	c := start(t, kafkatest.Config{Brokers: 4, Voters: 1, Settings: quick})
-	id, at := "", 0
-	for i := 0; at == 0 || at == 1; i++ { // not the controller, nor the leader
-		id = strconv.Itoa(i)
-		at = findCoordinator(t, c, 0, 1, id)
-	}
+	id, at := coordinatedApart(t, c)
 	createOn(t, c, 0, "t", 1)
 	producer := beginTxn(t, c, at, id)
 	send := func(sequence int32, want *kerr.Error) {
@@ -35,4 +31,14 @@ func TestSecondBatchWaitsForTheFirst(t *testing.T) {
 	for sequence := range int32(3) {
 		send(sequence, nil)
 	}
+}
+
+// coordinatedApart is a transactional ID whose coordinator is neither broker 0, the controller, nor broker 1, the leader.
+func coordinatedApart(t *testing.T, c *kafkatest.Cluster) (id string, at int) {
+	t.Helper()
+	for i := 0; at == 0 || at == 1; i++ {
+		id = strconv.Itoa(i)
+		at = findCoordinator(t, c, 0, 1, id)
+	}
+	return id, at
 }
