@@ -160,7 +160,7 @@ func (b *Broker) onUnsubscribe(now int64, c *conn, f *stomp.Frame) (int64, error
 		}
 		return b.forgetDurable(now, client, durable, f)
 	}
-	for i, s := range c.subs {
+	for i, s := range slices.Backward(c.subs) { // an id that was given twice means the later one
 		if hasName && s.name == name || !hasName && withoutOptions(to) == s.to[0].String() {
 			c.subs = slices.Delete(c.subs, i, i+1)
 			b.unsubscribe(now, s)
