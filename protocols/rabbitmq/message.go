@@ -48,7 +48,7 @@ func (ch *channel) take(content *amqp.Message, exchange, key string) (*message, 
 		return m, err
 	}
 	p := m.read()
-	if p.UserID != "" && p.UserID != ch.conn.user {
+	if p.Set&userIDFlag != 0 && p.UserID != ch.conn.user {
 		return nil, amqp.Errorf(amqp.PreconditionFailed, "user_id property set to '%s' but authenticated user was '%s'", p.UserID, ch.conn.user)
 	}
 	if p.ReplyTo == replyTo {
@@ -86,7 +86,7 @@ func readMessage(content *amqp.Message, exchange, key string) (*message, *amqp.E
 	mode, priority, ok := skim(m.Properties)
 	if ok && isSpecial(m.Properties) {
 		p, err := amqp.ReadProperties(m.Properties)
-		if ok = err == nil; ok && p.Expiration != "" {
+		if ok = err == nil; ok && p.Set&expirationFlag != 0 {
 			ms, err := strconv.ParseInt(p.Expiration, 10, 64)
 			if err != nil || ms < 0 || ms > maxMillis {
 				return nil, amqp.Errorf(amqp.PreconditionFailed, "invalid expiration '%s': it is no number of milliseconds up to %d", p.Expiration, int64(maxMillis))
