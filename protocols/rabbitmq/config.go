@@ -40,9 +40,9 @@ type Config struct {
 	// sent to a new quorum queue waits for its first leader, and what nobody wants confirmed for
 	// later ones, too. A connection's end is answered when its exclusive queues are gone at all
 	// nodes. A stream confirms nothing without most of its copies. A consumer moves to a new
-	// master without an answer. A queue that is about to go counts as gone. And a silent client is
-	// given up after three times its heartbeat, not two: RabbitMQ looks once in that time, and twice
-	// in vain.
+	// master without an answer. A queue that is about to go counts as gone. A quorum queue does not
+	// count the consumers that wait behind its single active one. And a silent client is given up
+	// after three times its heartbeat, not two: RabbitMQ looks once in that time, and twice in vain.
 	Guests bool
 }
 

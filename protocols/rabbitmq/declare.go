@@ -316,7 +316,11 @@ func (ch *channel) declareAs(now int64, name string, m *amqp.QueueDeclare) *amqp
 		return nil
 	}
 	ch.ask(now, q, command{op: look, declares: m}, func(n *notice) *amqp.Error {
-		ch.conn.say(ch.number, &amqp.QueueDeclareOk{Queue: q.name, Messages: uint32(n.messages), Consumers: uint32(n.consumers)})
+		consumers := n.consumers
+		if ch.conn.broker.config.Guests && q.isQuorum() && q.settings.singleActive {
+			consumers = min(consumers, 1)
+		}
+		ch.conn.say(ch.number, &amqp.QueueDeclareOk{Queue: q.name, Messages: uint32(n.messages), Consumers: uint32(consumers)})
 		return nil
 	})
 	return nil

@@ -28,6 +28,23 @@ a.1< basic.get-empty
 	}
 }
 
+// Consumers that wait for their turn count at a classic queue, and not at a quorum queue.
+func TestSingleActiveCount(t *testing.T) {
+	for kind, count := range map[string]string{"classic": "2", "quorum": "1"} {
+		script := `a.1> queue.declare queue=q durable arguments={x-queue-type=` + kind + ` x-single-active-consumer=true}
+a.1< queue.declare-ok queue=q
+a.1> basic.consume queue=q consumer-tag=a
+a.1< basic.consume-ok consumer-tag=a
+a.1> basic.consume queue=q consumer-tag=b
+a.1< basic.consume-ok consumer-tag=b
+a.1> queue.declare queue=q passive
+a.1< queue.declare-ok queue=q consumer-count=` + count + "\n"
+		if difference := prototest.Difference(rabbitmqtest.Play(script, newVirtual(Config{Guests: true}), false), script); difference != "" {
+			t.Error(difference)
+		}
+	}
+}
+
 // Who is not let in hears RabbitMQ's words, and then what there is. Of a user that was
 // set, nothing is given away.
 func TestRefusalsAtTheDoor(t *testing.T) {
