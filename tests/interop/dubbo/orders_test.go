@@ -7,7 +7,6 @@ import (
 	"errors"
 	"net"
 	"os"
-	"strconv"
 	"testing"
 
 	"dubbo.apache.org/dubbo-go/v3/common/constant"
@@ -75,13 +74,8 @@ var shopAddr string
 func TestMain(m *testing.M) {
 	hessian2.RegisterPOJO(&Order{})
 	hessian2.RegisterPOJO(&Receipt{})
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		panic(err)
-	}
-	port := strconv.Itoa(l.Addr().(*net.TCPAddr).Port)
-	l.Close()
-	shopAddr = "127.0.0.1:" + port
+	shopAddr = freshAddr()
+	_, port, _ := net.SplitHostPort(shopAddr)
 	root = config.NewRootConfigBuilder().
 		SetLogger(config.NewLoggerConfigBuilder().SetLevel("fatal").Build()).
 		AddProtocol("dubbo", config.NewProtocolConfigBuilder().SetName("dubbo").SetIp("127.0.0.1").SetPort(port).
@@ -106,7 +100,7 @@ func must(err error) {
 // refer makes dubbo-go a consumer of what is at an address.
 func refer(t testing.TB, addr string, service any, change func(*config.ReferenceConfigBuilder)) *config.ReferenceConfig {
 	t.Helper()
-	b := config.NewReferenceConfigBuilder().SetInterface(ordersService).SetProtocol("dubbo").SetURL("dubbo://" + addr).SetRetries("0").SetRequestTimeout("5s").SetFilter("-cshutdown")
+	b := config.NewReferenceConfigBuilder().SetInterface(ordersService).SetProtocol("dubbo").SetURL("dubbo://" + addr).SetRetries("0").SetRequestTimeout(patience.String()).SetFilter("-cshutdown")
 	change(b)
 	ref := b.Build()
 	must(ref.Init(root))

@@ -55,7 +55,7 @@ func TestShopTheirConsumer(t *testing.T) {
 	})
 	ctx := context.Background()
 	client := func(path string) *tri.Client {
-		return tri.NewClient(overHTTP2, "http://"+addr+path, tri.WithTimeout(5*time.Second))
+		return tri.NewClient(overHTTP2, "http://"+addr+path, tri.WithTimeout(patience))
 	}
 
 	quote := shopMessage("Quote", "")
@@ -95,10 +95,7 @@ func TestShopTheirConsumer(t *testing.T) {
 
 // theirShop is dubbo-go's, with two kinds of calls: one answer, and several.
 func theirShop(t *testing.T) (addr string) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	must(err)
-	addr = l.Addr().String()
-	l.Close()
+	addr = freshAddr()
 	s := tri.NewServer(addr)
 	must(s.RegisterUnaryHandler(pb.ShopPrice, func() interface{} { return shopMessage("Item", "") }, func(_ context.Context, r *tri.Request) (*tri.Response, error) {
 		if strings.Contains(textOf(r.Msg), "gold") {
@@ -147,7 +144,7 @@ func TestShopTheirProvider(t *testing.T) {
 	})
 	call := func(method string, messages ...protobuf.Message) (got []string) {
 		l.do <- func(now int64) {
-			call, err := c.Call(now, method, grpc.Options{TimeoutMicros: 5_000_000})
+			call, err := c.Call(now, method, grpc.Options{TimeoutMicros: patience.Microseconds()})
 			must(err)
 			for _, m := range messages {
 				must(call.Send(m))

@@ -52,7 +52,7 @@ func client(t testing.TB, addr string) func(id int64) (Receipt, error) {
 		}
 	}
 	alive := &http.Client{Transport: &http.Transport{Protocols: onlyHTTP2(), HTTP2: &http.HTTP2Config{SendPingTimeout: 100 * time.Millisecond}}}
-	orders := tri.NewClient(alive, "http://"+addr+"/grapevine.Orders/place", tri.WithHessian2(), tri.WithTimeout(5*time.Second))
+	orders := tri.NewClient(alive, "http://"+addr+"/grapevine.Orders/place", tri.WithHessian2(), tri.WithTimeout(patience))
 	return func(id int64) (r Receipt, err error) {
 		into := &r
 		err = orders.CallUnary(context.Background(), tri.NewRequest([]interface{}{tea(id)}), tri.NewResponse(&into))

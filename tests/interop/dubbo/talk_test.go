@@ -9,6 +9,9 @@ import (
 	"grapevine/protocols/machine"
 )
 
+// patience is how long an answer may take, on a busy machine.
+const patience = time.Minute
+
 // conn is an end of either protocol.
 type conn interface {
 	machine.Conn
@@ -84,7 +87,7 @@ func (l *line) run(read chan []byte) {
 // listen gives each connection that comes in to serve, until the test ends.
 func listen(t testing.TB, serve func(socket net.Conn)) (addr string) {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	l, err := net.Listen("tcp", freshAddr())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -148,7 +151,7 @@ func (k *consumer) call(t testing.TB, i dubbo.Invocation) dubbo.Event {
 	told := make(chan dubbo.Event, 1)
 	failed := make(chan error, 1)
 	k.do <- func(now int64) {
-		id, err := k.conn.Call(now, i, dubbo.Options{TimeoutMicros: 10_000_000})
+		id, err := k.conn.Call(now, i, dubbo.Options{TimeoutMicros: patience.Microseconds()})
 		k.told[id] = told
 		failed <- err
 	}

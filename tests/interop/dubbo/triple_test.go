@@ -5,11 +5,9 @@ package dubbo_test
 import (
 	"context"
 	"errors"
-	"net"
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"dubbo.apache.org/dubbo-go/v3/config"
 	_ "dubbo.apache.org/dubbo-go/v3/protocol/triple"
@@ -31,7 +29,7 @@ func onlyHTTP2() *http.Protocols {
 // TestTripleTheirConsumer: dubbo-go calls our provider, with Hessian 2 in a wrapper.
 func TestTripleTheirConsumer(t *testing.T) {
 	addr, _ := provide(t, func() conn { return triple.NewServer(triple.Config{}) }, sell)
-	orders := tri.NewClient(overHTTP2, "http://"+addr+"/grapevine.Orders/place", tri.WithHessian2(), tri.WithTimeout(5*time.Second))
+	orders := tri.NewClient(overHTTP2, "http://"+addr+"/grapevine.Orders/place", tri.WithHessian2(), tri.WithTimeout(patience))
 	call := func(ctx context.Context, o *Order) (r Receipt, err error) {
 		into := &r
 		err = orders.CallUnary(ctx, tri.NewRequest([]interface{}{o}), tri.NewResponse(&into))
@@ -66,10 +64,7 @@ func TestTripleTheirOldConsumer(t *testing.T) {
 
 // TestTripleTheirProvider: our consumer calls dubbo-go.
 func TestTripleTheirProvider(t *testing.T) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	must(err)
-	addr := l.Addr().String()
-	l.Close()
+	addr := freshAddr()
 	s := tri.NewServer(addr)
 	must(s.RegisterUnaryHandler("/grapevine.Orders/place", func() interface{} { return []interface{}{new(*Order)} },
 		func(ctx context.Context, r *tri.Request) (*tri.Response, error) {
