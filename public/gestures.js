@@ -3,6 +3,7 @@
 import "./gestures/arrows.js";
 import "./gestures/bookmark.js";
 import "./gestures/copy.js";
+import "./gestures/drag.js";
 import "./gestures/focus.js";
 import "./gestures/marks.js";
 import "./gestures/switch.js";

@@ -114,6 +114,17 @@ func (tab *Tab) ClickAt(x, y float64) {
 	tab.do(fmt.Sprintf("click at %v, %v", x, y), chromedp.MouseClickXY(x, y))
 }
 
+// Drag moves the mouse along a row of the window with its button held, in CSS pixels.
+func (tab *Tab) Drag(fromX, toX, y float64) {
+	tab.t.Helper()
+	held := chromedp.ButtonType(input.MouseButtonLeft)
+	tab.do(fmt.Sprintf("drag from %v to %v", fromX, toX),
+		chromedp.MouseEvent(input.DispatchMouseEventTypeMousePressed, fromX, y, held, chromedp.ClickCount(1)),
+		chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, (fromX+toX)/2, y, held),
+		chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, toX, y, held),
+		chromedp.MouseEvent(input.DispatchMouseEventTypeMouseReleased, toX, y, held, chromedp.ClickCount(1)))
+}
+
 // Touch touches a point of the window with a finger, in CSS pixels.
 func (tab *Tab) Touch(x, y float64) {
 	tab.t.Helper()
