@@ -3,10 +3,11 @@
 // with what the engine reports: see path.js. boot.js fetches this file when it is needed.
 
 import { reindented } from "./choices.js";
+import { withoutComments } from "./comments.js";
 import { decode, frameName } from "./draw/frames.js";
 import { fill, language } from "./draw/theme.js";
 import { addStyle, scrollPanelTo } from "./element.js";
-import { isOurs, mistakeIn, mistakesBetween, placeOf, reached, readPath, stepsOf, writeMarked, writePath } from "./path.js";
+import { isOurs, mistakeIn, mistakesBetween, placeOf, reached, readPath, stepsDone, stepsOf, writeMarked, writePath } from "./path.js";
 import { isLab } from "./program.js";
 import { query } from "./query.js";
 import { store, stored } from "./storage.js";
@@ -41,10 +42,11 @@ addStyle('@media (max-width: 45rem) { [data-panel="lesson"] #side { height: 42dv
 /** @type {import("./path.js").Path} */
 let path = { sections: [], mistakes: [] };
 /** @type {import("./path.js").Standing} */
-const standing = { done: parseInt(stored(key)) || 0, guess: -1, before: null };
+const standing = { done: 0, guess: -1, before: null };
 /** @type {import("./path.js").Run} */
 const run = { opened: null, status: null, moments: [], leftOver: true };
 let pending = false; // the run has not shown yet what the step at hand asks for
+let doneAsKept = () => 0; // by this browser, also in other tabs
 let write = () => "";
 let shown = "";
 
@@ -56,11 +58,12 @@ export async function read() {
   path = { sections: [], mistakes: [] };
   try {
     const [text, other] = await Promise.all([fetchText(address), fetchOther()]);
-    const found = readPath(text, isLab);
+    const found = readPath(withoutComments(text), isLab);
     if (other) found.mistakes.push(...mistakesBetween(text, other));
     // In a course that keeps marks, the questions are asked as in any lesson.
-    if (query.has("marks")) return above + writeMarked(text, found.mistakes);
+    if (query.has("marks")) return above + writeMarked(withoutComments(text), found.mistakes);
     path = found;
+    doneAsKept = () => stepsDone(stored(key), found, readPath(text, isLab));
   } catch (error) {
     const why = /** @type {keyof typeof words} */ (error instanceof Error ? "fetch" : error);
     // With marks, words in its place would count as a lesson without questions. So the page offers to try again.
@@ -68,7 +71,7 @@ export async function read() {
     return tell(words[why]);
   }
   write = () => above + writePath(path, standing, stepsOf(path).flatMap(({ goal }) => (goal && mistakeIn(goal, run)) ?? []));
-  standing.done = Math.min(standing.done, stepsOf(path).length);
+  standing.done = shown ? Math.min(standing.done, stepsOf(path).length) : doneAsKept();
   return (shown = write());
 }
 
@@ -149,9 +152,11 @@ function tick() {
   }
   pending = false;
   run.leftOver = true;
-  store(chosenKey, "");
   Object.assign(standing, { done: standing.done + 1, guess: -1, before: standing.guess });
-  store(key, `${standing.done}/${steps.length}`);
+  if (standing.done > doneAsKept()) {
+    store(key, `${standing.done}/${steps.length}`);
+    store(chosenKey, "");
+  }
   show();
   page().stage.say(fill(words.done, step.heading.replace(/^#+ /, "")));
   // What has just been explained begins the text that is seen.

@@ -7,7 +7,9 @@
 // lesson than the lab's own.
 
 import { Attempt } from "./attempt.js";
+import { reindented } from "./choices.js";
 import { openRecords } from "./cmi5.js";
+import { questionsAsked } from "./comments.js";
 import { say } from "./draw/theme.js";
 import { write } from "./element.js";
 import { placeOf } from "./path.js";
@@ -62,6 +64,15 @@ const notify = (what) => write(part("notice"), what && say(words[what]));
 /** Tells the page around this one, if there is one. @param {object} message */
 const tellParent = (message) => void (parent !== window && parent.postMessage(message, "*"));
 
+/** @type {number[]} where the answer to each question in the frame is kept, from 0: see questionsAsked */
+let places = [];
+
+/** From 1. The lesson in the other language may have more questions, by mistake. @param {number} question */
+const placeOfAnswer = (question) => (places[question - 1] ?? question - 1) + 1;
+
+/** The answers in the order of the frame's questions. @param {string} answers */
+const asShown = (answers) => places.map((place) => answers[place] ?? "0").join("").replace(/0+$/, "");
+
 async function launch() {
   root.lang = /^zh/i.test(query.get("lang") || stored("grapevine-lang") || root.lang) ? "zh" : "en";
   if (location.protocol === "file:") return notify("file");
@@ -78,15 +89,17 @@ async function launch() {
   const [lab] = run.split("?");
   const named = query.get("lesson");
   // Fetched as the frame does (given.js), or a lesson that was corrected would be marked by its old text.
-  const text = await fetch(placeOf(named || lab.replace("/", "-"), root.lang), { cache: named ? "no-cache" : "default" });
-  if (text.status === 404) return notify(run === root.dataset.run && !named ? "withheld" : "none"); // a package has its own lesson
-  if (!text.ok) throw new Error(`the lesson of ${lab}: ${text.status}`);
+  const response = await fetch(placeOf(named || lab.replace("/", "-"), root.lang), { cache: named ? "no-cache" : "default" });
+  if (response.status === 404) return notify(run === root.dataset.run && !named ? "withheld" : "none"); // a package has its own lesson
+  if (!response.ok) throw new Error(`the lesson of ${lab}: ${response.status}`);
+  const text = await response.text();
+  places = questionsAsked(reindented(text)).map(({ place }) => place);
   const pass = records?.masteryScore ?? parseFloat(root.dataset.pass || "") / 100;
   // Another lesson has answers of its own.
-  const lesson = { run: named ? `${run}${run.includes("?") ? "&" : "?"}lesson=${encodeURIComponent(named)}` : run, right: rightChoices(await text.text()), graded: marks === "graded", pass };
+  const lesson = { run: named ? `${run}${run.includes("?") ? "&" : "?"}lesson=${encodeURIComponent(named)}` : run, right: rightChoices(text), graded: marks === "graded", pass };
 
   const frame = document.createElement("iframe");
-  const address = () => `index.html?${new URLSearchParams({ lang: root.lang, marks, answers: attempt.standing.answers, ...(named && { lesson: named }) })}#${run}`;
+  const address = () => `index.html?${new URLSearchParams({ lang: root.lang, marks, answers: asShown(attempt.standing.answers), ...(named && { lesson: named }) })}#${run}`;
   const attempt = new Attempt({ platform, records, registration: query.get("registration") }, lesson, platform?.learner ?? query.get("actor") ?? "", {
     onstatement: (statement) => tellParent({ context: "grapevine", event: "statement", statement }),
     onreport: (taken) => notify(taken ? "" : "lost"),
@@ -127,8 +140,8 @@ function listen(frame, attempt) {
     }
     tellParent(data);
     if (data.event === "answer") {
-      attempt.answer(data);
-      noteAnswers(/** @type {Window} */ (source), attempt.standing.answers);
+      attempt.answer({ ...data, question: placeOfAnswer(data.question) });
+      noteAnswers(/** @type {Window} */ (source), asShown(attempt.standing.answers));
     } else if (data.event === "finished") attempt.finish();
   });
 }

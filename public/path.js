@@ -7,7 +7,8 @@
 // the engine reports, and writes the lesson as it stands at each step, in the Markdown
 // that the page shows (ui/markdown.go). docs/lessons.md is for who writes one.
 
-import { choicesOf, linesOf, questionsIn, rightOf } from "./choices.js";
+import { choicesOf, linesOf, rightOf } from "./choices.js";
+import { questionsAsked } from "./comments.js";
 import { fill, say } from "./draw/theme.js";
 
 /** @typedef {{lab: string, version: number, settings: Map<string, string>, parts: string[], line: number}} Goal */
@@ -151,8 +152,8 @@ function readSection(heading, lines, first, mistakes) {
  * @returns {Mistake[]} the first difference, if there is one
  */
 export function mistakesBetween(text, other) {
-  const [ours, theirs] = [text, other].map(questionsIn);
-  const unlike = ours.find(({ right }, i) => right !== theirs[i]?.right);
+  const [ours, theirs] = [text, other].map(questionsAsked);
+  const unlike = ours.find(({ right, place }, i) => right !== theirs[i]?.right || place !== theirs[i].place);
   if (!unlike && ours.length === theirs.length) return [];
   return [{ line: unlike?.line ?? linesOf(text.trimEnd()).length, text: say(words.unlike), marked: say(words.unlike) }];
 }
@@ -166,6 +167,16 @@ function settingsOf(query) {
 
 /** The steps of a path. @param {Path} path */
 export const stepsOf = (path) => path.sections.filter((section) => section.goal);
+
+/**
+ * How many steps are done, by what a browser has kept: "2/5". That may count steps which stand in comments.
+ * @param {string} kept @param {Path} path @param {Path} withComments
+ */
+export function stepsDone(kept, path, withComments) {
+  const [done, of] = kept.split("/").map((number) => parseInt(number) || 0);
+  const [shown, written] = [path, withComments].map((one) => stepsOf(one).map(({ goal }) => goal?.line ?? 0));
+  return of === written.length && of !== shown.length ? shown.filter((line) => line <= written[done - 1]).length : Math.min(done, shown.length);
+}
 
 /**
  * Whether a run is the one that a goal is about, and shows all of it. The settings are

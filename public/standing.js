@@ -1,6 +1,7 @@
 // How far somebody is with a lesson, and what mark that makes.
 
-import { questionsIn, reindented } from "./choices.js";
+import { reindented } from "./choices.js";
+import { questionsAsked } from "./comments.js";
 
 /**
  * @typedef {object} Standing
@@ -36,13 +37,14 @@ export const countAnswers = (answers) => answers.replaceAll("0", "").length;
 
 /**
  * The right choices of a lesson's questions, by their places: a digit for each, as in
- * the answers. It is 0 where no choice is right.
+ * the answers. It is 0 where no choice is right. A question in a comment has a hyphen.
  * @param {string} lesson in Markdown
  */
 export function rightChoices(lesson) {
-  return questionsIn(reindented(lesson))
-    .map(({ right }) => right + 1)
-    .join("");
+  /** @type {number[]} */
+  const digits = [];
+  for (const { place, right } of questionsAsked(reindented(lesson))) digits[place] = right + 1;
+  return Array.from(digits, (digit) => digit ?? "-").join("");
 }
 
 /**
@@ -52,9 +54,11 @@ export function rightChoices(lesson) {
  */
 export function judge(answers, right, { graded, played, pass }) {
   if (right === "") return { done: played };
-  const done = countAnswers(answers) >= right.length;
-  const points = countAnswers(right);
-  if (!graded || !points || !countAnswers(answers)) return { done }; // to have looked in is no 0 in the gradebook
+  const asked = right.replaceAll("-", "");
+  const answered = countAnswers(answers.replace(/\d/g, (digit, place) => (right[place] === "-" ? "0" : digit)));
+  const done = answered >= asked.length;
+  const points = countAnswers(asked);
+  if (!graded || !points || !answered) return { done }; // to have looked in is no 0 in the gradebook
   const share = [...right].filter((choice, i) => choice !== "0" && answers[i] === choice).length / points;
   // Rounded before it is judged: a platform refuses a "failed" whose score reaches its pass mark.
   const score = Number(share.toFixed(4));

@@ -34,6 +34,15 @@ test("a question without a right choice keeps its place, is answered like the ot
   assert.deepEqual(judge("12", "00", graded), { done: true });
 });
 
+test("a question in a comment keeps its place, and neither has to be answered nor counts", () => {
+  const right = rightChoices(`<!--\n??? Old?\n    - [x] Yes\n    - [ ] No\n-->\n${lesson}`);
+  assert.equal(right, "-21");
+  const graded = { graded: true, played: false, pass: NaN };
+  for (const answers of ["021", "221"]) assert.deepEqual(judge(answers, right, graded), { done: true, score: 1, passed: undefined });
+  assert.deepEqual(judge("12", right, graded), { done: false, score: 0.5, passed: undefined });
+  assert.deepEqual(judge("1", right, graded), { done: false });
+});
+
 test("choices are counted as the page shows them", () => {
   assert.equal(rightChoices("??? What was done?\n    All this:\n\n    - [x] Sent\n"), "", "an answer that opens with a click");
   assert.equal(rightChoices("??? Who?\n\n    - [ ] One\n      of them\n    - Two\n    - [X] All\n"), "3");

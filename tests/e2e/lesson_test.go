@@ -84,3 +84,79 @@ func TestStepInACourse(t *testing.T) {
 		t.Errorf("the course's page has scrolled by %s pixels", got)
 	}
 }
+
+// TestQuestionInAComment: it is not asked, and the answers to the others stay in their places.
+func TestQuestionInAComment(t *testing.T) {
+	t.Parallel()
+	var commented atomic.Bool
+	host := teachersHost(t, func(string) string {
+		first := "??? First?\n    - [x] A\n    - [ ] B\n"
+		if commented.Load() {
+			first = "<!--\n" + first + "-->\n"
+		}
+		return first + "??? Second?\n    - [ ] C\n    - [x] D\n??? Third?\n    - [x] E\n    - [ ] F\n"
+	})
+	tab := around(t, host, courseWith(t, "launch.html?lang=en&amp;lesson="+host+"/a.md#gossip/rumor?n=20"))
+	const panel = `frames[0]?.frames[0]?.document.querySelector("#panel")`
+	answer := func(choice string) {
+		tab.ClickOn(`[...` + panel + `?.querySelectorAll(".question button") ?? []].find((b) => b.textContent === "` + choice + `")`)
+		tab.Wait(`heard.some(({ statement }) => statement?.result?.response)`)
+	}
+	answer("D")
+
+	commented.Store(true)
+	tab.Reload()
+	tab.Wait(panel + `?.querySelector(".standing")`)
+	if got := tab.Script(panel + `.innerText`); !strings.Contains(got, "1 of 2 answered, 1 right") || strings.Contains(got, "First?") {
+		t.Fatalf("the lesson says %q", got)
+	}
+	answer("E")
+	const score = `heard.findLast(({ statement }) => statement?.result?.score)?.statement.result.score`
+	tab.Wait(score)
+	if got := tab.Script(score + `.scaled`); got != "1" {
+		t.Errorf("the right answers have the score %s", got)
+	}
+}
+
+// TestStepInAnOlderTab: it does not set back what has been done in another. A comment in its code is no heading.
+func TestStepInAnOlderTab(t *testing.T) {
+	t.Parallel()
+	host := teachersHost(t, func(string) string {
+		return strings.Repeat("# Look\n```\n# a comment\n```\n[Play it](#gossip/rumor?n=20 \"moment 1\")\n", 3)
+	})
+	tab := around(t, host, browser.Serve(t)+"?lang=en&lesson="+host+"/a.md#gossip/rumor?n=21")
+	const heading = `document.querySelector(".lesson h3")`
+	tab.Wait(heading)
+	if got := tab.Script(heading + `.textContent`); got != "1/3 Look" {
+		t.Errorf("the first heading is %q", got)
+	}
+	kept := `localStorage["grapevine-` + host + `/a.md"]`
+	tab.Script(kept + ` = "2/3"`)
+	tab.ClickOn(`document.querySelector(".lesson .try")`)
+	tab.Wait(`document.querySelector(".lesson").innerText.includes("✓")`)
+	if got := tab.Script(kept); got != "2/3" {
+		t.Errorf("the browser has kept %q, expected 2/3", got)
+	}
+}
+
+// TestDragOverAChoice: that selects its words, and is no answer. A click that slips is one.
+func TestDragOverAChoice(t *testing.T) {
+	t.Parallel()
+	host := teachersHost(t, func(string) string { return "??? Who?\n    - [ ] Nobody whom we know\n    - [x] One\n" })
+	tab := around(t, host, browser.Serve(t)+"?lang=en&marks=graded&lesson="+host+"/a.md#gossip/rumor?n=20")
+	const words = `document.querySelector(".question button span")`
+	tab.Wait(words)
+	at := browser.Eval[struct{ X, Y float64 }](tab, words+`.getBoundingClientRect().toJSON()`)
+	tab.Drag(at.X+1, at.X+80, at.Y+8)
+	if got := tab.Script(`String(getSelection())`); !strings.HasPrefix(got, "Nobody") {
+		t.Errorf("%q is selected", got)
+	}
+	// Where answers count, the first one stays.
+	at = browser.Eval[struct{ X, Y float64 }](tab, `document.querySelectorAll(".question button span")[1].getBoundingClientRect().toJSON()`)
+	tab.Drag(at.X+1, at.X+8, at.Y+8)
+	const chosen = `document.querySelector(".question [aria-pressed=true] span")`
+	tab.Wait(chosen)
+	if got := tab.Script(chosen + `.textContent`); got != "One" {
+		t.Errorf("the answer is %q", got)
+	}
+}
