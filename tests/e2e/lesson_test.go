@@ -139,6 +139,18 @@ func TestStepInAnOlderTab(t *testing.T) {
 	}
 }
 
+// TestSandboxWithoutScripts: some editors add one to each frame, and the lab says so.
+func TestSandboxWithoutScripts(t *testing.T) {
+	t.Parallel()
+	tab := chromium(t).Open(courseWith(t, `embed.html" sandbox="allow-same-origin`))
+	tab.Expect("Blocked script execution")
+	const text = `frames[0]?.document.body?.innerText`
+	tab.Wait(text + `?.includes("needs JavaScript")`)
+	if got := tab.Script(text); !strings.Contains(got, "allow-scripts") {
+		t.Errorf("the frame says %q", got)
+	}
+}
+
 // TestDragOverAChoice: that selects its words, and is no answer. A click that slips is one.
 func TestDragOverAChoice(t *testing.T) {
 	t.Parallel()
