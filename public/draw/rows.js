@@ -148,6 +148,8 @@ export function drawRow(c, theme, row, shape, x, y, w, h) {
     writeIn(c, label, x, y + z.label / 2 - 1, free);
     if (hidden > 0) more(c, theme, hidden, x + free, y + z.label / 2 - 1);
     y += z.label;
+  } else if (label && row.cells.length === 0 && !row.more && h >= z.label) {
+    return drawGauge(c, theme, z, label, undefined, x, y, w, h); // the label and the dash share the only line
   }
   if (row.form === "table") drawTable(c, theme, z, row, shape, x, y, w, h, hidden > 0);
   else if (row.form === "stations") drawStations(c, theme, z, row, x, y, w, h);
@@ -257,13 +259,13 @@ function drawGauge(c, theme, z, label, cell, x, y, w, h) {
   const [text, room] = [gaugeText(cell), w - besideValue - border];
   const forLabel = shareOf(widthOf(c, label), widthOf(c, text), room) || Math.min(widthOf(c, label), cell?.[5] ? 0.3 * w : 0.35 * w);
   const [value, taken] = squeeze(c, text, room - forLabel);
-  const valueWidth = taken + border;
+  const valueWidth = cell ? taken + border : 12 * theme.scale;
   if (marked) drawCell(c, theme, cell, x + w - valueWidth, y, valueWidth, z.label - 1);
   else write(c, value, x + w, y + z.label / 2 - 1, taken);
   c.textAlign = "left";
   c.fillStyle = theme.muted;
   writeIn(c, label, x, y + z.label / 2 - 1, w - valueWidth - besideValue);
-  if (!cell) return nothing(c, theme, x + w - 12 * theme.scale, y, z.label);
+  if (!cell) return nothing(c, theme, x + w - valueWidth, y, z.label);
   if (cell[5] <= 0 || h + 0.5 < z.label + z.bar) return;
   const bar = /** @type {Cell} */ (["", "", cell[2] || "grey", cell[3], cell[4], cell[5]]);
   drawCell(c, theme, bar, x, y + z.label, w, z.bar);

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { cardsPlan } from "./cardplan.js";
 import { Cards } from "./cards.js";
+import { drawRow } from "./rows.js";
 
 test("a card's foot gives way before its only row does", () => {
   /** @type {string[]} */
@@ -26,4 +27,15 @@ test("on a phone three high cards stand abreast, rather than lose most of their 
   // As in rpc/io.
   const wanted = [[233, 122, 71], [355, 246, 178], [348, 239, 171], [509, 285, 200]].map(([h, bare, lean], i) => ({ w: 168, h, name: 90, whole: i ? 147 : 90, bare, lean }));
   assert.deepEqual(cardsPlan(scene, wanted, 390, 531, 1, null)?.cards?.lines.bands, [[0], [1, 2, 3]]);
+});
+
+test("on a low card an empty row gives its line to its label", () => {
+  /** @type {string[]} */
+  const written = [];
+  const known = { font: "", measureText: (/** @type {string} */ text) => ({ width: 7 * text.length }), fillText: (/** @type {string} */ text) => written.push(text) };
+  const c = /** @type {any} */ (new Proxy(known, { get: (it, name) => Reflect.get(it, name) ?? (() => {}) }));
+  Object.assign(globalThis, { document: { documentElement: { lang: "en" } } });
+  const row = { label: { en: "orders: master", zh: "" }, form: "strip", cells: [], sample: { en: "#12", zh: "" } };
+  drawRow(c, /** @type {any} */ ({ scale: 1 }), row, { h: 37, cell: 30, value: 0 }, 0, 0, 160, 20);
+  assert.ok(written.includes("orders: master"), `written: ${written}`);
 });
