@@ -165,8 +165,9 @@ func (d *Disk) wait(span Time) Time {
 func (d *Disk) settle(now Time) {
 	done := 0
 	for ; done < len(d.writes) && d.writes[done].until <= now; done++ {
-		w := &d.writes[done]
-		w.file.safe = max(w.file.safe, w.offset+w.length)
+		if w := &d.writes[done]; w.length > 0 { // one that was cut away may lie behind the file's end
+			w.file.safe = max(w.file.safe, w.offset+w.length)
+		}
 	}
 	if done > 0 {
 		rest := copy(d.writes, d.writes[done:])

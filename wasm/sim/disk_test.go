@@ -234,6 +234,26 @@ func TestCrashTakesWhatIsNotSafe(t *testing.T) {
 	}
 }
 
+// A write that was cut away while the device was at it vouches for nothing that is written there later.
+func TestWriteThatWasCutAwayMakesNothingSafe(t *testing.T) {
+	n, d, do := oneDisk(t, 1, cached())
+	do(10, func(ctx *Ctx) {
+		for range 2 {
+			d.Append(ctx, "a", make([]byte, pageBytes))
+			d.Sync(ctx, "a")
+		}
+		d.Truncate(ctx, "a", 100)
+	})
+	do(Second, func(ctx *Ctx) { d.Append(ctx, "a", make([]byte, 500)) })
+	if err := n.Schedule(n.parse(t, Second+1, "crash node/0")); err != nil {
+		t.Fatal(err)
+	}
+	n.Advance(Second+10, 1<<30)
+	if size, _ := d.Size("a"); size != 100 {
+		t.Errorf("%d bytes are left, expected the 100 that the device has written", size)
+	}
+}
+
 func (n *Network) parse(t *testing.T, at Time, text string) Action {
 	t.Helper()
 	a, err := n.ParseAction(at, text)

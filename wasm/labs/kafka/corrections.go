@@ -128,5 +128,17 @@ func leadsAgain(v lab.Values, script []lab.Action) bool {
 	return v.Int("brokers") > 1 && lab.Mentions("restart")(v, script) && len(faults) > 0 && (!one || link.Loss > 0 || beyond(link, nearBrokers) > 0)
 }
 
+// crashesAfterTruncation reports whether a broker may have crashed that had cut its log while the disk
+// was writing: bytes that were never written survived. Logs are cut after a fault has changed a leader.
+func crashesAfterTruncation(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	bad := link.Loss > 0 || beyond(link, nearBrokers) > 0 || bulky(v, script)
+	return v.Int("brokers") > 1 && slices.ContainsFunc(script, func(crash lab.Action) bool {
+		return strings.HasPrefix(crash.Do, "crash broker") && (bad || slices.ContainsFunc(script, func(a lab.Action) bool {
+			return a.At < crash.At && strings.Contains(a.Do, "broker")
+		}))
+	})
+}
+
 // undoes is the action that ends a fault.
 var undoes = map[string]string{"crash": "restart", "pause": "resume", "cut": "heal", "slow": "heal", "lose": "heal"}

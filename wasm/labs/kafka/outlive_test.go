@@ -71,3 +71,19 @@ func TestWhichPresetsHadASwallowedFetch(t *testing.T) {
 		}
 	}
 }
+
+// Of the presets, only random faults may crash a broker that has cut its log.
+func TestWhichRunsCrashAfterATruncation(t *testing.T) {
+	for _, p := range Replicas.Presets {
+		run := lab.Run{Lab: &Replicas, Version: 6, Settings: p.Settings, Script: p.Script}
+		if changed := p.ID == "random"; run.Repeats() == changed {
+			t.Errorf("%s: a notice is given: %v", p.ID, !changed)
+		}
+	}
+	deposed := []lab.Action{{At: 6 * sim.Second, Do: "cut broker/0"}, {At: 15 * sim.Second, Do: "heal"}, {At: 16 * sim.Second, Do: "crash broker/0"}}
+	for _, l := range []*lab.Lab{&Kafka, &Replicas} {
+		if (lab.Run{Lab: l, Version: 6, Script: deposed}).Repeats() {
+			t.Errorf("%s: the crash of a deposed leader gets no notice", l.ID)
+		}
+	}
+}

@@ -11,7 +11,7 @@ import (
 
 // Replicas is the lab queue/kafka-replicas.
 var Replicas = lab.Lab{
-	ID: "queue/kafka-replicas", Version: 6, SameSince: 1, Older: oneOwnReplica,
+	ID: "queue/kafka-replicas", Version: 7, SameSince: 1, Older: oneOwnReplica,
 	Corrections: []lab.Correction{
 		{Version: 3, Touches: correctedCluster},
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -30,6 +30,14 @@ var Replicas = lab.Lab{
 			return v.Int("replicas") > 1 && leadsAgain(v, script) && !spared
 		}},
 		{Version: 6, Touches: leavesAtOnce},
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			if len(script) == 0 {
+				script = replicasScript(v, 1)
+			}
+			spared := lab.IsRun(v, script, leaderAlone, aheadAndGone) ||
+				lab.IsRun(v, script, uncleanPair, oneAfterTheOther) || lab.IsRun(v, script, cleanPair, oneAfterTheOther)
+			return crashesAfterTruncation(v, script) && !spared
+		}},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
@@ -62,7 +70,7 @@ var Replicas = lab.Lab{
 		{ID: "unclean", Label: lab.Text{En: "An unclean election", Zh: "非同步副本当选（unclean 选举）"}, Fails: "kept read-stays", Remedy: "unclean=false",
 			Settings: uncleanPair, Script: oneAfterTheOther},
 		{ID: "clean", Label: lab.Text{En: "The same crashes, clean elections only", Zh: "同样的崩溃，只允许同步副本当选"},
-			Settings: lab.Settings("min-insync", "1", "partitions", "1", "replicas", "2"), Script: oneAfterTheOther},
+			Settings: cleanPair, Script: oneAfterTheOther},
 		{ID: "too-few", Label: lab.Text{En: "Too few in sync", Zh: "同步副本太少"},
 			Settings: lab.Settings("partitions", "1", "replicas", "2"),
 			Script: []lab.Action{
@@ -86,6 +94,7 @@ var Replicas = lab.Lab{
 var (
 	leaderAlone  = lab.Settings("acks", "1", "every", "100ms", "records", "80", "partitions", "1")
 	uncleanPair  = lab.Settings("unclean", "true", "min-insync", "1", "partitions", "1", "replicas", "2")
+	cleanPair    = lab.Settings("min-insync", "1", "partitions", "1", "replicas", "2")
 	onePartition = lab.Settings("partitions", "1")
 	unsynced     = lab.Settings("sync", "false", "partitions", "1")
 )
