@@ -64,4 +64,13 @@
 // [1, client, 17, ...] goes into the duplicate table and out. It is lost. The
 // client's timer comes due, the request goes out again; the server finds the
 // reply in its duplicate table and sends it once more without executing.
+//
+// Beneath it:
+//
+//	idl       reads interface descriptions and writes their stubs
+//	services  the descriptions and stubs that labs and tests use
+//	codec     one structure in several formats, side by side
+//	registry  which instances of a service there are
+//	balance   which of them gets a call
+//	pipeline  handlers between a connection and the program, as in Netty
 package rpc

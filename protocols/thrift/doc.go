@@ -1,6 +1,7 @@
 // Package thrift speaks Apache Thrift: calls of functions, by text or binary, over
 // one connection. Client and Server are its two ends. The package wire beneath
-// writes values; stubs above it, generated from .thrift files, write structs.
+// writes values; stubs above it, which idl generates from .thrift files, write structs.
+// Those that labs and tests use are in services.
 //
 // # Theory of operation
 //
