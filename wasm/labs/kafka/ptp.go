@@ -19,8 +19,8 @@ var PTP = lab.Lab{
 	},
 	Title: lab.Text{En: "Point to point: one taker for each message", Zh: "点对点（PTP）：每条消息只由一个消费者处理"},
 	Claim: lab.Text{
-		En: "A producer puts messages into a queue, and of the consumers that compete for them one takes each: within a partition, first in, first out.",
-		Zh: "生产者把消息放进队列，几个消费者竞争，每条消息只有一个消费者取走；在每个分区内，先进先出。"},
+		En: "A queue decouples the producer from the consumers. They compete for its messages, and one takes each: within a partition, first in, first out.",
+		Zh: "队列让生产者和消费者解耦。几个消费者竞争，每条消息只有一个消费者取走；在每个分区内，先进先出。"},
 	Params: append([]lab.Param{
 		partitionsParam(2, 8), consumersParam(2, 8), producersParam(1), recordsParam(14), everyParam(400 * sim.Millisecond),
 		workParam(700 * sim.Millisecond), commitParam(commitAfter), sizeParam(20), keysParam(0),

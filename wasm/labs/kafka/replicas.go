@@ -41,8 +41,8 @@ var Replicas = lab.Lab{
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
-		En: "Every partition has replicas: one leader serves reads and writes, the followers only copy it; a new leader comes out of the in-sync set.",
-		Zh: "每个分区都有副本：主副本负责读写，次级副本只从它那里复制；新的主副本从同步副本里选出。"},
+		En: "A partition persists in replicas: one leader serves reads and writes, the followers only copy it; a new leader comes out of the in-sync set.",
+		Zh: "每个分区都持久化在几个副本上：主副本负责读写，次级副本只从它那里复制；新的主副本从同步副本里选出。"},
 	Params: append([]lab.Param{
 		brokersParam(3), partitionsParam(3, 12),
 		lab.IntParam("replicas", 3, 1, 9, lab.Text{En: "Replicas", Zh: "副本数"},
