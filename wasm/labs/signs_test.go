@@ -71,3 +71,54 @@ func shows(card lab.Card, want lab.Cell) bool {
 	}
 	return false
 }
+
+// Work that a crash cuts short may yet be done: the legend must not call it lost, not even if it was a repeat, which is pink.
+func TestWorkCutShortHasItsSign(t *testing.T) {
+	repeats := map[string]string{"queue/ptp": "dies", "queue/kafka-groups": "crash", "queue/activemq": "", "queue/rabbitmq": ""} // by preset
+	for _, l := range All {
+		preset, ok := repeats[l.ID]
+		if !ok {
+			continue
+		}
+		run := lab.Run{Lab: l, Seed: 1}
+		for _, p := range l.Presets {
+			if p.ID == preset {
+				run.Settings, run.Script, run.Scripted = p.Settings, p.Script, true
+			}
+		}
+		for _, color := range []string{lab.Orange, lab.Pink} {
+			card, said := crashedAtWork(t, run, color), []string{}
+			for _, s := range l.Signs {
+				if s.Cell.Look == lab.Crossed && shows(card, s.Cell) {
+					said = append(said, s.Label.En)
+				}
+			}
+			if want := []string{"cut short by a crash"}; !slices.Equal(said, want) {
+				t.Errorf("%s: the legend calls %s work %q after a crash, expected %q", l.ID, color, said, want)
+			}
+		}
+	}
+}
+
+// crashedAtWork crashes the first consumer that works on a message of some colour, and returns its card.
+func crashedAtWork(t *testing.T, r lab.Run, color string) lab.Card {
+	t.Helper()
+	p, _, err := lab.Open(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for net := p.World.Net; !p.Finished(); p.Advance(sim.Forever, 5) {
+		for node := range sim.NodeID(net.Nodes()) {
+			name := net.Name(node)
+			if strings.HasPrefix(name, "consumer/") && net.Up(node) && shows(p.World.Card(node), lab.Cell{Text: lab.Plain("#"), Color: color, Look: lab.Lit}) {
+				if err := p.Act("crash " + name); err != nil {
+					t.Fatal(err)
+				}
+				p.Advance(p.Now()+sim.Millisecond, 1000)
+				return p.World.Remains(node)
+			}
+		}
+	}
+	t.Fatalf("%s: no consumer works on a message that is %s", r.Lab.ID, color)
+	return lab.Card{}
+}

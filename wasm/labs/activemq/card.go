@@ -196,8 +196,8 @@ func (w *world) consumerRows(c *consumer, up bool) []lab.Row {
 		if j.Delivery.frame.Get("redelivered") == "true" {
 			cell.Color = lab.Pink
 		}
-		if !up { // its death has cut this short
-			cell.Look, cell.Value = lab.Crossed, 0
+		if !up {
+			cell = messages.CutShort(cell)
 		}
 		works.Cells = append(works.Cells, cell)
 	}

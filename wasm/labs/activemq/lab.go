@@ -127,7 +127,7 @@ var ActiveMQ = lab.Lab{
 		{ID: "forgotten", Label: lab.Text{En: "The broker restarts and has forgotten them", Zh: "代理重启后忘了消息"}, Fails: "worked-on", Remedy: "persistent=true",
 			Settings: lab.Settings("work", "1500ms", "persistent", "false"), Script: restarts},
 	},
-	States: nodeStates, Signs: []lab.Sign{signWaits, signGiven, signWorks, signAgain, signDone, signDead, signLost, signReject}, Kinds: packetKinds, Layout: "columns", SpeedPermille: 300,
+	States: nodeStates, Signs: []lab.Sign{signWaits, signGiven, signWorks, signAgain, signDone, signDead, messages.SignCutShort, signLost, signReject}, Kinds: packetKinds, Layout: "columns", SpeedPermille: 300,
 	Orders: []lab.Button{
 		{Role: "producer", Form: "send {a} " + orderMore, Label: lab.Text{En: "Send one more message", Zh: "再发一条消息"}},
 		{Role: "consumer", Form: "send {a} " + orderLeave, Label: lab.Text{En: "Disconnect, and come back", Zh: "断开，再回来"}},

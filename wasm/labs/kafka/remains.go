@@ -30,7 +30,7 @@ func forget(row *lab.Row) {
 	switch {
 	case row.Form == lab.Tail:
 	case row.Form == lab.Strip && len(row.Cells) == 1 && row.Cells[0].Max > 0:
-		row.Cells[0].Look, row.Cells[0].Value = lab.Crossed, 0
+		row.Cells[0] = messages.CutShort(row.Cells[0])
 	default:
 		row.Cells = nil
 	}

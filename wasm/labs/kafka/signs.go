@@ -1,6 +1,9 @@
 package kafka
 
-import "grapevine/wasm/lab"
+import (
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
+)
 
 // What the cells on the cards mean.
 
@@ -17,7 +20,7 @@ var queueSigns = []lab.Sign{
 	{Cell: lab.Cell{Color: lab.Orange, Look: lab.Lit}, Label: lab.Text{En: "is being worked on", Zh: "正在处理"}},
 	{Cell: lab.Cell{Color: lab.Blue, Look: lab.Hatched}, Label: lab.Text{En: "done, not acknowledged", Zh: "做完了，还没确认"}},
 	{Cell: lab.Cell{Color: lab.Blue, Look: lab.Faded}, Label: lab.Text{En: "acknowledged", Zh: "已确认"}},
-	signNever,
+	messages.SignCutShort, signNever,
 }
 
 var topicSigns = []lab.Sign{
@@ -33,7 +36,7 @@ var logSigns = []lab.Sign{
 var groupSigns = []lab.Sign{
 	{Cell: lab.Cell{Text: lab.Plain("★")}, Label: lab.Text{En: "shares out the partitions", Zh: "组长，负责分配分区"}},
 	{Cell: lab.Cell{Color: lab.Pink, Look: lab.Hatched}, Label: lab.Text{En: "joins, or waits for its share", Zh: "正在加入，或等待分配"}},
-	signNever,
+	messages.SignCutShort, signNever,
 }
 
 var replicaSigns = []lab.Sign{

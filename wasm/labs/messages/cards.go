@@ -26,6 +26,15 @@ var keyColors = [...]string{lab.Orange, lab.Blue, lab.Green, lab.Yellow, lab.Pin
 // Done is the colour of a message that was worked on.
 const Done = lab.Blue
 
+// SignCutShort is the look of what a consumer was at work on when it crashed.
+var SignCutShort = lab.Sign{Cell: lab.Cell{Color: lab.Orange, Look: lab.Crossed}, Label: lab.Text{En: "cut short by a crash", Zh: "因崩溃而中断"}}
+
+// CutShort is a cell of work in that look, and no longer filled.
+func CutShort(work lab.Cell) lab.Cell {
+	work.Color, work.Look, work.Value = SignCutShort.Cell.Color, SignCutShort.Cell.Look, 0
+	return work
+}
+
 // KeyColor is the colour of a key; -1: of messages without one.
 func KeyColor(key int32) string {
 	if key < 0 {

@@ -165,7 +165,8 @@ func (w *world) consumerRows(c *consumer, up bool) []lab.Row {
 			cell.Color = signAgain.Cell.Color
 		}
 		if !up {
-			cell.Look, cell.Value, cell.Max = lab.Crossed, 0, 0
+			cell = messages.CutShort(cell)
+			cell.Max = 0
 		}
 		row.Cells = append(row.Cells, cell)
 	}

@@ -159,7 +159,7 @@ var Exchanges = lab.Lab{
 		{ID: "forgotten", Label: lab.Text{En: "It restarts and has forgotten them", Zh: "代理重启后忘了消息"}, Fails: "kept", Remedy: "persistent=true",
 			Settings: lab.Settings("work", "1500ms", "persistent", "false"), Script: restarts},
 	},
-	States: nodeStates, Signs: []lab.Sign{signSent, signReady, signUnacked, signWorks, signAgain, signDone, signDead, signLost, signBack}, Kinds: packetKinds, Layout: "columns", SpeedPermille: 300,
+	States: nodeStates, Signs: []lab.Sign{signSent, signReady, signUnacked, signWorks, signAgain, signDone, signDead, messages.SignCutShort, signLost, signBack}, Kinds: packetKinds, Layout: "columns", SpeedPermille: 300,
 	Orders: append([]lab.Button{buttonMore}, handButtons(exchangeName, "drink.hot")...), File: definitionsFile,
 	Script: func(lab.Values, uint64) []lab.Action {
 		// In the midst of its work, so that the message comes again.
