@@ -83,10 +83,10 @@ func (w *cluster) whyAgain(past *lab.Past, e *sim.Event) lab.Causes {
 	}
 	one, other := w.assigned(past, first), w.assigned(past, e)
 	// Who is done second may have had the partition first.
-	if one != nil && other != nil && other.ID < one.ID {
+	if one != nil && other != nil && givenBefore(past, other, one) {
 		return lab.All(
 			lab.At(e.At, "%s works on #%d, though the partition has gone to another", "分区已经归了别人，%s 却还在处理 #%d", w.net.Name(e.Node), number).
-				Because(w.apart(past, e.Node, other.At, one.At)),
+				Because(w.apart(past, e.Node, min(other.At, one.At), one.At)),
 			w.resumes(past, one))
 	}
 	until := e.At
@@ -103,6 +103,16 @@ func (w *cluster) whyAgain(past *lab.Past, e *sim.Event) lab.Causes {
 func (w *cluster) assigned(past *lab.Past, e *sim.Event) *sim.Event {
 	number, partition, _ := unpack(e.Value)
 	return past.Last(e, w.ofPartition(partitionID{w.history.All[number].Topic, partition}, e.Node, noteAssigned))
+}
+
+// givenBefore says whether one assignment is older than another. Their generations tell: a consumer
+// that was paused may hear of its own after the next owner has.
+func givenBefore(past *lab.Past, a, b *sim.Event) bool {
+	ofA, ofB := past.Last(a, lab.Noted(a.Node, noteJoined)), past.Last(b, lab.Noted(b.Node, noteJoined))
+	if ofA == nil || ofB == nil || ofA.Value == ofB.Value {
+		return a.ID < b.ID
+	}
+	return ofA.Value < ofB.Value
 }
 
 // resumes says how a consumer has begun with a partition that it was given, and why it had to.
