@@ -189,6 +189,8 @@ func (w *cluster) leaderless(past *lab.Past, at partitionID) lab.Causes {
 	case len(sets) == 0: // a lone broker
 	case 2*len(down) >= voters:
 		causes = lab.All(causes, lab.At(0, "too few controllers run to elect another", "运行中的控制器不过半，选不出新的主副本").Because(down))
+	case w.copies() == 1:
+		causes = lab.All(causes, lab.At(0, "the partition has no other replica", "这个分区没有别的副本").Because(past.Setting("replicas")))
 	case len(sets[len(sets)-1].replicas) > 1 || w.plan.settings.UncleanElection:
 		causes = lab.All(causes, lab.At(0, "the controller waits %v for a broker before it elects another", "控制器要等 %v 才认定代理已停机，另选主副本", sim.Time(w.plan.settings.SessionMicros)))
 	default:
