@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -63,6 +64,7 @@ func TestVerdictsBesideThePresets(t *testing.T) {
 	}{
 		{"kept", crash, "ack false", "5 of 12 messages were confirmed and are gone"},
 		{"kept", restarts, "confirms false", "4 of 12 messages were published without a confirm and are gone"},
+		{"kept", []lab.Action{{At: 4905 * sim.Millisecond, Do: "crash broker/0"}}, "confirms false", "1 of 12 messages were published without a confirm and are gone: #11"}, // not on the disk yet
 		{"kept", nil, "ack false bad 4", "9 of 12 messages were worked on, 3 were thrown away"},
 		{"kept", nil, "ack false", "12 of 12 messages were worked on"},
 		{"kept", nil, "confirms false ttl 100ms", "the broker had taken"},
@@ -162,6 +164,43 @@ func TestImpatienceIsNamed(t *testing.T) {
 		playTo(p, sim.Forever)
 		if got := p.Checks()[0].Detail.En; !strings.Contains(got, want) {
 			t.Errorf("tick=%s: %q, expected %q", tick, got, want)
+		}
+	}
+}
+
+// verdictOn plays a run to its end, and returns what the check kept says.
+func verdictOn(t *testing.T, l *lab.Lab, settings, script string) string {
+	t.Helper()
+	p := opened(t, l, settings, script)
+	playTo(p, sim.Forever)
+	checks := p.Checks()
+	return checks[slices.IndexFunc(checks, func(c lab.Standing) bool { return c.Check.Name == "kept" })].Detail.En
+}
+
+// A run also ends when nothing is left to happen: its clients have given up, or have no heartbeats.
+func TestLossesCountWhenNothingIsLeftToHappen(t *testing.T) {
+	for _, c := range []struct {
+		lab                    *lab.Lab
+		settings, script, want string
+	}{
+		{&Exchanges, "persistent=false work=1500ms recovery=false", "2s crash broker/0", "2 of 12 messages were confirmed and are gone: #2 #3"},
+		{&Exchanges, "confirms=false heartbeat=0s messages=30 work=100ms", "2s crash broker/0; 5s restart broker/0", "8 of 30 messages were published without a confirm and are gone: #4 … #11"},
+		{&Mirrors, "persistent=false recovery=false from=0s work=2s", "2s crash broker", "7 of 16 messages were confirmed and are gone"},
+	} {
+		if got := verdictOn(t, c.lab, c.settings, c.script); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%s: %q, expected %q", c.settings, got, c.want)
+		}
+	}
+}
+
+// A queue that has missed an acknowledgement may throw away what was worked on. That is no loss.
+func TestWhatWasWorkedOnIsKept(t *testing.T) {
+	for _, c := range []struct{ settings, script, want string }{
+		{"ttl=2s consumers=4", "3400ms crash broker/0; 9s restart broker/0", "12 of 12 messages were worked on"},
+		{"ttl=2s exchange=fanout consumers=1 messages=1", "1s cut consumer/0", "the broker had confirmed #0 and then threw"}, // the kitchen's copy
+	} {
+		if got := verdictOn(t, &Exchanges, c.settings, c.script); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%s: %q, expected %q", c.settings, got, c.want)
 		}
 	}
 }

@@ -121,6 +121,19 @@ func PublishesLongName(_ lab.Values, script []lab.Action) bool {
 	})
 }
 
+// mayRunDry says whether there may come a time when no client has a timer running.
+func mayRunDry(v lab.Values, script []lab.Action) bool {
+	return !v.Bool("recovery") || v.Time("heartbeat") == 0 || lab.Mentions("producer")(v, script) && lab.Mentions("consumer")(v, script)
+}
+
+// lacksCopies says whether a message may go with a connection, or with a broker's memory.
+func lacksCopies(v lab.Values) bool { return !v.Bool("confirms") || !v.Bool("persistent") }
+
+// dropsByOrder says whether a visitor may delete a queue, or import one that has limits.
+func dropsByOrder(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions("delete-queue")(v, script) || lab.Mentions(orderImport)(v, script)
+}
+
 // The rest finds the runs in which a consumer may subscribe while it works. Older versions
 // did so again if the work ended before the broker's answer.
 

@@ -10,7 +10,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 7, SameSince: 1, Older: neverRecovered,
+	ID: "queue/rabbitmq", Version: 8, SameSince: 1, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -76,6 +76,19 @@ var Exchanges = lab.Lab{
 		}},
 		// A producer missed a confirm beside a message whose key was too long.
 		{Version: 7, Touches: PublishesLongName},
+		// Losses were not counted in a run that ended because nothing was left to happen.
+		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
+			return mayRunDry(v, script) && (!v.Bool("ack") || lacksCopies(v))
+		}},
+		// A message seemed to lie in a queue, though its broker had crashed before the disk had it.
+		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
+			return !v.Bool("confirms") && lab.Mentions("broker")(v, script)
+		}},
+		// A message counted as thrown away, though it had been worked on.
+		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
+			limited := v.Time("ttl") > 0 || v.Int("length") > 0
+			return dropsByOrder(v, script) || limited && (len(script) > 0 || mayFallSilent(v, script))
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

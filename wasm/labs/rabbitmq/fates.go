@@ -34,12 +34,12 @@ type became struct {
 	queues     uint64   // those that got it, by their numbers
 	read       uint64   // those of whose consumers one has worked on it
 	left       uint64   // those that have forgotten it as they delivered it
+	dropped    uint64   // those that have thrown it away
 	given      sim.Time // when it was last delivered; 0: never
 	dead       sim.Time // when it came among the dead letters; 0: never
 	stray      bool     // its routing key is one that no binding is meant for
 	returned   bool
 	unroutable bool
-	dropped    bool
 	loss       *sim.Event // the note that says that it is lost, or would; nil: it is not
 	buriedFor  int64      // why it is dead, as in whyDropped
 	droppedFor int64      // why it was dropped, likewise
@@ -68,7 +68,7 @@ func (w *world) fates() func(number int) fate {
 		case inHands[number]:
 		case f == inQueue && b.left&^b.read != 0, f == onItsWay && acked && !w.plan.confirms:
 			return vanished
-		case f == inQueue && acked && !w.plan.persistent && !inQueues[number]:
+		case f == inQueue && acked && !(w.plan.persistent && w.plan.confirms) && !inQueues[number]:
 			return lost
 		}
 		return f
@@ -123,7 +123,7 @@ func (w *world) fateSoFar(number int) fate {
 		return lost
 	case b.dead > 0:
 		return dead
-	case b.dropped, w.plan.noAck && b.rounds > 0:
+	case b.isDroppedUnread(), w.plan.noAck && b.rounds > 0:
 		return dropped
 	case b.returned:
 		return returned
@@ -141,9 +141,13 @@ func (w *world) fateSoFar(number int) fate {
 	return onItsWay
 }
 
+// isDroppedUnread says whether a queue has thrown a message away that none of its consumers has worked on.
+// One that has missed an acknowledgement may do so with a message that is done.
+func (b *became) isDroppedUnread() bool { return b.dropped&^b.read != 0 }
+
 // isForgotten says whether a dead letter has gone with the memory of a broker that has no mirror.
 func (w *world) isForgotten(b *became) bool {
-	taken := b.dropped || b.read&^b.queues != 0 // a visitor has had the dead letters deleted, or consumed
+	taken := b.dropped != 0 || b.read&^b.queues != 0 // a visitor has had the dead letters deleted, or consumed
 	return !w.plan.persistent && w.plan.brokers == 1 && !taken && lab.CrashedSince(w.net, w.broker(0), b.dead)
 }
 
@@ -295,7 +299,8 @@ func (s *server) passed(h *sim.Host, e *rabbitmq.Event, number int) {
 		b.buriedFor = reasons[e.Reason]
 		h.Note(noteBuried, int64(number))
 	case rabbitmq.Dropped:
-		b.dropped, b.droppedFor = true, reasons[e.Reason]
+		b.dropped |= 1 << s.w.queue(e.Queue)
+		b.droppedFor = reasons[e.Reason]
 		h.Note(noteDropped, reasons[e.Reason]<<32|int64(number))
 	}
 }

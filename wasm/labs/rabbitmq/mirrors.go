@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 12, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 13, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -76,6 +76,12 @@ var Mirrors = lab.Lab{
 		{Version: 12, Touches: takesSnapshots},
 		// A producer missed a confirm beside a message whose key was too long.
 		{Version: 12, Touches: PublishesLongName},
+		// Losses were not counted in a run that ended because nothing was left to happen.
+		{Version: 13, Touches: func(v lab.Values, script []lab.Action) bool { return mayRunDry(v, script) && lacksCopies(v) }},
+		// A message seemed to lie in a queue, though its broker had crashed before the disk had it.
+		{Version: 13, Touches: lacksConfirms},
+		// A message counted as thrown away, though it had been worked on.
+		{Version: 13, Touches: dropsByOrder},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

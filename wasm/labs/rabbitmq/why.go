@@ -104,7 +104,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	case dead:
 		return last(noteBuried)
 	case dropped:
-		if !w.became[number].dropped {
+		if !w.became[number].isDroppedUnread() {
 			return w.whyRounds(past, number)
 		}
 		return last(noteDropped)

@@ -221,9 +221,10 @@ func (w *world) over() bool {
 	return done && !w.awaitsPromotion() && !w.regroups() && !w.mayBegin(last) && !w.awaitsTakers() && !w.awaitsConsumer() && !w.underWay()
 }
 
-// hasEnded says that the story is told, or that its time is up. Programs outside set no time.
+// hasEnded says that the story is told, that its time is up, or that nothing is left to happen.
+// Programs outside set no time, and may always come.
 func (w *world) hasEnded() bool {
-	return w.over() || w.outside == nil && w.net.Now() >= w.length() && !w.underWay()
+	return w.over() || w.outside == nil && (w.net.Now() >= w.length() && !w.underWay() || w.net.Next() > sim.Forever)
 }
 
 // awaitsPromotion says whether two brokers were parted so lately that they have yet to miss one
