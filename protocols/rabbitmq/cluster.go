@@ -322,7 +322,13 @@ func (m *members) Arguments(see func(string, any)) {
 }
 
 // noteMembers writes down who belongs to the cluster by the changes that were made.
+//
+// Nodes that shut down together each see the others leave. Where minorities pause, a node that starts
+// does not listen for all others first, so none of these may remember that it was the last.
 func (b *Broker) noteMembers(now int64) {
+	if b.leaving && b.config.Partitions == PauseMinority {
+		return
+	}
 	if b.disk != nil && len(b.nodes) > 1 {
 		b.journal.members = b.present
 		b.journal.record(now, &members{uint64(b.present), b.version})
@@ -416,7 +422,11 @@ func (b *Broker) Shutdown(now int64) {
 	if b.standing == running && b.running != only(b.self) {
 		b.leaving = true
 		b.announce()
-		b.change(now, &nodeGone{Node: uint8(b.self), Orderly: true}, func() { b.end(now) })
+		b.change(now, &nodeGone{Node: uint8(b.self), Orderly: true}, func() {
+			if b.standing != stopped { // it may have ended without the others' word
+				b.end(now)
+			}
+		})
 	} else {
 		b.end(now)
 	}
@@ -441,9 +451,13 @@ func (b *Broker) stop(now int64, how standing) {
 	}
 }
 
-// restart asks to be ended and begun anew on the same disk.
+// restart asks to be ended and begun anew on the same disk. A node that is shutting down only ends.
 func (b *Broker) restart() {
-	if b.standing != stopped {
+	switch {
+	case b.standing == stopped:
+	case b.leaving:
+		b.end(b.now)
+	default:
 		b.standing = stopped
 		b.tell(Event{Kind: Restart, Node: b.self})
 	}

@@ -82,6 +82,10 @@ var Mirrors = lab.Lab{
 		{Version: 13, Touches: lacksConfirms},
 		// A message counted as thrown away, though it had been worked on.
 		{Version: 13, Touches: dropsByOrder},
+		// A broker that lost its place in the cluster while it was shutting down began anew.
+		{Version: 13, Touches: func(v lab.Values, script []lab.Action) bool {
+			return lab.Mentions(" "+orderStop)(v, script) && !lab.IsRun(v, script, oneLate, lateMirror("send broker/0 stop"))
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -55,6 +55,7 @@ func TestTheClusterRecovers(t *testing.T) {
 		{"the same, before the first is missed", "partitions=pause-minority", "2400ms crash broker/2; 3815ms send broker/0 stop; 6s restart broker/2"},
 		{"the run waits until they have met", "partitions=pause-minority queue=quorum", "2400ms crash broker/0; 5327ms send broker/1 stop; 6s restart broker/0"},
 		{"its mirror lacks messages, so the queue waits for it", "partitions=pause-minority from=20s", "1s crash broker/1; 4s restart broker/1; 6s crash broker/2; 9s send broker/0 stop; 10s restart broker/2; 15s send broker/0 start"},
+		{"all are shut down at once, and only one takes itself for the last", "partitions=pause-minority queue=quorum jitter=20ms", "4700ms send broker stop; 15s send broker start"},
 		{"two are apart before the first declare", "queue=quorum brokers=2", "211ms cut broker/0; 2995ms heal"},
 		{"all are apart before the first declare", "queue=quorum from=15s delay=300ms", "1898ms cut broker/1; 4891ms heal; 5519ms cut broker/2; 8852ms heal; 9466ms cut broker/2; 13060ms heal"},
 		{"an election takes long", "queue=quorum partitions=pause-minority brokers=2 prefetch=0", "5800ms send broker/0 stop; 6300ms crash broker/0; 9300ms restart broker/0"},
@@ -132,5 +133,17 @@ func TestALeaderIsElected(t *testing.T) {
 	node, _ := p.World.Net.Named("broker/0")
 	if label := p.World.Card(node).Rows[0].Label.En; label != "follower" {
 		t.Errorf("broker/0 is shown as %q before the election", label)
+	}
+}
+
+// A broker that is stopping may find that it would have to begin anew. It stays down all the same.
+func TestWhoStopsStaysDown(t *testing.T) {
+	for _, c := range []struct{ settings, script, want string }{
+		{"partitions=pause-minority", "4s send broker stop", "0 of 16 messages were worked on, 16 lie in a queue"},
+		{"partitions=pause-minority from=10s", "3800ms cut broker/0; 4s send broker/0 stop; 4200ms send broker/1 stop; 8s heal", "0 of 16 messages were worked on, 16 lie in a queue"},
+	} {
+		if got := verdictOn(t, &Mirrors, c.settings, c.script); got != c.want {
+			t.Errorf("%s: %q, expected %q", c.script, got, c.want)
+		}
 	}
 }
