@@ -119,3 +119,18 @@ func TestWhyAROUTERWaits(t *testing.T) {
 		}
 	}
 }
+
+func TestALateAnswerIsNotForItsSender(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1,
+		Settings: lab.Settings("pattern", "req-rep", "receivers", "1", "relaxed", "true", "correlate", "true", "work", "500ms", "patience", "400ms")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	past := p.Recall(sim.Forever)
+	past.Advance(1 << 20)
+	const want = "req/0 throws #0 away: it answers an earlier question"
+	if got := past.Told(past.First(nil, lab.Noted(sim.Nobody, noteDrops)))[0].Text.En; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+}

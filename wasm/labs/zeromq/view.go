@@ -122,12 +122,13 @@ func (w *world) say(e *sim.Event) lab.Text {
 		}
 		return lab.Say("has to wait with #%d: every queue is full, or nobody is there", "手里的 #%d 只能等着：队列都满了，或者没有对端", e.Value)
 	case noteDrops:
-		number, peer, why := e.Value&0xffffffff, e.Value>>32&0xffffff, reasons[e.Value>>56]
-		if _, reason := dropped(e); reason == zeromq.Unknown && w.plan.pattern == reqRep { // a REP is told no names
+		peer, reason := dropped(e)
+		number, why := e.Value&0xffffffff, reasons[reason]
+		if reason == zeromq.Unknown && w.plan.pattern == reqRep { // a REP is told no names
 			why = reasons[zeromq.Cut]
 		}
-		if peer > 0 {
-			to := w.net.Name(sim.NodeID(peer - 1))
+		if peer != sim.Nobody && reason != zeromq.Late { // a late answer comes from that peer
+			to := w.net.Name(peer)
 			return lab.Text{En: fmt.Sprintf("throws #%d for %s away: %s", number, to, why.En), Zh: fmt.Sprintf("丢掉给 %s 的 #%d：%s", to, number, why.Zh)}
 		}
 		return lab.Text{En: fmt.Sprintf("throws #%d away: %s", number, why.En), Zh: fmt.Sprintf("丢掉 #%d：%s", number, why.Zh)}
