@@ -169,10 +169,8 @@ func (w *world) whyGivenUp(past *lab.Past, number int) lab.Causes {
 func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 	m, now, producer := &w.All[number], past.Now(), w.producerOf(number)
 	q := messages.Queue{ID: queue, Broker: w.broker(), Consumers: w.takers(queue)}
-	if cannot := w.about(past, nil, number, noteCannot); cannot != nil && slices.Contains(q.Consumers, cannot.Node) {
-		return lab.All(past.Event(cannot), lab.If(w.push.AutoAck, past.Setting("ack")), w.swept(past, number, queue),
-			lab.At(0, "no NACK has reached the broker", "代理没有收到 NACK").OnlyBecause(lab.If(!w.push.AutoAck, past.Between(cannot.Node, w.broker(), cannot.At, now))),
-			lab.If(!w.push.AutoAck && w.plan.version == "1.0", lab.At(0, "it has no NACK to say so", "它没有 NACK 可用，无法告诉代理").Because(past.Setting("version"))))
+	if causes := w.whyBad(past, number, q); causes != nil {
+		return causes
 	}
 	came := w.came(past, number)
 	if came == 0 {
@@ -197,9 +195,42 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 		})
 	}
 	if causes := w.push.Unworked(past, number, q); causes != nil {
-		return lab.All(causes, w.swept(past, number, queue))
+		return lab.All(causes, w.swept(past, number, queue), lab.If(queue == 0 && q.Held, w.heldUp(past)))
 	}
 	return w.forgotten(past, number, came)
+}
+
+// whyBad is why a message that a queue's consumers could not work on is no dead letter; nil if none of them has tried.
+func (w *world) whyBad(past *lab.Past, number int, q messages.Queue) lab.Causes {
+	is := messages.About(w.first, w.consumerID(w.plan.consumers+w.plan.subscribers), number, noteCannot)
+	cannot := past.Last(nil, func(e *sim.Event) bool { return is(e) && slices.Contains(q.Consumers, e.Node) })
+	switch {
+	case cannot == nil:
+		return nil
+	case q.ID > 0 && !w.plan.durable:
+		return lab.All(past.Event(cannot), lab.At(0, "what a subscriber refuses goes to ActiveMQ.DLQ only if its subscription is durable",
+			"只有持久订阅的订阅者拒绝的消息，才会进 ActiveMQ.DLQ").Because(past.Setting("durable")))
+	}
+	return lab.All(past.Event(cannot), lab.If(w.push.AutoAck, past.Setting("ack")), w.swept(past, number, q.ID),
+		lab.At(0, "no NACK has reached the broker", "代理没有收到 NACK").OnlyBecause(lab.If(!w.push.AutoAck, past.Between(cannot.Node, w.broker(), cannot.At, past.Now()))),
+		lab.If(!w.push.AutoAck && w.plan.version == "1.0", lab.At(0, "it has no NACK to say so", "它没有 NACK 可用，无法告诉代理").Because(past.Setting("version"))))
+}
+
+// heldUp says that a consumer's ACKs wait behind an answer for which the broker has no room; nil if none do.
+func (w *world) heldUp(past *lab.Past) lab.Causes {
+	if w.stuck == 0 || w.plan.answers == never || w.push.AutoAck {
+		return nil
+	}
+	_, _, missing := w.misanswered()
+	if len(missing) == 0 {
+		return nil
+	}
+	waits := w.about(past, nil, missing[0], noteWaits, noteGoesOn)
+	if waits == nil || waits.Code != noteWaits {
+		return nil
+	}
+	return lab.At(waits.At, "the answer to #%d waits for room, and until then the broker reads no ACK of that consumer",
+		"#%d 的应答在等内存，在这之前代理不读那个消费者的 ACK", missing[0]).Because(w.whyFull(past, waits, waits.At, waits.At))
 }
 
 // forgotten is why a crash has cost a message that the broker took at an instant; nil if it has had none since.

@@ -1,12 +1,40 @@
 package activemq
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
+
+// whyFails is what "Why?" says of a check at the end of a run.
+func whyFails(t *testing.T, check, settings string, script ...lab.Action) (said string) {
+	t.Helper()
+	p := play(t, &ActiveMQ, settings, script...)
+	playTo(p, sim.Forever)
+	past := p.Recall(sim.Forever)
+	past.Advance(1 << 20)
+	i := slices.IndexFunc(p.Checks(), func(s lab.Standing) bool { return s.Check.Name == check })
+	for _, clause := range past.WhyCheck(i).Clauses() {
+		said += clause.Text.En + "\n"
+	}
+	return said
+}
+
+func TestWhyMessagesAreNotWorkedOn(t *testing.T) {
+	for _, c := range []struct{ settings, want string }{
+		{"to topic refuse 4 durable false", "subscriber/0 cannot work on #3"},
+		{"to topic refuse 4 durable false consumers 1", "what a subscriber refuses goes to ActiveMQ.DLQ only if its subscription is durable"},
+		{"to topic refuse 4 ack auto", "subscriber/0 cannot work on #3"},
+		{"size 100000 answers alone", "nobody takes the answers out of /queue/answers"},
+	} {
+		if said := whyFails(t, "worked-on", c.settings); !strings.Contains(said, c.want) {
+			t.Errorf("%s: expected %q in\n%s", c.settings, c.want, said)
+		}
+	}
+}
 
 // The memory stays full for what happens in the stretch that is too long, and for what nobody takes.
 func TestWhyThereIsNoRoom(t *testing.T) {
@@ -23,14 +51,7 @@ func TestWhyThereIsNoRoom(t *testing.T) {
 		if c.do != "" {
 			script = []lab.Action{{At: 2 * sim.Second, Do: c.do}}
 		}
-		p := play(t, &ActiveMQ, c.settings, script...)
-		playTo(p, sim.Forever)
-		past := p.Recall(sim.Forever)
-		past.Advance(1 << 20)
-		var said string
-		for _, clause := range past.WhyCheck(len(p.Checks()) - 1).Clauses() {
-			said += clause.Text.En + "\n"
-		}
+		said := whyFails(t, "room", c.settings, script...)
 		if !strings.Contains(said, c.want) {
 			t.Errorf("%s, %s: expected %q in\n%s", c.settings, c.do, c.want, said)
 		}
