@@ -137,6 +137,7 @@ func (n *node) happened(h *sim.Host, e *end, event zeromq.Event) {
 		if numbers := n.w.numbers([]zeromq.Message{event.Message}); len(numbers) > 0 {
 			n.w.tally.dropped++
 			n.w.drop(numbers[0])
+			n.rememberIgnored(numbers[0])
 			h.Note(noteDrops, packDrop(event.Reason, e.Stream(event.Pipe), numbers[0]))
 		}
 	case zeromq.Writable:

@@ -107,6 +107,7 @@ func (n *node) send(h *sim.Host) {
 		h.Note(noteStuck, int64(n.number))
 		w.Settle(h.Now(), n.number, messages.Failed, -1, -1)
 	case err != nil:
+		n.rememberIgnored(n.number)
 		h.Note(noteUnreachable, int64(n.number))
 		w.Settle(h.Now(), n.number, messages.Failed, -1, -1)
 	default:

@@ -318,7 +318,27 @@ func (w *world) nameless(past *lab.Past, e *sim.Event, number int) lab.Causes {
 		return past.Event(stray)
 	}
 	dealer := w.dealerOf(number)
+	if slices.Contains(w.ignored, number) {
+		return lab.At(messages.Started(past, dealer, e.At), "%s has connected again while its old connection still had the name", "%s 重新连上时，名字还被它的旧连接占着", w.net.Name(dealer)).
+			Because(past.Between(e.Node, dealer, 0, e.At),
+				lab.At(0, "a ROUTER ignores a second connection of one name, even after the first has ended (ROUTER_HANDOVER is off)",
+					"同名的第二条连接，ROUTER 不予理会，第一条断开之后也是如此（ROUTER_HANDOVER 没有打开）"))
+	}
 	return lab.At(e.At, "%s is not connected", "%s 没有连上", w.net.Name(dealer)).Because(lab.Or(w.unaware(past, e.Node, dealer, e.At), past.Between(e.Node, dealer, 0, e.At), early(past)))
+}
+
+// rememberIgnored writes down a message that a ROUTER cannot deliver, if its DEALER is connected all the same. No event says so.
+func (n *node) rememberIgnored(number int) {
+	w := n.w
+	if w.plan.pattern != routerDealer || n.place != sender || !w.net.Up(w.dealerOf(number)) {
+		return
+	}
+	name := workerName(number % w.plan.receivers)
+	if slices.ContainsFunc(n.ends[0].socket.Look(), func(p zeromq.Pipe) bool {
+		return p.State == zeromq.Up && p.Name == "" && string(p.Peer.Identity) == name
+	}) {
+		w.ignored = append(w.ignored, number)
+	}
 }
 
 // dropped is what a noteDrops says beside the message's number: for whom it was, and why it went.

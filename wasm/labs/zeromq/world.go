@@ -67,6 +67,7 @@ type world struct {
 	messages.History
 	tally   tally
 	dropped []bool     // by number: a socket has thrown it away
+	ignored []int      // messages whose DEALER was connected, and had no name at their ROUTER
 	exited  []bool     // of the senders' programs
 	tell    *lab.World // this one, for the Tell that a bridge sets
 }

@@ -1,0 +1,44 @@
+package zeromq
+
+import (
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// A DEALER that is back before its ROUTER has missed it is connected, and gets nothing.
+func TestWhyADealerThatIsBackGetsNothing(t *testing.T) {
+	const taken = "dealer/0 has connected again while its old connection still had the name"
+	for _, c := range []struct {
+		mandatory string
+		back      sim.Time
+		number    int
+		want      string
+	}{
+		{"false", 3 * sim.Second, 58, taken},
+		{"true", 3 * sim.Second, 58, taken},
+		{"false", 0, 0, "dealer/0 is not connected"},
+	} {
+		run := lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("pattern", "router-dealer", "messages", "60", "mandatory", c.mandatory),
+			Script: []lab.Action{{At: 0, Do: "crash dealer/0"}}}
+		if c.back > 0 {
+			run.Script = []lab.Action{{At: sim.Second, Do: "crash dealer/0"}, {At: c.back, Do: "restart dealer/0"}}
+		}
+		p, _, err := lab.Open(run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		past := p.Recall(sim.Forever)
+		past.Advance(1 << 20)
+		var said string
+		for _, clause := range past.WhyMessage(c.number).Clauses() {
+			said += clause.Text.En + "\n"
+		}
+		if !strings.Contains(said, c.want) {
+			t.Errorf("%v: expected %q in\n%s", run.Script, c.want, said)
+		}
+	}
+}
