@@ -98,6 +98,7 @@ func TestIOBesideItsPresets(t *testing.T) {
 		{one + "wait=1s\n2s pause client/0", "answered failed: client/0 is paused, and has had no answer within 5 s"},
 		{one + "wait=1s\n2s pause client/0", "#1 its reply is on its way to the client"},
 		{one + "wait=20s", "#1 never answered: its client gave up at the end of the run"},
+		{one + "\n1s crash loop/0\n1.1s restart loop/0", "answered failed: #1 to loop/0 gets no answer: its connection was lost"},
 	})
 }
 

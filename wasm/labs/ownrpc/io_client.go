@@ -208,7 +208,7 @@ func (r ioReplies) Read(_ pipeline.Context, m pipeline.Message) {
 	}
 	t, took := c.tallies[a.server], h.Now()-a.sent
 	if took > c.plan.limit {
-		t.overdue(h.Now(), a.request)
+		t.overdue(h.Now(), a.request, ioIsLate)
 		c.close(h, a, ioStep{what: ioAnswered, took: took}, ioIsLate)
 	} else {
 		c.close(h, a, ioStep{what: ioAnswered, took: took}, ioIsAnswered)
@@ -252,7 +252,7 @@ func (c *ioClient) ends(h *sim.Host, i int, last ioWhat, fate ioFate) {
 	tally := c.tallies[a.server]
 	if a.state == ioAwaiting && !a.late {
 		tally.late++ // it will never be answered
-		tally.overdue(h.Now(), a.request)
+		tally.overdue(h.Now(), a.request, fate)
 	}
 	if a.request > 0 {
 		c.close(h, a, ioStep{what: last}, fate)
@@ -282,7 +282,7 @@ func (c *ioClient) sweep(h *sim.Host) {
 			a.late = true
 			t := c.tallies[a.server]
 			t.late++
-			t.overdue(h.Now(), a.request)
+			t.overdue(h.Now(), a.request, ioIsLate)
 			t.book.step(h, a.request, ioStep{what: ioOverdue})
 		}
 		switch {

@@ -20,6 +20,8 @@ type ioTally struct {
 	lateFirst       int // the request of the first, as far as it has a number
 	refused         int // connections turned away
 
+	lostFirst bool // the first late request lost its connection, and did not wait for the limit
+
 	whenLate, whenFull ioCrowd // at the first late answer, and the first connection turned away
 
 	threadsMax int
@@ -40,12 +42,12 @@ type ioCosts struct {
 }
 
 // overdue remembers the first request whose answer is late.
-func (t *ioTally) overdue(now sim.Time, request int) {
+func (t *ioTally) overdue(now sim.Time, request int, fate ioFate) {
 	if t.whenLate.at == 0 && t.server != nil {
 		t.whenLate = t.server.crowd(now)
 	}
 	if t.lateFirst == 0 {
-		t.lateFirst = request
+		t.lateFirst, t.lostFirst = request, fate == ioIsLost
 	}
 }
 

@@ -273,10 +273,15 @@ func (w *ioWorld) checkAnswered() lab.Check {
 				return lab.Say("the slowest took %v, at %s/0", "最慢的用了 %v，在 %s/0", slowest.slowest, ioRoles[slowest.model])
 			}
 			for _, t := range w.tallies {
-				if t.late > 0 && t.lateFirst > 0 {
+				switch {
+				case t.late == 0:
+				case t.lostFirst && t.lateFirst > 0:
+					return lab.Say("#%d to %s/0 gets no answer: its connection was lost", "发给 %[2]s/0 的 #%[1]d 得不到应答：连接断了", t.lateFirst, ioRoles[t.model])
+				case t.lostFirst:
+					return lab.Say("a request to %s/0 gets no answer: its connection was lost", "发给 %s/0 的一个请求得不到应答：连接断了", ioRoles[t.model])
+				case t.lateFirst > 0:
 					return lab.Say("#%d to %s/0 had no answer within %v", "发给 %[2]s/0 的 #%[1]d 过了 %[3]v 还没有应答", t.lateFirst, ioRoles[t.model], w.plan.limit)
-				}
-				if t.late > 0 {
+				default:
 					return lab.Say("a request to %s/0 had no answer within %v", "发给 %s/0 的一个请求过了 %v 还没有应答", ioRoles[t.model], w.plan.limit)
 				}
 			}
