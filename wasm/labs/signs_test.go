@@ -40,16 +40,25 @@ func unseen(t *testing.T, r lab.Run, signs []lab.Sign) []lab.Sign {
 	for steps := 0; steps < 40_000 && !p.Finished() && len(signs) > 0; steps += 20 {
 		p.Advance(sim.Forever, 20)
 		for node := range p.World.Net.Nodes() {
-			card := lab.Card{}
-			if id := sim.NodeID(node); p.World.Net.Up(id) {
-				card = p.World.Card(id)
-			} else if p.World.Remains != nil {
-				card = p.World.Remains(id)
-			}
+			card := cardOf(p, sim.NodeID(node))
 			signs = slices.DeleteFunc(signs, func(s lab.Sign) bool { return shows(card, s.Cell) })
 		}
 	}
 	return signs
+}
+
+func cardOf(p *lab.Play, node sim.NodeID) lab.Card {
+	switch {
+	case p.World.Net.Up(node):
+		return p.World.Card(node)
+	case p.World.Remains != nil:
+		return p.World.Remains(node)
+	}
+	return lab.Card{}
+}
+
+func isLike(c, want lab.Cell) bool {
+	return strings.Contains(c.Text.En, want.Text.En) && c.Look == want.Look && (want.Color == "" || c.Color == want.Color)
 }
 
 func shows(card lab.Card, want lab.Cell) bool {
@@ -64,7 +73,7 @@ func shows(card lab.Card, want lab.Cell) bool {
 			return true
 		}
 		for _, c := range row.Cells {
-			if strings.Contains(c.Text.En, want.Text.En) && c.Look == want.Look && (want.Color == "" || c.Color == want.Color) {
+			if isLike(c, want) {
 				return true
 			}
 		}
@@ -121,4 +130,59 @@ func crashedAtWork(t *testing.T, r lab.Run, color string) lab.Card {
 	}
 	t.Fatalf("%s: no consumer works on a message that is %s", r.Lab.ID, color)
 	return lab.Card{}
+}
+
+// A colour and a look may stand for one thing in one row, and for another in the next. The sign has to fit both.
+func TestSignsFitTheirRows(t *testing.T) {
+	for _, c := range []struct {
+		run, node, row string
+		cell           lab.Cell
+		want           string
+	}{
+		{"rpc/io", "loop/0", "ready list", lab.Cell{Color: lab.Orange}, "has work to do: a thread, or a connection in the ready list"},
+		{"rpc/io model=loop blocking=true wait=100ms limit=2s", "client/0", "to loop/0", lab.Cell{Color: lab.Pink, Look: lab.Hatched}, "blocked by the database; at a client: waits too long"},
+		{"rpc/call-id", "server/0", "Call ID table", lab.Cell{Look: lab.Lit}, "the entry that was found last"},
+		{"queue/kafka", "consumer/0", "group readers", lab.Cell{Text: lab.Plain("not in it"), Look: lab.Faded}, ""},
+		{"queue/idempotence\n6s crash consumer/0\n7s restart consumer/0", "consumer/0", "has read", lab.Cell{Look: lab.Lit}, "written twice; at the consumer: read again"},
+		{"queue/activemq mistakes=5 receipts=false", "producer/0", "errors about no message", lab.Cell{}, ""},
+		{"queue/patterns\n2s crash consumer/0", "consumer/0", "from /queue/orders", lab.Cell{Look: lab.Crossed}, "cut short by a crash"},
+		{"queue/rabbitmq", "producer/0", "messages", lab.Cell{Color: lab.Grey}, "ready: it waits for a consumer; at the producer: not done yet"},
+	} {
+		p, said := openText(t, c.run, c.run), ""
+		cell := firstInRow(t, p, c.node, c.row, c.cell)
+		for _, s := range p.Lab.Signs {
+			if s.Cell == (lab.Cell{Color: cell.Color, Look: cell.Look}) {
+				said = s.Label.En
+			}
+		}
+		if said != c.want {
+			t.Errorf("%q: a cell in %q of %s is called %q, expected %q", c.run, c.row, c.node, said, c.want)
+		}
+	}
+}
+
+// firstInRow plays until a row of a node's card shows such a cell, and returns it.
+func firstInRow(t *testing.T, p *lab.Play, node, label string, want lab.Cell) lab.Cell {
+	t.Helper()
+	for net := p.World.Net; !p.Finished(); p.Advance(sim.Forever, 5) {
+		for id := range sim.NodeID(net.Nodes()) {
+			if net.Name(id) != node {
+				continue
+			}
+			for _, row := range cardOf(p, id).Rows {
+				if i := slices.IndexFunc(row.Cells, func(c lab.Cell) bool { return isLike(c, want) }); i >= 0 && row.Label.En == label {
+					return row.Cells[i]
+				}
+			}
+		}
+	}
+	t.Fatalf("%s: %s never shows %+v in %q", p.Lab.ID, node, want, label)
+	return lab.Cell{}
+}
+
+func TestACrashedSubscriberWorksOnNothing(t *testing.T) {
+	card := crashedAtWork(t, lab.Run{Lab: Find("queue/pubsub"), Seed: 1}, lab.Orange)
+	if shows(card, lab.Cell{Look: lab.Lit}) || shows(card, lab.Cell{Look: lab.Crossed}) {
+		t.Errorf("its copy is shown as being worked on, or as missed: %+v", card)
+	}
 }

@@ -70,7 +70,7 @@ func (w *world) producerRows(p *producer) []lab.Row {
 	}
 	errors := lab.Row{Label: lab.Text{En: "errors about no message", Zh: "不知针对哪条的错误"}}
 	if p.errors > 0 {
-		errors.Cells = []lab.Cell{{Text: lab.Plain(fmt.Sprint(p.errors)), Color: lab.Pink}}
+		errors.Cells = []lab.Cell{{Text: lab.Plain(fmt.Sprint(p.errors)), Color: lab.Yellow}}
 	}
 	return []lab.Row{sent, errors}
 }

@@ -43,7 +43,7 @@ var Patterns = lab.Lab{
 			}},
 		{ID: "crowd", Label: lab.Text{En: "Four of each", Zh: "两边各四个"}, Settings: lab.Settings("consumers", "4", "subscribers", "4")},
 	},
-	States: nodeStates, Signs: []lab.Sign{signWaits, signGiven, signCopies, signWorks, signDone, signLost}, Kinds: packetKinds, Layout: "fork", SpeedPermille: 300,
+	States: nodeStates, Signs: []lab.Sign{signWaits, signGiven, signCopies, signWorks, signDone, messages.SignCutShort, signLost}, Kinds: packetKinds, Layout: "fork", SpeedPermille: 300,
 	Orders: ActiveMQ.Orders,
 	Build: func(v lab.Values, seed uint64) (*lab.World, error) {
 		beat := fittingBeat(lab.Physics(v))

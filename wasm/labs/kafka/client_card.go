@@ -210,7 +210,7 @@ func (w *cluster) membership(r *consumerNode) lab.Row {
 		return row
 	}
 	if r.consumer == nil {
-		row.Cells = []lab.Cell{{Text: lab.Text{En: "not in it", Zh: "不在组里"}, Look: lab.Faded}}
+		row.Cells = []lab.Cell{{Text: lab.Text{En: "not in it", Zh: "不在组里"}, Color: lab.Grey, Look: lab.Faded}}
 		return row
 	}
 	say := func(t lab.Text, color string, look lab.Look) {
@@ -252,9 +252,9 @@ func (w *cluster) copiesRow(r *consumerNode) lab.Row {
 		cell := messages.Cell(number, lab.Blue, lab.Usual)
 		switch {
 		case o.ReadBy[r.group] > 0:
-		case r.worksAt(o):
+		case r.worksAt(o) && w.net.Up(w.consumerID(r.member)):
 			cell = w.workCells(r)[0]
-		case w.missed(r, o):
+		case !r.worksAt(o) && w.missed(r, o): // what a crash cuts short may yet be read
 			cell.Color, cell.Look = lab.Pink, lab.Crossed
 		default:
 			cell.Color, cell.Look = lab.Grey, lab.Faded

@@ -49,7 +49,7 @@ var CallID = lab.Lab{
 		{ID: "upgrade-names", Label: lab.Text{En: "The same upgrade, with names", Zh: "同样升级，但用名字"},
 			Settings: lab.Settings("tables", "upgrade", "ids", "names")},
 	},
-	States: callStates, Signs: callSigns, Kinds: callKinds, Layout: "columns", SpeedPermille: 40,
+	States: callStates, Signs: append([]lab.Sign{signFound}, callSigns...), Kinds: callKinds, Layout: "columns", SpeedPermille: 40,
 	Orders: []lab.Button{{Role: "server", Form: "send {a} upgrade", Label: lab.Text{En: "Upgrade the server's table", Zh: "升级服务器的表"}}},
 	Script: func(v lab.Values, _ uint64) []lab.Action {
 		if v.Choice("tables") == "upgrade" {

@@ -192,7 +192,7 @@ func tableRow(t *rpc.Table, found rpc.Lookup) lab.Row {
 			key, value = value, key
 		}
 		if found.Found && found.Bucket == i {
-			key.Look, key.Color = lab.Lit, lab.Orange
+			key.Look, key.Color = signFound.Cell.Look, signFound.Cell.Color
 		}
 		row.Cells = append(row.Cells, key, value)
 	}

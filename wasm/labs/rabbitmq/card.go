@@ -12,7 +12,7 @@ import (
 
 // What the cells on the cards mean.
 var (
-	signReady   = lab.Sign{Cell: lab.Cell{Color: lab.Grey, Look: lab.Usual}, Label: lab.Text{En: "ready: it waits for a consumer", Zh: "就绪：等待消费者"}}
+	signReady   = lab.Sign{Cell: lab.Cell{Color: lab.Grey, Look: lab.Usual}, Label: lab.Text{En: "ready: it waits for a consumer; at the producer: not done yet", Zh: "就绪：等待消费者；在生产者上：还没处理完"}}
 	signUnacked = lab.Sign{Cell: lab.Cell{Color: lab.Orange, Look: lab.Hatched}, Label: lab.Text{En: "unacknowledged: a consumer has it", Zh: "未确认：在消费者手里"}}
 	signAgain   = lab.Sign{Cell: lab.Cell{Color: lab.Pink, Look: lab.Lit}, Label: lab.Text{En: "redelivered", Zh: "重新投递"}}
 	signWorks   = lab.Sign{Cell: lab.Cell{Color: lab.Orange, Look: lab.Lit}, Label: lab.Text{En: "is being worked on", Zh: "正在处理"}}
