@@ -218,6 +218,7 @@ test("a row in words", () => {
   /** @type {import("./cells.js").Cell[]} */
   const hatched = [["7", "", "blue", 2, 3, -1], ["8", "", "green", 2, 4, -1], ["#5", "", "green", 2, 0, 0]];
   assert.equal(describeRow({ label, form: "strip", cells: hatched }, anyColor), "threads: 7 (not copied), 8 (not copied), #5 (waiting)");
+  assert.equal(describeRow({ label, form: "strip", cells: [cell("", 2), cell("", 2)] }, anyColor), "threads: 2 × not copied");
   assert.equal(describeRow({ label, form: "tail", cells: [cell("a"), cell("b")], more: 3 }), "threads: +3, a, b");
   assert.equal(describeRow({ label, form: "tail", cells: [cell("", 2), cell(""), cell("", 2)] }), "threads: 2 × waiting");
   assert.equal(describeRow({ label, form: "table", cells: [cell("17", 1), cell("add")] }), "threads: 17 = add (now)");

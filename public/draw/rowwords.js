@@ -45,5 +45,5 @@ export function describeRow(row, signs = []) {
  */
 function signsOf(cell, signs) {
   const isRecord = cell[5] < 0;
-  return signs.filter(({ mark, color, look }) => !mark && (isRecord ? !color : color === cell[2]) && (look ?? "") === lookNames[cell[3]]);
+  return signs.filter(({ mark, color, look }) => !mark && (isRecord ? !color : (color ?? "") === cell[2]) && (look ?? "") === lookNames[cell[3]]);
 }
