@@ -59,6 +59,8 @@ func (w *world) producerRows(p *producer) []lab.Row {
 		cell := &sent.Cells[i]
 		_, waits := slices.BinarySearch(held, number)
 		switch b := &w.became[number]; {
+		case b.refused:
+			cell.Color, cell.Look = signReject.Cell.Color, signReject.Cell.Look
 		case w.isBuried(b):
 			cell.Color = signDead.Cell.Color
 		case b.discarded || over && !waits && w.isLost(number):
