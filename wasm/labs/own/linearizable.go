@@ -62,7 +62,7 @@ func valueRead(o *op) int {
 	switch legible := o.read(&got); {
 	case o.fate == refused, legible && got.Value == nil && bytes.Contains(o.answer, []byte("null")):
 		return nothing
-	case legible && got.Value != nil:
+	case legible && got.Value != nil && *got.Value != nothing:
 		return *got.Value
 	}
 	return garbled

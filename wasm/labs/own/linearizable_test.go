@@ -30,6 +30,18 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
+// A key without a value is read as null or as the error 20, and as no number.
+func TestKeyWithoutValue(t *testing.T) {
+	says := func(value string) string {
+		return forwards + `on("read", (body) => pass(body).catch(() => ({ type: "read_ok", value: ` + value + ` })))`
+	}
+	expect(t, map[string]verdict{
+		"null": {lab: registerLab, code: says("null")},
+		"0":    {lab: registerLab, code: says("0"), want: "one-copy: #1 asked “read, key 1” and got “read_ok, value 0”"},
+		"-1":   {lab: registerLab, code: says("-1"), want: "one-copy: #1 asked “read, key 1” and got “read_ok, value -1”"},
+	})
+}
+
 // With hundreds of requests of unknown outcome the search ends, and says that it has given up.
 func TestTooManyOrders(t *testing.T) {
 	stale := `let old; on("read", async (body) => now() > 20000 ? old : old = { type: "read_ok", value: (await pass(body)).value })`
