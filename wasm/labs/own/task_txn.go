@@ -198,13 +198,20 @@ func (t *transactions) checks() []lab.Check {
 
 var transactionsLab = newLab(lab.Lab{
 	ID: "own/transactions", Title: lab.Text{En: "Your own: transactions", Zh: "自己写：事务"},
-	Version: 2, SameSince: 1,
-	// Code that keeps nothing passed. The draft looks like that if its reads do not come through.
-	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool {
-		return lab.Mentions("program")(v, script) || !runsAnswer(v, script) && (len(script) > 0 || lab.Physics(v).Loss > 0)
-	}}},
+	Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		// Code that keeps nothing passed.
+		{Version: 2, Touches: mayKeepNothing},
+		// So did code that aborts all that writes.
+		{Version: 3, Touches: mayKeepNothing},
+	},
 	Claim: lab.Text{En: "Requests read and write several values at a time, and no other may see them half done.", Zh: "一次请求要读写好几个值，别的请求不能看到做了一半的结果。"},
 	Presets: []lab.Preset{
 		{ID: "answer", Label: lab.Text{En: "An answer", Zh: "参考答案"}, Settings: lab.Settings("program", "answer")},
 	},
 }, defaults{nodes: 2, clients: 4, ops: 60, every: 20 * sim.Millisecond, service: linKV, frail: true}, "transactions", func(p plan) task { return &transactions{loose: p.programs != nil} })
+
+// mayKeepNothing reports whether a run has a student's code, or the draft with requests that may not come through.
+func mayKeepNothing(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions("program")(v, script) || !runsAnswer(v, script) && (len(script) > 0 || lab.Physics(v).Loss > 0)
+}

@@ -107,6 +107,22 @@ func TestOwnWrites(t *testing.T) {
 	})
 }
 
+// Transactions may be aborted, but not all that write: a cas cannot make its key unless it says so.
+func TestAborts(t *testing.T) {
+	optimistic := func(creates string) string {
+		return `on("txn", async (b) => {
+			const from = await rpc("lin-kv", { type: "read", key: "all" }).then((r) => r.value, () => ({})), to = { ...from };
+			const txn = b.txn.map(([f, k, v]) => [f, k, f === "w" ? to[k] = v : to[k] ?? null]);
+			if (txn.some(([f]) => f === "w")) await rpc("lin-kv", { type: "cas", key: "all", from, to, create_if_not_exists: ` + creates + ` }).catch(() => { throw { code: 30 }; });
+			return { type: "txn_ok", txn }; })`
+	}
+	expect(t, map[string]verdict{
+		"some":           {lab: transactionsLab, code: optimistic("true")},
+		"all that write": {lab: transactionsLab, code: optimistic("false"), want: "kept: no transaction that writes is committed, so nothing is kept: #1 was told error, code 30"},
+		"all":            {lab: transactionsLab, code: `on("txn", () => { throw { code: 30 }; })`, want: "served: no txn was"},
+	})
+}
+
 // Maelstrom lets a transaction miss its own write, and so its programs may.
 func TestOwnWritesOfProgramsOutside(t *testing.T) {
 	for want, programs := range map[bool]Programs{false: nil, true: struct{ Programs }{}} {

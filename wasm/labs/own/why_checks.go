@@ -138,6 +138,9 @@ func (w *world) doubled(past *lab.Past, o *op) lab.Causes {
 
 func (t *transactions) why(w *world, past *lab.Past, check string) lab.Causes {
 	if m := t.near.missed; check == "kept" {
+		if o := t.neverCommitted(); o != nil {
+			return w.request(past, o)
+		}
 		return lab.All(w.whyRequest(past, m.writer), w.whyRequest(past, m.reader))
 	}
 	if t.misread != 0 {
