@@ -16,6 +16,18 @@
 // For these, past_search.go finds events, past_events.go puts them into words, and
 // past_faults.go has the causes at which answers end: faults, settings and luck.
 //
+// # Where things are
+//
+//	lab.go      a Lab; param.go and values.go: its parameters; network.go: those of its links
+//	versions.go what older links mean, and which of their runs were corrected
+//	world.go    a World; its probes are in checks.go, metrics.go, card.go, board.go, trace.go,
+//	            moment.go, doing.go (for the sequence view) and talk.go (bytes by their names)
+//	ending.go   what a run waits for before it ends
+//	play.go     a Play; seek.go: going back; curves.go: its samples
+//	objections.go: why an action is refused, or may not do what its writer expects
+//	past.go     a Past; cause.go: what its answers are made of
+//	text.go     words in both languages
+//
 // # Duties of a lab
 //
 //  1. Everything that changes while a run goes on can be reached from the nodes,
