@@ -55,7 +55,7 @@ export function rightChoices(lesson) {
 export function judge(answers, right, { graded, played, pass }) {
   if (right === "") return { done: played };
   const asked = right.replaceAll("-", "");
-  const answered = countAnswers(answers.replace(/\d/g, (digit, place) => (right[place] === "-" ? "0" : digit)));
+  const answered = [...right].filter((choice, i) => choice !== "-" && Number(answers[i])).length;
   const done = answered >= asked.length;
   const points = countAnswers(asked);
   if (!graded || !points || !answered) return { done }; // to have looked in is no 0 in the gradebook

@@ -43,6 +43,11 @@ test("a question in a comment keeps its place, and neither has to be answered no
   assert.deepEqual(judge("1", right, graded), { done: false });
 });
 
+test("an answer to a last question that is now in a comment stands in for no other", () => {
+  const right = rightChoices(`${lesson}\n<!--\n??? Old?\n    - [x] Yes\n    - [ ] No\n-->\n`);
+  assert.deepEqual(judge("201", right, { graded: true, played: false, pass: 0.6 }), { done: false, score: 0.5, passed: undefined });
+});
+
 test("choices are counted as the page shows them", () => {
   assert.equal(rightChoices("??? What was done?\n    All this:\n\n    - [x] Sent\n"), "", "an answer that opens with a click");
   assert.equal(rightChoices("??? Who?\n\n    - [ ] One\n      of them\n    - Two\n    - [X] All\n"), "3");
