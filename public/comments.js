@@ -1,8 +1,8 @@
 // Comments in a teacher's lesson: those of HTML, and those in fenced code, which look like headings.
 
-import { questionsIn } from "./choices.js";
+import { linesOf, questionsIn, reindented } from "./choices.js";
 
-const fenced = /^ *(?<fence>```+|~~~+)[^`\n]*\n(?:[^]*?\n)?? *\k<fence>[`~]* *$/;
+const fenced = /^[ \t]*(?<fence>```+|~~~+)[^`\n]*\n(?:[^]*?\n)??[ \t]*\k<fence>[`~]* *$/;
 const fencedOrComment = new RegExp(`${fenced.source}|^<!--[^]*?-->`, "gm");
 
 /**
@@ -11,7 +11,13 @@ const fencedOrComment = new RegExp(`${fenced.source}|^<!--[^]*?-->`, "gm");
  * @param {string} lesson
  */
 export const withoutComments = (lesson) =>
-  lesson.replace(fencedOrComment, (part) => (part.startsWith("<!--") ? part.replace(/[^\n]/g, "") : part.replace(/^( *)#/gm, "$1 #")));
+  lesson.replace(fencedOrComment, (part) => (part.startsWith("<!--") ? part.replace(/[^\n]/g, "") : part.replace(/^([ \t]*)#/gm, "$1 #")));
+
+/** A lesson as the page shows it. @param {string} lesson */
+export const textShown = (lesson) => reindented(withoutComments(lesson));
+
+/** A lesson as it was before parts of it were put into comments. @param {string} lesson */
+export const uncommented = (lesson) => lesson.replace(/^<!-- ?|-->/gm, "");
 
 /**
  * The questions that are asked, each with the place at which its answer is kept, from 0.
@@ -19,7 +25,9 @@ export const withoutComments = (lesson) =>
  * @param {string} lesson
  */
 export function questionsAsked(lesson) {
-  const asked = questionsIn(withoutComments(lesson));
-  const lines = [...new Set([...questionsIn(lesson), ...asked].map(({ line }) => line))];
-  return asked.map((question) => ({ ...question, place: lines.indexOf(question.line) }));
+  const shown = textShown(lesson);
+  const shownLines = linesOf(shown);
+  const comments = linesOf(uncommented(lesson)).map((line, i) => (shownLines[i].trim() ? "" : line));
+  const hidden = questionsIn(reindented(comments.join("\n")));
+  return questionsIn(shown).map((question, i) => ({ ...question, place: i + hidden.filter(({ line }) => line < question.line).length }));
 }

@@ -18,6 +18,15 @@ test("what is not closed, or is code, stays", () => {
 test("a comment moves no question's place", () => {
   const choices = "    - [ ] One\n    - [x] Two\n";
   const places = (/** @type {string} */ first) => questionsAsked(`${first}??? Last\n${choices}`).map(({ place }) => place);
-  assert.deepEqual(places(`<!--\n??? First\n${choices}-->\n`), [1]);
-  assert.deepEqual(places(`??? First\n<!-- no question with it -->\n${choices}`), [1, 0]);
+  const first = `??? First\n\n${choices}`;
+  assert.deepEqual(places(`<!--\n${first}-->\n`), [1]);
+  assert.deepEqual(places(`<!-- ${first.trimEnd()} -->\n`), [1], "as an editor puts it around the selected lines");
+  assert.deepEqual(places(first.replace(/(.*)\n/g, "<!-- $1 -->\n")), [1], "or around each of them");
+  assert.deepEqual(places(`??? First\n<!-- a note -->\n${choices}`), [0, 1]);
+  assert.deepEqual(places(`??? First\n<!-- ??? Its old words -->\n${choices}`), [0, 1]);
+});
+
+test("nor where answers are indented by two spaces", () => {
+  const lesson = "<!-- ??? A\r\n  - [x] One\r\n  - [ ] Two -->\r\n??? B\r\n<!-- a note -->\r\n  - [ ] One\r\n  - [x] Two\r\n";
+  assert.deepEqual(questionsAsked(lesson), [{ line: 4, right: 1, place: 1 }]);
 });

@@ -2,8 +2,7 @@
 // of ours, such as path-queue, or somebody else's text. It is fetched here, and changes
 // with what the engine reports: see path.js. boot.js fetches this file when it is needed.
 
-import { reindented } from "./choices.js";
-import { withoutComments } from "./comments.js";
+import { textShown, uncommented } from "./comments.js";
 import { decode, frameName } from "./draw/frames.js";
 import { fill, language } from "./draw/theme.js";
 import { addStyle, scrollPanelTo } from "./element.js";
@@ -58,12 +57,12 @@ export async function read() {
   path = { sections: [], mistakes: [] };
   try {
     const [text, other] = await Promise.all([fetchText(address), fetchOther()]);
-    const found = readPath(withoutComments(text), isLab);
+    const found = readPath(textShown(text), isLab);
     if (other) found.mistakes.push(...mistakesBetween(text, other));
     // In a course that keeps marks, the questions are asked as in any lesson.
-    if (query.has("marks")) return above + writeMarked(withoutComments(text), found.mistakes);
+    if (query.has("marks")) return above + writeMarked(textShown(text), found.mistakes);
     path = found;
-    doneAsKept = () => stepsDone(stored(key), found, readPath(text, isLab));
+    doneAsKept = () => stepsDone(stored(key), found, readPath(uncommented(text), isLab));
   } catch (error) {
     const why = /** @type {keyof typeof words} */ (error instanceof Error ? "fetch" : error);
     // With marks, words in its place would count as a lesson without questions. So the page offers to try again.
@@ -89,7 +88,7 @@ async function fetchText(address) {
   let text = "";
   for (let bytes = 0; ; ) {
     const { done, value } = await reader.read();
-    if (done) return reindented(text);
+    if (done) return text;
     bytes += value.length;
     if (bytes > maxBytes) {
       reader.cancel();

@@ -7,7 +7,6 @@
 // lesson than the lab's own.
 
 import { Attempt } from "./attempt.js";
-import { reindented } from "./choices.js";
 import { openRecords } from "./cmi5.js";
 import { questionsAsked } from "./comments.js";
 import { say } from "./draw/theme.js";
@@ -93,7 +92,7 @@ async function launch() {
   if (response.status === 404) return notify(run === root.dataset.run && !named ? "withheld" : "none"); // a package has its own lesson
   if (!response.ok) throw new Error(`the lesson of ${lab}: ${response.status}`);
   const text = await response.text();
-  places = questionsAsked(reindented(text)).map(({ place }) => place);
+  places = questionsAsked(text).map(({ place }) => place);
   const pass = records?.masteryScore ?? parseFloat(root.dataset.pass || "") / 100;
   // Another lesson has answers of its own.
   const lesson = { run: named ? `${run}${run.includes("?") ? "&" : "?"}lesson=${encodeURIComponent(named)}` : run, right: rightChoices(text), graded: marks === "graded", pass };

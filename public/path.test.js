@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { withoutComments } from "./comments.js";
+import { uncommented, withoutComments } from "./comments.js";
 import { mistakeIn, mistakesBetween, paths, reached, readPath, stepsDone, stepsOf, writeMarked, writePath } from "./path.js";
 
 Object.assign(globalThis, { document: { documentElement: { lang: "en" } } });
@@ -191,9 +191,11 @@ test("two languages in which the same answers make another mark are a mistake", 
 
 test("steps that were done stay done when one is put into a comment", () => {
   const step = '# A\n[Play](#queue/ptp "end")\n';
-  const text = `${step}<!--\n${step}-->\n${step}${step}`;
-  const done = (/** @type {string} */ kept) => stepsDone(kept, readPath(withoutComments(text), isLab), readPath(text, isLab));
-  assert.deepEqual(["", "1/4", "2/4", "3/4", "4/4", "2/3", "5/6", "2"].map(done), [0, 1, 1, 2, 3, 2, 3, 2]);
+  for (const comment of [`<!--\n${step}-->\n`, `<!-- ${step.trimEnd()} -->\n`]) {
+    const text = step + comment + step + step;
+    const done = (/** @type {string} */ kept) => stepsDone(kept, readPath(withoutComments(text), isLab), readPath(uncommented(text), isLab));
+    assert.deepEqual(["", "1/4", "2/4", "3/4", "4/4", "2/3", "5/6", "2"].map(done), [0, 1, 1, 2, 3, 2, 3, 2]);
+  }
 });
 
 test("an answer that lists links is no guess, and no mistake", () => {

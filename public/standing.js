@@ -1,6 +1,5 @@
 // How far somebody is with a lesson, and what mark that makes.
 
-import { reindented } from "./choices.js";
 import { questionsAsked } from "./comments.js";
 
 /**
@@ -43,7 +42,7 @@ export const countAnswers = (answers) => answers.replaceAll("0", "").length;
 export function rightChoices(lesson) {
   /** @type {number[]} */
   const digits = [];
-  for (const { place, right } of questionsAsked(reindented(lesson))) digits[place] = right + 1;
+  for (const { place, right } of questionsAsked(lesson)) digits[place] = right + 1;
   return Array.from(digits, (digit) => digit ?? "-").join("");
 }
 

@@ -92,9 +92,9 @@ func TestQuestionInAComment(t *testing.T) {
 	host := teachersHost(t, func(string) string {
 		first := "??? First?\n    - [x] A\n    - [ ] B\n"
 		if commented.Load() {
-			first = "<!--\n" + first + "-->\n"
+			first = "<!-- " + strings.TrimSpace(first) + " -->\n"
 		}
-		return first + "??? Second?\n    - [ ] C\n    - [x] D\n??? Third?\n    - [x] E\n    - [ ] F\n"
+		return "# Three\n" + first + "??? Second?\n    - [ ] C\n    - [x] D\n??? Third?\n    - [x] E\n    - [ ] F\n"
 	})
 	tab := around(t, host, courseWith(t, "launch.html?lang=en&amp;lesson="+host+"/a.md#gossip/rumor?n=20"))
 	const panel = `frames[0]?.frames[0]?.document.querySelector("#panel")`
