@@ -114,6 +114,8 @@ func (t *talk) acknowledged(want byte, payload, what string) error {
 			return t.beside(http2Frame(want, flagAck, payload), "the answer has other bytes than the question, expected %s", what)
 		case kind == want && flags&flagAck != 0:
 			return nil
+		case kind == frameSettings && flags&flagAck != 0: // stock clients end the connection then
+			return t.fault("the server acknowledges SETTINGS twice, and was sent them once. A SETTINGS frame with the flag ACK gets no answer")
 		}
 	}
 	return t.fault("the server sends frame after frame, expected %s", what)

@@ -296,6 +296,12 @@ func TestWrongGRPC(t *testing.T) {
 	judged(t, "grpc", http2Size, "rpc/grpc", []string{"servers=1", "delay=0s"}, []wrong{
 		{name: "ping", stage: "ping", relay: relay{says: replaced("two teas", "two Teas")},
 			words: []string{"The answer has other bytes than the question"}},
+		{name: "an acknowledgement acknowledged", stage: "ping", relay: relay{says: func(b []byte) []byte {
+			if b[3] == frameSettings && b[4] == flagAck {
+				return append(b, b...)
+			}
+			return b
+		}}, words: []string{"The server acknowledges SETTINGS twice"}},
 		{name: "no such method", stage: "call", args: []string{"-method", "/shop.Tea/Brew"},
 			words: []string{"/shop.Tea/Brew ends with 12 (UNIMPLEMENTED)", "expected 0 (OK)", "grpc-status 12"}},
 		{name: "window", stage: "small-window", relay: relay{asks: func(b []byte) []byte {
