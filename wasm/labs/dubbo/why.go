@@ -178,10 +178,14 @@ func (w *world) shrunk(past *lab.Past, e *sim.Event) lab.Causes {
 
 // stray is why a consumer calls a provider that has left.
 func (w *world) stray(past *lab.Past, e *sim.Event, provider int) lab.Causes {
-	left := past.Last(e, lab.OfKind(w.provider(provider), sim.KindOrder))
-	if left == nil {
+	// An order to several nodes is journalled for the first alone, so it is found by what it has caused.
+	obeys := past.Last(e, func(f *sim.Event) bool {
+		return f.Node == w.provider(provider) && past.Step(f).Kind == sim.KindOrder
+	})
+	if obeys == nil {
 		return nil
 	}
+	left := past.Step(obeys)
 	off := past.Last(e, orders.About(sim.Nobody, provider, noteUnlisted))
 	if off == nil || off.ID < left.ID {
 		return lab.All(past.Told(left), lab.At(0, "the registry has not heard of it", "注册中心还不知道这件事").OnlyBecause(past.Between(w.provider(provider), w.registryID(), left.At, e.At)))
