@@ -270,14 +270,15 @@ func (w *calls) unreturned(past *lab.Past, place int) lab.Causes {
 		c.Sent = o.begun
 		return c.Unanswered()
 	}
+	timeUp := lab.If(now >= past.World().End, lab.At(now, "the run's time is up", "运行的时间用完了"))
 	if w.callers.Member(o.caller).tasks[o.task].step != suspended {
-		return lab.All(stubWorks(past, place), past.StoppedNow(client))
+		return lab.All(stubWorks(past, place), past.StoppedNow(client), timeUp)
 	}
 	causes := c.Unanswered()
 	if forever := w.plan.client.TimeoutMicros == w.plan.client.MaxTimeoutMicros; forever && past.Between(client, c.Server, c.Sent, now) != nil {
 		return lab.All(causes, lab.At(0, "its client neither asks again nor gives up", "客户端既不重发，也不放弃").Because(past.Setting("wait")))
 	}
-	return causes
+	return lab.All(causes, timeUp)
 }
 
 func (w *calls) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.Causes {

@@ -48,7 +48,8 @@ func (w *ioWorld) crowded(past *lab.Past, t *ioTally, c ioCrowd) lab.Causes {
 		return lab.At(c.at, "the loop serves nobody else while a handler waits for the database; connections that are ready: %d", "处理函数等数据库时，事件循环顾不上别人；已就绪的连接有 %d 个", c.ready).
 			Because(past.Setting("blocking"), past.Setting("wait"))
 	case c.ready > 0:
-		return lab.At(c.at, "a loop serves one connection after the other; connections that are ready: %d", "事件循环逐个服务连接，已就绪的有 %d 个", c.ready).Because(w.work(past), past.Setting("loops"))
+		return lab.At(c.at, "a loop serves one connection after the other; connections that are ready: %d", "事件循环逐个服务连接，已就绪的有 %d 个", c.ready).
+			Because(w.work(past), past.Setting("loops"), lab.If(p.loops > p.cores, past.Setting("cores")))
 	}
 	return nil
 }
@@ -169,7 +170,7 @@ func (w *ioWorld) whyStage(past *lab.Past, number, stage int, client sim.NodeID,
 		causes = lab.All(causes, w.hindered(past, t, from, until))
 	}
 	if causes = lab.All(causes, w.crowded(past, t, crowd)); causes == nil {
-		causes = w.work(past)
+		causes = lab.All(w.work(past), lab.If(w.plan.toll > w.plan.cpu, past.Setting("switch")))
 	}
 	if stage == ioUnread {
 		return lab.At(from, "#%[1]d waits %[3]v at %[2]s to be read", "#%d 在 %s 上等待读取，等了 %v", number, w.net.Name(server), until-from).Because(causes)
