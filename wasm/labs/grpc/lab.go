@@ -13,7 +13,7 @@ import (
 
 // GRPC is the lab rpc/grpc: the four kinds of call, and what ends them.
 var GRPC = lab.Lab{
-	ID: "rpc/grpc", Version: 7, SameSince: 1,
+	ID: "rpc/grpc", Version: 8, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Over 1,000 frames of cancelled calls ended a connection.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("calls")*v.Int("messages") > 200 }},
@@ -35,6 +35,11 @@ var GRPC = lab.Lab{
 		// A connection was ended on which hundreds of calls in a row were given up, or over 100 PINGs a second went.
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Int("calls") > 150 && v.Time("deadline") > 0 || v.Time("keepalive") > 0 && v.Time("keepalive") < 10*sim.Millisecond
+		}},
+		// A call that a crash had taken did not count as lost while its client still waited.
+		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
+			deadline := v.Time("deadline")
+			return lab.Mentions("crash")(v, script) && (deadline == 0 || deadline > maxWait || lab.Mentions("pause")(v, script))
 		}},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},

@@ -255,3 +255,13 @@ func shutDown(t *testing.T, at sim.Time, settings ...string) (w *lab.World, fail
 	}
 	return p.World, int(p.World.CurveMax - p.World.Curves[1].Measure())
 }
+
+// Without a deadline and PINGs the client never learns of the crash, so the call never ends.
+func TestACallIsLostThoughItsClientWaitsForEver(t *testing.T) {
+	settings := lab.Settings("kind", "unary", "work", "1s", "deadline", "0s", "keepalive", "0s")
+	for do, want := range map[string][]string{"crash server/0": {"nobody-hangs", "none-lost"}, "pause server/0": {"nobody-hangs"}} {
+		if all := troubles(t, settings, lab.Action{At: 430 * sim.Millisecond, Do: do}); !slices.Equal(all, want) {
+			t.Errorf("after %q: %v, want %v", do, all, want)
+		}
+	}
+}

@@ -30,6 +30,9 @@ func (w *world) call(past *lab.Past, place int, until sim.Time) *orders.Call {
 	if r.kind == clientStream && w.plan.gap > w.plan.work {
 		c.Work = lab.All(c.Work, past.Setting("gap"))
 	}
+	if r.kind == bothStream { // each offer waits until the answer to the last has come and is read
+		c.Work = lab.All(c.Work, lab.If(w.plan.read > w.plan.work, past.Setting("read")), lab.If(2*orders.Longest(w.plan.link) > w.plan.work, c.Length()))
+	}
 	// A stream's end waits for messages and windows from both sides.
 	end := until
 	if c.Done != nil {
@@ -252,6 +255,9 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		return lab.All(causes, lab.At(0, "nothing makes its client give up within ten seconds", "没有哪种机制让客户端在十秒之内放弃").Because(c.Patience(waits)))
 	case name == "none-lost" && len(w.tally.lost) > 0:
 		r := &w.history[w.tally.lost[0]-1]
+		if !r.over {
+			return w.call(past, r.number-1, past.Now()).Overdue()
+		}
 		if r.code == grpc.Canceled {
 			return w.call(past, r.number-1, r.ended).Overdue()
 		}

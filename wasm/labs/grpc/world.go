@@ -105,6 +105,7 @@ type callRecord struct {
 	ended       sim.Time // at the client
 	over, gone  bool     // gone: its client crashed
 	code        grpc.Code
+	lost        bool // it counts in tally.lost
 	seen, ruled bool // the server has heard of it; it has ended it
 	ruling      grpc.Code
 }
@@ -265,8 +266,34 @@ func (w *world) end(now sim.Time, place int, code grpc.Code) {
 	// What a server has taken on, and then not ended or only with the connection, is lost.
 	// Of a crash the client may learn nothing before its deadline.
 	if c.ruling == grpc.Unavailable || c.seen && !c.ruled && (code == grpc.Unavailable || w.crashed(c)) {
-		t.lost = append(t.lost, c.number)
+		w.lose(c)
 	}
+}
+
+// lose counts a call as lost with its connection, once.
+func (w *world) lose(c *callRecord) {
+	if !c.lost {
+		c.lost, w.tally.lost = true, append(w.tally.lost, c.number)
+	}
+}
+
+// lost is how many calls are lost with their connection. A client may never learn of its server's
+// crash, so a call counts when it hangs, too, and not only when it ends.
+func (w *world) lost() int {
+	for i := 0; i < w.plan.clients && w.hangs() > 0; i++ {
+		if !w.net.Up(sim.NodeID(i)) {
+			continue
+		}
+		for _, t := range w.clients.Member(i).tasks {
+			if t.step != taskCalling {
+				continue
+			}
+			if c := &w.history[t.place]; w.net.Now()-c.begun > maxWait && c.seen && !c.ruled && w.crashed(c) {
+				w.lose(c)
+			}
+		}
+	}
+	return len(w.tally.lost)
 }
 
 // crashed says whether a call's server has been down since it was sent.
