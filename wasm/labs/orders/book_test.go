@@ -30,3 +30,11 @@ func TestBook(t *testing.T) {
 		t.Errorf("after its client's crash: %v, %+v", got, b.All[open])
 	}
 }
+
+// Clients that never get a connection wait all the time, though for no answer.
+func TestAnsweredSaysThatNoCallHasBegun(t *testing.T) {
+	check := CheckAnswered(func() sim.Time { return sim.Second }, Only, &Book{}, &Book{})
+	if got := check.Detail().En; got != "no call has begun" {
+		t.Errorf("the detail is %q", got)
+	}
+}

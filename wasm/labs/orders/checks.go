@@ -1,6 +1,8 @@
 package orders
 
 import (
+	"slices"
+
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -49,6 +51,9 @@ func CheckAnswered(now func() sim.Time, name func(book, order int) string, books
 		Claim: lab.Text{En: "No call keeps its client waiting for more than ten seconds.", Zh: "没有哪次调用让客户端等了十秒以上。"},
 		Holds: func() bool { most, _, _ := longest(); return most <= MaxWait },
 		Detail: func() lab.Text {
+			if !slices.ContainsFunc(books, func(b *Book) bool { return len(b.All) > 0 }) {
+				return lab.Text{En: "no call has begun", Zh: "还没有发起过调用"}
+			}
 			most, book, order := longest()
 			if most == 0 {
 				return lab.Text{En: "nobody had to wait", Zh: "没有人需要等待"}
