@@ -114,7 +114,7 @@ func (t *talk) acknowledged(want byte, payload, what string) error {
 			return t.beside(http2Frame(want, flagAck, payload), "the answer has other bytes than the question, expected %s", what)
 		case kind == want && flags&flagAck != 0:
 			return nil
-		case kind == frameSettings && flags&flagAck != 0: // stock clients end the connection then
+		case kind == frameSettings && flags&flagAck != 0: // grpcio fails every call then
 			return t.fault("the server acknowledges SETTINGS twice, and was sent them once. A SETTINGS frame with the flag ACK gets no answer")
 		}
 	}
