@@ -35,7 +35,7 @@ func (g *group) over() bool {
 func (g *group) willFindOut() bool {
 	if !g.searched {
 		g.searched, g.misled = true, nil
-		out := g.outside()
+		out := others(g.joined)
 		for i, joined := range g.joined {
 			if joined && g.listsAny(sim.NodeID(i), out) {
 				g.misled = append(g.misled, sim.NodeID(i))
@@ -97,4 +97,13 @@ func missesNews(v lab.Values, script []lab.Action) bool {
 	n := v.Int("n")
 	return (len(script) == 0 || has("leave") || has("crash")) &&
 		(lab.Physics(v).Loss > 0 || has("cut") || has("lose") || has("slow") || has("overload") || n < 10 || n > 30 && n < 1000)
+}
+
+// lingers reports whether a member that has said goodbye may still run at the end: on a bad or slow
+// network, or where it is held up. Version 4 expected it on the others' lists.
+func lingers(v lab.Values, script []lab.Action) bool {
+	has := func(words string) bool { return lab.Mentions(words)(v, script) }
+	link := lab.Physics(v)
+	return (len(script) == 0 || has("leave")) && (link.Loss > 0 || 2*(link.Delay+link.Jitter) > v.Time("timeout") ||
+		slices.ContainsFunc([]string{"pause", "cut", "lose", "slow", "overload"}, has))
 }

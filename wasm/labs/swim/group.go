@@ -212,24 +212,39 @@ func (g *group) lookAtNetwork() {
 
 // agreed says whether all who take part have the same list: that of all who do.
 func (g *group) agreed() bool {
-	if g.compared {
-		return g.agrees
-	}
-	g.compared, g.agrees = true, true
-	out := g.outside()
-	for i, joined := range g.joined {
-		if node := sim.NodeID(i); joined && (g.member(node).swim.Members() != g.running || g.listsAny(node, out)) {
-			g.agrees = false
-			break
-		}
+	if !g.compared {
+		g.compared, g.agrees = true, g.listJust(g.joined)
 	}
 	return g.agrees
 }
 
-// outside are the nodes that do not take part.
-func (g *group) outside() (out []int) {
+// staying says by node whether it takes part and has not said goodbye. One that has goes only when
+// it has no news left to pass on, which in a restless group may be never.
+func (g *group) staying() (stays []bool, count int) {
+	stays = make([]bool, len(g.joined))
 	for i, joined := range g.joined {
-		if !joined {
+		if stays[i] = joined && g.member(sim.NodeID(i)).swim.Of(g.names[i]).State != swim.Left; stays[i] {
+			count++
+		}
+	}
+	return stays, count
+}
+
+// listJust says whether each of some members lists all of them, and nobody else.
+func (g *group) listJust(some []bool) bool {
+	out := others(some)
+	for i, is := range some {
+		if node := sim.NodeID(i); is && (g.member(node).swim.Members() != len(some)-len(out) || g.listsAny(node, out)) {
+			return false
+		}
+	}
+	return true
+}
+
+// others are the nodes that are not among some.
+func others(some []bool) (out []int) {
+	for i, is := range some {
+		if !is {
 			out = append(out, i)
 		}
 	}

@@ -14,11 +14,12 @@ var Labs = []*lab.Lab{&Membership}
 
 // Membership is the lab gossip/membership: members that find out who is alive.
 var Membership = lab.Lab{
-	ID: "gossip/membership", Version: 4, SameSince: 1,
+	ID: "gossip/membership", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: outlasts}, {Version: 3, Touches: misjudged}, {Version: 3, Touches: missesNews}, {Version: 4, Touches: rejoins},
 		// A member that came back asked only one seed.
 		{Version: 4, Touches: lab.Mentions("restart member")},
+		{Version: 5, Touches: lingers},
 	},
 	Title: lab.Text{En: "Who is alive?", Zh: "成员管理：谁还在？"},
 	Claim: lab.Text{

@@ -146,3 +146,16 @@ func TestTwoComeBack(t *testing.T) {
 		}
 	}
 }
+
+// Where acks always come late, suspicions and objections never cease, and member/12 never gets through
+// with its news. The others have struck it from their lists, as it asked them to.
+func TestWhoHasSaidGoodbyeBelongsOnNoList(t *testing.T) {
+	settings := []string{"n", "16", "delay", "600ms", "suspicion", "8"}
+	p := play(t, 1, nil, nil, settings...)
+	if s := p.Checks()[1]; s.State != lab.Held || p.World.State(12) == stateOutside {
+		t.Errorf("%s has %v: %s; member/12 is %s", s.Check.Name, s.State, s.Detail.En, Membership.States[p.World.State(12)].ID)
+	}
+	if (lab.Run{Lab: &Membership, Version: 4, Settings: lab.Settings(settings...)}).Repeats() || !(lab.Run{Lab: &Membership, Version: 4}).Repeats() {
+		t.Error("of the links of version 4, this one has to get a notice, and the plain one none")
+	}
+}

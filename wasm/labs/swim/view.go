@@ -85,19 +85,20 @@ func (g *group) world() *lab.World {
 				}},
 			{Name: "one-list", Kind: lab.Finally,
 				Claim: lab.Text{En: "At the end all members have the same list: that of all who are there.", Zh: "最后所有成员的列表都一样，正好是在场的全部成员。"},
-				Holds: g.agreed,
+				Holds: g.oneList,
 				Detail: func() lab.Text {
-					if g.running == 0 {
+					_, there := g.staying()
+					if there == 0 {
 						return lab.Text{En: "no member is left", Zh: "已经没有成员了"}
 					}
-					if g.agreed() {
+					if g.oneList() {
 						return lab.Text{}
 					}
 					who, knows, found := g.odd()
 					if !found {
-						return lab.Say("each knows of %d members, and they are not the same", "每个成员都知道 %d 个成员，但并不相同", g.running)
+						return lab.Say("each knows of %d members, and they are not the same", "每个成员都知道 %d 个成员，但并不相同", there)
 					}
-					return lab.Say("%d members are there, and %s knows of %d", "在场的成员有 %d 个，%s 知道的却是 %d 个", g.running, g.net.Name(who), knows)
+					return lab.Say("%d members are there, and %s knows of %d", "在场的成员有 %d 个，%s 知道的却是 %d 个", there, g.net.Name(who), knows)
 				}},
 		},
 	}
@@ -105,14 +106,24 @@ func (g *group) world() *lab.World {
 	return w
 }
 
+// oneList says whether all who stay have the same list: that of all who do.
+func (g *group) oneList() bool {
+	stays, there := g.staying()
+	if there == g.running {
+		return g.agreed()
+	}
+	return g.listJust(stays)
+}
+
 // odd is a member whose list is too short, or else too long; false: all are as long as
 // they should be.
 func (g *group) odd() (who sim.NodeID, knows int, found bool) {
-	for i, joined := range g.joined {
-		if !joined {
+	stays, there := g.staying()
+	for i := range stays {
+		if !stays[i] {
 			continue
 		}
-		if n := g.member(sim.NodeID(i)).swim.Members(); n != g.running && (!found || n < knows) {
+		if n := g.member(sim.NodeID(i)).swim.Members(); n != there && (!found || n < knows) {
 			who, knows, found = sim.NodeID(i), n, true
 		}
 	}

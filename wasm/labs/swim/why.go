@@ -290,11 +290,12 @@ func (g *group) whyCheck(past *lab.Past, name string) lab.Causes {
 	}
 	// The one that the verdict names comes first.
 	who, _, _ := g.odd()
+	stays, _ := g.staying()
 	for i := range len(g.joined) {
 		member := sim.NodeID((int(who) + i) % len(g.joined))
-		for node := 0; node < len(g.joined) && g.joined[member]; node++ {
+		for node := 0; node < len(g.joined) && stays[member]; node++ {
 			e := g.member(member).swim.Of(g.names[node])
-			if listed := e.State.Here() && e.Addr == g.addrs[node]; listed != g.joined[node] {
+			if listed := e.State.Here() && e.Addr == g.addrs[node]; listed != stays[node] {
 				return g.whyListed(past, member, sim.NodeID(node), &e)
 			}
 		}
@@ -307,9 +308,9 @@ func (g *group) whyListed(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 	who, whom, now := g.net.Name(member), g.net.Name(node), past.Now()
 	apart := between(past, member, node, now, now)
 	switch {
-	case !g.joined[node]:
+	case e.State.Here() && e.Addr == g.addrs[node]:
 		why := lab.At(0, "word of that has not reached it yet", "消息还没有传到它").Because(past.StoppedNow(member), overloaded(past, member, now, now))
-		if gone := past.Last(nil, lab.Noted(node, noteGone)); g.net.Up(node) {
+		if gone := past.Last(nil, lab.Noted(node, noteLeaves, noteGone)); g.net.Up(node) {
 			why = lab.All(lab.Or(past.Told(gone), past.LastCrash(node, now)), why,
 				lab.At(0, "by itself it finds that out only when it probes %s", "靠它自己，要等探测到 %s 时才会发现", whom))
 		} else if seen := g.seen[node]; seen.faulty > 0 {
@@ -324,7 +325,9 @@ func (g *group) whyListed(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 		return lab.At(0, "%s does not take %s into its list", "%s 没有把 %s 加入列表", who, whom).Because(g.nameTaken(past, node, now))
 	case e.State == swim.Faulty:
 		var never lab.Causes
-		if g.config.ReconnectMicros == 0 && apart == nil { // while they are apart, trying would not help
+		if now >= past.World().End && now-sim.Time(e.Since) < illPeriods*sim.Time(g.config.PeriodMicros) { // an objection may still come
+			never = lab.At(now, "the run's time is up", "运行的时间用完了")
+		} else if g.config.ReconnectMicros == 0 && apart == nil { // while they are apart, trying would not help
 			never = lab.At(0, "members do not try to reach one that they take for faulty", "成员不会再联系已确认故障的成员").Because(past.Setting("reconnect"))
 		}
 		return lab.At(sim.Time(e.Since), "%s takes %s for faulty, and has heard no objection since", "%s 认为 %s 已故障，此后没有听到反驳", who, whom).
