@@ -164,6 +164,16 @@ func (b *backed) undead() (members []int) {
 	return members
 }
 
+// undeadAway are the nodes that are down, and would come back with a value that was deleted.
+func (b *backed) undeadAway() (members []int) {
+	for m := range b.members {
+		if e, found := b.members[m].Store.Get(theKey); b.nodesNow[m].down && found && !e.Dead() && e.Version.Compare(b.erased) <= 0 {
+			members = append(members, m)
+		}
+	}
+	return members
+}
+
 // checks look at the stores themselves, not at the books about them.
 func (b *backed) checks(net *sim.Network) []lab.Check {
 	some := func(members []int) string {
@@ -196,11 +206,13 @@ func (b *backed) checks(net *sim.Network) []lab.Check {
 			Claim: lab.Text{En: "What was deleted stays deleted.", Zh: "删除了的数据不再出现。"},
 			Holds: func() bool { return len(b.undead()) == 0 },
 			Detail: func() lab.Text {
-				switch back := b.undead(); {
+				switch back, away := b.undead(), b.undeadAway(); {
 				case b.erased.Counter == 0:
 					return lab.Text{En: "nothing was deleted", Zh: "没有删除过数据"}
 				case len(back) > 0:
 					return lab.Say("%d of %d nodes have the deleted value: %s", "%[2]d 个节点里有 %[1]d 个还有已删除的数据：%[3]s", len(back), b.living, some(back))
+				case away != nil:
+					return lab.Say("no running node has the deleted value, but it is still on the disk of %s", "运行中的节点都没有已删除的数据，但它还在 %s 的磁盘上", some(away))
 				case b.returned > 0:
 					return lab.Text{En: "the deleted value came back for a while, and nobody has it now", Zh: "已删除的数据一度卷土重来，现在没有节点还有它"}
 				}

@@ -219,3 +219,11 @@ func TestHealingAndJoiningHaveCaptions(t *testing.T) {
 		}
 	}
 }
+
+func TestDeletedValueOnADiskIsTold(t *testing.T) {
+	script := scriptBackup(Backup.Defaults(), 1)[:3] // gossiper/0 does not come back
+	p, at := ended(t, lab.Run{Lab: &Backup, Seed: 1, Script: script}, "stays-deleted")
+	if s := p.Checks()[at]; s.State != lab.Held || !strings.HasSuffix(s.Detail.En, "on the disk of gossiper/0") {
+		t.Errorf("%v: %s", s.State, s.Detail.En)
+	}
+}
