@@ -228,7 +228,9 @@ func (b *backed) whyCheck(past *lab.Past, name string) lab.Causes {
 		if unopposed == nil && b.deleted {
 			unopposed = b.whyLacks(past, node)
 		}
-		return lab.All(b.whyOld(past, node, nil), unopposed)
+		// However long certificates last, they do not get to one that has been away ever since.
+		away := lab.Or(past.StoppedNow(node), cutOff(past, node, func(other sim.NodeID) bool { return !old(other) }, false))
+		return lab.All(b.whyOld(past, node, nil), lab.If(away == nil || !b.certificates || away.Latest() > sim.Time(b.erased.Counter), unopposed))
 	}
 	if node, found := firstNode(net, func(node sim.NodeID) bool { return !b.nodesNow[node].right }); found {
 		return lab.At(0, "%s lacks what was written last", "%s 没有最后写入的数据", net.Name(node)).Because(b.whyLacks(past, node))

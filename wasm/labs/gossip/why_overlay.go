@@ -103,6 +103,11 @@ func (m *multicast) whyLacks(past *lab.Past, node sim.NodeID, id int) lab.Causes
 	if stopped := past.StoppedNow(node); stopped != nil {
 		return lacks.Because(stopped)
 	}
+	if sent := m.sentAt[id]; lab.Severed(past.World().Net, 0, node, sent, sent) { // no method gets across a cut
+		if cut := cutOff(past, node, func(other sim.NodeID) bool { return m.heard[other].Has(uint64(id)) }, false); cut != nil {
+			return lacks.Because(cut)
+		}
+	}
 	s := search{past, func(_ uint8, payload []byte) bool {
 		p, err := gossip.DecodeParcel(payload)
 		return err == nil && int(p.ID) == id

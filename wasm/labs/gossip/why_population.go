@@ -152,7 +152,7 @@ func (p *population) whyDeaf(past *lab.Past, node sim.NodeID) lab.Causes {
 	}
 	switch {
 	case p.infective == 0 && (p.net.InFlight() == 0 || p.silent()):
-		return lab.All(forgot, lost, p.whySilent(past))
+		return lab.All(forgot, lost, p.whySilent(past), p.doubled(past))
 	case c.Mode == gossip.Push:
 		coming = lab.At(0, "partners are picked by chance, and none that spreads it has got through to %s yet", "伙伴是随机挑的，正在传播的节点还没有联系上 %s", name)
 	default:
@@ -242,6 +242,16 @@ func (p *population) whySilent(past *lab.Past) lab.Causes {
 	return lab.At(0, "nobody spreads it any more", "已经没有节点在传播").Because(causes)
 }
 
+// doubled says so if the network has made two of some news, and that tires its sender.
+func (p *population) doubled(past *lab.Past) lab.Causes {
+	if p.config.Memory != gossip.Feedback || p.config.Stop == gossip.Never {
+		return nil
+	}
+	copied := past.Last(nil, func(e *sim.Event) bool { return e.Kind == sim.KindCopy && bringsNews(uint8(e.Code), nil) })
+	return lab.At(0, "news that arrives twice is answered as known, and so counts as a useless contact", "消息重复到达时，对方会回答早已知道，这也算一次无效联系").
+		OnlyBecause(past.Event(copied))
+}
+
 // whySpreads is why a site has not lost interest.
 func (p *population) whySpreads(past *lab.Past, node sim.NodeID) lab.Causes {
 	causes, name := past.StoppedNow(node), p.net.Name(node)
@@ -278,6 +288,9 @@ func (p *population) whyCheck(past *lab.Past, name string) lab.Causes {
 		if p.link.Delay+p.link.Jitter > p.period {
 			slow = lab.At(0, "a packet can take longer than a round", "一个数据包在路上的时间可能超过一轮").
 				Because(lab.If(p.link.Delay >= p.link.Jitter, past.Setting("delay")), lab.If(p.link.Delay < p.link.Jitter, past.Setting("jitter")), past.Setting("period"))
+		}
+		if h, sent := hopOf(past, last); sent != nil {
+			slow = lab.All(slow, past.Rules(h.from, h.to, sent.At, sent.At, "slow"))
 		}
 	}
 	return lab.All(lab.At(last.At, "%s is the last to hear", "%s 最后一个听到", p.net.Name(last.Node)).Because(past.WhyEvent(last)), lost, slow)

@@ -133,6 +133,12 @@ func (r *replicas) whyLacks(past *lab.Past, node sim.NodeID, key int, v gossip.V
 	case cut != nil:
 		return lacks.Because(empty, cut)
 	default:
+		if lost == nil { // an exchange may fail before any value is sent
+			lost = past.Event(past.Last(nil, func(e *sim.Event) bool {
+				return e.Kind == sim.KindDrop && e.Why == sim.WhyLoss && e.At >= s.since &&
+					(c.flow&gossip.Give != 0 && e.Node == node && has(e.Peer) || c.flow&gossip.Take != 0 && e.Peer == node && has(e.Node))
+			}))
+		}
 		coming = lab.At(0, "partners are picked by chance, and no exchange has brought it yet", "伙伴是随机挑的，还没有哪次交换把它带来").Because(allStopped(past, has))
 	}
 	return lacks.Because(empty, lost, coming)
