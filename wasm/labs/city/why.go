@@ -1,6 +1,7 @@
 package city
 
 import (
+	"cmp"
 	"slices"
 
 	"grapevine/protocols/activemq"
@@ -296,7 +297,8 @@ func askedAgain(past *lab.Past, first, second *sim.Event, n int) *sim.Event {
 			earlier = call
 		}
 	}
-	return past.First(earlier, orders.About(sim.Nobody, n, noteAgain))
+	// A shop that is called again before it has written has both writings after the later call.
+	return cmp.Or(past.First(earlier, orders.About(sim.Nobody, n, noteAgain)), last(past, second, n, noteAgain))
 }
 
 // unanswered is why the call before a note has ended without an answer.
@@ -313,7 +315,7 @@ func (w *world) unanswered(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	if takes := last(past, e, n, noteTakes); causes == nil && takes != nil && takes.At >= call.At && !w.plan.early {
 		causes = lab.Or(lab.If(w.plan.work >= w.plan.timeout, past.Setting("work")),
 			lab.At(0, "a shop answers only when the queue has confirmed the order", "商店要等队列确认了订单才应答").
-				Because(lab.Or(w.push.Hindered(past, shop, w.queue(), takes.At, e.At), w.tooLong(past))))
+				Because(lab.Or(w.push.Hindered(past, shop, w.queue(), takes.At, e.At), lab.All(w.tooLong(past), past.SlowDisk(w.queue(), takes.At, e.At)))))
 	}
 	if causes == nil {
 		causes = w.push.Hindered(past, e.Node, shop, call.At, e.At)
