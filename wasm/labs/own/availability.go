@@ -5,13 +5,16 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// availability is Maelstrom's rule on answers, for programs outside: a share of the requests has to
-// succeed. Unlike the check "answered" it takes an error for no success, and may let some stay unanswered.
+// availability is Maelstrom's rule on answers: a share of the requests has to succeed.
+// Unlike the check "answered" it takes an error for no success, and may let some stay unanswered.
 type availability struct {
 	share  sim.PPM
 	judged int   // requests that are over, but for those that a fault excuses
 	missed fault // those of them that have not succeeded
 }
+
+// wantsAnswers reports whether there is the check "answered". For programs outside, a share takes its place.
+func (w *world) wantsAnswers() bool { return w.availability == nil || w.plan.programs == nil }
 
 // told hears of a request that is over.
 func (a *availability) told(w *world, o *op) {

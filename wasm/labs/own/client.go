@@ -219,7 +219,8 @@ func (r *clients) end(ctx *sim.Ctx, c *client, f fate) {
 	}
 	if a := r.w.availability; a != nil {
 		a.told(r.w, o)
-	} else if silent {
+	}
+	if silent && r.w.wantsAnswers() {
 		r.silent.show(o, r.w.silence(o))
 	}
 	if o.number == 0 {

@@ -27,6 +27,7 @@ type defaults struct {
 	frail               bool   // an answer need not survive crashes
 	converges           bool   // nodes only have to agree in the end
 	oneCopy             bool   // nodes have to agree before they answer
+	available           bool   // nodes need no others, so an error is no answer
 	logs                bool   // nodes keep some: clients can tell how far they have read, and c/0 reads them to their end
 }
 
@@ -74,6 +75,7 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 			p.overwrites = &overwrites{keys: map[string]*versions{}}
 		}
 		p.commits, p.polled = d.logs && v.Bool("commits"), d.logs
+		p.available = d.available && programs == nil // for these, Outside.Availability decides
 		p.invite(programs)
 		return newWorld(p, newTask(p), seed)
 	}

@@ -39,10 +39,14 @@ func (t *ids) checks() []lab.Check {
 
 var idsLab = newLab(lab.Lab{
 	ID: "own/unique-ids", Title: lab.Text{En: "Your own: unique IDs", Zh: "自己写：唯一 ID"},
+	Version: 2, SameSince: 1,
+	Corrections: []lab.Correction{
+		{Version: 2, Touches: lab.Mentions("program")}, // code passed that asked another node, and gave no IDs during a cut
+	},
 	Claim: lab.Text{En: "Three nodes hand out IDs, without asking one another, and none may ever be given twice.", Zh: "三个节点各自发放 ID，互不商量，却永远不能发出重复的。"},
 	Presets: []lab.Preset{
 		{ID: "answer", Label: lab.Text{En: "An answer", Zh: "参考答案"}, Settings: lab.Settings("program", "answer")},
 		{ID: "cut", Label: lab.Text{En: "The nodes cannot reach one another", Zh: "节点之间互相连不上"}, Settings: lab.Settings("program", "answer"),
 			Script: []lab.Action{{At: 100 * sim.Millisecond, Do: "cut n n"}}},
 	},
-}, defaults{nodes: 3, clients: 6, ops: 60, every: 7 * sim.Millisecond}, "ids", func(plan) task { return &ids{given: map[string]int{}} })
+}, defaults{nodes: 3, clients: 6, ops: 60, every: 7 * sim.Millisecond, available: true}, "ids", func(plan) task { return &ids{given: map[string]int{}} })

@@ -283,3 +283,14 @@ func TestTimeIsUpByPauses(t *testing.T) {
 		t.Errorf("%v", details)
 	}
 }
+
+// A node that asks another for an ID has none to give when the network is cut.
+func TestIDsFromOneNode(t *testing.T) {
+	const central = `let last = 0;
+		on("generate", async () => ({ type: "generate_ok", id: me === "n0" ? last++ : (await rpc("n0", { type: "generate" })).id }))`
+	expect(t, map[string]verdict{
+		"no fault": {lab: idsLab, code: central},
+		"cut":      {lab: idsLab, code: central, script: []lab.Action{{Do: "cut n n"}}, want: "available: n/1 answers generate with error, code 0"},
+		"a crash":  {lab: idsLab, script: during(600, "crash n/1", 700, "restart n/1")},
+	})
+}

@@ -83,10 +83,11 @@ func (w *world) world() *lab.World {
 		},
 		Checks: append(w.task.checks(), w.mistakes.check("no-mistake", lab.Always, lab.Text{En: "The code runs without a mistake.", Zh: "代码运行不出错。"})),
 	}
+	if w.wantsAnswers() {
+		world.Checks = append(world.Checks, w.clients.silent.check("answered", lab.Finally, lab.Text{En: "Every request to a node that is up gets an answer.", Zh: "发给运行中节点的请求都有应答。"}))
+	}
 	if w.availability != nil {
 		world.Checks = append(world.Checks, w.availability.checks()...)
-	} else {
-		world.Checks = append(world.Checks, w.clients.silent.check("answered", lab.Finally, lab.Text{En: "Every request to a node that is up gets an answer.", Zh: "发给运行中节点的请求都有应答。"}))
 	}
 	world.Checks = append(world.Checks, w.checkServed())
 	if first := &world.Checks[0]; first.Kind == lab.Finally && w.task.last(0, nil) != nil {

@@ -23,6 +23,7 @@ type plan struct {
 	services            []string
 	frail, oneCopy      bool
 	converges           bool
+	available           bool        // every request has to succeed
 	overwrites          *overwrites // nil: nobody wants to know
 	commits             bool        // clients tell how far they have read a log
 	polled              bool        // logs have to be read to their end
@@ -56,7 +57,7 @@ type world struct {
 	lines    int               // that programs outside have got
 	parcels  parcels
 
-	availability *availability // in the place of the check "answered"; nil: that is judged
+	availability *availability // nil: no share of the requests has to succeed
 }
 
 func newWorld(p plan, t task, seed uint64) (*world, error) {
@@ -68,6 +69,9 @@ func newWorld(p plan, t task, seed uint64) (*world, error) {
 	w.heard, w.crashes = heard{by: make([]map[int]bool, p.nodes)}, make([]int, p.nodes)
 	w.nodes = &nodes{w: w, lives: make([]*life, p.nodes)}
 	w.clients = &clients{w: w, each: make([]client, p.clients), heard: make([]bool, p.nodes)}
+	if p.available {
+		w.availability = &availability{share: sim.Certain}
+	}
 	role, link := sim.Role(w.nodes), p.link
 	if p.programs != nil {
 		w.waits, w.listed = make([]greeting, p.nodes), map[sighting]bool{}
