@@ -2,6 +2,8 @@ package own
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -91,6 +93,13 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 
 // runsAnswer is the Touches of a change to a lab's worked answer.
 func runsAnswer(v lab.Values, _ []lab.Action) bool { return v.Choice("program") == "answer" }
+
+// mayAskNothing is the Touches of the correction that fails a run without requests: all checks held there.
+func mayAskNothing(_ lab.Values, script []lab.Action) bool {
+	return slices.ContainsFunc(script, func(a lab.Action) bool {
+		return a.At <= starts && (strings.HasPrefix(a.Do, "crash c") || strings.HasPrefix(a.Do, "pause c"))
+	})
+}
 
 // crossing is how long it may take from one corner of the grid to the other, and back.
 func crossing(v lab.Values) sim.Time {

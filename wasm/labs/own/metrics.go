@@ -125,9 +125,11 @@ func (w *world) unheard(en, zh string) lab.Text {
 func (w *world) checkServed() lab.Check {
 	return lab.Check{Name: "served", Kind: lab.Finally,
 		Claim: lab.Text{En: "Of each kind of request some are done.", Zh: "每一种请求都有办成的。"},
-		Holds: func() bool { return w.unserved() == nil },
+		Holds: func() bool { return len(w.ops) > 0 && w.unserved() == nil },
 		Detail: func() lab.Text {
 			switch o := w.unserved(); {
+			case len(w.ops) == 0:
+				return lab.Text{En: "not judged: no client has made a request", Zh: "无法判定：还没有客户端发过请求"}
 			case o == nil:
 				return lab.Text{}
 			case o.answer == nil:

@@ -77,6 +77,10 @@ func TestAnswered(t *testing.T) {
 	if names, _ := failed(play(t, run)); names != "served" {
 		t.Errorf("a node that knows no request breaks %q, expected served", names)
 	}
+	run.Script = []lab.Action{{Do: "crash c"}}
+	if names, details := failed(play(t, run)); names != "served" || details[0] != "not judged: no client has made a request" {
+		t.Errorf("without clients the draft breaks %q, %v; expected served", names, details)
+	}
 }
 
 // Wrong code does not pass because the run ends before the nodes are asked what they have.

@@ -29,6 +29,9 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		i := slices.IndexFunc(w.plan.bounds, func(b bound) bool { return b.name == name })
 		return w.whyLate(past, w.late(&w.plan.bounds[i])[0])
 	case "served":
+		if len(w.ops) == 0 {
+			return lab.Or(past.StoppedNow(0), lab.At(0, "the clients have yet to begin", "客户端还没有开始发请求"))
+		}
 		return w.request(past, w.unserved())
 	}
 	if name == "read" || w.unasked != nil && w.unasked() && name == past.World().Checks[0].Name {
