@@ -42,7 +42,7 @@ type bound struct {
 	claim   lab.Text
 
 	missed  []probe // for each message that a node has not shown, the first that has found so
-	excused []int   // the messages that have met a cut
+	excused []int   // the messages that have met a cut, or whose probe may be lost
 }
 
 // boundsOf are those that are set.
@@ -159,18 +159,36 @@ func (w *world) probed(ctx *sim.Ctx, p *probe, body []byte) {
 
 func (p *probe) end(shown bool) {
 	p.over = true
-	if b := p.bound; !shown && !slices.ContainsFunc(b.missed, func(q probe) bool { return q.number == p.number }) {
+	if b := p.bound; !shown && !b.isMissed(p.number) {
 		b.missed = append(b.missed, *p)
 	}
 }
 
-// giveUpProbes ends those that have no answer at the end of the run.
+func (b *bound) isMissed(number int) bool {
+	return slices.ContainsFunc(b.missed, func(p probe) bool { return p.number == number })
+}
+
+// giveUpProbes ends those that have no answer at the end of the run. One that the script may have
+// lost shows nothing, so its message counts only if another has found it late.
 func (w *world) giveUpProbes() {
 	for i := range w.probes {
-		if p := &w.probes[i]; !p.over {
+		if p := &w.probes[i]; !p.over && !w.mayBeLost(p) {
 			p.end(false)
 		}
 	}
+	for _, p := range w.probes {
+		if b := p.bound; !p.over && !b.isMissed(p.number) && !slices.Contains(b.excused, p.number) {
+			b.excused = append(b.excused, p.number)
+		}
+	}
+}
+
+// mayBeLost reports whether the link between a probe's client and its node lost packets when it was sent.
+func (w *world) mayBeLost(p *probe) bool {
+	o := &w.ops[p.number-1]
+	client, node, due, trip := sim.NodeID(o.client), w.nodeID(p.node), o.began+p.bound.within, clientDelay(w.plan.link)
+	faults := slices.Concat(w.net.FaultsBetween(client, node, due-trip, due+trip), w.net.FaultsBetween(node, client, due-trip, due+trip))
+	return slices.ContainsFunc(faults, func(a sim.Action) bool { return a.Verb() == "lose" })
 }
 
 // late has, for each message that was taken and has missed a bound, the first probe that shows it.
@@ -217,7 +235,7 @@ func (w *world) tellLate(b *bound) (said lab.Text) {
 	if excused == 0 {
 		return said
 	}
-	cut := lab.Say("not counted, because of a cut: %d", "有 %d 条因网络中断而不算", excused)
+	cut := lab.Say("not counted, because of a cut or a lost read: %d", "有 %d 条因网络中断或 read 丢失而不算", excused)
 	if said.En == "" {
 		return cut
 	}

@@ -41,6 +41,16 @@ func TestLatency(t *testing.T) {
 	}
 }
 
+// A read that the network may have lost shows nothing of a node, whatever its program calls its fields.
+func TestLatencyWithReadsLost(t *testing.T) {
+	code := strings.NewReplacer(`{ type: "gossip", messages }`, `{ type: "gossip", all: messages }`, "body.messages", "body.all").Replace(program("broadcast.answer"))
+	for bound, want := range map[string]string{"1s": "", "100ms": maxLatency} {
+		if names, details := failed(playBroadcast(t, 1, code, "max-latency="+bound, lab.Action{Do: "lose c n/4 30%"})); names != want {
+			t.Errorf("within %s: %q fails, %v; expected %q", bound, names, details, want)
+		}
+	}
+}
+
 // Nobody waits for a node that is down, nor for a message that it was to take.
 func TestLatencyWithANodeDown(t *testing.T) {
 	if names, details := failed(playBroadcast(t, 1, "", "nodes=4 max-latency=200ms", lab.Action{Do: "crash n/0"})); names != "" {
@@ -91,7 +101,7 @@ func TestLatencyAcrossACut(t *testing.T) {
 	if names, details := failed(playBroadcast(t, 1, "", "program=tree median-latency=400ms "+bounds, cut...)); names != "" {
 		t.Errorf("the tree: %s: %v", names, details)
 	}
-	const want = "after 600 ms n/20 did not have #11; messages that were late: 10 of 10; not counted, because of a cut: 10"
+	const want = "after 600 ms n/20 did not have #11; messages that were late: 10 of 10; not counted, because of a cut or a lost read: 10"
 	if names, details := failed(playBroadcast(t, 1, "", bounds, cut...)); names != maxLatency || details[0] != want {
 		t.Errorf("the draft: %q fails, %v; expected %s", names, details, want)
 	}

@@ -97,7 +97,7 @@ func (t *broadcast) checks() []lab.Check {
 
 var broadcastLab = newLab(lab.Lab{
 	ID: "own/broadcast", Title: lab.Text{En: "Your own: broadcast", Zh: "自己写：广播"},
-	Version: 2, SameSince: 1,
+	Version: 3, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Without a delay the nodes never heard who their neighbours are.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return lab.Physics(v).Delay == 0 }},
@@ -107,6 +107,10 @@ var broadcastLab = newLab(lab.Lab{
 		{Version: 2, Touches: outlasts(broadcastCalm)},
 		// Code that began anew never heard of its neighbours.
 		{Version: 2, Touches: beginsLate},
+		// A node counted as late where the read that asked it was lost.
+		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
+			return len(boundsOf(v)) > 0 && lab.Mentions("lose ")(v, script)
+		}},
 	},
 	Claim: lab.Text{En: "Clients tell single nodes, and all nodes have to know in the end, also when the network was cut for a while.", Zh: "客户端只告诉一个节点，最后所有节点都要知道，哪怕网络中断过一阵。"},
 	Presets: []lab.Preset{
