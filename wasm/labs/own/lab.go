@@ -107,6 +107,13 @@ func crossing(v lab.Values) sim.Time {
 	return 2 * sim.Time(hops) * (link.Delay + link.Jitter)
 }
 
+// way is how long a message needs at least from one node to another, along the grid.
+func (p *plan) way(from, to int) sim.Time {
+	side := sideOf(p.nodes)
+	rows, columns := from/side-to/side, from%side-to%side
+	return sim.Time(max(rows, -rows)+max(columns, -columns)) * p.link.Delay
+}
+
 // sideOf is how many nodes a row of the grid has.
 func sideOf(nodes int) int {
 	side := 1

@@ -181,13 +181,15 @@ func (w *world) whyRequest(past *lab.Past, o *op) lab.Causes {
 	}
 	troubles, last := w.troubles(past, o, until)
 	if answer := w.answerTo(past, o); answer != nil && answer.At <= until {
+		timed := slices.ContainsFunc(w.before(past, answer), func(step *sim.Event) bool { return step.Kind == sim.KindWake })
 		if o.fate == answered {
-			return w.ledTo(past, answer)
+			return lab.All(w.ledTo(past, answer), lab.If(timed, troubles)) // the code has tried again
 		}
 		if service := w.nodeID(w.plan.nodes); troubles == nil && w.services != nil {
 			troubles = past.Stopped(service, o.began, until)
 		}
-		return lab.All(w.ledTo(past, answer), troubles)
+		hasty := lab.If(until-o.began < 2*w.plan.link.Delay, past.Setting("delay")) // no other node could have answered yet
+		return lab.All(w.ledTo(past, answer), lab.Or(troubles, lab.If(timed, lab.Or(hasty, w.hindrance(past, o.began, until)))))
 	}
 	if last == nil {
 		return nil

@@ -65,16 +65,16 @@ func (t *broadcast) why(w *world, past *lab.Past, check string) lab.Causes {
 		return w.whyTwice(past, w.nodeID(c.shownBy.node), c.messages[0])
 	}
 	if c := t.lost.clue; t.lost.count > 0 {
-		return lab.All(w.whyLacks(past, w.nodeID(c.shownBy.node), c.messages[0]), w.askedEarly(c.shownBy))
+		return lab.All(w.whyLacks(past, w.nodeID(c.shownBy.node), c.messages[0]), w.askedEarly(past, c.shownBy))
 	}
 	return w.follow(past, t.mute.clue)
 }
 
 // askedEarly says that a node was asked at the end while a fault stood.
-func (w *world) askedEarly(o *op) lab.Causes {
+func (w *world) askedEarly(past *lab.Past, o *op) lab.Causes {
 	return lab.If(w.clients.gaveUp,
 		lab.At(o.began, "c/0 asks n/%d what it has, and does not wait more than %v for a fault to end: what comes later does not count",
-			"c/0 去问 n/%d 有什么；等故障结束最多等 %v，之后才到的不算", o.node, patience))
+			"c/0 去问 n/%d 有什么；等故障结束最多等 %v，之后才到的不算", o.node, patience).Because(w.hindrance(past, o.began, o.began)))
 }
 
 func (t *counter) why(w *world, past *lab.Past, _ string) lab.Causes {
@@ -89,7 +89,7 @@ func (t *counter) why(w *world, past *lab.Past, _ string) lab.Causes {
 			crashed = w.forgets(past, w.nodeID(node), 0)
 		}
 	}
-	return lab.Or(w.overwritten(past, c.messages), lab.All(lab.Or(t.missed(past), w.follow(past, c)), crashed, w.askedEarly(c.shownBy)))
+	return lab.Or(w.overwritten(past, c.messages), lab.All(lab.Or(t.missed(past), w.follow(past, c)), crashed, w.askedEarly(past, c.shownBy)))
 }
 
 // missed is the last packet from another node that was lost for the one which says too little.
@@ -222,12 +222,13 @@ func (w *world) whyLate(past *lab.Past, p probe) lab.Causes {
 	for i := range w.plan.nodes {
 		stopped = lab.Or(stopped, past.Stopped(w.nodeID(i), o.began, o.began+p.bound.within))
 	}
-	settings := lab.All(lab.Or(stopped, w.alongGrid(past)), past.Setting(p.bound.name))
+	tooFar := lab.If(w.plan.way(o.node, p.node) >= p.bound.within, w.alongGrid(past)) // then it needs no fault
+	settings := lab.All(lab.Or(tooFar, w.heldUp(past, node, o, nil), stopped, w.alongGrid(past)), past.Setting(p.bound.name))
 	if got := past.First(nil, func(e *sim.Event) bool { return e.Node == node && brings(e) }); got != nil {
 		return lab.All(lab.At(got.At, "#%d needs %v to %s", "#%d 用了 %v 才到 %s", p.number, got.At-o.began, w.net.Name(node)).Because(w.ledTo(past, got)), settings)
 	}
 	if drop := past.First(nil, w.naming(sim.KindDrop, node, o)); drop != nil {
-		return lab.All(w.lost(past, drop), settings)
+		return lab.All(w.lost(past, drop), tooFar, past.Setting(p.bound.name))
 	}
 	if got := past.First(nil, w.naming(sim.KindDeliver, node, o)); got != nil {
 		return lab.All(lab.At(got.At, "the first packet with the number %d needs %v to %s", "第一个带有数字 %d 的数据包用了 %v 才到 %s", p.number, got.At-o.began, w.net.Name(node)).Because(w.ledTo(past, got)), settings)
@@ -237,6 +238,20 @@ func (w *world) whyLate(past *lab.Past, p probe) lab.Causes {
 		return lab.All(lab.At(0, "no packet with the number %d has come to %s", "还没有带数字 %d 的数据包到达 %s", p.number, w.net.Name(node)), w.sends(sent).Because(w.ledTo(past, sent)), settings)
 	}
 	return lab.All(w.sends(w.asking(past, o)), lab.If(past.Whole(), lab.At(0, "no node has sent a packet with the number %d since", "之后还没有节点发出过带数字 %d 的数据包", p.number)), settings)
+}
+
+// heldUp is a lost packet or a slow link that has delayed a broadcast message: on its last hop to a node,
+// or else on one before. Only what has happened before an event counts; nil: all does.
+func (w *world) heldUp(past *lab.Past, node sim.NodeID, o *op, before *sim.Event) lab.Causes {
+	sends := w.naming(sim.KindSend, sim.Nobody, o)
+	sent := past.First(nil, func(e *sim.Event) bool { return e.Peer == node && sends(e) && (before == nil || e.ID < before.ID) })
+	if sent == nil || node == w.nodeID(o.node) {
+		return nil
+	}
+	if fate := past.Fate(sent); fate != nil && fate.Kind == sim.KindDrop {
+		return w.lost(past, fate)
+	}
+	return lab.Or(past.Rules(sent.Node, node, sent.At, sent.At, "slow"), w.heldUp(past, sent.Node, o, sent))
 }
 
 // naming is the test for the events of one kind at a node, or at any, whose packet among nodes has a
@@ -325,10 +340,16 @@ func (w *world) whyLacks(past *lab.Past, node sim.NodeID, number int) lab.Causes
 		return nil
 	}
 	o := &w.ops[number-1]
+	if got := past.First(nil, w.naming(sim.KindDeliver, node, o)); got != nil {
+		if forgets := w.forgets(past, node, got.ID); forgets != nil {
+			return lab.All(lab.At(got.At, "%s gets a packet with the number %d: %s", "%s 收到过带数字 %d 的数据包：%s", name, number, w.gist(got)), forgets)
+		}
+	}
+	asks, stayed := w.asking(past, o), past.First(nil, w.naming(sim.KindDeliver, sim.Nobody, o)) == nil // at the node that was asked
 	if drop = past.First(nil, w.naming(sim.KindDrop, node, o)); drop == nil {
 		drop = past.First(nil, w.naming(sim.KindDrop, sim.Nobody, o))
 	}
-	return lab.All(w.sends(w.asking(past, o)), w.lost(past, drop),
+	return lab.All(w.sends(asks), w.lost(past, drop), lab.If(stayed, w.forgets(past, w.nodeID(o.node), asks.ID)),
 		lab.At(0, "no packet that has come to %s has it in the field message or messages", "%s 收到的数据包里，message 和 messages 字段都没有它", name))
 }
 

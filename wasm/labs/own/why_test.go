@@ -138,3 +138,42 @@ func TestWhyOfADoubledRequest(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+// The fault that has kept a message or an answer away is named, whatever the code calls its fields.
+func TestWhyNamesTheFault(t *testing.T) {
+	renamed := strings.NewReplacer(`{ type: "gossip", messages }`, `{ type: "gossip", all: messages }`, "body.messages", "body.all").Replace(program("broadcast.answer"))
+	triesAgain := strings.NewReplacer("if (error.code !== 22) throw error;", "", "< 900", "< 9000").Replace(program("log.answer"))
+	for _, c := range []struct {
+		lab            *taskLab
+		code, settings string
+		script         []lab.Action
+		check, answer  string
+	}{
+		{broadcastLab, renamed, "", during(2000, "crash n/3", 2500, "restart n/3"), "all", "n/3 crashes"},
+		{broadcastLab, "", "", during(660, "crash n/1", 700, "restart n/1"), "all", "n/1 crashes"},
+		{broadcastLab, "", "", during(1000, "pause n/1", 60000, "resume n/1"), "all", "n/1 is paused"},
+		{broadcastLab, "", "", during(1000, "slow n/4 n 20s", 60000, "heal"), "all", "is slowed by 20s"},
+		{broadcastLab, "", "max-latency 1s", during(1000, "slow n/4 n 2s", 3000, "heal"), maxLatency, "is slowed by 2s"},
+		{broadcastLab, "", "program tree max-latency 200ms loss 10%", nil, maxLatency, "“Loss” is set to"},
+		{broadcastLab, "", "program draft max-latency 50ms", during(0, "crash n/4", 60000, "restart n/4"), maxLatency, "its neighbours in the grid"}, // it is late without the crash, too
+		{logLab, "", "", during(1000, "slow lin-kv 600ms", 60000, "heal"), "read", "is slowed by 600ms"},
+		{logLab, "", "delay 600ms", nil, "served", "is set to “600ms”"},
+		{logLab, triesAgain, "loss 10%", nil, "offsets", "does not reach n/0: cas_ok"},
+	} {
+		run := lab.Run{Lab: &c.lab.Lab, Seed: 1, Scripted: true, Script: c.script, Settings: lab.Settings(strings.Fields("program answer " + c.settings)...)}
+		if c.code != "" {
+			run.Script = append([]lab.Action{{Do: "send n program " + pack(c.code)}}, c.script...)
+		}
+		p := play(t, run)
+		past := p.Recall(sim.Forever)
+		for !past.Advance(1 << 20) {
+		}
+		got := ""
+		for _, clause := range past.WhyCheck(slices.IndexFunc(p.Checks(), func(s lab.Standing) bool { return s.Check.Name == c.check })).Clauses() {
+			got += clause.Text.En + "\n"
+		}
+		if !strings.Contains(got, c.answer) {
+			t.Errorf("why %s fails lacks %q:\n%s", c.check, c.answer, got)
+		}
+	}
+}
