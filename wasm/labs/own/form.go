@@ -1,9 +1,11 @@
 package own
 
 import (
+	"bytes"
 	"math/big"
 	"regexp"
 	"slices"
+	"strconv"
 
 	"grapevine/protocols/maelstrom"
 	"grapevine/wasm/lab"
@@ -53,4 +55,12 @@ func orText(o *op, said lab.Text) lab.Text {
 	}
 	why := lab.Say(". It has the text %s where a number belongs", "。其中的 %s 是字符串，应该是数字", found[1])
 	return lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh}
+}
+
+// asWritten is a message that an answer has made up. null is read as 0.
+func asWritten(o *op, message int) string {
+	if message == 0 && bytes.Contains(o.answer, []byte("null")) {
+		return "null"
+	}
+	return strconv.Itoa(message)
 }

@@ -3,7 +3,6 @@ package own
 import (
 	"bytes"
 	"slices"
-	"strconv"
 	"strings"
 
 	"grapevine/wasm/lab"
@@ -58,7 +57,7 @@ func (t *broadcast) told(o *op) {
 	slices.Sort(has.Messages)
 	for i, m := range has.Messages {
 		if m < 1 || m > len(t.sent) {
-			t.mute.show(o, madeUp(o, m))
+			t.mute.show(o, lab.Say("n/%d lists %s, which no client has sent", "n/%d 列出了 %s，可没有客户端发过它", o.node, asWritten(o, m)))
 		} else if i > 0 && m == has.Messages[i-1] {
 			t.more.show(o, lab.Say("n/%d has #%d more than once", "n/%d 把 #%d 记了不止一次", o.node, m), m)
 		}
@@ -68,15 +67,6 @@ func (t *broadcast) told(o *op) {
 			t.lost.show(o, lab.Say("n/%d does not have #%d", "n/%d 没有 #%d", o.node, i+1), i+1)
 		}
 	}
-}
-
-// madeUp says that a node lists what is no message. null is read as 0.
-func madeUp(o *op, m int) lab.Text {
-	what := strconv.Itoa(m)
-	if m == 0 && bytes.Contains(o.answer, []byte("null")) {
-		what = "null"
-	}
-	return lab.Say("n/%d lists %s, which no client has sent", "n/%d 列出了 %s，可没有客户端发过它", o.node, what)
 }
 
 func (t *broadcast) checks() []lab.Check {

@@ -269,7 +269,7 @@ func (t *logs) place(o *op, key string, offset, message int) {
 	}
 	switch other, seen := t.where[message]; {
 	case sent.Key != key:
-		t.wrong.show(o, lab.Say("log %s has %d at offset %d, which no client has sent to this log", "日志 %[1]s 的偏移量 %[3]d 处是 %[2]d，可没有客户端往这个日志写过它", key, message, offset))
+		t.wrong.show(o, lab.Say("log %s has %s at offset %d, which no client has sent to this log", "日志 %[1]s 的偏移量 %[3]d 处是 %[2]s，可没有客户端往这个日志写过它", key, asWritten(o, message), offset))
 	case t.w.ops[message-1].fate == refused:
 		t.wrong.show(o, refusedAndKept(key, offset, &t.w.ops[message-1]), message)
 	case !seen:

@@ -294,3 +294,9 @@ func TestIDsFromOneNode(t *testing.T) {
 		"a crash":  {lab: idsLab, script: during(600, "crash n/1", 700, "restart n/1")},
 	})
 }
+
+// A poll beyond a log's end that makes a message up is told as it was answered.
+func TestPollOfNothing(t *testing.T) {
+	code := strings.Replace(program("log.answer"), "(await read(key)).slice(from).map((msg, i) => [from + i, msg])", "[[from, (await read(key))[from]]]", 1)
+	expect(t, map[string]verdict{"undefined": {lab: logLab, code: code, want: "offsets: log 2 has null at offset"}})
+}
