@@ -140,5 +140,15 @@ func crashesAfterTruncation(v lab.Values, script []lab.Action) bool {
 	})
 }
 
+// lostForGood reports whether a script does one of these to brokers, from an instant on, and never undoes it.
+func lostForGood(script []lab.Action, from sim.Time, verbs ...string) bool {
+	return slices.ContainsFunc(script, func(a lab.Action) bool {
+		verb, who, _ := strings.Cut(a.Do, " ")
+		return a.At >= from && slices.Contains(verbs, verb) && strings.Contains(who, "broker") && !slices.ContainsFunc(script, func(b lab.Action) bool {
+			return b.At > a.At && (b.Do == undoes[verb] || b.Do == undoes[verb]+" "+who)
+		})
+	})
+}
+
 // undoes is the action that ends a fault.
 var undoes = map[string]string{"crash": "restart", "pause": "resume", "cut": "heal", "slow": "heal", "lose": "heal"}

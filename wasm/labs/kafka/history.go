@@ -42,6 +42,7 @@ type partitionID struct {
 // partitionPast is how far a partition has come.
 type partitionPast struct {
 	watermark int64 // the highest that any leader said
+	start     int64 // of its log: the highest that any broker said
 	found     [messages.MaxGroups][]int32
 	committed [messages.MaxGroups]int64 // as the groups' members were last told
 	epoch     int32                     // the highest leader epoch

@@ -35,6 +35,10 @@ var Kafka = lab.Lab{
 		}},
 		{Version: 6, Touches: leavesAtOnce},
 		{Version: 7, Touches: crashesAfterTruncation},
+		// What was deleted as too old did not count where the partition had no leader in the end.
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			return lostForGood(script, v.Time("retention"), "crash", "cut")
+		}},
 	},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{

@@ -98,6 +98,8 @@ func (w *cluster) told(h *sim.Host, member int, e *broker.Event) {
 		w.history.truncated += e.To - e.From
 		say(noteTruncated, e.From)
 	case broker.Started:
+		p := w.history.partition(topic, e.Part)
+		p.start = max(p.start, e.To)
 		say(noteStarted, e.To)
 	case broker.Refused:
 		say(noteRefused, int64(len(e.Replicas)))

@@ -92,7 +92,7 @@ func (w *cluster) surveyPartition(s *survey, topic int, name string, part int32)
 		if o.Fate != messages.Acked || o.Offset < 0 || int(o.Topic) != topic || o.Partition != part {
 			continue
 		}
-		if leader != nil && o.Offset < state.Start {
+		if o.Offset < state.Start {
 			s.deleted++
 			if l.Missing(o) > 0 {
 				s.expired = append(s.expired, number)
@@ -117,7 +117,7 @@ func (w *cluster) surveyPartition(s *survey, topic int, name string, part int32)
 	}
 	for g := range l.Groups {
 		for offset, number := range l.partition(topic, part).found[g] {
-			if number < 0 || leader != nil && int64(offset) < state.Start {
+			if number < 0 || int64(offset) < state.Start {
 				continue
 			}
 			if at, ok := held[int64(offset)]; !ok || at != int(number) {
@@ -148,7 +148,7 @@ func (w *cluster) latestOfKeys(leader *brokerNode, state *broker.PartitionState)
 func (w *cluster) compacts() bool { return w.plan.settings.CleanupPolicy == "compact" }
 
 // leader is the broker that is up and leads a partition in the highest epoch;
-// nil if there is none.
+// nil if there is none. The state then says only where the log begins: what is deleted stays so.
 func (w *cluster) leader(topic string, part int32) (best *brokerNode, state broker.PartitionState) {
 	for i := range w.plan.brokers {
 		b := w.brokers.Member(i)
@@ -158,6 +158,9 @@ func (w *cluster) leader(topic string, part int32) (best *brokerNode, state brok
 		if s, ok := b.broker.Partition(topic, part); ok && s.Leads && (best == nil || s.LeaderEpoch > state.LeaderEpoch) {
 			best, state = b, s
 		}
+	}
+	if at := w.topic(topic); best == nil && at >= 0 {
+		state.Start = w.history.partition(at, part).start
 	}
 	return best, state
 }

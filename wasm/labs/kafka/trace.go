@@ -65,10 +65,9 @@ func (w *cluster) removed(m *messages.Message) lab.Text {
 	}
 	leader, state := w.leader(w.plan.topics[m.Topic], m.Partition)
 	switch {
-	case leader == nil:
 	case m.Offset < state.Start:
 		return lab.Text{En: "deleted from its log as too old, and not worked on", Zh: "已因过期从日志里删除，没有被处理"}
-	case w.compacts():
+	case leader != nil && w.compacts():
 		held := false
 		if leader.look(&state, m.Offset, m.Offset+1, func(logRecord) { held = true }); !held {
 			return lab.Text{En: "compacted away for a later record of its key, and not worked on", Zh: "压实时让位给了同键的新记录，没有被处理"}

@@ -127,8 +127,6 @@ func (w *cluster) resumes(past *lab.Past, assigned *sim.Event) lab.Causes {
 func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
 	switch {
-	case leader == nil:
-		return w.leaderless(past, at.where())
 	case at.offset < state.Start:
 		started := w.ofPartition(at.where(), sim.Nobody, noteStarted)
 		deleted := past.First(nil, func(e *sim.Event) bool { return started(e) && e.Value&unknownOffset > at.offset })
@@ -148,6 +146,8 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 		}
 		return lab.All(lab.At(deleted.At, "%s deletes #%d", "%s 删除了 #%d", w.net.Name(deleted.Node), at.number).Because(past.WhyEvent(deleted)),
 			lab.At(0, "no consumer has come so far by then", "那时还没有消费者读到这里").Because(lab.Or(slow, past.Setting("work"))))
+	case leader == nil:
+		return w.leaderless(past, at.where())
 	case state.HighWatermark <= at.offset:
 		return lab.At(0, "consumers get only what is committed", "消费者只能读到已提交的记录").Because(w.uncommitted(past, at, leader, &state))
 	case w.plan.consume.ReadCommitted && state.LastStable <= at.offset:
