@@ -30,6 +30,9 @@ func (w *cluster) over() bool {
 	if p.idle == 0 || max(w.history.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() || w.awaitsJoin() || w.awaitsTimeout() {
 		return false
 	}
+	if p.losses && disturbed+p.idle > w.net.Now() && w.parted() { // a leader may yet be deposed
+		return false
+	}
 	for i := range p.producers {
 		if s := w.producers.Member(i); s != nil && w.net.Up(w.producerID(i)) && !s.done() {
 			return false
@@ -40,6 +43,18 @@ func (w *cluster) over() bool {
 		}
 	}
 	return w.allLed()
+}
+
+// parted says whether a pause or a cut parts two brokers that are up.
+func (w *cluster) parted() bool {
+	for i := range w.plan.brokers {
+		for k := range i {
+			if a, b := w.brokerID(i), w.brokerID(k); w.net.Up(a) && w.net.Up(b) && !lab.Reaches(w.net, a, b) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // knows says whether a broker has the other end of a producer's stream: after a crash it has not.

@@ -39,7 +39,7 @@ type plan struct {
 	commit     commitRule
 	repeats    bool // the lab judges what groups work on, and how often, so a run waits for that
 	numbers    bool // cards show the producers' numbers
-	losses     bool // cards show what was acknowledged and is lost
+	losses     bool // cards show what was acknowledged and is lost, and leaders are checked
 	copies     copiesRule
 	brokerRows func(w *cluster, b *brokerNode) []lab.Row // what a broker's card shows
 	idle       sim.Time                                  // how long nothing may happen before the story is over; 0: it goes on to the end

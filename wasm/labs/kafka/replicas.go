@@ -38,6 +38,8 @@ var Replicas = lab.Lab{
 				lab.IsRun(v, script, uncleanPair, oneAfterTheOther) || lab.IsRun(v, script, cleanPair, oneAfterTheOther)
 			return crashesAfterTruncation(v, script) && !spared
 		}},
+		// A leader that was deposed unawares still counted as one, or the run ended before that.
+		{Version: 7, Touches: func(_ lab.Values, script []lab.Action) bool { return lostForGood(script, 0, "cut", "pause") }},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{

@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"grapevine/protocols/kafka/broker"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 )
 
@@ -67,9 +68,10 @@ func (w *cluster) surveyPartition(s *survey, topic int, name string, part int32)
 	l := &w.history
 	leader, state := w.leader(name, part)
 	held := map[int64]int{}
-	if leader == nil {
+	if !w.led(name, part) {
 		s.leaderless = append(s.leaderless, name+"-"+itoa(part))
-	} else {
+	}
+	if leader != nil {
 		seen := make([]bool, len(l.All))
 		leader.look(&state, state.Start, state.End, func(r logRecord) {
 			if r.number >= 0 {
@@ -146,6 +148,27 @@ func (w *cluster) latestOfKeys(leader *brokerNode, state *broker.PartitionState)
 
 // compacts says whether logs keep only the latest record of each key.
 func (w *cluster) compacts() bool { return w.plan.settings.CleanupPolicy == "compact" }
+
+// led says whether a partition has a leader. One that is paused or cut off still takes itself for
+// that when the controller has taken the lead from it.
+func (w *cluster) led(topic string, part int32) bool {
+	leader, state := w.leader(topic, part)
+	if leader == nil {
+		return false
+	}
+	for i := range w.plan.brokers {
+		b := w.brokers.Member(i)
+		if b == nil || b.broker == nil || w.down(b) || lab.Reaches(w.net, w.brokerID(i), w.brokerID(leader.member)) {
+			continue
+		}
+		if t := b.broker.Image().Topic(topic); t != nil && int(part) < len(t.Partitions) {
+			if p := &t.Partitions[part]; p.LeaderEpoch > state.LeaderEpoch && int(p.Leader) != leader.member {
+				return false
+			}
+		}
+	}
+	return true
+}
 
 // leader is the broker that is up and leads a partition in the highest epoch;
 // nil if there is none. The state then says only where the log begins: what is deleted stays so.

@@ -48,6 +48,9 @@ func TestWhatChecksFind(t *testing.T) {
 		{"no acknowledgement", &PubSub, []string{"delay", "300ms"}, "5.92s crash producer/0", "all-read", "no record was acknowledged"},
 		{"deleted, and then the brokers crash", &Kafka, []string{"late", "20s", "retention", "4s"}, "19s crash broker", "read-in-time", "records deleted unread: 60 (#0 … #59)"},
 		{"deleted, and then the brokers crash", &Kafka, []string{"late", "20s", "retention", "4s"}, "19s crash broker", "kept", "0 acknowledged records are there, 60 were deleted as too old, as retention asks"},
+		{"the only replica is cut off", &Replicas, []string{"replicas", "1", "records", "4"}, "6s cut broker/0", "led", "partitions without a leader: 1 (orders-0)"},
+		{"the only replica is paused", &Replicas, []string{"replicas", "1", "records", "4"}, "6s pause broker/0", "led", "partitions without a leader: 1 (orders-0)"},
+		{"the only replica is back", &Replicas, []string{"replicas", "1", "records", "4"}, "6s cut broker/0; 12s heal", "led", ""},
 		{"two groups come too late", &Kafka, []string{"groups", "2", "late", "20s", "retention", "4s", "segment", "500"}, "", "read-in-time", "records deleted unread: 60 (#0 … #59)"},
 	} {
 		found := "no such check"

@@ -287,7 +287,7 @@ func (w *cluster) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "led":
 		for topic, name := range w.plan.topics {
 			for part := range w.plan.settings.Partitions {
-				if b, _ := w.leader(name, part); b == nil {
+				if !w.led(name, part) {
 					return w.leaderless(past, partitionID{uint8(topic), part})
 				}
 			}
