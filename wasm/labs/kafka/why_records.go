@@ -149,6 +149,11 @@ func (w *cluster) whyLost(past *lab.Past, at write) lab.Causes {
 		return nil
 	}
 	leads := w.ofPartition(at.where(), sim.Nobody, noteLeads)
+	if other := past.Last(note, leads); other != nil && other.Node != note.Node && w.lacks(at) {
+		return lab.All(
+			lab.At(note.At, "%s writes #%d, and does not know yet that it no longer leads", "%s 写下了 #%d，它还不知道自己已经不是主副本", w.net.Name(note.Node), at.number),
+			past.Event(other))
+	}
 	without := past.First(note, func(e *sim.Event) bool { return leads(e) && e.Value&unknownOffset <= at.offset })
 	if without == nil {
 		return nil
@@ -164,6 +169,16 @@ func (w *cluster) whyLost(past *lab.Past, at write) lab.Causes {
 		lab.At(note.At, "%s writes #%d, and %s does not copy it in time", "%s 写下了 #%d，%s 却没来得及复制", w.net.Name(note.Node), at.number, name).
 			Because(past.Between(note.Node, without.Node, note.At, without.At)),
 		past.WhyEvent(without))
+}
+
+// lacks says whether a partition's leader has another record where one was written, or none.
+func (w *cluster) lacks(at write) bool {
+	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
+	lacks := leader != nil && at.offset >= state.Start
+	if lacks && at.offset < state.End {
+		leader.look(&state, at.offset, at.offset+1, func(r logRecord) { lacks = r.number != at.number })
+	}
+	return lacks
 }
 
 // sentAgain is why a record came to a leader once more.
