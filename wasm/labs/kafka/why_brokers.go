@@ -191,12 +191,27 @@ func (w *cluster) leaderless(past *lab.Past, at partitionID) lab.Causes {
 		causes = lab.All(causes, lab.At(0, "too few controllers run to elect another", "运行中的控制器不过半，选不出新的主副本").Because(down))
 	case w.copies() == 1:
 		causes = lab.All(causes, lab.At(0, "the partition has no other replica", "这个分区没有别的副本").Because(past.Setting("replicas")))
+	case w.divided(past) != nil:
+		causes = lab.All(causes, lab.At(0, "too few controllers reach one another to elect another", "能互相联系的控制器不过半，选不出新的主副本").Because(w.divided(past)))
 	case len(sets[len(sets)-1].replicas) > 1 || w.plan.settings.UncleanElection:
 		causes = lab.All(causes, lab.At(0, "the controller waits %v for a broker before it elects another", "控制器要等 %v 才认定代理已停机，另选主副本", sim.Time(w.plan.settings.SessionMicros)))
 	default:
 		causes = lab.All(causes, lab.At(0, "no other replica is in sync", "没有别的同步副本").Because(w.outOfSync(past, nil, at)), past.Setting("unclean"))
 	}
 	return lab.At(0, "partition %s has no leader", "分区 %s 没有主副本", where).Because(causes)
+}
+
+// divided is what parts each controller from each other one now; nil if two, a majority, are together.
+func (w *cluster) divided(past *lab.Past) (causes lab.Causes) {
+	for i := range min(w.plan.brokers, maxVoters) {
+		for k := range i {
+			if lab.Reaches(w.net, w.brokerID(k), w.brokerID(i)) {
+				return nil
+			}
+			causes = lab.All(causes, past.Between(w.brokerID(k), w.brokerID(i), past.Now(), past.Now()))
+		}
+	}
+	return causes
 }
 
 // unmade is the fault that keeps the lab's topic from being made; nil if none is known.
