@@ -62,7 +62,8 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 		causes = lab.All(causes, lab.At(0, "writing all over costs the table little: its disk works %v for a record", "随机写没让表吃什么亏：每条记录磁盘只忙 %v", each).Because(eased))
 	}
 	if causes = lab.All(lab.At(0, "the log's writing is held up", "日志的写入被耽误了").OnlyBecause(faults), causes); causes == nil {
-		return lab.At(0, "the log waits for the network and its brokers more than for its disk, which has worked %v of %v", "日志等网络和代理比等磁盘多：%[2]v 里磁盘只忙了 %[1]v", log.Busy/sim.Time(brokers), now).Because(past.Setting("delay"), past.Setting("batch"))
+		return lab.At(0, "the log waits for the network and its brokers more than for its disk, which has worked %v of %v", "日志等网络和代理比等磁盘多：%[2]v 里磁盘只忙了 %[1]v", log.Busy/sim.Time(brokers), now).
+			Because(past.Setting("delay"), lab.If(w.plan.link.Jitter > 0, past.Setting("jitter")), past.Setting("batch"))
 	}
 	return causes
 }

@@ -162,7 +162,8 @@ func (w *cluster) whyLost(past *lab.Past, at write) lab.Causes {
 	effect := lab.At(without.At, "%s leads partition %s now, and does not have #%d", "%s 成了分区 %s 的主副本，但它没有 #%d", name, w.where(at.topic, at.partition), at.number)
 	appended := w.ofPartition(at.where(), without.Node, noteAppended)
 	if had := past.Last(without, func(e *sim.Event) bool { return e.ID >= note.ID && appended(e) && e.Value&unknownOffset >= at.offset }); had != nil {
-		return effect.Because(lab.At(had.At, "%s has #%d in its memory, but not safe on its disk", "#%[2]d 只在 %[1]s 的内存里，还没有落盘", name, at.number).Because(past.Setting("sync")),
+		return effect.Because(lab.At(had.At, "%s has #%d in its memory, but not safe on its disk", "#%[2]d 只在 %[1]s 的内存里，还没有落盘", name, at.number).
+			Because(lab.If(!w.plan.settings.FlushEach, past.Setting("sync")), past.SlowDisk(without.Node, had.At, had.At)),
 			past.Stopped(without.Node, had.At, without.At))
 	}
 	return effect.Because(
@@ -366,5 +367,5 @@ func (w *cluster) overtaken(past *lab.Past, number int, ofKey bool) lab.Causes {
 	}
 	at := writes[len(writes)-1]
 	return effect.Because(lab.At(w.instant(past, at), "#%d comes into the log late, behind it", "#%d 很晚才写进日志，排在了后面", number).
-		Because(w.hindered(past, number, w.instant(past, at)), past.Setting("in-flight"), past.Setting("idempotent")))
+		Because(w.hindered(past, number, w.instant(past, at)), past.Setting("in-flight"), past.Setting("idempotent"), past.Setting("acks")))
 }
