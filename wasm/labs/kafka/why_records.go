@@ -36,7 +36,7 @@ func (w *cluster) whyRecord(past *lab.Past, number int) lab.Causes {
 		return lab.At(0, "its producer has to send #%d again, to the new leader", "生产者要把 #%d 重发给新的主副本", number).Because(lost)
 	}
 	switch {
-	case len(writes) > 1 && w.whyLost(past, writes[len(writes)-2]) == nil:
+	case slices.ContainsFunc(writes[:len(writes)-1], func(earlier write) bool { return w.whyLost(past, earlier) == nil }):
 		return lab.At(w.instant(past, at), "#%d is written a second time, at offset %d", "#%d 又写了一次，在偏移量 %d", number, at.offset).
 			Because(w.sentAgain(past, at), lab.At(0, "the broker cannot tell that it has it already", "代理看不出自己已经有它了").Because(past.Setting("idempotent"), past.Setting("acks")))
 	case m.Again:
