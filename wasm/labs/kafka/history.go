@@ -49,6 +49,7 @@ type partitionPast struct {
 	leader    int                       // in that epoch
 	terms     int                       // how often somebody became its leader
 	searched  int                       // of them, the last one whose log was looked through for lost records
+	disputed  int64                     // the offset behind what deposed leaders have written
 	lost      []int                     // that were found missing then
 	inSync    []inSync
 }

@@ -163,6 +163,9 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 			s.w.race.hearsAck(s.member)
 		}
 		l.lastAck[s.member] = h.Now()
+		if p := l.partition(int(l.All[e.ID].Topic), e.Partition); e.Offset >= 0 && e.Offset < p.disputed {
+			p.searched = 0 // it may be lost already
+		}
 		if s.w.unconfirmed() {
 			l.Assumed++ // as by Assume, which would not keep the partition
 		}

@@ -36,7 +36,7 @@ func (w *cluster) trace(number int) lab.Trace {
 	var copies []*logsWith
 	for _, at := range w.writesOf(number) {
 		t.Place += fmt.Sprintf("%d/%d/%d ", at.topic, at.partition, at.offset)
-		copies = append(copies, &logsWith{w: w, write: at, ends: map[sim.NodeID]int64{}})
+		copies = append(copies, &logsWith{w: w, write: at, alone: at.deposed && w.lacks(at), ends: map[sim.NodeID]int64{}})
 	}
 	if copies == nil {
 		return t
@@ -125,6 +125,7 @@ type logsWith struct {
 	w      *cluster
 	behind lab.Action           // why the others did not have a lost record in time; none: ""
 	ends   map[sim.NodeID]int64 // of each broker's copy; only looked up
+	alone  bool                 // no other copy gets it: its writer led no longer
 	kept   bool                 // some copy has had it
 	seen   bool                 // consumers may read it
 	gone   bool                 // it was deleted as too old, or the leader's copy goes on without it
@@ -150,7 +151,7 @@ func (l *logsWith) about(e *sim.Event) bool {
 		if has || l.gone || offset < l.offset {
 			return false
 		}
-		l.ends[e.Node], l.kept = offset+1, true
+		l.ends[e.Node], l.kept, l.gone = offset+1, true, l.alone
 		return true
 	case noteTruncated:
 		l.ends[e.Node] = min(end, offset)

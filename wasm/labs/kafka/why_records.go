@@ -149,10 +149,10 @@ func (w *cluster) whyLost(past *lab.Past, at write) lab.Causes {
 		return nil
 	}
 	leads := w.ofPartition(at.where(), sim.Nobody, noteLeads)
-	if other := past.Last(note, leads); other != nil && other.Node != note.Node && w.lacks(at) {
+	if at.deposed && w.lacks(at) {
 		return lab.All(
 			lab.At(note.At, "%s writes #%d, and does not know yet that it no longer leads", "%s 写下了 #%d，它还不知道自己已经不是主副本", w.net.Name(note.Node), at.number),
-			past.Event(other))
+			past.Event(past.Last(note, leads)))
 	}
 	without := past.First(note, func(e *sim.Event) bool { return leads(e) && e.Value&unknownOffset <= at.offset })
 	if without == nil {

@@ -14,6 +14,7 @@ type write struct {
 	partition int32
 	offset    int64
 	repeated  bool // it had the record there already, and wrote nothing
+	deposed   bool // another had taken its place, of which it did not know
 }
 
 // Of how many records a run writes that down, and one that is played to answer "why?": to
@@ -27,13 +28,18 @@ const (
 // written writes down which records a leader has just made a note of.
 func (w *cluster) written(member, topic int, e *broker.Event) {
 	l := &w.history
+	p := l.partition(topic, e.Part)
+	deposed := p.leader != member
+	if deposed {
+		p.disputed = max(p.disputed, e.To+1)
+	}
 	if l.looked >= maxLooked && !w.asked || l.looked >= maxLookedAsked {
 		return
 	}
 	l.looked += int(e.To - e.From + 1)
 	w.brokers.Member(member).look(&broker.PartitionState{Topic: e.Topic, Part: e.Part}, e.From, e.To+1, func(r logRecord) {
 		if r.number >= 0 {
-			l.writes = append(l.writes, write{r.number, sim.EventID(w.net.Journal.Total()), topic, e.Part, r.offset, e.Kind == broker.Repeated})
+			l.writes = append(l.writes, write{r.number, sim.EventID(w.net.Journal.Total()), topic, e.Part, r.offset, e.Kind == broker.Repeated, deposed})
 		}
 	})
 }
