@@ -2,6 +2,7 @@ package servers
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,7 +19,7 @@ func stompStages(at *server) []stage {
 		{"pipeline", "It takes three frames that come at once, in their order.", s.pipeline},
 		{"two-clients", "It serves a client while another one is in the midst of a frame.", s.twoClients},
 		{"subscribe", "A subscriber gets the messages that wait in the queue, in their order, and those that come later. Each goes to only one subscriber.", s.subscribe},
-		{"length", "A body with content-length may hold NULs.", s.length},
+		{"length", "A body with content-length may hold any bytes: NULs, empty lines, UTF-8.", s.length},
 		{"ack", "A message that was acknowledged does not come again.", s.ack},
 		{"lost", "One that was not comes again when its client's connection has broken, also to a subscriber that waits.", s.lost},
 		{"heart-beat", "It lets the client hear of it as often as was agreed.", s.heartBeat},
@@ -219,7 +220,7 @@ func (s *stompServer) subscribe() error {
 }
 
 func (s *stompServer) length() error {
-	queue, body := s.queue(), "a\x00b\x00\x00\n"
+	queue, body := s.queue(), "a\x00茶\n\nb\x00\x00\n"
 	l, _, err := s.connect("0,0")
 	if err != nil {
 		return err
@@ -310,8 +311,47 @@ func (s *stompServer) lost() error {
 		return waiting.fault(stillHeld)
 	}
 	l.conn.Close()
-	_, err = waiting.message(queue, "two teas")
-	return when(whileWaited, err)
+	if _, err := waiting.message(queue, "two teas"); err != nil {
+		return when(whileWaited, err)
+	}
+	return s.lostBehindAck()
+}
+
+// lostBehindAck expects the messages again that came after the one that was acknowledged, in any order.
+func (s *stompServer) lostBehindAck() error {
+	const first = "one tea"
+	queue, rest := s.queue(), []string{"three teas", "four teas"}
+	if err := s.put(queue, first, rest[0], rest[1]); err != nil {
+		return err
+	}
+	l, err := s.from(queue, "client")
+	if err != nil {
+		return err
+	}
+	m, err := l.message(queue, first)
+	if err != nil || !l.gets(rest[1]) { // a server may wait for the ACK before it sends more
+		return err
+	}
+	for _, body := range rest {
+		if _, err := l.message(queue, body); err != nil {
+			return err
+		}
+	}
+	if err := l.acknowledge(&m); err != nil {
+		return err
+	}
+	l.conn.Close()
+	if l, err = s.from(queue, "auto"); err != nil {
+		return err
+	}
+	for len(rest) > 0 {
+		f, err := l.hear(fmt.Sprintf("MESSAGE with the body %q", rest[0]))
+		if err != nil {
+			return when("a client got three messages, and acknowledged only the first before its connection broke", err)
+		}
+		rest = slices.DeleteFunc(rest, func(body string) bool { return body == string(f.Body) })
+	}
+	return nil
 }
 
 func (s *stompServer) heartBeat() error {

@@ -2,6 +2,7 @@ package servers
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"slices"
 	"strings"
@@ -109,6 +110,20 @@ func onlyTwice(words string) relay {
 	}}
 }
 
+// acksAll is a STOMP server that does not look at an ACK's id: it counts for all that was delivered.
+func acksAll() relay {
+	header := func(frame []byte, name string) string {
+		_, rest, _ := strings.Cut(string(frame), "\n"+name+":")
+		value, _, _ := strings.Cut(rest, "\n")
+		return value
+	}
+	var latest string
+	return relay{says: func(b []byte) []byte {
+		latest = cmp.Or(header(b, "ack"), latest)
+		return b
+	}, asks: func(b []byte) []byte { return replaced("ACK\n", "ACK\nid:"+latest+"\n")(b) }}
+}
+
 func TestWrongSTOMP(t *testing.T) {
 	judged(t, "stomp", stompSize, "queue/activemq", []string{"messages=1", "delay=0s"}, []wrong{
 		{name: "version", stage: "connect", relay: relay{says: replaced("version:1.2", "version:1.9")},
@@ -135,6 +150,12 @@ func TestWrongSTOMP(t *testing.T) {
 			words: []string{"A message that was sent to a subscriber with ack:auto came again"}},
 		{name: "not again to one who waits", silent: true, stage: "lost", relay: onlyTwice("two teas"),
 			words: []string{"A consumer waited while the connection of another broke, which had not acknowledged its message: nothing came within 5s"}},
+		{name: "an ACK counts for later ones", silent: true, stage: "lost", relay: acksAll(),
+			words: []string{"A client got three messages, and acknowledged only the first before its connection broke: nothing came within"}, args: []string{"-wait", "15s"}},
+		{name: "only ASCII", stage: "length", relay: relay{says: replaced("茶", "???")},
+			words: []string{"MESSAGE has the body"}},
+		{name: "an empty line ends the body", stage: "length", relay: relay{says: replaced("\n\nb", "\n\n ")},
+			words: []string{"MESSAGE has the body"}},
 		{name: "slow heart-beats", silent: true, stage: "heart-beat", relay: slowBeats(),
 			words: []string{"expected a heart-beat, an empty line, every 500ms"}},
 	})
