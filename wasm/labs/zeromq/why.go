@@ -227,7 +227,7 @@ func (w *world) unsubscribed(past *lab.Past, id sim.NodeID, readers []sim.NodeID
 	if w.plan.deaf {
 		return past.Setting("subscribe")
 	}
-	return lab.Or(w.apart(past, id, readers, at, at), w.unaware(past, id, readers[0], at), w.apart(past, id, readers, 0, at), early(past))
+	return lab.Or(w.apart(past, id, readers, at, at), w.unaware(past, id, readers[0], at), w.apart(past, id, readers, 0, at), w.early(past))
 }
 
 // unaware is why a receiver that only listens has not dialled a node since that restarted; nil if
@@ -248,8 +248,14 @@ func (w *world) unaware(past *lab.Past, id, reader sim.NodeID, at sim.Time) lab.
 		Because(past.Told(crash), lab.At(0, "a machine that fails closes no connections, and this socket sends no heartbeats to find that out", "机器崩溃时不会关闭连接，而这个套接字不发心跳，也就发现不了"))
 }
 
-func early(past *lab.Past) lab.Causes {
-	return lab.At(0, "connecting takes some round trips, and the sender does not wait for that", "建立连接要几个来回，发送方却没有等").Because(past.Setting("wait"), past.Setting("delay"))
+func (w *world) early(past *lab.Past) lab.Causes {
+	return lab.At(0, "connecting takes some round trips, and the sender does not wait for that", "建立连接要几个来回，发送方却没有等").Because(past.Setting("wait"), w.latency(past))
+}
+
+// latency is what makes packets take their time.
+func (w *world) latency(past *lab.Past) lab.Causes {
+	link := &w.plan.link
+	return lab.All(past.Setting("delay"), lab.If(link.Jitter > 0, past.Setting("jitter")), lab.If(link.Reorder > 0, past.Setting("reorder")))
 }
 
 // whyEvent knows the causes of the notes, which follow from the rules of sockets.
@@ -272,7 +278,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		causes := w.apart(past, e.Node, w.readers(-1), e.At, e.At)
 		if number < w.plan.hwm { // no queue can be full yet
-			return lab.At(e.At, "no peer is connected", "没有已连接的对端").Because(lab.Or(causes, early(past)), lab.If(w.plan.options.Immediate, messages.Setting(past, "immediate")))
+			return lab.At(e.At, "no peer is connected", "没有已连接的对端").Because(lab.Or(causes, w.early(past)), lab.If(w.plan.options.Immediate, messages.Setting(past, "immediate")))
 		}
 		return lab.At(e.At, "this socket waits rather than drop, and no peer has room", "这种套接字宁可等也不丢，而没有哪个对端还有空间").Because(past.Setting("hwm"), lab.Or(causes, w.slower(past, e, w.readers(-1))))
 	case noteDrops:
@@ -324,7 +330,7 @@ func (w *world) nameless(past *lab.Past, e *sim.Event, number int) lab.Causes {
 				lab.At(0, "a ROUTER ignores a second connection of one name, even after the first has ended (ROUTER_HANDOVER is off)",
 					"同名的第二条连接，ROUTER 不予理会，第一条断开之后也是如此（ROUTER_HANDOVER 没有打开）"))
 	}
-	return lab.At(e.At, "%s is not connected", "%s 没有连上", w.net.Name(dealer)).Because(lab.Or(w.unaware(past, e.Node, dealer, e.At), past.Between(e.Node, dealer, 0, e.At), early(past)))
+	return lab.At(e.At, "%s is not connected", "%s 没有连上", w.net.Name(dealer)).Because(lab.Or(w.unaware(past, e.Node, dealer, e.At), past.Between(e.Node, dealer, 0, e.At), w.early(past)))
 }
 
 // rememberIgnored writes down a message that a ROUTER cannot deliver, if its DEALER is connected all the same. No event says so.
@@ -383,12 +389,17 @@ func (w *world) whyDropped(past *lab.Past, e *sim.Event, number int) lab.Causes 
 // unanswered is why a REQ has no answer to a question until an instant.
 func (w *world) unanswered(past *lab.Past, number int, until sim.Time) lab.Causes {
 	m, asked := &w.All[number], w.readers(-1)
-	if sent := carrier(past, number, asked); sent != nil && sent.At <= until {
+	sent := carrier(past, number, asked)
+	if sent != nil && sent.At <= until {
 		asked = []sim.NodeID{sent.Peer}
 	}
 	causes := w.apart(past, w.senderOf(number), asked, m.Sent, until)
-	if causes == nil && w.plan.work*sim.Time(w.plan.senders)+2*w.plan.link.Delay >= until-m.Sent {
-		causes = lab.All(past.Setting("work"), past.Setting("delay"))
+	switch {
+	case causes != nil:
+	case w.plan.work*sim.Time(w.plan.senders)+2*(w.plan.link.Delay+w.plan.link.Jitter) >= until-m.Sent:
+		causes = lab.All(past.Setting("work"), w.latency(past))
+	case sent == nil || sent.At > m.Sent: // it has had to wait for its connection
+		causes = lab.Or(w.apart(past, w.senderOf(number), asked, 0, until), w.early(past))
 	}
 	return lab.At(m.Sent, "it asks #%d, and no answer comes in that time", "它问了 #%d，这段时间里没有等到应答", number).Because(causes)
 }
