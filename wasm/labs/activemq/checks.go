@@ -170,7 +170,7 @@ func (w *world) checkOnce() lab.Check {
 			case len(w.lost()) > 0:
 				return and(lab.Text{En: "no message of the queue was worked on twice", Zh: "队列里没有消息被处理两次"}, len(w.keptAt(false)), "; %d still wait for a consumer", "；还有 %d 条在等消费者")
 			}
-			return lab.Say("the queue gave each of its %d messages to one consumer, the topic gave every subscriber a copy", "%d 条消息，队列把每条只交给一个消费者，主题给每个订阅者都发了一份", w.done())
+			return lab.Say("one consumer finished each of the queue's %d messages, the topic gave every subscriber a copy", "%d 条消息，队列里的每条只由一个消费者处理完，主题给每个订阅者都发了一份", w.done())
 		}}
 }
 

@@ -26,7 +26,7 @@ func TestVerdicts(t *testing.T) {
 		lab          *lab.Lab
 		preset, want string
 	}{
-		{&Patterns, "", "the queue gave each of its 10 messages to one consumer, the topic gave every subscriber a copy"},
+		{&Patterns, "", "one consumer finished each of the queue's 10 messages, the topic gave every subscriber a copy"},
 		{&Patterns, "away", "subscriber/0 never finished 6 of 10 messages: #2 … #7"},
 		{&ActiveMQ, "", "all 14 messages were worked on"},
 		{&ActiveMQ, "bad", "11 of 14 messages were worked on, 3 went to the dead letter queue"},
@@ -178,8 +178,8 @@ func TestASlowNetwork(t *testing.T) {
 		lab            *lab.Lab
 		settings, want string
 	}{
-		{&Patterns, "delay 400ms", "the queue gave each of its 10 messages to one consumer, the topic gave every subscriber a copy"},
-		{&Patterns, "delay 10s", "the queue gave each of its 10 messages to one consumer, the topic gave every subscriber a copy"},
+		{&Patterns, "delay 400ms", "one consumer finished each of the queue's 10 messages, the topic gave every subscriber a copy"},
+		{&Patterns, "delay 10s", "one consumer finished each of the queue's 10 messages, the topic gave every subscriber a copy"},
 		{&ActiveMQ, "delay 1s", "0 of 14 messages were worked on, 14 got no receipt" + hangsUp},
 		{&ActiveMQ, "heartbeat 10ms receipts false", "nobody ever finished 14 of 14 messages: #0 … #13" + hangsUp},
 		{&ActiveMQ, "delay 1s heartbeat 0s", "all 14 messages were worked on"},
