@@ -98,6 +98,7 @@ func (p *producer) transmit(h *sim.Host, number int) {
 	if w.plan.persistent {
 		f.Add("persistent", "true")
 	}
+	w.became[number].port = p.Conn.Stream.LocalPort()
 	h.Note(noteSent, int64(number))
 	if w.plan.receipts {
 		f.Add("receipt", strconv.Itoa(number))

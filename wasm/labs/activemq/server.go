@@ -76,6 +76,9 @@ func (s *server) settle(h *sim.Host) {
 		case activemq.Send:
 			s.Send(h, e.Conn)
 		case activemq.Hangup:
+			if stream := s.Stream(e.Conn); stream != nil {
+				s.w.push.Add(messages.HangsUp, h.Self(), stream.Peer(), int(stream.PeerPort()), 0)
+			}
 			s.Hangup(h, e.Conn)
 		case activemq.Room:
 			s.Resume(h, e.Conn)

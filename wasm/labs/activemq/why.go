@@ -178,7 +178,11 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 		if waits := past.Last(nil, lab.Noted(w.broker(), noteWaits)); w.stuck > 0 && !causes.Explained() {
 			return lab.At(0, "the broker takes nothing more for now", "代理暂时不再接收消息").Because(past.Event(waits))
 		}
-		return lab.All(causes, lab.If(!w.plan.receipts && lab.Severed(w.net, producer, w.broker(), m.Sent, now),
+		cutOff := w.isCutOff(past, number, now)
+		if cutOff && !causes.Explained() {
+			causes = lab.At(m.Sent, "#%d is sent by a connection that the broker gives up", "发送 #%d 用的那条连接，被代理断开了", number).Because(past.Setting("heartbeat"), past.Setting("delay"))
+		}
+		return lab.All(causes, lab.If(!w.plan.receipts && (cutOff || lab.Severed(w.net, producer, w.broker(), m.Sent, now)),
 			lab.At(m.Sent, "its producer waits for no receipt, and sends nothing again", "生产者不等回执，也就不会重发").Because(messages.Setting(past, "receipts"))))
 	}
 	if queue > 0 && w.push.Step(messages.Keeps, number, queue, now) == nil {
@@ -195,7 +199,7 @@ func (w *world) whyUnworked(past *lab.Past, number, queue int) lab.Causes {
 		})
 	}
 	if causes := w.push.Unworked(past, number, q); causes != nil {
-		return lab.All(causes, w.swept(past, number, queue), lab.If(queue == 0 && q.Held, w.heldUp(past)))
+		return lab.All(causes, w.swept(past, number, queue), lab.If(queue == 0 && q.Held, w.heldUp(past)), w.clogged(past, q))
 	}
 	return w.forgotten(past, number, came)
 }
@@ -233,6 +237,21 @@ func (w *world) heldUp(past *lab.Past) lab.Causes {
 		"#%d 的应答在等内存，在这之前代理不读那个消费者的 ACK", missing[0]).Because(w.whyFull(past, waits, waits.At, waits.At))
 }
 
+// clogged says that a consumer gets nothing more, as it cannot give a bad message back; nil if none is so.
+func (w *world) clogged(past *lab.Past, q messages.Queue) lab.Causes {
+	if w.plan.version != "1.0" || w.push.AutoAck || !q.Held || q.Given {
+		return nil
+	}
+	for _, node := range q.Consumers {
+		cannot := past.Last(nil, lab.During(w.connectedAt(node, past.Now()), past.Now(), lab.Noted(node, noteCannot)))
+		if c := w.client(node); cannot != nil && w.net.Up(node) && c.Open && len(c.Works) == 0 {
+			return lab.At(cannot.At, "%s has no NACK for #%d, and gets no more while it holds that", "%s 没有 NACK 可用，#%d 一直占着，就收不到新的", w.net.Name(node), cannot.Value).
+				Because(past.Setting("version"), past.Setting("prefetch"))
+		}
+	}
+	return nil
+}
+
 // forgotten is why a crash has cost a message that the broker took at an instant; nil if it has had none since.
 func (w *world) forgotten(past *lab.Past, number int, came sim.Time) lab.Causes {
 	crash := past.Told(messages.Crash(past, w.broker(), came, past.Now()))
@@ -253,10 +272,17 @@ func (w *world) came(past *lab.Past, number int) sim.Time {
 	e := past.First(nil, func(e *sim.Event) bool {
 		return e.Kind == sim.KindDeliver && e.Peer == w.producerOf(number) && messages.Carries(past.World().Net, e, number)
 	})
-	if e == nil || messages.Crash(past, w.broker(), w.connectedAt(e.Peer, w.All[number].Sent), e.At) != nil {
+	if e == nil || w.isCutOff(past, number, e.At) {
 		return 0
 	}
 	return e.At
+}
+
+// isCutOff says whether the broker has given up the connection that a message was sent by, until an instant.
+func (w *world) isCutOff(past *lab.Past, number int, until sim.Time) bool {
+	producer, port := w.producerOf(number), int(w.became[number].port)
+	return messages.Crash(past, w.broker(), w.connectedAt(producer, w.All[number].Sent), until) != nil ||
+		w.push.Latest(until, func(s *messages.Step) bool { return s.Is == messages.HangsUp && s.Peer == producer && s.Number == port }) != nil
 }
 
 func (w *world) connectedAt(client sim.NodeID, at sim.Time) sim.Time {
@@ -281,9 +307,11 @@ func (w *world) whyUncopied(past *lab.Past, number int, q messages.Queue, came s
 	node, now := q.Consumers[0], past.Now()
 	name, durable := w.net.Name(node), lab.If(!w.plan.durable,
 		lab.At(0, "the topic keeps nothing for a subscriber that is away", "订阅者不在时，主题不替它保留消息").Because(past.Setting("durable")))
-	admitted := w.push.Latest(came, func(s *messages.Step) bool { return s.Is == messages.Admits && s.Peer == node })
 	give := w.push.Step(messages.Gives, number, q.ID, now)
-	if admitted == nil || admitted.At == came && give == nil {
+	admitted := w.push.Latest(came, func(s *messages.Step) bool {
+		return s.Is == messages.Admits && s.Peer == node && (s.At < came || give != nil)
+	})
+	if admitted == nil {
 		return lab.At(came, "#%d comes to the topic before %s has subscribed", "#%d 到达主题时，%s 还没有订阅", number, name).
 			Because(lab.Or(lab.If(w.client(node).Comes > 0, past.Setting("late")), past.Between(node, w.broker(), 0, came)))
 	}

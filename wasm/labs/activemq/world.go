@@ -67,6 +67,7 @@ type became struct {
 	bad       bool     // a reader could not work on it
 	discarded bool     // the broker has thrown it away, and kept no dead letter
 	answers   int      // that somebody can get
+	port      uint16   // its producer's, of the connection by which it was last sent
 }
 
 // sharers are the queue's consumers, as one group of the History. Each subscriber

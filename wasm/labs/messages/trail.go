@@ -36,6 +36,7 @@ const (
 	Admits               // Peer has subscribed
 	Gets                 // a consumer has it from Peer
 	Finishes             // and has worked on it
+	HangsUp              // a broker ends a connection to Peer; Number is its port there
 )
 
 // Begin is for lab.Reasons.

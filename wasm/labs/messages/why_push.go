@@ -306,9 +306,16 @@ func (p *Push) Delivered(past *lab.Past, got *Step, sender sim.NodeID) lab.Cause
 	if give := p.Step(Gives, number, got.Queue, before.At); give != nil {
 		broker = give.Node
 	}
-	if other := p.Step(Gives, number, got.Queue, got.At); other != nil && other.Node != broker && Crash(past, broker, before.At, got.At) == nil {
+	other := p.Step(Gives, number, got.Queue, got.At)
+	if other != nil && other.Node != broker && Crash(past, broker, before.At, got.At) == nil {
 		return again.Because(lab.At(other.At, "both %s and %s give it out, each as the queue's master", "%s 和 %s 都以主队列的身份投递了它", p.Net.Name(broker), p.Net.Name(other.Node)).
 			Because(past.Between(broker, other.Node, 0, got.At)))
+	}
+	if own := p.Latest(got.At, func(s *Step) bool {
+		return s.Is == Gives && s.Number == number && s.Queue == got.Queue && s.Peer == got.Node
+	}); own != nil && own != other && other.Peer == before.Node {
+		return again.Because(lab.At(own.At, "%s sends #%d to %s, and gives it to %s as well before it has arrived", "%s 把 #%d 发给 %s，还没送到，又把它交给了 %s",
+			p.Net.Name(own.Node), number, name, p.Net.Name(before.Node)).Because(p.Hindered(past, got.Node, own.Node, own.At, got.At)))
 	}
 	if freed := p.Step(Frees, number, got.Queue, got.At); freed != nil && freed.At >= before.At && Crash(past, freed.Node, freed.At, got.At) != nil {
 		return again.Because(lab.At(freed.At, "%s has the acknowledgement of #%d, but only in its memory", "%s 收到了 #%d 的确认，但只记在内存里", p.Net.Name(freed.Node), number).
