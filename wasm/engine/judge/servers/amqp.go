@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"grapevine/protocols/amqp"
 )
@@ -20,10 +21,10 @@ func amqpStages(at *server) []stage {
 		{"two-clients", "It serves a client while another one is in the midst of a frame.", a.twoClients},
 		{"declare", "It declares a queue, and says that it is empty.", a.declare},
 		{"deliver", "What is published by the default exchange reaches one of the queue's consumers, in order, also while they wait.", a.deliver},
-		{"sizes", "An empty message has no body frame, and a long one several, none above frame-max.", a.sizes},
+		{"sizes", "An empty message has no body frame, and a long one several, none above frame-max. A body may have any bytes.", a.sizes},
 		{"two-queues", "Each message goes into the queue that its routing key names.", a.twoQueues},
 		{"ack", "A message that was acknowledged does not come again.", a.ack},
-		{"lost", "One that was not comes again, marked as redelivered, when its consumer's connection has broken, also to a consumer that waits.", a.lost},
+		{"lost", "One that was not comes again, marked as redelivered, when its consumer's connection has ended, also to a consumer that waits.", a.lost},
 		{"not-found", "An unknown queue closes the channel with 404, and the connection lives on.", a.notFound},
 		{"close", "It answers connection.close by close-ok.", a.close},
 		{"properties", "A message comes with the properties and headers that it was published with, and with none of another's.", a.properties},
@@ -317,6 +318,11 @@ func (a *amqpServer) deliver() error {
 	if err := publisher.put(queue, forOne); err != nil {
 		return err
 	}
+	for until := time.Now().Add(other.wait); !consumer.gets(forOne) && !other.gets(forOne); {
+		if time.Now().After(until) {
+			return other.fault("neither of two consumers of a queue got its message within %v", other.wait)
+		}
+	}
 	if consumer.gets(forOne) && other.gets(forOne) {
 		return other.fault(gotByBoth)
 	}
@@ -324,7 +330,7 @@ func (a *amqpServer) deliver() error {
 }
 
 func (a *amqpServer) sizes() error {
-	_, err := a.through(a.fresh(), "", strings.Repeat("tea, ", 2*frameMax/5+100), "the bill")
+	_, err := a.through(a.fresh(), "", strings.Repeat("tea, ", 2*frameMax/5+100), "the bill", "\x00\xce\xff\x80")
 	return err
 }
 
@@ -406,7 +412,40 @@ func (a *amqpServer) lost() error {
 		return waiting.fault(stillHeld)
 	}
 	l.conn.Close()
-	return when(whileWaited, waiting.message(queue, "two teas", true))
+	if err := waiting.message(queue, "two teas", true); err != nil {
+		return when(whileWaited, err)
+	}
+	return a.outOfTurn()
+}
+
+// outOfTurn: an acknowledgement means the message with its tag, and no other. The rest may come again in any order.
+func (a *amqpServer) outOfTurn() error {
+	const first, second, third = "a green tea", "a black tea", "a white tea"
+	queue := a.fresh()
+	l, err := a.declared(0, queue)
+	if err != nil {
+		return err
+	}
+	if err := l.first(queue, first, second, third); err != nil {
+		return err
+	}
+	if err := l.message(queue, second, false); err != nil {
+		return err
+	}
+	ack := &amqp.BasicAck{DeliveryTag: l.tags[l.on]}
+	if err := l.message(queue, third, false); err != nil {
+		return err
+	}
+	if err := l.do(ownChannel, ack); err != nil {
+		return err
+	}
+	if err := l.bye(); err != nil {
+		return err
+	}
+	if l, err = a.consumer(queue); err == nil {
+		err = l.inAnyOrder(first, third)
+	}
+	return when("a consumer got three messages, acknowledged only the second, and closed its connection", err)
 }
 
 func (a *amqpServer) notFound() error {

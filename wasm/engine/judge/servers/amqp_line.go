@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
+	"slices"
+	"strings"
 
 	"grapevine/protocols/amqp"
 )
@@ -142,4 +144,20 @@ func (l *amqpLine) wrong(channel uint16, want amqp.Method, format string, args .
 func (l *amqpLine) bye() error {
 	_, err := l.ask(0, &amqp.ConnectionClose{Closing: amqp.Closing{ReplyCode: amqp.ReplySuccess, ReplyText: "bye"}}, &amqp.ConnectionCloseOk{})
 	return err
+}
+
+// inAnyOrder waits for the deliveries of messages with these bodies.
+func (l *amqpLine) inAnyOrder(bodies ...string) error {
+	for len(bodies) > 0 {
+		_, msg, err := await(l, l.on, &amqp.BasicDeliver{})
+		if err != nil {
+			return err
+		}
+		i := slices.Index(bodies, string(msg.Body))
+		if i < 0 {
+			return l.fault(`%s came, expected "%s"`, quoted(string(msg.Body)), strings.Join(bodies, `" or "`))
+		}
+		bodies = slices.Delete(bodies, i, i+1)
+	}
+	return nil
 }

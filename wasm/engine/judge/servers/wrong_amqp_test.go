@@ -95,3 +95,43 @@ func TestRightPropertiesAndChannels(t *testing.T) {
 		t.Error(said)
 	}
 }
+
+// asText is a server that keeps bodies as strings of Unicode.
+func asText(b []byte) []byte {
+	if b[0] == 3 { // a body frame
+		for i := 7; i < len(b)-1; i++ {
+			if b[i] >= 0x80 {
+				b[i] = '?'
+			}
+		}
+	}
+	return b
+}
+
+func TestWrongTagsAndBodies(t *testing.T) {
+	const tag, multiple = 18, 19 // in basic.ack: the tag's last byte, and the bit
+	judged(t, "amqp", amqpSize, "queue/rabbitmq", []string{"messages=1", "delay=0s"}, []wrong{
+		{name: "acknowledges the oldest", stage: "lost", relay: relay{asks: changed(ack, func(b []byte) { b[tag] = 1 })},
+			words: []string{`only the second, and closed its connection: "a black tea" came, expected "a green tea" or "a white tea"`}},
+		{name: "acknowledges all up to the tag", silent: true, stage: "lost", relay: relay{asks: changed(ack, func(b []byte) { b[multiple] = 1 })},
+			words: []string{"only the second, and closed its connection: nothing came within 5s"}},
+		{name: "bodies as text", stage: "sizes", relay: relay{asks: asText},
+			words: []string{`has the body "\x00???", expected "\x00\xce\xff\x80"`}},
+		{name: "for neither consumer", silent: true, stage: "deliver", relay: relay{asks: forNobody()},
+			words: []string{"Neither of two consumers of a queue got its message within 5s"}},
+	})
+}
+
+// forNobody is a server that drops what is published once a queue has a second consumer.
+func forNobody() func([]byte) []byte {
+	consumers := 0
+	return func(b []byte) []byte {
+		if isMethod(b, consume) {
+			consumers++
+		}
+		if consumers > 1 && (isMethod(b, publish) || b[0] == 2 || b[0] == 3) {
+			return nil
+		}
+		return b
+	}
+}
