@@ -1,6 +1,8 @@
 package rabbitmq
 
 import (
+	"slices"
+
 	"grapevine/protocols/rabbitmq"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
@@ -9,15 +11,15 @@ import (
 
 // checkKept: what was confirmed is not lost.
 func (w *world) checkKept() lab.Check {
-	gone := func() (numbers []int, by fate) {
-		fateOf := w.fates()
+	gone := func() (numbers []int, allDropped bool) {
+		fateOf, allDropped := w.fates(), true
 		for number := range w.All {
 			f := fateOf(number)
 			if w.All[number].Fate == messages.Acked && (f == lost || f == vanished || f == dropped && !w.isPutAside(number)) {
-				numbers, by = append(numbers, number), f
+				numbers, allDropped = append(numbers, number), allDropped && f == dropped
 			}
 		}
-		return numbers, by
+		return numbers, allDropped
 	}
 	claim := lab.Text{En: "Every message that was confirmed is worked on, or lies in a queue.", Zh: "确认过的每条消息，要么被处理了，要么还在队列里。"}
 	unconfirmed := !w.plan.confirms && w.plan.transacting == 0
@@ -27,20 +29,23 @@ func (w *world) checkKept() lab.Check {
 	return lab.Check{Name: "kept", Kind: lab.Finally, Claim: claim,
 		Holds: func() bool { numbers, _ := gone(); return len(numbers) == 0 },
 		Detail: func() lab.Text {
-			numbers, by := gone()
+			numbers, allDropped := gone()
 			n, list := len(numbers), lab.Numbers(numbers)
+			all := func(is func(*became) bool) bool {
+				return !slices.ContainsFunc(numbers, func(number int) bool { return !is(&w.became[number]) })
+			}
 			switch {
 			case n == 0:
 				return w.ended()
-			case by == dropped && unconfirmed:
+			case allDropped && unconfirmed:
 				return lab.Say("the broker had taken %s and then threw them away: %d of %d messages (#%d: %s)", "代理收下了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
 					list, n, len(w.All), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
-			case by == dropped && w.became[numbers[n-1]].droppedFor == reasons[rabbitmq.TooMany]:
+			case allDropped && all(func(b *became) bool { return b.droppedFor == reasons[rabbitmq.TooMany] }):
 				return lab.Say("the broker had confirmed %s and then threw them away, as the queue was full: %d of %d messages", "代理确认了 %s，后来因为队列满了又把它们丢掉：%[3]d 条消息里有 %[2]d 条", list, n, len(w.All))
-			case by == dropped:
+			case allDropped:
 				return lab.Say("the broker had confirmed %s and then threw them away: %d of %d messages (#%d: %s)", "代理确认了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
 					list, n, len(w.All), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
-			case !w.plan.confirms && w.became[numbers[n-1]].left != 0:
+			case !w.plan.confirms && all(func(b *became) bool { return b.left != 0 }):
 				return lab.Say("%d of %d messages were delivered without an acknowledgement and are gone: %s", "%[2]d 条消息有 %[1]d 条不等消费者确认就投递，结果丢了：%[3]s", n, len(w.All), list)
 			case unconfirmed:
 				return lab.Say("%d of %d messages were published without a confirm and are gone: %s", "%[2]d 条消息有 %[1]d 条没等确认就发布，结果丢了：%[3]s", n, len(w.All), list)

@@ -161,7 +161,7 @@ func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 		return causes
 	}
 	causes := w.push.Unreached(past, number, producer, master, m.Sent, now)
-	return lab.All(causes, lab.If(m.Fate == messages.Acked && !w.plan.confirms && lab.Severed(w.net, producer, master, m.Sent, now), unconfirmed(past, m.Sent)))
+	return lab.All(causes, lab.If(m.Fate == messages.Acked && !w.plan.confirms && (w.fate(number) == vanished || lab.Severed(w.net, producer, master, m.Sent, now)), unconfirmed(past, m.Sent)))
 }
 
 // unconfirmed is why a producer does not make up for a message that was lost.
@@ -175,8 +175,12 @@ func (w *world) whyUnworked(past *lab.Past, number int) lab.Causes {
 	if b.rounds > 0 {
 		return w.whyRounds(past, number)
 	}
+	undone := b.queues &^ b.read
+	if undone&b.left != 0 { // that other queues still have it is no loss
+		undone &= b.left
+	}
 	for id := range w.queues {
-		if (b.queues&^b.read)>>id&1 == 0 {
+		if undone>>id&1 == 0 {
 			continue
 		}
 		q := w.queueOf(number, id)
@@ -350,13 +354,28 @@ func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) l
 	case reasons[rabbitmq.Rejected]:
 		return lab.All(cannot, past.Setting("refusal"), lab.If(e.Code == noteDropped, past.Setting("dead")))
 	case reasons[rabbitmq.Expired]:
-		return lab.At(e.At, "no consumer has taken #%d within its time to live", "#%d 在 TTL 之内没有被消费者取走", number).Because(past.Setting("ttl"))
+		return lab.At(e.At, "no consumer has taken #%d within its time to live", "#%d 在 TTL 之内没有被消费者取走", number).Because(w.untaken(past, number, e.At), past.Setting("ttl"))
 	case reasons[rabbitmq.TooMany]:
-		return full(past, e.At)
+		return lab.All(w.untaken(past, number, e.At), full(past, e.At))
 	case reasons[rabbitmq.DeliveryLimit]:
 		return lab.At(e.At, "#%d has come back more often than its queue allows", "#%d 重新入队的次数超过了队列的限制", number).Because(cannot, past.Setting("type"))
 	}
 	return byOrder(past, e.At, "delete-")
+}
+
+// untaken says what has kept consumers from a message while it waited, until an instant at which
+// their queue got rid of it; nil if nothing has.
+func (w *world) untaken(past *lab.Past, number int, until sim.Time) lab.Causes {
+	b := &w.became[number]
+	var causes lab.Causes
+	for id := range w.queues {
+		if kept := w.push.Step(messages.Keeps, number, id, until); kept != nil && (b.dropped == 0 || b.dropped>>id&1 != 0) && b.read>>id&1 == 0 {
+			for _, consumer := range w.queueOf(number, id).Consumers {
+				causes = lab.All(causes, past.Between(consumer, kept.Node, kept.At, until))
+			}
+		}
+	}
+	return lab.At(0, "consumers of its queue are held up", "这个队列的消费者被耽误了").OnlyBecause(causes)
 }
 
 // whyNode is why a node is in its state.
@@ -453,6 +472,9 @@ func (w *world) whyTorn(past *lab.Past) lab.Causes {
 	}
 	if missing := slices.IndexFunc(w.became, func(b became) bool { return b.order == order && b.queues == 0 }); missing >= 0 {
 		causes = w.whyMessage(past, missing)
+		if w.became[missing].unroutable || w.fate(missing) == refused && w.about(past, nil, missing, noteRefused) != nil {
+			return causes // of a transaction, too, queues take what they can
+		}
 	}
 	return lab.All(causes, lab.If(int(producer-w.first) >= w.plan.transacting,
 		lab.At(0, "without a transaction, queues get each message as it comes", "不用事务时，消息来一条，队列就收一条").Because(past.Setting("transactions"))))

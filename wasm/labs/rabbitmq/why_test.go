@@ -1,0 +1,53 @@
+package rabbitmq
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// asked is a run with a check that fails, and words that its detail and its "Why?" have and lack.
+type asked struct {
+	settings, script, check string
+	has, lacks              string
+}
+
+func (c asked) try(t *testing.T, l *lab.Lab) {
+	t.Helper()
+	p := opened(t, l, c.settings, c.script)
+	playTo(p, sim.Forever)
+	i := slices.IndexFunc(p.Checks(), func(s lab.Standing) bool { return s.Check.Name == c.check })
+	past := p.Recall(p.Now())
+	for !past.Advance(1 << 20) {
+	}
+	said := p.Checks()[i].Detail.En
+	for _, clause := range past.WhyCheck(i).Clauses() {
+		said += " / " + clause.Text.En
+	}
+	if !strings.Contains(said, c.has) || c.lacks != "" && strings.Contains(said, c.lacks) {
+		t.Errorf("%s, %s: %s\nexpected %q, and not %q", c.settings, c.script, said, c.has, c.lacks)
+	}
+}
+
+func TestWhyNamesTheRealCause(t *testing.T) {
+	for _, c := range []asked{
+		// Without the fault, no message would meet the limit.
+		{"ttl=1s", "4.9s cut broker/0", "kept", "is cut", ""},
+		{"length=2", "1.6s pause consumer/1", "kept", "consumer/1 is paused", ""},
+		{"ttl=1s", "1.5s crash broker/0; 8s restart broker/0", "kept", "broker/0 crashes", ""},
+		// A transaction would not help.
+		{"strays=3 together=3", "0s heal", "whole", "fits no binding", "transaction"},
+		{"every=100ms length=2 overflow=reject-publish together=3", "0s heal", "whole", "the queue is full", "transaction"},
+		{"together=3", "3.5s crash broker/0", "whole", "without a transaction", ""},
+		// Another queue still has the message.
+		{"ack=false producers=2 vhosts=2", "3.6s cut consumer/1", "kept", "forgets #17 as soon as it has sent it", "waits at"},
+		{"confirms=false", "4.3s pause producer/0; 10.3s resume producer/0", "kept", "waits for no confirm", ""},
+		// They are gone for different reasons.
+		{"bad=5 length=2 persistent=false", "1.9s crash broker/0; 2.7s restart broker/0", "kept", "3 of 12 messages were confirmed and are gone: #3 #4 #5", "threw them away"},
+	} {
+		c.try(t, &Exchanges)
+	}
+}
