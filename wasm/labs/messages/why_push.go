@@ -18,6 +18,8 @@ type Push struct {
 	Client func(node sim.NodeID) Client
 	// Shut, if set, is why a broker that runs takes no clients at an instant; nil if it does.
 	Shut func(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes
+	// Shutdown, if set, is the last that any broker has begun from one instant until another; nil if none has.
+	Shutdown func(past *lab.Past, from, until sim.Time) lab.Causes
 }
 
 // Client is what a producer or a consumer has.
@@ -93,6 +95,14 @@ func (p *Push) shut(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes {
 		return nil
 	}
 	return p.Shut(past, broker, at)
+}
+
+// orShutdown explains by a shutdown what has gone wrong between two instants, if no fault does.
+func (p *Push) orShutdown(past *lab.Past, wrong lab.Causes, from, until sim.Time) lab.Causes {
+	if p.Shutdown == nil || wrong.Explained() {
+		return wrong
+	}
+	return wrong.Because(p.Shutdown(past, p.Unnoticed(from), until))
 }
 
 // Closed says that a client has lost its connection, and why.
@@ -307,7 +317,7 @@ func (p *Push) Delivered(past *lab.Past, got *Step, sender sim.NodeID) lab.Cause
 		broker = give.Node
 	}
 	other := p.Step(Gives, number, got.Queue, got.At)
-	if other != nil && other.Node != broker && Crash(past, broker, before.At, got.At) == nil {
+	if other != nil && other.Node != broker && Crash(past, broker, before.At, got.At) == nil && p.shut(past, broker, other.At) == nil {
 		return again.Because(lab.At(other.At, "both %s and %s give it out, each as the queue's master", "%s 和 %s 都以主队列的身份投递了它", p.Net.Name(broker), p.Net.Name(other.Node)).
 			Because(past.Between(broker, other.Node, 0, got.At)))
 	}
@@ -321,7 +331,7 @@ func (p *Push) Delivered(past *lab.Past, got *Step, sender sim.NodeID) lab.Cause
 		return again.Because(lab.At(freed.At, "%s has the acknowledgement of #%d, but only in its memory", "%s 收到了 #%d 的确认，但只记在内存里", p.Net.Name(freed.Node), number).
 			Because(past.Told(Crash(past, freed.Node, freed.At, got.At))))
 	}
-	return again.Because(p.unacknowledged(past, before, broker, got.At))
+	return again.Because(p.orShutdown(past, p.unacknowledged(past, before, broker, got.At), before.At, got.At))
 }
 
 // Twice is why the consumers of one of so many queues have worked on a message twice; nil if none have.
@@ -336,9 +346,10 @@ func (p *Push) Twice(past *lab.Past, number, queues int, sender sim.NodeID) lab.
 
 // resent is why a queue has taken a message a second time.
 func (p *Push) resent(past *lab.Past, first, second *Step, sender sim.NodeID) lab.Causes {
-	return lab.At(second.At, "%s sends #%d again, and the queue takes it for a new message", "%s 重发了 #%d，队列把它当成一条新消息", p.Net.Name(sender), first.Number).Because(
-		lab.At(first.At, "%s has #%d, but %s does not hear that in time", "%s 收到了 #%d，%s 却没有及时得到确认", p.Net.Name(first.Node), first.Number, p.Net.Name(sender)).
-			Because(p.Hindered(past, sender, first.Node, first.At, second.At)))
+	unheard := lab.At(first.At, "%s has #%d, but %s does not hear that in time", "%s 收到了 #%d，%s 却没有及时得到确认", p.Net.Name(first.Node), first.Number, p.Net.Name(sender)).
+		Because(p.Hindered(past, sender, first.Node, first.At, second.At))
+	return lab.At(second.At, "%s sends #%d again, and the queue takes it for a new message", "%s 重发了 #%d，队列把它当成一条新消息", p.Net.Name(sender), first.Number).
+		Because(p.orShutdown(past, unheard, first.At, second.At))
 }
 
 // Consumer is why a consumer is in its state: without a connection, at work, or idle.

@@ -50,6 +50,11 @@ func (w *world) stops(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes
 	return past.Event(past.Last(nil, lab.During(born, at, lab.Noted(broker, noteStops))))
 }
 
+// shutdown is the last that any broker has begun from one instant until another; nil if none has.
+func (w *world) shutdown(past *lab.Past, from, until sim.Time) lab.Causes {
+	return past.Event(past.Last(nil, lab.During(from, until, messages.About(w.broker(0), w.consumerID(0), 0, noteStops))))
+}
+
 // alone is what has kept a broker from the others.
 func (w *world) alone(past *lab.Past, broker sim.NodeID, at sim.Time) (causes lab.Causes) {
 	for i := range w.plan.brokers {

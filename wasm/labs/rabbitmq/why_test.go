@@ -51,3 +51,16 @@ func TestWhyNamesTheRealCause(t *testing.T) {
 		c.try(t, &Exchanges)
 	}
 }
+
+func TestWhyAMessageComesAgain(t *testing.T) {
+	for _, c := range []asked{
+		// A master that hands its queue over is not one of two.
+		{"", "6s send broker/0 stop", "once", "broker/0 is to stop", "both"},
+		{"queue=quorum", "6s send broker/0 stop", "once", "broker/0 is to stop", "both"},
+		{"queue=quorum", "2.3s send broker/0 stop", "once", "broker/0 is to stop", ""},
+		{"queue=single", "6s send broker/0 stop; 9s send broker/0 start", "once", "broker/0 is to stop", ""},
+		{"", "5.6s cut broker/0", "once", "both broker/0 and broker/1 give it out", ""},
+	} {
+		c.try(t, &Mirrors)
+	}
+}
