@@ -1,6 +1,6 @@
 // Comments in a teacher's lesson: those of HTML, and those in fenced code, which look like headings.
 
-import { linesOf, questionsIn, reindented } from "./choices.js";
+import { questionsIn, reindented } from "./choices.js";
 
 const fenced = /^[ \t]*(?<fence>```+|~~~+)[^`\n]*\n(?:[^]*?\n)??[ \t]*\k<fence>[`~]* *$/;
 const fencedOrComment = new RegExp(`${fenced.source}|^<!--[^]*?-->`, "gm");
@@ -21,13 +21,12 @@ export const uncommented = (lesson) => lesson.replace(/^<!-- ?|-->/gm, "");
 
 /**
  * The questions that are asked, each with the place at which its answer is kept, from 0.
- * A question in a comment keeps its place: students may have answered those behind it.
+ * Answers that are kept count the questions of the text as it is written, comments and all. So those
+ * come first, and behind them any that a comment has parted from its choices.
  * @param {string} lesson
  */
 export function questionsAsked(lesson) {
-  const shown = textShown(lesson);
-  const shownLines = linesOf(shown);
-  const comments = linesOf(uncommented(lesson)).map((line, i) => (shownLines[i].trim() ? "" : line));
-  const hidden = questionsIn(reindented(comments.join("\n")));
-  return questionsIn(shown).map((question, i) => ({ ...question, place: i + hidden.filter(({ line }) => line < question.line).length }));
+  const asked = questionsIn(textShown(lesson));
+  const lines = [...new Set([...questionsIn(reindented(lesson)), ...asked].map(({ line }) => line))];
+  return asked.map((question) => ({ ...question, place: lines.indexOf(question.line) }));
 }

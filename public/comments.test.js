@@ -15,18 +15,17 @@ test("what is not closed, or is code, stays", () => {
   for (const lesson of ["```\n# A", "<!--\n# A", "```a```\n# A\n```", "```\n<!-- a -->\n```", "`<!--` and `-->`"]) assert.equal(withoutComments(lesson), lesson);
 });
 
-test("a comment moves no question's place", () => {
+test("leaving a comment out moves no answer that is kept", () => {
   const choices = "    - [ ] One\n    - [x] Two\n";
-  const places = (/** @type {string} */ first) => questionsAsked(`${first}??? Last\n${choices}`).map(({ place }) => place);
+  const placeOfLast = (/** @type {string} */ first) => questionsAsked(`${first}??? Last\n${choices}`).at(-1)?.place;
   const first = `??? First\n\n${choices}`;
-  assert.deepEqual(places(`<!--\n${first}-->\n`), [1]);
-  assert.deepEqual(places(`<!-- ${first.trimEnd()} -->\n`), [1], "as an editor puts it around the selected lines");
-  assert.deepEqual(places(first.replace(/(.*)\n/g, "<!-- $1 -->\n")), [1], "or around each of them");
-  assert.deepEqual(places(`??? First\n<!-- a note -->\n${choices}`), [0, 1]);
-  assert.deepEqual(places(`??? First\n<!-- ??? Its old words -->\n${choices}`), [0, 1]);
+  assert.equal(placeOfLast(`<!--\n${first}-->\n`), 1);
+  assert.equal(placeOfLast(`<!--\n??? A --> B?\n${choices}-->\n`), 1);
+  assert.equal(placeOfLast(`<!-- ${first.trimEnd()} -->\n`), 0, "as it is written, that is no question");
+  assert.equal(placeOfLast(`??? First\n<!-- a note -->\n${choices}`), 0, "nor is that");
 });
 
 test("nor where answers are indented by two spaces", () => {
-  const lesson = "<!-- ??? A\r\n  - [x] One\r\n  - [ ] Two -->\r\n??? B\r\n<!-- a note -->\r\n  - [ ] One\r\n  - [x] Two\r\n";
-  assert.deepEqual(questionsAsked(lesson), [{ line: 4, right: 1, place: 1 }]);
+  const lesson = "<!--\r\n??? A\r\n  - [x] One\r\n  - [ ] Two\r\n-->\r\n??? B\r\n  - [ ] One\r\n  - [x] Two\r\n";
+  assert.deepEqual(questionsAsked(lesson), [{ line: 6, right: 1, place: 1 }]);
 });

@@ -92,7 +92,7 @@ func TestQuestionInAComment(t *testing.T) {
 	host := teachersHost(t, func(string) string {
 		first := "??? First?\n    - [x] A\n    - [ ] B\n"
 		if commented.Load() {
-			first = "<!-- " + strings.TrimSpace(first) + " -->\n"
+			first = "<!--\n" + first + "-->\n"
 		}
 		return "# Three\n" + first + "??? Second?\n    - [ ] C\n    - [x] D\n??? Third?\n    - [x] E\n    - [ ] F\n"
 	})
