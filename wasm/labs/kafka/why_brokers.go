@@ -92,6 +92,15 @@ func (w *cluster) unheard(past *lab.Past, node sim.NodeID, from, until sim.Time)
 	return causes
 }
 
+// slowDisks are the brokers' disks that were slowed down for some time. A request that waits for
+// one holds up those behind it on its connection, heartbeats too.
+func (w *cluster) slowDisks(past *lab.Past, from, until sim.Time) (causes lab.Causes) {
+	for i := range w.plan.brokers {
+		causes = lab.All(causes, past.SlowDisk(w.brokerID(i), from, until))
+	}
+	return causes
+}
+
 // whyLeads is why a broker has become a partition's leader.
 func (w *cluster) whyLeads(past *lab.Past, e *sim.Event, at partitionID) lab.Causes {
 	before := past.Last(e, w.ofPartition(at, sim.Nobody, noteLeads))

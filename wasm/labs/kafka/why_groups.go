@@ -47,7 +47,7 @@ func (w *cluster) whyGroupNote(past *lab.Past, e *sim.Event) lab.Causes {
 		if joined == nil {
 			return nil
 		}
-		return lab.At(e.At, "its session with the coordinator has run out", "它与协调者的会话已超时").OnlyBecause(w.apart(past, e.Node, joined.At, e.At), w.shortSession(past))
+		return lab.At(e.At, "its session with the coordinator has run out", "它与协调者的会话已超时").OnlyBecause(lab.Or(w.apart(past, e.Node, joined.At, e.At), w.slowDisks(past, joined.At, e.At)), w.shortSession(past))
 	}
 	causes := w.returned(past, e)
 	if causes == nil {
@@ -93,9 +93,10 @@ func (w *cluster) whyAgain(past *lab.Past, e *sim.Event) lab.Causes {
 	if other != nil {
 		until = max(first.At, other.At) // a commit that came later would have come too late
 	}
+	hindered := lab.Or(lab.All(w.apart(past, first.Node, began, until), w.leftRejoining(first.Node, first.At, until)), w.slowDisks(past, began, until))
 	return lab.All(
 		lab.At(first.At, "%s has worked on #%d, but the broker has no commit of that", "%s 处理完了 #%d，但这个进度没有提交到代理", name, number).
-			Because(lab.If(w.plan.commit != commitNever, w.apart(past, first.Node, began, until), w.leftRejoining(first.Node, first.At, until)), past.Setting("commit")),
+			Because(lab.If(w.plan.commit != commitNever, hindered), past.Setting("commit")),
 		w.resumes(past, other))
 }
 

@@ -116,7 +116,7 @@ func (w *cluster) whyOut(past *lab.Past, node sim.NodeID, before, at sim.Time) l
 // the generation before, or else earlier, for a generation may begin with one who is gone.
 func (w *cluster) silenced(past *lab.Past, node sim.NodeID, before, at sim.Time) lab.Causes {
 	from := at - sim.Time(w.plan.consume.SessionMicros+w.plan.consume.RebalanceMicros)
-	return lab.Or(w.apart(past, node, max(before, from), at), w.apart(past, node, from, at))
+	return lab.Or(w.apart(past, node, max(before, from), at), w.apart(past, node, from, at), w.slowDisks(past, from, at))
 }
 
 // shortSession says that the network is too slow for the session; nil if it is not.

@@ -19,10 +19,7 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 		return lab.All(lab.At(0, "records are acknowledged that are only in the page cache", "记录还只在页缓存里就得到了确认").Because(past.Setting("sync"), past.Setting("cache")), stopped)
 	}
 	inLog, inTable := int64(r.acked(0)), int64(r.acked(1))
-	faults := w.apart(past, w.producerID(0), 0, now)
-	for i := range w.plan.brokers {
-		faults = lab.All(faults, past.SlowDisk(w.brokerID(i), 0, now))
-	}
+	faults := lab.All(w.apart(past, w.producerID(0), 0, now), w.slowDisks(past, 0, now))
 	if inLog == 0 || inTable == 0 {
 		return lab.At(0, "not both have begun to write yet", "双方还没有都开始写").Because(faults)
 	}

@@ -35,8 +35,9 @@ func (w *cluster) whyRecord(past *lab.Past, number int) lab.Causes {
 	} else if lost != nil {
 		return lab.At(0, "its producer has to send #%d again, to the new leader", "生产者要把 #%d 重发给新的主副本", number).Because(lost)
 	}
-	switch {
-	case slices.ContainsFunc(writes[:len(writes)-1], func(earlier write) bool { return w.whyLost(past, earlier) == nil }):
+	switch kept := slices.DeleteFunc(writes, func(at write) bool { return w.whyLost(past, at) != nil }); {
+	case len(kept) > 1:
+		at = kept[1]
 		return lab.At(w.instant(past, at), "#%d is written a second time, at offset %d", "#%d 又写了一次，在偏移量 %d", number, at.offset).
 			Because(w.sentAgain(past, at), lab.At(0, "the broker cannot tell that it has it already", "代理看不出自己已经有它了").Because(past.Setting("idempotent"), past.Setting("acks")))
 	case m.Again:
@@ -191,7 +192,7 @@ func (w *cluster) sentAgain(past *lab.Past, again write) lab.Causes {
 	producer := w.producerOf(again.number)
 	return lab.At(second.At, "%s has sent #%d again", "%s 重发了 #%d", w.net.Name(producer), again.number).Because(
 		lab.At(first.At, "%s writes it, but no acknowledgement reaches the producer in time", "%s 写下了它，确认却没有按时到达生产者", w.net.Name(first.Node)).
-			Because(past.Between(first.Node, producer, w.history.All[again.number].Sent, second.At)))
+			Because(lab.Or(past.Between(first.Node, producer, w.history.All[again.number].Sent, second.At), w.slowDisks(past, first.At, second.At))))
 }
 
 // whyUnwritten is why no leader has a record.
@@ -275,7 +276,7 @@ func (w *cluster) whyUnacked(past *lab.Past, at write) lab.Causes {
 	}
 	node, since := w.brokerID(leader.member), w.instant(past, at)
 	return lab.At(since, "%s has written #%d, and its acknowledgement has not arrived yet", "%s 已经写下 #%d，确认还没有送到", w.net.Name(node), at.number).
-		Because(past.Between(node, w.producerOf(at.number), since, past.Now()))
+		Because(past.Between(node, w.producerOf(at.number), since, past.Now()), past.SlowDisk(node, since, past.Now()))
 }
 
 // uncommitted is why the high watermark has not passed a record; nil if it has.
