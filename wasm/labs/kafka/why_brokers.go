@@ -203,7 +203,8 @@ func (w *cluster) leaderless(past *lab.Past, at partitionID) lab.Causes {
 	case w.divided(past) != nil:
 		causes = lab.All(causes, lab.At(0, "too few controllers reach one another to elect another", "能互相联系的控制器不过半，选不出新的主副本").Because(w.divided(past)))
 	case len(sets[len(sets)-1].replicas) > 1 || w.plan.settings.UncleanElection:
-		causes = lab.All(causes, lab.At(0, "the controller waits %v for a broker before it elects another", "控制器要等 %v 才认定代理已停机，另选主副本", sim.Time(w.plan.settings.SessionMicros)))
+		causes = lab.All(causes, lab.At(0, "the controller waits %v for a broker before it elects another", "控制器要等 %v 才认定代理已停机，另选主副本", sim.Time(w.plan.settings.SessionMicros)),
+			lab.At(0, "the controllers are held up in agreeing on another", "控制器们迟迟定不下新的主副本").OnlyBecause(w.heldUp(past, last.Node)))
 	default:
 		causes = lab.All(causes, lab.At(0, "no other replica is in sync", "没有别的同步副本").Because(w.outOfSync(past, nil, at)), past.Setting("unclean"))
 	}
@@ -218,6 +219,20 @@ func (w *cluster) divided(past *lab.Past) (causes lab.Causes) {
 				return nil
 			}
 			causes = lab.All(causes, past.Between(w.brokerID(k), w.brokerID(i), past.Now(), past.Now()))
+		}
+	}
+	return causes
+}
+
+// heldUp is what hinders the controllers now, a former leader aside: each vote and each
+// decision crosses the network, and is written to their disks.
+func (w *cluster) heldUp(past *lab.Past, former sim.NodeID) (causes lab.Causes) {
+	now, voters := past.Now(), min(w.plan.brokers, maxVoters)
+	for i := range voters {
+		for k := range voters {
+			if a, b := w.brokerID(i), w.brokerID(k); a != b && a != former && b != former {
+				causes = lab.All(causes, past.SlowDisk(a, now, now), past.Between(a, b, now, now), past.Rules(a, b, now, now, "lose"))
+			}
 		}
 	}
 	return causes
