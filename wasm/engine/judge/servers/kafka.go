@@ -324,11 +324,11 @@ func (k *kafkaServer) makeTopic() error {
 		if err != nil {
 			return err
 		}
-		if len(made.Topics) != 1 {
+		if len(made.Topics) != 1 || made.Topics[0].Topic != name {
 			t := kmsg.NewCreateTopicsResponseTopic()
 			t.Topic = name
 			made.Topics = append(made.Topics[:0], t)
-			return l.wrong(made, "CreateTopics of one topic is not answered with one")
+			return l.wrong(made, "CreateTopics of one topic is not answered with that topic")
 		}
 		if code := made.Topics[0].ErrorCode; code != 0 {
 			made.Topics[0].ErrorCode = 0
@@ -362,20 +362,21 @@ func (k *kafkaServer) makeTopic() error {
 			p.Replicas, p.ISR = []int32{p.Leader}, []int32{p.Leader}
 			right.Topic, right.ErrorCode, right.Partitions = &name, 0, append(right.Partitions[:0], p)
 			m.Topics = append(m.Topics[:0], right)
-			return l.wrong(m, "Metadata of the topic %s still shows no partition whose leader is one of its brokers after %v%s", name, k.wait, hint)
+			return l.wrong(m, "Metadata of the topic %s still shows no partition 0 whose leader is one of its brokers after %v%s", name, k.wait, hint)
 		}
 	}
 }
 
-// isLed says whether a client can find the leader of the one topic that it asked for.
+// isLed says whether a client can find the leader of partition 0 of the one topic that it asked for.
 func isLed(m *kmsg.MetadataResponse, topic string) bool {
 	if len(m.Topics) != 1 {
 		return false
 	}
 	t := &m.Topics[0]
-	if t.Topic == nil || *t.Topic != topic || t.ErrorCode != 0 || len(t.Partitions) == 0 {
+	first := slices.IndexFunc(t.Partitions, func(p kmsg.MetadataResponseTopicPartition) bool { return p.Partition == 0 })
+	if t.Topic == nil || *t.Topic != topic || t.ErrorCode != 0 || first < 0 {
 		return false
 	}
-	p := &t.Partitions[0]
+	p := &t.Partitions[first]
 	return p.ErrorCode == 0 && p.Leader >= 0 && slices.ContainsFunc(m.Brokers, func(b kmsg.MetadataResponseBroker) bool { return b.NodeID == p.Leader })
 }

@@ -166,10 +166,22 @@ func TestWrongKafka(t *testing.T) {
 			words: []string{"Metadata names no host"}},
 		{name: "a leader that is no broker", silent: true, stage: "topic",
 			relay: answers(func(r *kmsg.MetadataResponse) { r.Brokers[0].NodeID = 7 }),
-			words: []string{"still shows no partition whose leader is one of its brokers", "leader 0 7"}},
+			words: []string{"still shows no partition 0 whose leader is one of its brokers", "leader 0 7"}},
 		{name: "Metadata of another topic", silent: true, stage: "topic",
 			relay: answers(func(r *kmsg.MetadataResponse) { r.Topics[0].Topic = kmsg.StringPtr("tea") }),
 			words: []string{"topic tea judge-"}},
+		{name: "partitions counted from 1", silent: true, stage: "topic",
+			relay: answers(func(r *kmsg.MetadataResponse) {
+				for _, topic := range r.Topics {
+					for i := range topic.Partitions {
+						topic.Partitions[i].Partition++
+					}
+				}
+			}),
+			words: []string{"still shows no partition 0"}},
+		{name: "CreateTopics of another topic", stage: "topic",
+			relay: answers(func(r *kmsg.CreateTopicsResponse) { r.Topics[0].Topic = "tea" }),
+			words: []string{"CreateTopics of one topic is not answered with that topic", "topic tea judge-"}},
 		{name: "Produce to another topic", stage: "produce",
 			relay: answers(func(r *kmsg.ProduceResponse) { r.Topics[0].Topic = "tea" }),
 			words: []string{"The answer to Produce does not name the topic and the partition of its request", "topic tea judge-"}},
