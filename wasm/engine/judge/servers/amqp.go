@@ -25,7 +25,7 @@ func amqpStages(at *server) []stage {
 		{"two-queues", "Each message goes into the queue that its routing key names.", a.twoQueues},
 		{"ack", "A message that was acknowledged does not come again.", a.ack},
 		{"lost", "One that was not comes again, marked as redelivered, when its consumer's connection has ended, also to a consumer that waits.", a.lost},
-		{"not-found", "An unknown queue closes the channel with 404, and the connection lives on.", a.notFound},
+		{"not-found", "An unknown queue, declared passively or consumed, closes the channel with 404, and the connection lives on.", a.notFound},
 		{"close", "It answers connection.close by close-ok.", a.close},
 		{"properties", "A message comes with the properties and headers that it was published with, and with none of another's.", a.properties},
 		{"two-channels", "Two channels of a connection publish and consume, each for itself, also when their frames come in turns.", a.channels},
@@ -453,13 +453,21 @@ func (a *amqpServer) notFound() error {
 	if err != nil {
 		return err
 	}
-	if err := l.do(ownChannel, &amqp.QueueDeclare{Queue: a.fresh(), Passive: true}); err != nil {
+	if err := l.notFound(&amqp.QueueDeclare{Queue: a.fresh(), Passive: true}, "declared passively"); err != nil {
 		return err
 	}
-	want := &amqp.ChannelClose{Closing: amqp.Closing{ReplyCode: amqp.NotFound, ReplyText: "NOT_FOUND", ByClass: 50, ByNumber: 10}}
+	return l.notFound(&amqp.BasicConsume{Queue: a.fresh(), ConsumerTag: "judge"}, "consumed")
+}
+
+// notFound says a method that names an unknown queue, and opens the channel again.
+func (l *amqpLine) notFound(m amqp.Method, done string) error {
+	if err := l.do(ownChannel, m); err != nil {
+		return err
+	}
+	want := &amqp.ChannelClose{Closing: amqp.Closing{ReplyCode: amqp.NotFound, ReplyText: "NOT_FOUND", ByClass: m.ID().Class(), ByNumber: m.ID().Method()}}
 	got, _, err := await(l, ownChannel, want)
 	if err != nil {
-		return when("a queue that is none was declared passively", err)
+		return when("a queue that is none was "+done, err)
 	}
 	if code := got.ReplyCode; code != amqp.NotFound {
 		got.ReplyCode = amqp.NotFound

@@ -73,18 +73,27 @@ func (a *amqpServer) channelClose() error {
 	if err := l.do(otherChannel, &amqp.BasicAck{DeliveryTag: l.tags[otherChannel]}); err != nil {
 		return err
 	}
-	if _, err := l.ask(ownChannel, &amqp.ChannelClose{Closing: amqp.Closing{ReplyCode: amqp.ReplySuccess, ReplyText: "bye"}}, &amqp.ChannelCloseOk{}); err != nil {
-		return when("channel 2 has acknowledged its message, and channel 1 is closed", err)
+	other, err := a.connect()
+	if err != nil {
+		return err
 	}
-	other, err := a.consumer(teas)
-	if err == nil {
+	coffee := func(body string) error {
+		if err := other.put(coffees, body); err != nil {
+			return err
+		}
+		return l.message(coffees, body, false)
+	}
+	if err := coffee("a second coffee"); err != nil {
+		return when("channel 2 has acknowledged its message, and another was published", err)
+	}
+	if _, err := l.ask(ownChannel, &amqp.ChannelClose{Closing: amqp.Closing{ReplyCode: amqp.ReplySuccess, ReplyText: "bye"}}, &amqp.ChannelCloseOk{}); err != nil {
+		return when("channel 2 has acknowledged one message and holds another, and channel 1 is closed", err)
+	}
+	if err = other.consume(teas); err == nil {
 		err = other.message(teas, "a tea", true)
 	}
 	if err != nil {
-		return when("channel 2 has acknowledged its message, channel 1 was closed without doing so, and another client consumes from that one's queue", err)
+		return when("channel 2 has acknowledged its first message, channel 1 was closed without doing so, and another client consumes from that one's queue", err)
 	}
-	if err = other.put(coffees, "a second coffee"); err == nil {
-		err = l.message(coffees, "a second coffee", false)
-	}
-	return when("channel 1 was closed, and channel 2 still consumes", err)
+	return when("channel 1 was closed, and channel 2 still consumes", coffee("a third coffee"))
 }

@@ -135,3 +135,24 @@ func forNobody() func([]byte) []byte {
 		return b
 	}
 }
+
+func TestWrongUnknownQueuesAndClosings(t *testing.T) {
+	judged(t, "amqp", amqpSize, "queue/rabbitmq", []string{"messages=1", "delay=0s"}, []wrong{
+		{name: "makes the queue that is consumed", stage: "not-found", relay: relay{asks: func(b []byte) []byte {
+			if isMethod(b, consume) {
+				const name = 7 + 4 + 2 // behind the frame's head, the method and the ticket
+				declare := &amqp.QueueDeclare{Queue: string(b[name+1:][:b[name]]), Durable: true, NoWait: true}
+				return append(amqp.AppendMethod(nil, 1, declare), b...)
+			}
+			return b
+		}},
+			words: []string{"A queue that is none was consumed: basic.consume-ok came on channel 1, expected channel.close"}},
+		{name: "gives back what the other channel has", stage: "channel-close", relay: relay{asks: func(b []byte) []byte {
+			if isMethod(b, channelClose) {
+				return amqp.AppendMethod(bytes.Clone(b), 2, &amqp.BasicNack{Multiple: true, Requeue: true})
+			}
+			return b
+		}},
+			words: []string{`still consumes: the message has the body "a second coffee", expected "a third coffee"`}},
+	})
+}
