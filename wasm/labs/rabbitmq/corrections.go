@@ -94,6 +94,14 @@ func meetsNewQueue(v lab.Values, script []lab.Action) bool {
 
 func lacksConfirms(v lab.Values, _ []lab.Action) bool { return !v.Bool("confirms") }
 
+// delaysConsumers says whether a consumer may take long to subscribe.
+func delaysConsumers(v lab.Values, script []lab.Action) bool {
+	if lab.IsRun(v, script, twoHalves, splits) || lab.IsRun(v, script, quorumHalves, splits) {
+		return false
+	}
+	return isUneven(v, script) || lab.Mentions("cut")(v, script) || lab.Mentions("duplicate")(v, script) || !v.Bool("recovery") || v.Time("delay") > 100*sim.Millisecond
+}
+
 // weighsSides says whether a side of several brokers may have to know its clients for autoheal.
 func weighsSides(v lab.Values, script []lab.Action) bool {
 	return v.Choice("partitions") == "autoheal" && v.Int("brokers") > 2 && !lab.IsRun(v, script, twoHalves, splits)

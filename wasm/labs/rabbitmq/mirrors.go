@@ -86,6 +86,8 @@ var Mirrors = lab.Lab{
 		{Version: 13, Touches: func(v lab.Values, script []lab.Action) bool {
 			return lab.Mentions(" "+orderStop)(v, script) && !lab.IsRun(v, script, oneLate, lateMirror("send broker/0 stop"))
 		}},
+		// A run ended before a consumer had subscribed.
+		{Version: 13, Touches: delaysConsumers},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -96,3 +96,17 @@ func TestVerdictsOfTheCluster(t *testing.T) {
 		}
 	}
 }
+
+func TestARunWaitsForConsumersThatAreSlowToSubscribe(t *testing.T) {
+	for _, c := range []struct{ settings, script string }{
+		{"", "4s slow consumer 300ms"},
+		{"", "4.3s slow broker/0 700ms"},
+		{"consumers=1", "1s cut broker/1"}, // it tries the next broker
+	} {
+		p := opened(t, &Mirrors, c.settings, c.script)
+		playTo(p, sim.Forever)
+		if said := p.Checks()[0].Detail.En; strings.HasPrefix(said, "0 of") {
+			t.Errorf("%s, %s: %s", c.settings, c.script, said)
+		}
+	}
+}

@@ -310,14 +310,16 @@ func (w *world) awaitsTakers() bool {
 	return false
 }
 
-// awaitsConsumer says whether a broker alone has messages for a consumer that it reaches.
+// awaitsConsumer says whether a broker has messages for a consumer that it reaches. In a cluster,
+// only one counts that has yet to subscribe: the others may be with the other side of a partition.
 func (w *world) awaitsConsumer() (some bool) {
-	if s := w.servers.Member(0); w.plan.brokers == 1 && s != nil && s.broker != nil && s.broker.Serves() {
+	w.eachBroker(func(self int, b *rabbitmq.Broker) {
 		w.eachConsumer(func(member int, c *consumer) {
 			waits := func(q rabbitmq.QueueState) bool { return q.Name == c.queue() && q.Ready > 0 }
-			some = some || !c.resigned() && slices.ContainsFunc(s.broker.Queues(c.vhost), waits) && lab.Reaches(w.net, w.consumerID(member), w.broker(0))
+			comes := !c.resigned() && (w.plan.brokers == 1 || !c.isOpen() || c.asking > 0)
+			some = some || comes && b.Serves() && slices.ContainsFunc(b.Queues(c.vhost), waits) && lab.Reaches(w.net, w.consumerID(member), w.broker(self))
 		})
-	}
+	})
 	return some
 }
 
