@@ -12,7 +12,7 @@ import (
 )
 
 // Why messages have their fates, and clients do what they do. What brokers do among
-// themselves is in why_cluster.go.
+// themselves is in why_cluster.go, why queues get rid of messages in why_rid.go.
 
 func (w *world) reasons() lab.Reasons {
 	return lab.Reasons{Begin: w.push.Begin, Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
@@ -134,7 +134,12 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 
 // whyTwice is why a queue's consumers have worked on a message twice.
 func (w *world) whyTwice(past *lab.Past, number int) lab.Causes {
-	return w.push.Twice(past, number, len(w.queues), w.producerOf(number))
+	causes := w.push.Twice(past, number, len(w.queues), w.producerOf(number))
+	if done := w.about(past, nil, number, noteDone); done != nil && causes.Explained() && !causes[0].Causes.Explained() {
+		// Nothing stood in the message's own way, but the cluster also divides over a fault between other brokers.
+		causes[0].Causes = causes[0].Causes.Because(w.parted(past, done.At))
+	}
+	return causes
 }
 
 // whyUnqueued is why no queue has a message yet.
@@ -341,41 +346,6 @@ func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Cau
 		return w.whyLost(past, e, number)
 	}
 	return nil
-}
-
-func full(past *lab.Past, at sim.Time) lab.Causes {
-	return lab.All(lab.At(at, "more messages come than consumers take, and the queue is full", "来的消息比消费者取走的多，队列满了").Because(past.Setting("length")), past.Setting("overflow"))
-}
-
-// whyRid is why a queue has got rid of a message, for one of the reasons of whyDropped.
-func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) lab.Causes {
-	cannot := past.Event(w.about(past, e, number, noteCannot))
-	switch reason {
-	case reasons[rabbitmq.Rejected]:
-		return lab.All(cannot, past.Setting("refusal"), lab.If(e.Code == noteDropped, past.Setting("dead")))
-	case reasons[rabbitmq.Expired]:
-		return lab.At(e.At, "no consumer has taken #%d within its time to live", "#%d 在 TTL 之内没有被消费者取走", number).Because(w.untaken(past, number, e.At), past.Setting("ttl"))
-	case reasons[rabbitmq.TooMany]:
-		return lab.All(w.untaken(past, number, e.At), full(past, e.At))
-	case reasons[rabbitmq.DeliveryLimit]:
-		return lab.At(e.At, "#%d has come back more often than its queue allows", "#%d 重新入队的次数超过了队列的限制", number).Because(cannot, past.Setting("type"))
-	}
-	return byOrder(past, e.At, "delete-")
-}
-
-// untaken says what has kept consumers from a message while it waited, until an instant at which
-// their queue got rid of it; nil if nothing has.
-func (w *world) untaken(past *lab.Past, number int, until sim.Time) lab.Causes {
-	b := &w.became[number]
-	var causes lab.Causes
-	for id := range w.queues {
-		if kept := w.push.Step(messages.Keeps, number, id, until); kept != nil && (b.dropped == 0 || b.dropped>>id&1 != 0) && b.read>>id&1 == 0 {
-			for _, consumer := range w.queueOf(number, id).Consumers {
-				causes = lab.All(causes, past.Between(consumer, kept.Node, kept.At, until))
-			}
-		}
-	}
-	return lab.At(0, "consumers of its queue are held up", "这个队列的消费者被耽误了").OnlyBecause(causes)
 }
 
 // whyNode is why a node is in its state.

@@ -63,6 +63,16 @@ func (w *world) alone(past *lab.Past, broker sim.NodeID, at sim.Time) (causes la
 	return causes
 }
 
+// parted is what has stood between any two brokers until an instant.
+func (w *world) parted(past *lab.Past, until sim.Time) (causes lab.Causes) {
+	for i := range w.plan.brokers {
+		for j := range i {
+			causes = lab.All(causes, past.Between(w.broker(j), w.broker(i), 0, until))
+		}
+	}
+	return causes
+}
+
 // greetsWithin is how long the lab's clients wait for a broker's first word.
 const greetsWithin = 10 * sim.Second
 

@@ -38,6 +38,12 @@ func TestWhyNamesTheRealCause(t *testing.T) {
 		{"ttl=1s", "4.9s cut broker/0", "kept", "is cut", ""},
 		{"length=2", "1.6s pause consumer/1", "kept", "consumer/1 is paused", ""},
 		{"ttl=1s", "1.5s crash broker/0; 8s restart broker/0", "kept", "broker/0 crashes", ""},
+		{"ttl=2s", "1s crash broker/0; 4s restart broker/0", "kept", "broker/0 crashes", ""},
+		{"length=3", "1s cut producer/0; 4s heal", "kept", "is cut", ""},
+		// Nor would one, if each queue had its consumer.
+		{"consumers=1 ttl=2s", "0s heal", "kept", "“Consumers” is set to “1”", ""},
+		{"late=5s length=3", "0s heal", "kept", "“One after another” is set to “5s”", ""},
+		{"producers=2 ttl=1s", "0s heal", "kept", "Time to live", "consumer/"},
 		// A transaction would not help.
 		{"strays=3 together=3", "0s heal", "whole", "fits no binding", "transaction"},
 		{"every=100ms length=2 overflow=reject-publish together=3", "0s heal", "whole", "the queue is full", "transaction"},
@@ -60,6 +66,8 @@ func TestWhyAMessageComesAgain(t *testing.T) {
 		{"queue=quorum", "2.3s send broker/0 stop", "once", "broker/0 is to stop", ""},
 		{"queue=single", "6s send broker/0 stop; 9s send broker/0 start", "once", "broker/0 is to stop", ""},
 		{"", "5.6s cut broker/0", "once", "both broker/0 and broker/1 give it out", ""},
+		// The fault is not between the two masters.
+		{"", "3s cut broker/1 broker/2", "once", "between broker/1 and broker/2 is cut", ""},
 	} {
 		c.try(t, &Mirrors)
 	}

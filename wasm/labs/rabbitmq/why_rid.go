@@ -1,0 +1,58 @@
+package rabbitmq
+
+import (
+	"grapevine/protocols/rabbitmq"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/sim"
+)
+
+// Why queues get rid of messages.
+
+func full(past *lab.Past, at sim.Time) lab.Causes {
+	return lab.All(lab.At(at, "more messages come than consumers take, and the queue is full", "来的消息比消费者取走的多，队列满了").Because(past.Setting("length")), past.Setting("overflow"))
+}
+
+// whyRid is why a queue has got rid of a message, for one of the reasons of whyDropped.
+func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) lab.Causes {
+	cannot := past.Event(w.about(past, e, number, noteCannot))
+	switch reason {
+	case reasons[rabbitmq.Rejected]:
+		return lab.All(cannot, past.Setting("refusal"), lab.If(e.Code == noteDropped, past.Setting("dead")))
+	case reasons[rabbitmq.Expired]:
+		return lab.At(e.At, "no consumer has taken #%d within its time to live", "#%d 在 TTL 之内没有被消费者取走", number).Because(w.untaken(past, number, e.At), past.Setting("ttl"))
+	case reasons[rabbitmq.TooMany]:
+		return lab.All(w.untaken(past, number, e.At), full(past, e.At))
+	case reasons[rabbitmq.DeliveryLimit]:
+		return lab.At(e.At, "#%d has come back more often than its queue allows", "#%d 重新入队的次数超过了队列的限制", number).Because(cannot, past.Setting("type"))
+	}
+	return byOrder(past, e.At, "delete-")
+}
+
+// untaken says why consumers did not take a message until an instant at which their queue got
+// rid of it; nil if they only had too much to do.
+func (w *world) untaken(past *lab.Past, number int, until sim.Time) lab.Causes {
+	b, sent := &w.became[number], w.All[number].Sent
+	var absent, held, crowded lab.Causes
+	for id, name := range w.queues {
+		kept := w.push.Step(messages.Keeps, number, id, until)
+		if kept == nil || name == deadQueue || b.dropped != 0 && b.dropped>>id&1 == 0 || b.read>>id&1 != 0 {
+			continue
+		}
+		consumers := w.queueOf(number, id).Consumers
+		if len(consumers) == 0 {
+			absent = lab.All(absent, lab.At(0, "the queue %s has no consumer", "队列 %s 没有消费者", name).Because(past.Setting("consumers")))
+		}
+		for _, consumer := range consumers {
+			if comes := w.client(consumer).Comes; comes > kept.At {
+				absent = lab.All(absent, lab.At(0, "%s comes only after %v", "%s 过了 %v 才到来", w.net.Name(consumer), comes).Because(past.Setting("late")))
+			}
+			held = lab.All(held, past.Between(consumer, kept.Node, kept.At, until))
+		}
+		if kept.At-sent > w.plan.every { // the next one has caught up with it
+			crowded = lab.All(crowded, w.push.Hindered(past, w.producerOf(number), kept.Node, sent, kept.At))
+		}
+	}
+	return lab.All(absent, lab.Or(lab.At(0, "consumers of its queue are held up", "这个队列的消费者被耽误了").OnlyBecause(held),
+		lab.At(0, "messages are held up on their way to the queue, and then come all at once", "消息在去队列的路上被耽误，随后一齐涌到").OnlyBecause(crowded)))
+}
