@@ -213,6 +213,11 @@ func (s *stompServer) subscribe() error {
 	if err := s.put(queue, forOne); err != nil {
 		return err
 	}
+	for until := time.Now().Add(s.wait); !l.gets(forOne) && !other.gets(forOne); {
+		if time.Now().After(until) {
+			return other.fault("neither of two subscribers of a queue got its message within %v", s.wait)
+		}
+	}
 	if l.gets(forOne) && other.gets(forOne) {
 		return other.fault(gotByBoth)
 	}
@@ -348,6 +353,9 @@ func (s *stompServer) lostBehindAck() error {
 		f, err := l.hear(fmt.Sprintf("MESSAGE with the body %q", rest[0]))
 		if err != nil {
 			return when("a client got three messages, and acknowledged only the first before its connection broke", err)
+		}
+		if string(f.Body) == first {
+			return l.fault("the message that was acknowledged came again, expected only the two behind it")
 		}
 		rest = slices.DeleteFunc(rest, func(body string) bool { return body == string(f.Body) })
 	}
