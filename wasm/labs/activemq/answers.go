@@ -159,7 +159,7 @@ func (w *world) checkAnswered() lab.Check {
 		Detail: func() lab.Text {
 			switch twice, refused, missing := w.misanswered(); {
 			case len(twice) > 0:
-				return sayOf(twice, "answered twice: the answer was out, and the ACK was not", "应答了两次：应答发出去了，确认却没有")
+				return sayOf(twice, "answered twice: the answer counted, and the ACK did not", "应答了两次：应答生效了，确认却没有")
 			case slices.ContainsFunc(refused, func(number int) bool { return !w.became[number].bad }):
 				return sayOf(refused, "answered, and never finished", "已经应答，却始终没有处理完")
 			case len(refused) > 0:
