@@ -257,7 +257,14 @@ func (w *world) forgotten(past *lab.Past, number int, came sim.Time) lab.Causes 
 	crash := past.Told(messages.Crash(past, w.broker(), came, past.Now()))
 	memory := lab.At(came, "the broker keeps #%d in its memory only", "代理只把 #%d 放在内存里", number).
 		OnlyBecause(lab.If(!w.plan.persistent, messages.Setting(past, "persistent")), lab.If(!w.plan.store, past.Setting("store")))
-	return lab.If(crash != nil, lab.Or(memory, lab.At(came, "the broker takes #%d, and does not get it onto its disk in time", "代理收下 #%d，却没来得及落盘", number)), crash)
+	late := lab.At(came, "the broker takes #%d, and does not get it onto its disk in time", "代理收下 #%d，却没来得及落盘", number).Because(w.unsynced(past))
+	return lab.If(crash != nil, lab.Or(memory, late), crash)
+}
+
+// unsynced is why a crash costs the persistent messages of the last seconds; nil if it does not.
+func (w *world) unsynced(past *lab.Past) lab.Causes {
+	return lab.If(w.plan.persistent && w.plan.store && !w.plan.receipts,
+		lab.At(0, "unless somebody asks for a receipt, the broker takes up to five seconds to sync its disk", "没有谁要求回执时，代理最多要过五秒才落盘").Because(messages.Setting(past, "receipts")))
 }
 
 // came is when the broker last took a message; 0 if it has not.
@@ -313,11 +320,11 @@ func (w *world) whyUncopied(past *lab.Past, number int, q messages.Queue, came s
 	})
 	if admitted == nil {
 		return lab.At(came, "#%d comes to the topic before %s has subscribed", "#%d 到达主题时，%s 还没有订阅", number, name).
-			Because(lab.Or(lab.If(w.client(node).Comes > 0, past.Setting("late")), past.Between(node, w.broker(), 0, came)))
+			Because(lab.Or(lab.If(w.client(node).Comes > 0, past.Setting("late")), past.Between(node, w.broker(), 0, came), lab.If(w.plan.link.Reorder > 0, past.Setting("reorder"))))
 	}
-	ends := lab.Or(past.Told(messages.Crash(past, node, admitted.At, now)), past.Told(messages.Crash(past, w.broker(), admitted.At, now)))
-	// A broker that was paused admits subscribers who have hung up meanwhile.
+	// A broker also admits subscribers who have crashed or hung up since they asked.
 	since := w.connectedAt(node, admitted.At)
+	ends := lab.Or(past.Told(messages.Crash(past, node, since, now)), past.Told(messages.Crash(past, w.broker(), admitted.At, now)))
 	if closed := w.push.Latest(now, func(s *messages.Step) bool { return s.Is == messages.Closes && s.Node == node && s.At >= since }); ends == nil && closed != nil {
 		ends = w.push.Closed(past, closed)
 	}
@@ -465,6 +472,7 @@ func (w *world) whyAnswered(past *lab.Past) lab.Causes {
 	}
 	return lab.At(last.At, "the answer of %s to #%d is not in its queue", "%s 对 #%d 的应答不在队列里", w.net.Name(last.Node), number).
 		Because(w.push.Hindered(past, last.Node, w.broker(), last.At, past.Now()),
-			lab.If(lab.CrashedSince(w.net, w.broker(), last.At), lab.If(!w.plan.persistent, past.Setting("persistent")), lab.If(!w.plan.store, past.Setting("store"))),
+			lab.If(lab.CrashedSince(w.net, w.broker(), last.At), lab.If(!w.plan.persistent, past.Setting("persistent")), lab.If(!w.plan.store, past.Setting("store")), w.unsynced(past)),
+			lab.If(w.push.AutoAck, lab.At(0, "#%d counts as consumed when it is sent, and does not come again", "#%d 一发出就算已消费，不会再投递", number).Because(past.Setting("ack"))),
 			lab.If(w.stuck > 0, past.Event(past.Last(nil, lab.Noted(w.broker(), noteWaits)))))
 }

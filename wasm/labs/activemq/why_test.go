@@ -36,6 +36,29 @@ func TestWhyMessagesAreNotWorkedOn(t *testing.T) {
 	}
 }
 
+// The cause that is named is the setting with which the check would hold.
+func TestWhyNamesTheSetting(t *testing.T) {
+	const receipts = "“Receipts” is switched off"
+	restart := []lab.Action{{At: 2900 * sim.Millisecond, Do: "crash broker/0"}, {At: 3900 * sim.Millisecond, Do: "restart broker/0"}}
+	subscribing := []lab.Action{{At: 180 * sim.Millisecond, Do: "crash subscriber/0"}, {At: 3 * sim.Second, Do: "restart subscriber/0"}}
+	for _, c := range []struct {
+		check, settings string
+		script          []lab.Action
+		want            string
+	}{
+		{"worked-on", "receipts false", restart, receipts},
+		{"worked-on", "receipts false to topic", restart, receipts},
+		{"answered", "receipts false answers transaction", restart, receipts},
+		{"answered", "ack auto answers transaction", restart, "“Acknowledgement” is set to “auto”"},
+		{"worked-on", "to topic durable false", subscribing, "“Durable subscription” is switched off"},
+		{"worked-on", "to topic reorder 70%", []lab.Action{{Do: "heal"}}, "is set to “70%”"},
+	} {
+		if said := whyFails(t, c.check, c.settings, c.script...); !strings.Contains(said, c.want) {
+			t.Errorf("%s: expected %q in\n%s", c.settings, c.want, said)
+		}
+	}
+}
+
 // The memory stays full for what happens in the stretch that is too long, and for what nobody takes.
 func TestWhyThereIsNoRoom(t *testing.T) {
 	const tight = "memory 8 size 1000 every 50ms"
