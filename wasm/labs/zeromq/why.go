@@ -400,6 +400,8 @@ func (w *world) unanswered(past *lab.Past, number int, until sim.Time) lab.Cause
 		causes = lab.All(past.Setting("work"), w.latency(past))
 	case sent == nil || sent.At > m.Sent: // it has had to wait for its connection
 		causes = lab.Or(w.apart(past, w.senderOf(number), asked, 0, until), w.early(past))
+	default: // the connection may be stalled since a fault that is over
+		causes = w.apart(past, w.senderOf(number), asked, 0, until)
 	}
 	return lab.At(m.Sent, "it asks #%d, and no answer comes in that time", "它问了 #%d，这段时间里没有等到应答", number).Because(causes)
 }

@@ -1,6 +1,7 @@
 package zeromq
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -40,5 +41,21 @@ func TestWhyADealerThatIsBackGetsNothing(t *testing.T) {
 		if !strings.Contains(said, c.want) {
 			t.Errorf("%v: expected %q in\n%s", run.Script, c.want, said)
 		}
+	}
+}
+
+// After a cut, TCP takes its time to try again.
+func TestWhyNoAnswerComesAfterACut(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("pattern", "req-rep", "relaxed", "true"),
+		Script: []lab.Action{{At: 1700 * sim.Millisecond, Do: "cut req/0"}, {At: 7700 * sim.Millisecond, Do: "heal"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	past := p.Recall(sim.Forever)
+	past.Advance(1 << 20)
+	const ownAnswer = 1
+	if said := past.WhyCheck(ownAnswer).Clauses(); !slices.ContainsFunc(said, func(c lab.Clause) bool { return strings.HasSuffix(c.Text.En, "is cut") }) {
+		t.Errorf("expected the cut in %v", said)
 	}
 }
