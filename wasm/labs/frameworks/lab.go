@@ -8,13 +8,17 @@ import (
 
 // Frameworks is the lab rpc/frameworks.
 var Frameworks = lab.Lab{
-	ID: "rpc/frameworks", Version: 3, SameSince: 1,
+	ID: "rpc/frameworks", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before calls arrived that their clients had given up.
 		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return orders.EndedEarly(v, script, v.Time("timeout")) }},
 		{Version: 2, Touches: orders.WaitedForCrashed},
 		// gRPC ended the connection on which hundreds of calls in a row were given up.
 		{Version: 3, Touches: givesUpMany},
+		// A call did not count as unanswered if nothing more happened before its client crashed.
+		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+			return orders.HungUntilCrash(v, script, v.Time("timeout")*sim.Time(1+v.Int("retries")))
+		}},
 	},
 	Title: lab.Text{En: "gRPC, Thrift, Dubbo: one call, three ways", Zh: "gRPC、Thrift、Dubbo：同一个调用，三种做法"},
 	Claim: lab.Text{

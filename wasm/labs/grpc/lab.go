@@ -36,10 +36,10 @@ var GRPC = lab.Lab{
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Int("calls") > 150 && v.Time("deadline") > 0 || v.Time("keepalive") > 0 && v.Time("keepalive") < 10*sim.Millisecond
 		}},
-		// A call that a crash had taken did not count as lost while its client still waited.
+		// A call that a crash had taken did not count as lost while its client still waited,
+		// and a call did not count as hung if nothing more happened before its client crashed.
 		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
-			deadline := v.Time("deadline")
-			return lab.Mentions("crash")(v, script) && (deadline == 0 || deadline > maxWait || lab.Mentions("pause")(v, script))
+			return orders.HungUntilCrash(v, script, v.Time("deadline"))
 		}},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},

@@ -265,3 +265,33 @@ func TestACallIsLostThoughItsClientWaitsForEver(t *testing.T) {
 		}
 	}
 }
+
+// The page reads the checks at every frame, a command only at the end. Both count
+// the calls that had hung for long enough when their client crashed, and no others.
+func TestLostCallsDoNotDependOnWhenTheyAreRead(t *testing.T) {
+	for _, c := range []struct {
+		crash sim.Time
+		want  string
+	}{
+		{9 * sim.Second, "1 (#1)"},
+		{15 * sim.Second, "2 (#1 #2)"},
+	} {
+		for _, step := range []sim.Time{100 * sim.Millisecond, 3600 * sim.Second} {
+			for _, then := range []string{"heal", "restart client/1"} {
+				p, _, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1,
+					Settings: lab.Settings("clients", "2", "tasks", "1", "kind", "unary", "work", "5s", "deadline", "0s", "keepalive", "0s"),
+					Script: []lab.Action{{At: 0, Do: "pause client/1"}, {At: 2 * sim.Second, Do: "resume client/1"}, {At: 3 * sim.Second, Do: "crash server/0"},
+						{At: 11 * sim.Second, Do: "heal"}, {At: c.crash, Do: "crash client/1"}, {At: 20 * sim.Second, Do: then}}})
+				if err != nil {
+					t.Fatal(err)
+				}
+				for until := step; p.Advance(until, 1<<20) != sim.Finished; until += step {
+					p.Checks()
+				}
+				if got := p.Checks()[1].Detail.En; got != "calls lost with their connection: "+c.want {
+					t.Errorf("crash at %v, then %s, read every %v: %q, want %s", c.crash, then, step, got, c.want)
+				}
+			}
+		}
+	}
+}

@@ -69,8 +69,8 @@ func (w *world) checks() []lab.Check {
 				return lab.Say("calls that have ended: %d, all with OK", "%d 个调用已经结束，状态都是 OK", t.ended)
 			}},
 		lab.None("none-lost", lab.Always, lab.Text{En: "No call that a server has begun is lost with its connection.", Zh: "服务器已开始处理的调用，不会随连接一起丢失。"},
-			"calls lost with their connection: %d", "有 %d 个调用随连接一起丢失", w.lost).
-			Naming(func() string { return lab.Numbers(t.lost) }),
+			"calls lost with their connection: %d", "有 %d 个调用随连接一起丢失", func() int { return len(w.lost()) }).
+			Naming(func() string { return lab.Numbers(w.lost()) }),
 		lab.None("both-agree", lab.Always, lab.Text{En: "Client and server agree on whether a call succeeded.", Zh: "一次调用成功与否，客户端和服务器看法一致。"},
 			"calls that they see differently: %d", "有 %d 个调用两端看法不同", func() int { return len(t.disagree) }).
 			Naming(func() string { return lab.Numbers(t.disagree) }),

@@ -1,6 +1,8 @@
 package grpc
 
 import (
+	"slices"
+
 	"grapevine/protocols/grpc"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/lab"
@@ -253,10 +255,10 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 			}
 		}
 		return lab.All(causes, lab.At(0, "nothing makes its client give up within ten seconds", "没有哪种机制让客户端在十秒之内放弃").Because(c.Patience(waits)))
-	case name == "none-lost" && len(w.tally.lost) > 0:
-		r := &w.history[w.tally.lost[0]-1]
-		if !r.over {
-			return w.call(past, r.number-1, past.Now()).Overdue()
+	case name == "none-lost" && len(w.lost()) > 0:
+		r := &w.history[slices.Min(w.lost())-1]
+		if !r.over || r.gone {
+			return w.call(past, r.number-1, orders.LivesUntil(w.net, w.server(r.server), r.sent)).Overdue()
 		}
 		if r.code == grpc.Canceled {
 			return w.call(past, r.number-1, r.ended).Overdue()

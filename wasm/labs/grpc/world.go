@@ -31,7 +31,7 @@ type world struct {
 	connections map[uint64]*connCalls
 	begun       []int // calls, by client, over its lives
 	running     []int // tasks that have not made all their calls, by client
-	hung        int   // history before this place is over
+	hung        int   // before this place in the history nobody waits
 	late        int   // the number of the first call that took longer than maxWait, 0: none
 	tally       tally
 }
@@ -103,9 +103,8 @@ type callRecord struct {
 	refused     sim.Time // when a GOAWAY made it wait for another; 0: never
 	read        sim.Time // when its client is through with the last message that it took
 	ended       sim.Time // at the client
-	over, gone  bool     // gone: its client crashed
+	over, gone  bool     // gone: its client crashed, and has started again
 	code        grpc.Code
-	lost        bool // it counts in tally.lost
 	seen, ruled bool // the server has heard of it; it has ended it
 	ruling      grpc.Code
 }
@@ -266,34 +265,43 @@ func (w *world) end(now sim.Time, place int, code grpc.Code) {
 	// What a server has taken on, and then not ended or only with the connection, is lost.
 	// Of a crash the client may learn nothing before its deadline.
 	if c.ruling == grpc.Unavailable || c.seen && !c.ruled && (code == grpc.Unavailable || w.crashed(c)) {
-		w.lose(c)
+		t.lost = append(t.lost, c.number)
 	}
 }
 
-// lose counts a call as lost with its connection, once.
-func (w *world) lose(c *callRecord) {
-	if !c.lost {
-		c.lost, w.tally.lost = true, append(w.tally.lost, c.number)
+// lost are the numbers of the calls that are lost with their connection. A client may never learn
+// of its server's crash, so a call counts when it is stranded, too, and not only when it ends.
+func (w *world) lost() []int {
+	lost, crashed := slices.Clip(w.tally.lost), false
+	for i := range w.plan.servers {
+		crashed = crashed || lab.CrashedSince(w.net, w.server(i), 0)
 	}
-}
-
-// lost is how many calls are lost with their connection. A client may never learn of its server's
-// crash, so a call counts when it hangs, too, and not only when it ends.
-func (w *world) lost() int {
-	for i := 0; i < w.plan.clients && w.hangs() > 0; i++ {
-		if !w.net.Up(sim.NodeID(i)) {
+	for i := 0; crashed && i < w.plan.clients; i++ {
+		c := w.clients.Member(i)
+		if c == nil {
 			continue
 		}
-		for _, t := range w.clients.Member(i).tasks {
-			if t.step != taskCalling {
-				continue
-			}
-			if c := &w.history[t.place]; w.net.Now()-c.begun > maxWait && c.seen && !c.ruled && w.crashed(c) {
-				w.lose(c)
+		for _, t := range c.tasks {
+			if t.step == taskCalling && w.stranded(&w.history[t.place]) {
+				lost = append(lost, t.place+1)
 			}
 		}
 	}
-	return len(w.tally.lost)
+	return lost
+}
+
+// stranded says of a call without an end that it has hung, and that its server crashed with it meanwhile.
+func (w *world) stranded(c *callRecord) bool {
+	if !c.seen || c.ruled || !w.overdue(c) {
+		return false
+	}
+	return orders.LivesUntil(w.net, w.server(c.server), c.sent) <= min(w.net.Now(), orders.LivesUntil(w.net, sim.NodeID(c.client), c.begun))
+}
+
+// overdue says of a call without an end that its client has waited too long: until now, or until it crashed.
+func (w *world) overdue(c *callRecord) bool {
+	limit := c.begun + maxWait
+	return w.net.Now() > limit && orders.LivesUntil(w.net, sim.NodeID(c.client), c.begun) > limit
 }
 
 // crashed says whether a call's server has been down since it was sent.
@@ -318,11 +326,14 @@ func (w *world) compare(c *callRecord) {
 	}
 }
 
-// abandon forgets the calls of a client that crashed.
+// abandon closes the calls of a client's last life.
 func (w *world) abandon(member int) {
-	for i := w.hung; i < len(w.history); i++ {
+	for i := range w.history {
 		if c := &w.history[i]; c.client == member && !c.over {
 			c.over, c.gone = true, true
+			if w.stranded(c) {
+				w.tally.lost = append(w.tally.lost, c.number)
+			}
 		}
 	}
 }
@@ -331,11 +342,11 @@ func (w *world) abandon(member int) {
 func (w *world) hangs() int {
 	for ; w.hung < len(w.history); w.hung++ {
 		c := &w.history[w.hung]
-		if !c.over && !w.net.Up(sim.NodeID(c.client)) {
-			w.abandon(c.client)
-		}
-		if !c.over {
+		if !c.over && w.net.Up(sim.NodeID(c.client)) {
 			break
+		}
+		if w.late == 0 && (!c.over || c.gone) && w.overdue(c) {
+			w.late = c.number
 		}
 	}
 	if w.late == 0 && w.hung < len(w.history) && w.net.Now()-w.history[w.hung].begun > maxWait {

@@ -33,6 +33,9 @@ type Book struct {
 	// Down, if set, reports whether a client has crashed and is not back yet. It waits for
 	// nothing then, though its orders are open until Abandon.
 	Down func(client int) bool
+	// Crash, if set, says when a client first crashed since an instant. A wait that was too long
+	// by then counts, also where no event came in between at which a check could have seen it.
+	Crash func(client int, since sim.Time) sim.Time
 
 	All                       []Order
 	Ended                     int // orders that are no longer open
@@ -129,8 +132,14 @@ func (b *Book) first() int {
 // Awaited says whether a program that lives waits for the end of an order.
 func (b *Book) Awaited() bool {
 	for ; b.awaited < len(b.All); b.awaited++ {
-		if o := &b.All[b.awaited]; o.Fate == Open && (b.Down == nil || !b.Down(o.Client)) {
+		o := &b.All[b.awaited]
+		if o.Fate == Open && (b.Down == nil || !b.Down(o.Client)) {
 			return true
+		}
+		if (o.Fate == Open || o.Fate == Gone) && b.Crash != nil {
+			if wait := b.Crash(o.Client, o.Begun) - o.Begun; wait > max(b.longest, MaxWait) {
+				b.longest, b.longestWho = wait, b.awaited
+			}
 		}
 	}
 	return false
