@@ -27,7 +27,6 @@ type group struct {
 	running          int          // so many are
 	subject          sim.NodeID   // the latest one that came under suspicion
 	changed          sim.Time     // when somebody last changed its mind
-	cutAt            sim.Time     // when the network was last seen to be cut
 	compared, agrees bool         // agreed was asked since anything changed; what it said
 	searched         bool         // willFindOut was asked since anything changed
 	misled           []sim.NodeID // whom it found
@@ -133,6 +132,10 @@ func (g *group) opinion(h *sim.Host, e *swim.Event, own bool) {
 	g.count(node, e.Was, -1)
 	g.change()
 	crashed := node == t.fell && !g.net.Up(node)
+	if own && (e.Is == swim.Suspect || e.Is == swim.Faulty) {
+		c := g.current(node)
+		c.cut = c.cut || g.wasCut(c, h.Self())
+	}
 	switch {
 	case e.Is == swim.Suspect && own:
 		t.suspicions++
@@ -153,7 +156,7 @@ func (g *group) opinion(h *sim.Host, e *swim.Event, own bool) {
 			break
 		}
 		g.current(node).declared, g.current(node).judge = true, h.Self()
-		if well := g.well(node); well && g.wasCut() {
+		if well := g.well(node); well && g.current(node).cut {
 			t.excused = append(t.excused, g.latest[node])
 		} else if well {
 			if t.wrong++; t.wrong == 1 {
@@ -186,10 +189,12 @@ func (g *group) well(node sim.NodeID) bool {
 	return !stopped && !m.busy && (m.illAt == 0 || m.illAt < least)
 }
 
-// wasCut says whether the network has been cut of late: nobody can tell that from a crash.
-func (g *group) wasCut() bool {
-	g.lookAtNetwork()
-	return g.cutAt > 0 && g.cutAt >= g.net.Now()-illPeriods*sim.Time(g.config.PeriodMicros)
+// wasCut says whether a member was cut off from a suspect, during the suspicion or shortly before:
+// it cannot tell that from a crash.
+func (g *group) wasCut(s *suspicion, member sim.NodeID) bool {
+	from, now := s.from-illPeriods*sim.Time(g.config.PeriodMicros), g.net.Now()
+	faults := slices.Concat(g.net.FaultsBetween(member, s.node, from, now), g.net.FaultsBetween(s.node, member, from, now))
+	return slices.ContainsFunc(faults, func(a sim.Action) bool { return a.Verb() == "cut" || a.Verb() == "cut udp" })
 }
 
 // misjudged reports whether a script stops a member in a way that version 2 got wrong: it took one
@@ -198,16 +203,6 @@ func misjudged(_ lab.Values, script []lab.Action) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {
 		return strings.Contains(a.Do, "restart") || strings.Contains(a.Do, "pause") || a.At == 0 && strings.Contains(a.Do, "crash")
 	})
-}
-
-// lookAtNetwork notes when it was last cut.
-func (g *group) lookAtNetwork() {
-	for _, r := range g.net.Rules() {
-		if r.Verdict.Drop != sim.Alive || r.Verdict.DropDatagrams {
-			g.cutAt = g.net.Now()
-			return
-		}
-	}
 }
 
 // agreed says whether all who take part have the same list: that of all who do.

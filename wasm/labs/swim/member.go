@@ -213,7 +213,6 @@ func (m *member) settle(h *sim.Host) {
 		}
 	}
 	m.Arm(h)
-	m.group.lookAtNetwork()
 	if name := m.next; name != "" && !m.group.joined[h.Self()] {
 		m.next = ""
 		m.join(h, name)

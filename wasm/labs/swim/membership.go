@@ -12,6 +12,12 @@ import (
 // Labs are those that need SWIM.
 var Labs = []*lab.Lab{&Membership}
 
+// The scripts of two presets.
+var (
+	halves = []lab.Action{{At: 2 * sim.Second, Do: "cut member/0-14 member/15-29"}, {At: 25 * sim.Second, Do: "heal"}}
+	noUDP  = []lab.Action{{At: 2 * sim.Second, Do: "cut udp member/7"}, {At: 8 * sim.Second, Do: "send newcomer/0 join"}}
+)
+
 // Membership is the lab gossip/membership: members that find out who is alive.
 var Membership = lab.Lab{
 	ID: "gossip/membership", Version: 5, SameSince: 1,
@@ -20,6 +26,10 @@ var Membership = lab.Lab{
 		// A member that came back asked only one seed.
 		{Version: 4, Touches: lab.Mentions("restart member")},
 		{Version: 5, Touches: lingers},
+		// A cut excused the false alarms of members that it did not part, and not its own if they came late.
+		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
+			return lab.Mentions("cut ")(v, script) && !lab.IsRun(v, script, nil, halves) && !lab.IsRun(v, script, lab.Settings("tcp", "true"), noUDP)
+		}},
 	},
 	Title: lab.Text{En: "Who is alive?", Zh: "成员管理：谁还在？"},
 	Claim: lab.Text{
@@ -69,10 +79,10 @@ var Membership = lab.Lab{
 		{ID: "no-suspicion", Label: lab.Text{En: "Packets get lost, and nobody may object", Zh: "有丢包，又不许反驳"},
 			Settings: lab.Settings("loss", "10%", "suspicion", "0"), Script: []lab.Action{}, Fails: "no-false-alarm", Remedy: "suspicion=4"},
 		{ID: "halves", Label: lab.Text{En: "Two halves forget each other", Zh: "两半互相遗忘"},
-			Script: []lab.Action{{At: 2 * sim.Second, Do: "cut member/0-14 member/15-29"}, {At: 25 * sim.Second, Do: "heal"}},
+			Script: halves,
 			Fails:  "one-list", Remedy: "reconnect=5s"},
 		{ID: "udp", Label: lab.Text{En: "UDP is blocked, and it still counts as alive", Zh: "UDP 被屏蔽，却仍算存活"},
-			Settings: lab.Settings("tcp", "true"), Script: []lab.Action{{At: 2 * sim.Second, Do: "cut udp member/7"}, {At: 8 * sim.Second, Do: "send newcomer/0 join"}},
+			Settings: lab.Settings("tcp", "true"), Script: noUDP,
 			Fails: "one-list", Remedy: "exchange=5s"},
 		{ID: "name", Label: lab.Text{En: "An old name from a new address", Zh: "旧名称，新地址"},
 			Script: []lab.Action{{At: 500 * sim.Millisecond, Do: "crash member/7"}, {At: 16 * sim.Second, Do: "send newcomer/0 join member/7"}},

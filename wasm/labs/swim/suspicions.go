@@ -14,6 +14,7 @@ type suspicion struct {
 	before     int      // the number of the one before against this node; 0: there is none
 	declared   bool
 	objected   bool
+	cut        bool       // one who has suspected it or declared it faulty was cut off from it
 	judge      sim.NodeID // who declared it faulty first, or else who suspected it first
 }
 

@@ -102,6 +102,22 @@ func TestVerdictTellsWhatACutExcuses(t *testing.T) {
 	}
 }
 
+// A cut between two others is no reason for what an overloaded member says.
+func TestACutElsewhereExcusesNoFalseAlarm(t *testing.T) {
+	p := play(t, 1, []lab.Action{{At: sim.Second, Do: "cut member/20 member/21"}, {At: 2 * sim.Second, Do: "send member/4 overload"}, {At: 20 * sim.Second, Do: "send member/4 relieve"}}, nil)
+	if s := p.Checks()[0]; s.State != lab.Failed {
+		t.Errorf("%v: %q", s.State, s.Detail.En)
+	}
+}
+
+// Members that wait long for an objection declare one another faulty long after a cut has ended.
+func TestACutExcusesItsLateFalseAlarms(t *testing.T) {
+	p := play(t, 254, []lab.Action{{At: 2800 * sim.Millisecond, Do: "cut member/0-6 member/7-29"}, {At: 6400 * sim.Millisecond, Do: "heal"}}, nil, "suspicion", "10")
+	if s := p.Checks()[0]; s.State != lab.Held || !strings.Contains(s.Detail.En, "not counted") {
+		t.Errorf("%v: %q", s.State, s.Detail.En)
+	}
+}
+
 // With this luck member/3 misses the goodbye. Its own probe tells it, when that one's turn comes.
 func TestRunWaitsUntilAllHaveFoundWhoIsGone(t *testing.T) {
 	script := []lab.Action{{At: 2 * sim.Second, Do: "send member/9 leave"}, {At: 2 * sim.Second, Do: "cut member/3"}, {At: 7 * sim.Second, Do: "heal"}}
