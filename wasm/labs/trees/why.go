@@ -142,7 +142,8 @@ func (g *group) whyTwice(past *lab.Past, e *sim.Event) lab.Causes {
 	if added != nil {
 		return lab.At(0, "whole messages go along this link, beside another way", "除了另一条路，这条链路也在传完整的消息").Because(past.Event(added))
 	}
-	return lab.At(0, "whole messages have more than one way to it", "完整的消息有不止一条路通到它").Because(past.Event(past.Last(e, adding)))
+	return lab.At(0, "whole messages have more than one way to it", "完整的消息有不止一条路通到它").
+		Because(past.Event(past.Last(e, adding)), past.Rules(peer, e.Node, g.messages[number].at, e.At, "slow"))
 }
 
 func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
