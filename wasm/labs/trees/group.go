@@ -47,6 +47,7 @@ type state struct {
 // broadcast is what became of a message.
 type broadcast struct {
 	at      sim.Time
+	sender  sim.NodeID
 	spoken  sim.Time // when a packet about it was last sent
 	living  int      // others, when it was sent
 	payload int      // GOSSIP
@@ -54,7 +55,7 @@ type broadcast struct {
 	reached int
 	hops    int
 	pruned  bool // somebody has got it twice
-	cut     bool // the network was
+	cut     bool // its sender was cut off from some node
 }
 
 // Notes of gossip/trees. Their value is the message's number <<32, and a node or a
@@ -132,7 +133,7 @@ func (g *group) broadcast(ctx *sim.Ctx) {
 	if last := g.newest(); last > 0 && g.forms(last) && g.latest < g.living {
 		g.changed = ctx.Now() // two messages at once leave no tree
 	}
-	g.messages = append(g.messages, broadcast{at: ctx.Now(), living: g.living - 1})
+	g.messages = append(g.messages, broadcast{at: ctx.Now(), sender: ctx.Self(), living: g.living - 1})
 	number := g.newest()
 	n := &g.nodes[ctx.Self()]
 	g.latest = 1
@@ -174,11 +175,12 @@ func (g *group) repeated(ctx *sim.Ctx, e *plumtree.Event) {
 	}
 }
 
-// lookAtNetwork excuses the latest message if the network is cut: it cannot reach all.
+// lookAtNetwork excuses the latest message if its sender is cut off from some node: it may not reach all.
 func (g *group) lookAtNetwork() {
+	b := &g.messages[len(g.messages)-1]
 	for _, r := range g.net.Rules() {
-		if r.Verdict.Drop != sim.Alive {
-			g.messages[len(g.messages)-1].cut = true
+		if r.Verdict.Drop != sim.Alive && (r.From.Has(b.sender) || r.To.Has(b.sender)) {
+			b.cut = true
 			g.changed = g.net.Now()
 			return
 		}
@@ -199,7 +201,7 @@ func (g *group) reachable(a, b sim.NodeID) bool {
 }
 
 // missed are the messages, as bits, that a node should have got and has not. Those of
-// before its life do not count, nor do those sent while the network was cut.
+// before its life do not count, nor do those that a cut excuses.
 func (g *group) missed(n *node) (bits uint64) {
 	for number := max(n.from, 1); number <= g.newest(); number++ {
 		if !g.messages[number].cut && !n.has(number) {

@@ -12,9 +12,19 @@ import (
 // Labs are those that need HyParView and Plumtree.
 var Labs = []*lab.Lab{&Trees}
 
+// split is the script of a preset.
+var split = []lab.Action{{At: 2 * sim.Second, Do: "cut node/0-19 node/20-39"}, {At: 22 * sim.Second, Do: "heal"}}
+
 // Trees is the lab gossip/trees: broadcasts along a tree that mends itself.
 var Trees = lab.Lab{
-	ID: "gossip/trees", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: endedEarly}},
+	ID: "gossip/trees", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		{Version: 2, Touches: endedEarly},
+		// A cut of any one link excused all misses and all copies.
+		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
+			return lab.Mentions("cut ")(v, script) && !lab.IsRun(v, script, lab.Settings("crash", "0%", "messages", "6"), split)
+		}},
+	},
 	Title: lab.Text{En: "A tree that mends itself", Zh: "广播树：会自己修复的树"},
 	Claim: lab.Text{
 		En: "The first message floods, and what is superfluous is pruned: the next ones take the tree that is left, and a word from beside it mends a broken branch.",
@@ -55,7 +65,7 @@ var Trees = lab.Lab{
 			Settings: lab.Settings("n", "200", "interval", "8s", "timeout", "60s", "crash", "0%"), Script: halfDie},
 		{ID: "split", Label: lab.Text{En: "A split network does not merge by itself", Zh: "分裂的网络不会自己合并"}, Fails: "all-hear", Remedy: "reconnect=2s",
 			Settings: lab.Settings("crash", "0%", "messages", "6"),
-			Script:   []lab.Action{{At: 2 * sim.Second, Do: "cut node/0-19 node/20-39"}, {At: 22 * sim.Second, Do: "heal"}}},
+			Script:   split},
 		{ID: "hasty", Label: lab.Text{En: "Grafting at once repairs too much", Zh: "马上嫁接，修过了头"}, Fails: "once", Remedy: "graft=1500ms",
 			Settings: lab.Settings("graft", "0s", "crash", "0%")},
 		{ID: "senders", Label: lab.Text{En: "Many senders on one tree", Zh: "许多发送者共用一棵树"}, Fails: "once", Remedy: "graft=4s",

@@ -260,6 +260,17 @@ func TestACutBeforeAllMessages(t *testing.T) {
 	}
 }
 
+// A cut between two nodes that the sender reaches hides no fault that has another cause.
+func TestACutElsewhereExcusesNothing(t *testing.T) {
+	g := open(t, 1, []lab.Action{{Do: "cut node/1 node/2"}, {At: 10 * sim.Second, Do: "crash node/20-39"}}, "timeout", "60s", "graft", "0s")
+	g.run(sim.Forever)
+	for _, check := range []lab.Check{g.checkAllHear(), g.checkOnce()} {
+		if check.Holds() {
+			t.Errorf("%s holds: %q", check.Name, check.Detail().En)
+		}
+	}
+}
+
 // A check that holds says which messages it has not looked at.
 func TestAllHearSaysWhatItLeavesOut(t *testing.T) {
 	for _, c := range []struct{ fault, detail string }{
