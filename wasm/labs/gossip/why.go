@@ -179,6 +179,18 @@ func cutOff(past *lab.Past, node sim.NodeID, has func(sim.NodeID) bool, asks boo
 	return lab.At(0, "%s is cut off from all that have it", "%s 与已经收到的节点全都不通", net.Name(node)).Because(past.Between(one, node, past.Now(), past.Now()))
 }
 
+// allLost says so if no packet has reached a node since an instant, and chance has taken the last.
+func allLost(past *lab.Past, node sim.NodeID, since sim.Time) lab.Causes {
+	if past.Last(nil, lab.During(since, past.Now(), lab.OfKind(node, sim.KindDeliver))) != nil {
+		return nil
+	}
+	drop := past.Last(nil, lab.During(since, past.Now(), lab.OfKind(node, sim.KindDrop)))
+	if drop == nil || drop.Why != sim.WhyLoss {
+		return nil
+	}
+	return lab.At(0, "no packet gets through to %s", "没有一个数据包到得了 %s", past.World().Net.Name(node)).Because(past.WhyEvent(drop))
+}
+
 // allStopped is why none of some nodes runs now, told of the first two; nil if one does.
 func allStopped(past *lab.Past, is func(sim.NodeID) bool) (causes lab.Causes) {
 	net := past.World().Net

@@ -230,6 +230,9 @@ func (b *backed) whyCheck(past *lab.Past, name string) lab.Causes {
 		}
 		// However long certificates last, they do not get to one that has been away ever since.
 		away := lab.Or(past.StoppedNow(node), cutOff(past, node, func(other sim.NodeID) bool { return !old(other) }, false))
+		if lost := allLost(past, node, sim.Time(b.erased.Counter)); away == nil && lost != nil && b.certificates {
+			return lab.All(b.whyOld(past, node, nil), lost)
+		}
 		return lab.All(b.whyOld(past, node, nil), lab.If(away == nil || !b.certificates || away.Latest() > sim.Time(b.erased.Counter), unopposed))
 	}
 	if node, found := firstNode(net, func(node sim.NodeID) bool { return !b.nodesNow[node].right }); found {

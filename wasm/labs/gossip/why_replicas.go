@@ -107,7 +107,7 @@ func (r *replicas) whyLacks(past *lab.Past, node sim.NodeID, key int, v gossip.V
 	if write != nil {
 		s.since = write.At
 	}
-	_, kept := firstNode(net, has)
+	holder, kept := firstNode(net, has)
 	switch stopped := past.StoppedNow(node); {
 	case c.noTies && mine.Counter == v.Counter:
 		return lacks.Because(lab.At(0, "its own value has the same counter: neither counts as newer, so it keeps its own", "它自己的值计数相同，分不出新旧，于是守着自己的").
@@ -139,7 +139,10 @@ func (r *replicas) whyLacks(past *lab.Past, node sim.NodeID, key int, v gossip.V
 					(c.flow&gossip.Give != 0 && e.Node == node && has(e.Peer) || c.flow&gossip.Take != 0 && e.Peer == node && has(e.Node))
 			}))
 		}
-		coming = lab.At(0, "partners are picked by chance, and no exchange has brought it yet", "伙伴是随机挑的，还没有哪次交换把它带来").Because(allStopped(past, has))
+		now := past.Now()
+		slow := lab.Or(past.Rules(holder, node, now, now, "slow"), past.Rules(node, holder, now, now, "slow"))
+		coming = lab.Or(lab.At(0, "no exchange has brought it yet", "还没有哪次交换把它带来").OnlyBecause(slow),
+			lab.At(0, "partners are picked by chance, and no exchange has brought it yet", "伙伴是随机挑的，还没有哪次交换把它带来")).Because(allStopped(past, has))
 	}
 	return lacks.Because(empty, lost, coming)
 }
