@@ -3,6 +3,7 @@ package own
 import (
 	"slices"
 
+	"grapevine/protocols/maelstrom"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -73,6 +74,7 @@ func (t *transactions) neverCommitted() (first *op) {
 		switch {
 		case o.fate == answered && writes:
 			return nil
+		case o.fate == unknown && o.code == maelstrom.Timeout && t.w.disturbed(o.ended): // a fault may be why
 		case o.fate == answered:
 			served = true
 		case writes && o.answer != nil && first == nil:

@@ -116,10 +116,13 @@ func TestAborts(t *testing.T) {
 			if (txn.some(([f]) => f === "w")) await rpc("lin-kv", { type: "cas", key: "all", from, to, create_if_not_exists: ` + creates + ` }).catch(() => { throw { code: 30 }; });
 			return { type: "txn_ok", txn }; })`
 	}
+	timesOut := strings.NewReplacer(".catch(() => { throw { code: 30 }; })", "", `key: "all" })`, `key: "all" }, 100)`).Replace(optimistic("true"))
 	expect(t, map[string]verdict{
-		"some":           {lab: transactionsLab, code: optimistic("true")},
-		"all that write": {lab: transactionsLab, code: optimistic("false"), want: "kept: no transaction that writes is committed, so nothing is kept: #1 was told error, code 30"},
-		"all":            {lab: transactionsLab, code: `on("txn", () => { throw { code: 30 }; })`, want: "served: no txn was"},
+		"some":            {lab: transactionsLab, code: optimistic("true")},
+		"all that write":  {lab: transactionsLab, code: optimistic("false"), want: "kept: no transaction that writes is committed, so nothing is kept: #1 was told error, code 30"},
+		"answers lost":    {lab: transactionsLab, code: timesOut, script: []lab.Action{{Do: "cut lin-kv to n"}}},
+		"without a fault": {lab: transactionsLab, code: strings.Replace(optimistic("false"), "code: 30", "code: 0", 1), want: "kept: no transaction that writes is committed"},
+		"all":             {lab: transactionsLab, code: `on("txn", () => { throw { code: 30 }; })`, want: "served: no txn was"},
 	})
 }
 
