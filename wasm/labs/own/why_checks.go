@@ -222,7 +222,7 @@ func (w *world) whyLate(past *lab.Past, p probe) lab.Causes {
 	for i := range w.plan.nodes {
 		stopped = lab.Or(stopped, past.Stopped(w.nodeID(i), o.began, o.began+p.bound.within))
 	}
-	tooFar := lab.If(w.plan.way(o.node, p.node) >= p.bound.within, w.alongGrid(past)) // then it needs no fault
+	tooFar := lab.If(w.plan.way(o.node, p.node) >= p.bound.within && w.keepsToGrid(past), lab.Or(w.alongGrid(past), toNeighbours())) // then it needs no fault
 	settings := lab.All(lab.Or(tooFar, w.heldUp(past, node, o, nil), stopped, w.alongGrid(past)), past.Setting(p.bound.name))
 	if got := past.First(nil, func(e *sim.Event) bool { return e.Node == node && brings(e) }); got != nil {
 		return lab.All(lab.At(got.At, "#%d needs %v to %s", "#%d 用了 %v 才到 %s", p.number, got.At-o.began, w.net.Name(node)).Because(w.ledTo(past, got)), settings)
@@ -299,7 +299,18 @@ func (w *world) draft(past *lab.Past) lab.Causes { return w.runs(past, "broadcas
 
 // alongGrid says that the nodes run one of our two broadcasts that use the grid.
 func (w *world) alongGrid(past *lab.Past) lab.Causes {
-	return lab.At(0, "each node passes a message on to its neighbours in the grid", "每个节点都把消息转发给网格里的邻居").OnlyBecause(lab.Or(w.draft(past), w.runs(past, "broadcast.answer")))
+	return toNeighbours().OnlyBecause(lab.Or(w.draft(past), w.runs(past, "broadcast.answer")))
+}
+
+func toNeighbours() lab.Causes {
+	return lab.At(0, "each node passes a message on to its neighbours in the grid", "每个节点都把消息转发给网格里的邻居")
+}
+
+// keepsToGrid reports whether nodes have sent to one another, and only to their neighbours.
+func (w *world) keepsToGrid(past *lab.Past) bool {
+	return w.between > 0 && past.First(nil, func(e *sim.Event) bool {
+		return e.Kind == sim.KindSend && uint8(e.Code) == kindBetween && !slices.Contains(w.plan.links[e.Node-w.nodeID(0)], int(e.Peer-w.nodeID(0)))
+	}) == nil
 }
 
 // bringing is the test for the events of one kind whose packet has a broadcast message.

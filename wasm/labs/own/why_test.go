@@ -156,6 +156,7 @@ func TestWhyNamesTheFault(t *testing.T) {
 		{broadcastLab, "", "max-latency 1s", during(1000, "slow n/4 n 2s", 3000, "heal"), maxLatency, "is slowed by 2s"},
 		{broadcastLab, "", "program tree max-latency 200ms loss 10%", nil, maxLatency, "“Loss” is set to"},
 		{broadcastLab, "", "program draft max-latency 50ms", during(0, "crash n/4", 60000, "restart n/4"), maxLatency, "its neighbours in the grid"}, // it is late without the crash, too
+		{broadcastLab, program("broadcast.draft"), "max-latency 50ms", during(0, "crash n/4", 60000, "restart n/4"), maxLatency, "its neighbours in the grid"},
 		{logLab, "", "", during(1000, "slow lin-kv 600ms", 60000, "heal"), "read", "is slowed by 600ms"},
 		{logLab, "", "delay 600ms", nil, "served", "is set to “600ms”"},
 		{logLab, triesAgain, "loss 10%", nil, "offsets", "does not reach n/0: cas_ok"},
