@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"grapevine/protocols/amqp"
 )
@@ -318,15 +317,7 @@ func (a *amqpServer) deliver() error {
 	if err := publisher.put(queue, forOne); err != nil {
 		return err
 	}
-	for until := time.Now().Add(other.wait); !consumer.gets(forOne) && !other.gets(forOne); {
-		if time.Now().After(until) {
-			return other.fault("neither of two consumers of a queue got its message within %v", other.wait)
-		}
-	}
-	if consumer.gets(forOne) && other.gets(forOne) {
-		return other.fault(gotByBoth)
-	}
-	return nil
+	return onlyOneGets(consumer.talk, other.talk)
 }
 
 func (a *amqpServer) sizes() error {

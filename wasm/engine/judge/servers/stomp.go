@@ -213,15 +213,7 @@ func (s *stompServer) subscribe() error {
 	if err := s.put(queue, forOne); err != nil {
 		return err
 	}
-	for until := time.Now().Add(s.wait); !l.gets(forOne) && !other.gets(forOne); {
-		if time.Now().After(until) {
-			return other.fault("neither of two subscribers of a queue got its message within %v", s.wait)
-		}
-	}
-	if l.gets(forOne) && other.gets(forOne) {
-		return other.fault(gotByBoth)
-	}
-	return nil
+	return onlyOneGets(l.talk, other.talk)
 }
 
 func (s *stompServer) length() error {

@@ -147,7 +147,7 @@ func TestWrongSTOMP(t *testing.T) {
 		{name: "a queue as a topic", stage: "subscribe", relay: doubled("a tea for one", 1),
 			words: []string{"Both consumers of a queue got the same message, expected only one of them to"}},
 		{name: "nothing for two subscribers", silent: true, stage: "subscribe", relay: relay{says: withoutWords("a tea for one")},
-			words: []string{"Neither of two subscribers of a queue got its message within 5s"}},
+			words: []string{"Neither of two consumers of a queue got its message within 5s"}},
 		{name: "no acknowledgement of one of three", stage: "lost", relay: relay{asks: replaced("ACK\n", "SEND\ndestination:/queue/nowhere\n")},
 			words: []string{"The message that was acknowledged came again"}},
 		{name: "no ack:auto", stage: "ack", relay: relay{asks: replaced("ack:auto", "ack:client")},
