@@ -24,7 +24,17 @@ func Reaches(net *sim.Network, a, b sim.NodeID) bool {
 // CrashedSince says whether a node has been down at any instant from one until now: what it had
 // then in its memory alone is gone.
 func CrashedSince(net *sim.Network, node sim.NodeID, at sim.Time) bool {
-	return slices.ContainsFunc(net.FaultsOf(node, at, net.Now()), func(f sim.Action) bool { return f.Verb() == "crash" })
+	return LivesUntil(net, node, at) != sim.Forever
+}
+
+// LivesUntil is when a node first crashed since an instant; sim.Forever if it has not so far.
+func LivesUntil(net *sim.Network, node sim.NodeID, since sim.Time) sim.Time {
+	for _, f := range net.FaultsOf(node, since, net.Now()) {
+		if f.Verb() == "crash" {
+			return f.At
+		}
+	}
+	return sim.Forever
 }
 
 // UnderWay says whether a node has a stream to a peer that it reaches, and on which it has

@@ -43,7 +43,7 @@ func newWorld(p plan, seed uint64) *world {
 	w := &world{plan: p, net: sim.New(seed)}
 	for i := range w.lanes {
 		w.lanes[i].book.Down = func(int) bool { return !w.net.Up(sim.NodeID(i)) }
-		w.lanes[i].book.Crash = func(_ int, since sim.Time) sim.Time { return orders.LivesUntil(w.net, sim.NodeID(i), since) }
+		w.lanes[i].book.Crash = func(_ int, since sim.Time) sim.Time { return lab.LivesUntil(w.net, sim.NodeID(i), since) }
 	}
 	w.clients = sim.NewHosts(len(frameworks), func(member int) *clientNode {
 		return &clientNode{w: w, member: member, lane: &w.lanes[member], framework: &frameworks[member], order: -1}

@@ -258,7 +258,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case name == "none-lost" && len(w.lost()) > 0:
 		r := &w.history[slices.Min(w.lost())-1]
 		if !r.over || r.gone {
-			return w.call(past, r.number-1, orders.LivesUntil(w.net, w.server(r.server), r.sent)).Overdue()
+			return w.call(past, r.number-1, lab.LivesUntil(w.net, w.server(r.server), r.sent)).Overdue()
 		}
 		if r.code == grpc.Canceled {
 			return w.call(past, r.number-1, r.ended).Overdue()

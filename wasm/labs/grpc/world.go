@@ -295,13 +295,13 @@ func (w *world) stranded(c *callRecord) bool {
 	if !c.seen || c.ruled || !w.overdue(c) {
 		return false
 	}
-	return orders.LivesUntil(w.net, w.server(c.server), c.sent) <= min(w.net.Now(), orders.LivesUntil(w.net, sim.NodeID(c.client), c.begun))
+	return lab.LivesUntil(w.net, w.server(c.server), c.sent) <= min(w.net.Now(), lab.LivesUntil(w.net, sim.NodeID(c.client), c.begun))
 }
 
 // overdue says of a call without an end that its client has waited too long: until now, or until it crashed.
 func (w *world) overdue(c *callRecord) bool {
 	limit := c.begun + maxWait
-	return w.net.Now() > limit && orders.LivesUntil(w.net, sim.NodeID(c.client), c.begun) > limit
+	return w.net.Now() > limit && lab.LivesUntil(w.net, sim.NodeID(c.client), c.begun) > limit
 }
 
 // crashed says whether a call's server has been down since it was sent.

@@ -59,16 +59,6 @@ func EndedEarly(v lab.Values, script []lab.Action, patience sim.Time) bool {
 	return lab.EndedEarly(v, script) || link.Reorder > 0 || patience > 0 && patience <= 2*(link.Delay+link.Jitter)+sim.DefaultLimits().AckDelay
 }
 
-// LivesUntil is when a node first crashed since an instant; sim.Forever if it has not so far.
-func LivesUntil(net *sim.Network, node sim.NodeID, since sim.Time) sim.Time {
-	for _, f := range net.FaultsOf(node, since, net.Now()) {
-		if f.Verb() == "crash" {
-			return f.At
-		}
-	}
-	return sim.Forever
-}
-
 // HungUntilCrash names the runs in which a client may have waited too long before it crashed.
 // patience is how long it waits at most; 0: for ever.
 func HungUntilCrash(v lab.Values, script []lab.Action, patience sim.Time) bool {

@@ -73,7 +73,7 @@ type sizes struct{ call, answer, all int }
 func newWorld(p plan, seed uint64) *world {
 	w := &world{plan: p, net: sim.New(seed), book: orders.NewBook(p.clients * p.calls), made: make([]int, p.clients), extra: make([]int, p.clients)}
 	w.book.Down = func(client int) bool { return !w.net.Up(sim.NodeID(client)) }
-	w.book.Crash = func(client int, since sim.Time) sim.Time { return orders.LivesUntil(w.net, sim.NodeID(client), since) }
+	w.book.Crash = func(client int, since sim.Time) sim.Time { return lab.LivesUntil(w.net, sim.NodeID(client), since) }
 	w.sizes = make([]sizes, p.clients)
 	w.became = make([]became, 0, cap(w.book.All))
 	w.clients = sim.NewHosts(p.clients, func(member int) *clientNode { return &clientNode{w: w, member: member, order: -1} })
