@@ -164,9 +164,12 @@ func (w *world) awaiting(c *consumer) (kept, missed []int) {
 		kept = w.numbers(b.Subscriber(subscriberName(c.member), durableName))
 	}
 	for number := range w.All {
-		m := &w.All[number]
-		came := m.Fate != messages.Failed && m.Sent+w.plan.link.Delay <= w.net.Now() && !w.became[number].mistake
-		if came && m.ReadBy[group] == 0 {
+		m, b := &w.All[number], &w.became[number]
+		came := m.Fate != messages.Failed && m.Sent+w.plan.link.Delay <= w.net.Now() && !b.mistake
+		if w.plan.durable { // what is late, or waits for room, is going to be kept
+			came = b.taken
+		}
+		if came && m.ReadBy[group] == 0 && !w.isBuried(b) {
 			missed = append(missed, number)
 		}
 	}

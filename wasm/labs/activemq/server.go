@@ -131,6 +131,7 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 	w.Changed = h.Now()
 	switch e.Kind {
 	case activemq.Enqueued:
+		m.taken = true
 		if e.Destination == deadLetters {
 			m.buried = h.Now()
 		}

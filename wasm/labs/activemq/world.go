@@ -63,6 +63,7 @@ type became struct {
 	mistake   bool     // it names no destination
 	refused   bool     // so the broker has found, as it has come there
 	blamed    bool     // its producer knows that it was refused
+	taken     bool     // the broker has put it into a queue, or kept it for a durable subscriber
 	buried    sim.Time // when it was put into the dead letter queue; 0: never
 	bad       bool     // a reader could not work on it
 	discarded bool     // the broker has thrown it away, and kept no dead letter

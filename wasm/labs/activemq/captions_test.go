@@ -1,0 +1,39 @@
+package activemq
+
+import (
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// captions are those of a run in which a node is down for a while, one in each line.
+func captions(t *testing.T, settings, node string, fromMillis, untilMillis sim.Time) (said string) {
+	t.Helper()
+	p := play(t, &ActiveMQ, settings,
+		lab.Action{At: fromMillis * sim.Millisecond, Do: "crash " + node}, lab.Action{At: untilMillis * sim.Millisecond, Do: "restart " + node})
+	playTo(p, sim.Forever)
+	for _, m := range p.Moments() {
+		said += m.Text.En + "\n"
+	}
+	return said
+}
+
+// A durable subscriber has not missed what the broker has yet to take, nor what is a dead letter.
+func TestWhatADurableSubscriberHasMissed(t *testing.T) {
+	for _, c := range []struct {
+		settings    string
+		from, until sim.Time
+		want        string
+	}{
+		{"to topic", 1500, 3020, "The broker has kept #1 … #8 for subscriber/0."},
+		{"to topic memory 4", 1500, 4000, "The broker has kept #1 #2 #3 #4 for subscriber/0."},
+		{"to topic refuse 4", 4000, 5000, "The broker has kept #4 … #13 for subscriber/0."},
+		{"to topic ack auto", 1500, 4000, "Nobody has kept #1 … #6 for subscriber/0."},
+	} {
+		if said := captions(t, c.settings, "subscriber/0", c.from, c.until); !strings.Contains(said, "subscriber/0 is back. "+c.want) {
+			t.Errorf("%s: expected %q in\n%s", c.settings, c.want, said)
+		}
+	}
+}
