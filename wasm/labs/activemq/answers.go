@@ -122,6 +122,9 @@ func (w *world) leftUndone(c *consumer) lab.Text {
 		if w.plan.answers == inTransaction {
 			return lab.Say("Its answer to #%d was not committed: the broker takes it back.", "它对 #%d 的应答还没提交：代理会中止这个事务。", j.Number)
 		}
+		if w.push.AutoAck {
+			return lab.Say("It had answered #%d.", "它已经应答了 #%d。", j.Number)
+		}
 		return lab.Say("It had answered #%d, and not acknowledged it yet.", "它已经应答了 #%d，却还没确认。", j.Number)
 	}
 	return lab.Text{}

@@ -37,3 +37,18 @@ func TestWhatADurableSubscriberHasMissed(t *testing.T) {
 		}
 	}
 }
+
+// With ack:auto nobody sends an ACK, and no caption speaks of one.
+func TestCaptionsWithoutAcknowledgements(t *testing.T) {
+	for _, c := range []struct{ answers, node, want string }{
+		{"alone", "consumer/0", "consumer/0 answers #0.\n"},
+		{"alone", "consumer/0", "consumer/0 crashes. It had answered #2.\n"},
+		{"transaction", "consumer/0", "consumer/0 commits: the answer to #0 counts from now on.\n"},
+		{"none", "broker/0", "It has #3 as well, whose delivery was not on the disk yet."},
+	} {
+		said := captions(t, "ack auto answers "+c.answers, c.node, 1520, 1620)
+		if !strings.Contains(said, c.want) || strings.Contains(said, "ACK") || strings.Contains(said, "acknowledge") {
+			t.Errorf("%s: expected %q and no acknowledgement in\n%s", c.answers, c.want, said)
+		}
+	}
+}

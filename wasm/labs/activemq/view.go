@@ -95,8 +95,14 @@ func (w *world) say(e *sim.Event) lab.Text {
 		if w.plan.answers == inTransaction {
 			return text("answers %s in a transaction: nobody gets it yet", "在事务里应答 %s：还没有谁能收到")
 		}
+		if w.push.AutoAck {
+			return text("answers %s", "应答了 %s")
+		}
 		return text("answers %s, and has not acknowledged it yet", "应答了 %s，还没确认")
 	case noteCommits:
+		if w.push.AutoAck {
+			return text("commits: the answer to %s counts from now on", "提交事务：对 %s 的应答从此生效")
+		}
 		return text("commits: the answer to %s and its ACK count from the same moment", "提交事务：对 %s 的应答和确认同时生效")
 	case noteAborts:
 		return text("aborts: nobody gets its answer to %s", "中止事务：谁也收不到它对 %s 的应答")
