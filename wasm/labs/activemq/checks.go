@@ -2,6 +2,7 @@ package activemq
 
 import (
 	"slices"
+	"strings"
 
 	"grapevine/protocols/activemq"
 	"grapevine/wasm/lab"
@@ -144,6 +145,9 @@ func (w *world) unheard() (n int) {
 func and(text lab.Text, n int, en, zh string) lab.Text {
 	if n == 0 {
 		return text
+	}
+	if n == 1 {
+		en = strings.NewReplacer(" were ", " was ", " wait ", " waits ").Replace(en)
 	}
 	more := lab.Say(en, zh, n)
 	return lab.Text{En: text.En + more.En, Zh: text.Zh + more.Zh}

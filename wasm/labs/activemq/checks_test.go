@@ -213,3 +213,9 @@ func TestAnswersWithoutWork(t *testing.T) {
 		}
 	}
 }
+
+func TestOneMessageIsRefused(t *testing.T) {
+	if got, want := verdict(play(t, &ActiveMQ, "mistakes 10", lab.Action{Do: "heal"})).En, "13 of 14 messages were worked on, 1 was refused"; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+}
