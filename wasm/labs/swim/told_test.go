@@ -175,3 +175,11 @@ func TestWhoHasSaidGoodbyeBelongsOnNoList(t *testing.T) {
 		t.Error("of the links of version 4, this one has to get a notice, and the plain one none")
 	}
 }
+
+// An overloaded member has its acks, only unread, and its helpers have got theirs.
+func TestSuspicionSpeaksForOneMember(t *testing.T) {
+	p := play(t, 1, []lab.Action{{At: 2 * sim.Second, Do: "send member/4 overload"}}, nil)
+	if got, want := p.Moments()[2].Text.En, "member/4 suspects member/12 (#1): it has heard no answer in time."; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+}

@@ -182,7 +182,7 @@ func (g *group) say(e *sim.Event) lab.Text {
 		}
 		return lab.Say("hears nothing from %s and asks others to try", "等不到 %s 的应答，请别的成员代为探测", name)
 	case noteSuspects:
-		return lab.Say("suspects %s (#%d): nobody got an answer", "怀疑 %s（#%d）：谁都没等到应答", name, number)
+		return lab.Say("suspects %s (#%d): it has heard no answer in time", "怀疑 %s（#%d）：没有及时听到应答", name, number)
 	case noteSuspectsToo:
 		return lab.Say("suspects %s (#%d) too", "也怀疑 %s（#%d）", name, number)
 	case noteDeclares:
