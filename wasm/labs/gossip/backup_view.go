@@ -93,6 +93,8 @@ func (b *backed) world(net *sim.Network) *lab.World {
 		CurveMax: int64(b.nodes),
 		Checks:   b.checks(net),
 	}
+	// After a write the books are corrected node by node, and may for a moment have all as up to date.
+	w.Quiet = func(e *sim.Event) bool { return e.Code == noteSettledAll && len(b.apart()) > 0 }
 	if b.backup == 0 {
 		w.Kinds = w.Kinds[:2]
 	}

@@ -227,3 +227,17 @@ func TestDeletedValueOnADiskIsTold(t *testing.T) {
 		t.Errorf("%v: %s", s.State, s.Detail.En)
 	}
 }
+
+// The only node that was behind writes: now all others are.
+func TestWriterIsNotTheLastToBeUpToDate(t *testing.T) {
+	write := lab.Action{At: 46 * sim.Second, Do: "send gossiper/0 write"}
+	var told []sim.Time
+	for _, m := range playOut(t, &Backup, 1, append(scriptBackup(Backup.Defaults(), 1), write)).Moments() {
+		if m.At >= write.At && strings.HasSuffix(m.Text.En, "up to date.") {
+			told = append(told, m.At)
+		}
+	}
+	if len(told) != 1 || told[0] == write.At {
+		t.Errorf("all are said to be up to date at %v, expected once, after %v", told, write.At)
+	}
+}
