@@ -19,7 +19,7 @@ var (
 
 var signs = []lab.Sign{
 	{Cell: cellAvoided, Label: lab.Text{En: "a shop that does not answer the gossip: perhaps it is down", Zh: "没有应答 Gossip 探测的商店：可能出了故障"}},
-	{Cell: cellFaulty, Label: lab.Text{En: "a shop that is down; an order that failed", Zh: "已确认故障的商店；失败的订单"}},
+	{Cell: cellFaulty, Label: lab.Text{En: "a shop that was declared faulty; an order that failed", Zh: "已确认故障的商店；失败的订单"}},
 	{Cell: cellWritten, Label: lab.Text{En: "sent to the queue, which has not confirmed it yet", Zh: "已发给队列，还没有收到确认"}},
 	{Cell: cellTwice, Label: lab.Text{En: "packed more than once", Zh: "打包了不止一次"}},
 }

@@ -251,3 +251,19 @@ func TestDeadlinesEndNoConnection(t *testing.T) {
 		t.Errorf("the connection is of %v, expected the first, of %v", dialed, begins)
 	}
 }
+
+// The queue needs nobody, so what it hears changes nothing. And a shop's answer may be lost on its way.
+func TestCaptionsSayNoMoreThanIsSo(t *testing.T) {
+	for script, want := range map[string]string{
+		"2s crash warehouse/0":                 "shop/0 hears by gossip of queue/0.",
+		"2.9s cut shop to customer; 4.9s heal": "customer/0 gives up on #3: no answer has come.",
+	} {
+		var told []string
+		for _, m := range play(t, lab.Run{Seed: 1, Script: actions(t, script), Scripted: true}).Moments() {
+			told = append(told, m.Text.En)
+		}
+		if !slices.Contains(told, want) || strings.Contains(strings.Join(told, " "), "queue/0 hears") {
+			t.Errorf("%s: %q, expected %q and no news of the queue's", script, told, want)
+		}
+	}
+}

@@ -75,6 +75,8 @@ func (w *world) world() *lab.World {
 			{ID: "packed", Label: lab.Text{En: "packed", Zh: "已打包"}, Color: lab.Orange, Measure: func() int64 { return int64(w.book.Executed) }},
 		},
 	}
+	// The queue needs nobody: what it hears of others changes nothing.
+	world.Quiet = lab.Noted(w.queue(), noteFinds, noteAvoids)
 	for i := range w.plan.shops {
 		world.Listeners = append(world.Listeners, lab.Listener{Node: w.shop(i), Port: grpcPort, Name: "gRPC"})
 	}
@@ -181,7 +183,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteReceipt:
 		return lab.Say("has the receipt of %s", "拿到了 %s 的回执", order)
 	case noteFailed:
-		return lab.Say("gives up on %s: nobody answers", "放弃了 %s：没有谁应答", order)
+		return lab.Say("gives up on %s: no answer has come", "放弃了 %s：一直没有等到应答", order)
 	case noteTakes:
 		return lab.Say("takes %s", "接下 %s", order)
 	case noteStops:
