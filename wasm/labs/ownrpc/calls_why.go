@@ -270,7 +270,10 @@ func (w *calls) unreturned(past *lab.Past, place int) lab.Causes {
 		c.Sent = o.begun
 		return c.Unanswered()
 	}
-	timeUp := lab.If(now >= past.World().End, lab.At(now, "the run's time is up", "运行的时间用完了"))
+	// The call that is under way at the end may have met none of the faults that used the time up.
+	late := lab.At(0, "time was lost before %s began", "%s 开始之前已经耽误了时间", orders.Name(place)).
+		OnlyBecause(past.Between(client, c.Server, 0, o.begun))
+	timeUp := lab.If(now >= past.World().End, lab.At(now, "the run's time is up", "运行的时间用完了").Because(late))
 	if w.callers.Member(o.caller).tasks[o.task].step != suspended {
 		return lab.All(stubWorks(past, place), past.StoppedNow(client), timeUp)
 	}
