@@ -154,5 +154,20 @@ func TestWrongUnknownQueuesAndClosings(t *testing.T) {
 			return b
 		}},
 			words: []string{`still consumes: the message has the body "a second coffee", expected "a third coffee"`}},
+		{name: "gives back what another consumer has", stage: "lost", relay: relay{asks: givesAllBack()},
+			words: []string{`another consumer of the queue came and went: "a green tea" came, expected "a black tea"`}},
 	})
+}
+
+// givesAllBack is a server that, once a connection is closed, has taken back what any consumer has not acknowledged.
+func givesAllBack() func([]byte) []byte {
+	const connectionClose = "\x00\x0a\x00\x32"
+	closed := false
+	return func(b []byte) []byte {
+		closed = closed || isMethod(b, connectionClose)
+		if closed && isMethod(b, publish) {
+			return append(amqp.AppendMethod(nil, 1, &amqp.BasicNack{Multiple: true, Requeue: true}), b...)
+		}
+		return b
+	}
 }

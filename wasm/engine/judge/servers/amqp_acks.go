@@ -1,0 +1,122 @@
+package servers
+
+import "grapevine/protocols/amqp"
+
+// acknowledged sends messages into a new queue, and has a consumer acknowledge the first.
+func (a *amqpServer) acknowledged(queue string, bodies ...string) (*amqpLine, error) {
+	l, err := a.declared(0, queue)
+	if err != nil {
+		return nil, err
+	}
+	if err := l.first(queue, bodies...); err != nil {
+		return nil, err
+	}
+	return l, l.do(ownChannel, &amqp.BasicAck{DeliveryTag: l.tags[l.on]})
+}
+
+func (a *amqpServer) ack() error {
+	queue := a.fresh()
+	l, err := a.acknowledged(queue, "the first tea")
+	if err != nil {
+		return err
+	}
+	if err := l.bye(); err != nil {
+		return err
+	}
+	// The count alone would not do: a server may always say 0.
+	if l, err = a.declared(0, queue); err == nil {
+		err = l.first(queue, "the second tea")
+	}
+	return when("the only message was acknowledged, and its consumer is gone", err)
+}
+
+func (a *amqpServer) lost() error {
+	queue := a.fresh()
+	l, err := a.acknowledged(queue, "one tea", "two teas")
+	if err != nil {
+		return err
+	}
+	if err := l.message(queue, "two teas", false); err != nil {
+		return err
+	}
+	if err := l.redeclare(queue, 0); err != nil {
+		return err
+	}
+	l.conn.Close()
+	if l, err = a.consumer(queue); err == nil {
+		err = l.message(queue, "two teas", true)
+	}
+	if err != nil {
+		return when("a consumer got two messages, and its connection broke when it had only acknowledged the first", err)
+	}
+	waiting, err := a.consumer(queue)
+	if err != nil {
+		return err
+	}
+	if waiting.gets("two teas") {
+		return waiting.fault(stillHeld)
+	}
+	l.conn.Close()
+	if err := waiting.message(queue, "two teas", true); err != nil {
+		return when(whileWaited, err)
+	}
+	if err := a.outOfTurn(); err != nil {
+		return err
+	}
+	return a.othersKeep()
+}
+
+// outOfTurn: an acknowledgement means the message with its tag, and no other. The rest may come again in any order.
+func (a *amqpServer) outOfTurn() error {
+	const first, second, third = "a green tea", "a black tea", "a white tea"
+	queue := a.fresh()
+	l, err := a.declared(0, queue)
+	if err != nil {
+		return err
+	}
+	if err := l.first(queue, first, second, third); err != nil {
+		return err
+	}
+	if err := l.message(queue, second, false); err != nil {
+		return err
+	}
+	ack := &amqp.BasicAck{DeliveryTag: l.tags[l.on]}
+	if err := l.message(queue, third, false); err != nil {
+		return err
+	}
+	if err := l.do(ownChannel, ack); err != nil {
+		return err
+	}
+	if err := l.bye(); err != nil {
+		return err
+	}
+	if l, err = a.consumer(queue); err == nil {
+		err = l.inAnyOrder(first, third)
+	}
+	return when("a consumer got three messages, acknowledged only the second, and closed its connection", err)
+}
+
+// othersKeep: a consumer that leaves gives back its own messages, and no others.
+func (a *amqpServer) othersKeep() error {
+	const held, next = "a green tea", "a black tea"
+	queue := a.fresh()
+	stays, err := a.through(queue, held)
+	if err != nil {
+		return err
+	}
+	leaves, err := a.consumer(queue)
+	if err != nil {
+		return err
+	}
+	if err := leaves.bye(); err != nil {
+		return err
+	}
+	leaves.conn.Close()
+	// No answer is asked for, as the delivery may come before it. It may be marked as redelivered,
+	// by a server that has tried the other consumer first.
+	err = stays.say(amqp.AppendMessage(nil, stays.on, &amqp.BasicPublish{RoutingKey: queue}, &amqp.Message{Body: []byte(next)}, stays.frameMax))
+	if err == nil {
+		err = stays.inAnyOrder(next)
+	}
+	return when("a consumer held a message while another consumer of the queue came and went", err)
+}
