@@ -31,6 +31,7 @@ func (w *world) checkKept() lab.Check {
 		Detail: func() lab.Text {
 			numbers, allDropped := gone()
 			n, list := len(numbers), lab.Numbers(numbers)
+			them, were, are := byCount(n, "it", "them"), byCount(n, "was", "were"), byCount(n, "is", "are")
 			all := func(is func(*became) bool) bool {
 				return !slices.ContainsFunc(numbers, func(number int) bool { return !is(&w.became[number]) })
 			}
@@ -38,20 +39,28 @@ func (w *world) checkKept() lab.Check {
 			case n == 0:
 				return w.ended()
 			case allDropped && unconfirmed:
-				return lab.Say("the broker had taken %s and then threw them away: %d of %d messages (#%d: %s)", "代理收下了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
+				return lab.Say("the broker had taken %s and then threw "+them+" away: %d of %d messages (#%d: %s)", "代理收下了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
 					list, n, len(w.All), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
 			case allDropped && all(func(b *became) bool { return b.droppedFor == reasons[rabbitmq.TooMany] }):
-				return lab.Say("the broker had confirmed %s and then threw them away, as the queue was full: %d of %d messages", "代理确认了 %s，后来因为队列满了又把它们丢掉：%[3]d 条消息里有 %[2]d 条", list, n, len(w.All))
+				return lab.Say("the broker had confirmed %s and then threw "+them+" away, as the queue was full: %d of %d messages", "代理确认了 %s，后来因为队列满了又把它们丢掉：%[3]d 条消息里有 %[2]d 条", list, n, len(w.All))
 			case allDropped:
-				return lab.Say("the broker had confirmed %s and then threw them away: %d of %d messages (#%d: %s)", "代理确认了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
+				return lab.Say("the broker had confirmed %s and then threw "+them+" away: %d of %d messages (#%d: %s)", "代理确认了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
 					list, n, len(w.All), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
 			case !w.plan.confirms && all(func(b *became) bool { return b.left != 0 }):
-				return lab.Say("%d of %d messages were delivered without an acknowledgement and are gone: %s", "%[2]d 条消息有 %[1]d 条不等消费者确认就投递，结果丢了：%[3]s", n, len(w.All), list)
+				return lab.Say("%d of %d messages "+were+" delivered without an acknowledgement and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条不等消费者确认就投递，结果丢了：%[3]s", n, len(w.All), list)
 			case unconfirmed:
-				return lab.Say("%d of %d messages were published without a confirm and are gone: %s", "%[2]d 条消息有 %[1]d 条没等确认就发布，结果丢了：%[3]s", n, len(w.All), list)
+				return lab.Say("%d of %d messages "+were+" published without a confirm and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条没等确认就发布，结果丢了：%[3]s", n, len(w.All), list)
 			}
-			return lab.Say("%d of %d messages were confirmed and are gone: %s", "%[2]d 条消息有 %[1]d 条确认过却丢了：%[3]s", n, len(w.All), list)
+			return lab.Say("%d of %d messages "+were+" confirmed and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条确认过却丢了：%[3]s", n, len(w.All), list)
 		}}
+}
+
+// byCount chooses between an English singular and its plural.
+func byCount(n int, one, many string) string {
+	if n == 1 {
+		return one
+	}
+	return many
 }
 
 // isPutAside says whether a message was dropped because it is a bad one, and not for want of room or time.
@@ -62,25 +71,29 @@ func (w *world) isPutAside(number int) bool {
 
 // ended says what became of the messages of a run that has lost none.
 func (w *world) ended() lab.Text {
-	text := lab.Say("%d of %d messages were worked on", "%[2]d 条消息处理了 %[1]d 条", w.count(workedOn), len(w.All))
-	failed := lab.Text{En: ", %d were refused", Zh: "，%d 条被拒绝"}
+	done := w.count(workedOn)
+	text := lab.Say("%d of %d messages "+byCount(done, "was", "were")+" worked on", "%[2]d 条消息处理了 %[1]d 条", done, len(w.All))
+	failed := lab.Text{En: "refused", Zh: "被拒绝"}
 	for i := range w.plan.producers {
 		if lab.CrashedSince(w.net, w.first+sim.NodeID(i), 0) {
-			failed = lab.Text{En: ", %d were refused, or forgotten by a producer that crashed", Zh: "，%d 条被拒绝，或被崩溃的生产者忘掉"}
+			failed = lab.Text{En: "refused, or forgotten by a producer that crashed", Zh: "被拒绝，或被崩溃的生产者忘掉"}
 		}
 	}
 	for _, other := range [...]struct {
-		is     fate
-		en, zh string
+		is            fate
+		one, many, zh string
 	}{
-		{inQueue, ", %d lie in a queue", "，%d 条在队列里"}, {dead, ", %d are among the dead letters", "，%d 条在死信队列里"},
-		{returned, ", %d came back", "，%d 条被退回"}, {unroutable, ", %d reached no queue", "，%d 条没有进任何队列"},
-		{dropped, ", %d were thrown away", "，%d 条被丢掉"}, {refused, failed.En, failed.Zh},
-		{rolledBack, ", %d were rolled back", "，%d 条被回滚"}, {onItsWay, ", %d have not arrived", "，%d 条没有送到"},
+		{inQueue, "lies in a queue", "lie in a queue", "在队列里"},
+		{dead, "is among the dead letters", "are among the dead letters", "在死信队列里"},
+		{returned, "came back", "came back", "被退回"},
+		{unroutable, "reached no queue", "reached no queue", "没有进任何队列"},
+		{dropped, "was thrown away", "were thrown away", "被丢掉"},
+		{refused, "was " + failed.En, "were " + failed.En, failed.Zh},
+		{rolledBack, "was rolled back", "were rolled back", "被回滚"},
+		{onItsWay, "has not arrived", "have not arrived", "没有送到"},
 	} {
 		if n := w.count(other.is); n > 0 {
-			more := lab.Say(other.en, other.zh, n)
-			text = lab.Text{En: text.En + more.En, Zh: text.Zh + more.Zh}
+			text = lab.Say("%s, %d %s", "%s，%d 条%s", text, n, lab.Text{En: byCount(n, other.one, other.many), Zh: other.zh})
 		}
 	}
 	if why, _ := w.impatience(); why.En != "" && w.count(onItsWay) > 0 {
@@ -104,10 +117,12 @@ func (w *world) checkRouted() lab.Check {
 		Holds: func() bool { return len(nowhere()) == 0 },
 		Detail: func() lab.Text {
 			if numbers := nowhere(); len(numbers) > 0 {
-				return lab.Say("%s fitted no binding: they are gone, and their producer believes that all is well", "%s 不符合任何绑定：消息没了，生产者却以为一切正常", lab.Numbers(numbers))
+				return lab.Say("%s fitted no binding: "+byCount(len(numbers), "it is gone, and its", "they are gone, and their")+" producer believes that all is well",
+					"%s 不符合任何绑定：消息没了，生产者却以为一切正常", lab.Numbers(numbers))
 			}
 			if n := w.count(returned); n > 0 {
-				return lab.Say("%d messages fitted no binding, and came back to their producer", "%d 条消息不符合任何绑定，被退回给生产者", n)
+				return lab.Say(byCount(n, "%d message fitted no binding, and came back to its producer", "%d messages fitted no binding, and came back to their producer"),
+					"%d 条消息不符合任何绑定，被退回给生产者", n)
 			}
 			if !w.anyQueued() {
 				return lab.Text{En: "no message has reached a queue", Zh: "还没有消息进入队列"}

@@ -64,7 +64,7 @@ func TestVerdictsBesideThePresets(t *testing.T) {
 	}{
 		{"kept", crash, "ack false", "5 of 12 messages were confirmed and are gone"},
 		{"kept", restarts, "confirms false", "4 of 12 messages were published without a confirm and are gone"},
-		{"kept", []lab.Action{{At: 4905 * sim.Millisecond, Do: "crash broker/0"}}, "confirms false", "1 of 12 messages were published without a confirm and are gone: #11"}, // not on the disk yet
+		{"kept", []lab.Action{{At: 4905 * sim.Millisecond, Do: "crash broker/0"}}, "confirms false", "1 of 12 messages was published without a confirm and is gone: #11"}, // not on the disk yet
 		{"kept", nil, "ack false bad 4", "9 of 12 messages were worked on, 3 were thrown away"},
 		{"kept", nil, "ack false", "12 of 12 messages were worked on"},
 		{"kept", nil, "confirms false ttl 100ms", "the broker had taken"},
@@ -95,7 +95,7 @@ func TestVerdictsBesideThePresets(t *testing.T) {
 		{"ends", nil, "delay 5s bad 3", "no consumer has met a message that cannot"},
 		{"ends", restarts, "exchange default bad 1 refusal requeue persistent false messages 1 work 100ms", "#0 was lost before it was put aside"},
 		{"kept", []lab.Action{{At: 2100 * sim.Millisecond, Do: "crash producer/0"}, {At: 3 * sim.Second, Do: "restart producer/0"}},
-			"exchange default together 4 transactions all", "11 of 12 messages were worked on, 1 were refused, or forgotten"},
+			"exchange default together 4 transactions all", "11 of 12 messages were worked on, 1 was refused, or forgotten"},
 	} {
 		if got := checked(t, c.check, sim.Forever, c.script, strings.Fields(c.settings)...).Detail.En; !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: %q, expected %q", c.settings, got, c.want)
@@ -202,5 +202,17 @@ func TestWhatWasWorkedOnIsKept(t *testing.T) {
 		if got := verdictOn(t, &Exchanges, c.settings, c.script); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: %q, expected %q", c.settings, got, c.want)
 		}
+	}
+}
+
+func TestOneMessageIsSingular(t *testing.T) {
+	for _, c := range []asked{
+		{"", "800ms send producer/0 delete-exchange orders", "kept", "1 of 12 messages was worked on, 11 were refused", ""},
+		{"bad=12 dead=true", "0s heal", "kept", "11 of 12 messages were worked on, 1 is among the dead letters", ""},
+		{"strays=12 mandatory=true", "0s heal", "routed", "1 message fitted no binding, and came back to its producer", ""},
+		{"strays=12", "0s heal", "routed", "#11 fitted no binding: it is gone, and its producer", ""},
+		{"", "1.9s send producer/0 delete-queue bar", "kept", "confirmed #3 and then threw it away", ""},
+	} {
+		c.try(t, &Exchanges)
 	}
 }

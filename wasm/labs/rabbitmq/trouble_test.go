@@ -84,7 +84,7 @@ func TestMissingExchange(t *testing.T) {
 	}
 	for p.Advance(sim.Forever, 1<<20) != sim.Finished {
 	}
-	if kept := p.Checks()[0].Detail.En; p.Now() >= p.World.End || kept != "16 of 17 messages were worked on, 1 were refused" {
+	if kept := p.Checks()[0].Detail.En; p.Now() >= p.World.End || kept != "16 of 17 messages were worked on, 1 was refused" {
 		t.Errorf("at %v of at most %v: %s", p.Now(), p.World.End, kept)
 	}
 }
