@@ -166,7 +166,18 @@ func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 		return causes
 	}
 	causes := w.push.Unreached(past, number, producer, master, m.Sent, now)
+	if w.fate(number) == vanished && w.push.Hindered(past, producer, master, m.Sent, now) == nil {
+		causes = lab.Or(w.discarded(past, number), causes)
+	}
 	return lab.All(causes, lab.If(m.Fate == messages.Acked && !w.plan.confirms && (w.fate(number) == vanished || lab.Severed(w.net, producer, master, m.Sent, now)), unconfirmed(past, m.Sent)))
+}
+
+// discarded is why brokers did not take a message that the network brought them; nil if nothing shows that.
+func (w *world) discarded(past *lab.Past, number int) lab.Causes {
+	sent := w.All[number].Sent
+	answered := sent + 4*(w.plan.link.Delay+w.plan.link.Jitter) + 50*sim.Millisecond // also by way of a second broker
+	closed := past.First(nil, lab.During(sent, answered, lab.Noted(w.producerOf(number), noteTrouble)))
+	return lab.At(sent, "no queue takes #%d", "没有队列收下 #%d", number).OnlyBecause(lab.Or(past.Event(closed), w.shutdown(past, w.push.Unnoticed(sent), answered)))
 }
 
 // unconfirmed is why a producer does not make up for a message that was lost.
@@ -221,8 +232,8 @@ func (w *world) whyForgotten(past *lab.Past, number int, until sim.Time) lab.Cau
 	if give := w.push.Step(messages.Gives, number, kept.Queue, until); give != nil && w.plan.noAck {
 		return w.push.Unworked(past, number, messages.Queue{ID: kept.Queue, Broker: give.Node, Consumers: w.queueOf(number, kept.Queue).Consumers})
 	}
-	if start := past.First(nil, lab.During(kept.At, until, lab.Noted(kept.Node, noteStarts))); start != nil && crash == nil && !w.plan.persistent {
-		return lab.All(w.inMemory(past, kept), past.Event(start))
+	if away := past.Last(nil, lab.During(kept.At, until, lab.Noted(kept.Node, noteStops, noteStarts))); away != nil && crash == nil && !w.plan.persistent {
+		return lab.All(w.inMemory(past, kept), past.Event(away))
 	}
 	if crash == nil || w.plan.persistent && w.plan.confirms && w.All[number].Fate == messages.Acked || w.argument("x-queue-type") != nil && w.plan.brokers > 1 {
 		return nil

@@ -50,9 +50,9 @@ func (w *world) stops(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes
 	return past.Event(past.Last(nil, lab.During(born, at, lab.Noted(broker, noteStops))))
 }
 
-// shutdown is the last that any broker has begun from one instant until another; nil if none has.
+// shutdown is the last that any broker has begun from one instant until another, by order or as a minority; nil if none has.
 func (w *world) shutdown(past *lab.Past, from, until sim.Time) lab.Causes {
-	return past.Event(past.Last(nil, lab.During(from, until, messages.About(w.broker(0), w.consumerID(0), 0, noteStops))))
+	return past.Event(past.Last(nil, lab.During(from, until, messages.About(w.broker(0), w.consumerID(0), 0, noteStops, notePauses))))
 }
 
 // alone is what has kept a broker from the others.

@@ -41,7 +41,7 @@ func (w *world) untaken(past *lab.Past, number int, until sim.Time) lab.Causes {
 		}
 		consumers := w.queueOf(number, id).Consumers
 		if len(consumers) == 0 {
-			absent = lab.All(absent, lab.At(0, "the queue %s has no consumer", "队列 %s 没有消费者", name).Because(past.Setting("consumers")))
+			absent = lab.All(absent, w.unconsumed(past, name, until))
 		}
 		for _, consumer := range consumers {
 			if comes := w.client(consumer).Comes; comes > kept.At {
@@ -55,4 +55,13 @@ func (w *world) untaken(past *lab.Past, number int, until sim.Time) lab.Causes {
 	}
 	return lab.All(absent, lab.Or(lab.At(0, "consumers of its queue are held up", "这个队列的消费者被耽误了").OnlyBecause(held),
 		lab.At(0, "messages are held up on their way to the queue, and then come all at once", "消息在去队列的路上被耽误，随后一齐涌到").OnlyBecause(crowded)))
+}
+
+// unconsumed is why a queue that has no consumer now had none at an instant; nil if it may have had one.
+func (w *world) unconsumed(past *lab.Past, name string, at sim.Time) lab.Causes {
+	none := lab.At(0, "the queue %s has no consumer", "队列 %s 没有消费者", name)
+	if byOrder(past, past.Now(), orderConsume) != nil {
+		return none.OnlyBecause(byOrder(past, at, orderConsume))
+	}
+	return none.Because(past.Setting("consumers"))
 }

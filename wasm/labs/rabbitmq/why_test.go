@@ -44,6 +44,12 @@ func TestWhyNamesTheRealCause(t *testing.T) {
 		{"consumers=1 ttl=2s", "0s heal", "kept", "“Consumers” is set to “1”", ""},
 		{"late=5s length=3", "0s heal", "kept", "“One after another” is set to “5s”", ""},
 		{"producers=2 ttl=1s", "0s heal", "kept", "Time to live", "consumer/"},
+		// More consumers would not help.
+		{"ttl=1s", "900ms send consumer/1 consume bar", "kept", "consumer/1 consume bar", "“Consumers”"},
+		{"ttl=1s producers=2", "20s send consumer consume terrace", "kept", "Time to live", "no consumer /"},
+		// The message has come, and the broker has closed the channel.
+		{"confirms=false", "2s send producer/0 delete-exchange orders", "kept", "no exchange 'orders'", "on its way"},
+		{"confirms=false", "2s send producer/0 publish nix a", "kept", "no exchange 'nix'", "on its way"},
 		// A transaction would not help.
 		{"strays=3 together=3", "0s heal", "whole", "fits no binding", "transaction"},
 		{"every=100ms length=2 overflow=reject-publish together=3", "0s heal", "whole", "the queue is full", "transaction"},
@@ -58,6 +64,17 @@ func TestWhyNamesTheRealCause(t *testing.T) {
 	}
 }
 
+func TestWhyAShutdownCostsMessages(t *testing.T) {
+	for _, c := range []asked{
+		{"confirms=false queue=quorum", "2.1s send broker/0 stop; 7.6s send broker/0 start", "kept", "broker/0 is to stop", "on its way"},
+		{"confirms=false", "900ms send broker/1 stop; 2.7s send broker/1 start; 6s send broker/0 stop", "kept", "broker/1 is to stop", "broker/0 is to stop"},
+		// The broker that took the message is not the first to be back.
+		{"persistent=false", "2s send broker/0 stop; 3s send broker/1 stop; 4s send broker/2 stop; 6s send broker/2 start", "kept", "“Persistent” is switched off", ""},
+	} {
+		c.try(t, &Mirrors)
+	}
+}
+
 func TestWhyAMessageComesAgain(t *testing.T) {
 	for _, c := range []asked{
 		// A master that hands its queue over is not one of two.
@@ -66,6 +83,8 @@ func TestWhyAMessageComesAgain(t *testing.T) {
 		{"queue=quorum", "2.3s send broker/0 stop", "once", "broker/0 is to stop", ""},
 		{"queue=single", "6s send broker/0 stop; 9s send broker/0 start", "once", "broker/0 is to stop", ""},
 		{"", "5.6s cut broker/0", "once", "both broker/0 and broker/1 give it out", ""},
+		// A minority that pauses sends no confirm any more.
+		{"brokers=2 partitions=pause-minority messages=8 every=500ms", "2s crash broker/1; 9s restart broker/1", "once", "broker/1 crashes", ""},
 		// The fault is not between the two masters.
 		{"", "3s cut broker/1 broker/2", "once", "between broker/1 and broker/2 is cut", ""},
 	} {
