@@ -108,7 +108,9 @@ func (r *clients) Wake(ctx *sim.Ctx, t sim.Timer) {
 	case c.now != nil && int(t-timerGivesUp) == c.msgID:
 		o := c.now
 		r.end(ctx, c, unknown)
-		if o.number == 0 {
+		if o.behind {
+			ctx.After(pollPause, timerLast)
+		} else if o.number == 0 {
 			r.ending++
 			r.askLast(ctx, c, nil)
 		}
@@ -199,7 +201,9 @@ func (r *clients) Deliver(ctx *sim.Ctx, p sim.Packet) {
 			r.w.mistakes.add(lab.Text{En: name + " " + said.En, Zh: name + " " + said.Zh})
 		}
 	}
-	if o.number == 0 {
+	if o.behind {
+		ctx.After(pollPause, timerLast)
+	} else if o.number == 0 {
 		r.askLast(ctx, c, o)
 	}
 }
@@ -223,13 +227,13 @@ func (r *clients) end(ctx *sim.Ctx, c *client, f fate) {
 	if silent && r.w.wantsAnswers() {
 		r.silent.show(o, r.w.silence(o))
 	}
+	r.w.task.told(o)
 	if o.number == 0 {
-		r.heard[o.node], r.final = f == answered, o
+		r.heard[o.node], r.final = f == answered && !o.behind, o
 		if f == answered {
 			r.rounds = 0
 		}
 	}
-	r.w.task.told(o)
 }
 
 // silence says that a request has no answer, and why if that is known.

@@ -12,7 +12,7 @@ import (
 // It goes by what has happened, never by what the script has yet to do: a visitor may add
 // that later, and the run until then has to stay what it was.
 
-// patience is how long c/0 waits for faults to end.
+// patience is how long c/0 waits for faults to end, or for a log to catch up.
 const patience = 10 * sim.Second
 
 // putsOff reports whether c/0 waits another second before it asks.
@@ -36,6 +36,28 @@ func (r *clients) putsOff(ctx *sim.Ctx) bool {
 	}
 	r.waited += sim.Second
 	return true
+}
+
+// pollPause is how long c/0 waits before it polls a node again whose log is behind.
+const pollPause = 100 * sim.Millisecond
+
+// waitsFor reports whether c/0 repeats a poll at the end, since its node lacks the newest messages.
+// A poll need not be recent, as that of a follower or from seq-kv; Maelstrom's clients go on for as long.
+func (t *logs) waitsFor(o *op) bool {
+	asked, _ := o.asked.(polling)
+	got, legible := polled(o)
+	switch {
+	case o.number > 0 || asked.brings(got) || t.wrong.count+t.lost.count > 0 || t.waited[o.node] >= patience:
+		return false
+	case !legible: // one error among so many polls must not spare the node its verdict
+		return o.fate != answered && t.waited[o.node] > 0
+	}
+	for i := range logKeys {
+		if from, wanted := asked.Offsets[logKey(i)]; wanted && t.hasFrom(logKey(i), from) {
+			return true
+		}
+	}
+	return false
 }
 
 // mostRounds is how often c/0 polls all nodes for their logs without getting any further.

@@ -45,6 +45,7 @@ type op struct {
 	stray        bool // something came for the client that does not say what it answers
 	left         bool // its client has crashed meanwhile
 	bare         bool // it got an answer without a type
+	behind       bool // at the end, its node has yet to show something: it is asked again
 }
 
 type fate uint8

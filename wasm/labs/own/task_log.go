@@ -20,7 +20,8 @@ type logs struct {
 	wrong  fault
 	lost   fault
 	shown  bool        // some node has answered a poll at the end
-	failed map[int]any // by node: the latest poll at the end that it has not; only looked up
+	failed map[int]any // by node: the latest poll at the end that it has not, or with too little; only looked up
+	waited []sim.Time  // by node: for its logs to catch up
 
 	follows   bool           // clients poll from 0 or from behind what was read, as Maelstrom's do: programs written for it rely on that
 	commits   bool           // clients tell how far they have read
@@ -145,11 +146,16 @@ func (t *logs) last(node int, before *op) any {
 			if next.Offsets[key] = got[key][len(got[key])-1][0] + 1; next.Offsets[key] <= from {
 				return nil // the check "offsets" has failed, and further polls would get no further
 			}
-		case slices.ContainsFunc(t.sent[key], func(r record) bool { return r.offset >= from }):
+		case t.hasFrom(key, from):
 			next.Offsets[key] = from // the other logs may have filled the answer
 		}
 	}
 	return next
+}
+
+// hasFrom reports whether a message was taken at this offset of a log, or at a later one.
+func (t *logs) hasFrom(key string, offset int) bool {
+	return slices.ContainsFunc(t.sent[key], func(r record) bool { return r.offset >= offset })
 }
 
 // brings reports whether an answer has a message of some log that was asked for.
@@ -177,6 +183,11 @@ func (t *logs) told(o *op) {
 		}
 	}
 	t.shown = t.shown || o.number == 0 && o.fate == answered
+	if o.behind = t.waitsFor(o); o.behind {
+		t.failed[o.node] = o.asked
+		t.waited[o.node] += o.ended - o.began + pollPause
+		return
+	}
 	if o.number == 0 && o.fate != answered {
 		t.failed[o.node] = o.asked
 	}
@@ -341,13 +352,21 @@ func mayGoUnread(v lab.Values, script []lab.Action) bool {
 	return len(script) > 0 || link.Loss > 0 || logKeys*trip >= sim.Second || sim.Time(v.Int("ops"))*max(4*trip, v.Time("every")) > 50*sim.Second
 }
 
+// mayBeBehind is the Touches of the correction that made c/0 wait for a log. The draft's can lack its
+// newest messages without an earlier fault only where a write is late or doubled, or its answer lost.
+func mayBeBehind(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	return lab.Mentions("program")(v, script) || !runsAnswer(v, script) && (len(script) > 0 || link.Loss > 0 || link.Duplicate > 0 || 2*(link.Delay+link.Jitter) >= sim.Second)
+}
+
 var logLab = newLab(lab.Lab{
 	ID: "own/log", Title: lab.Text{En: "Your own: a log, like Kafka's", Zh: "自己写：像 Kafka 那样的日志"},
-	Version: 4, SameSince: 1,
+	Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: runsAnswer},  // the answer tried again for longer than a client waits
 		{Version: 3, Touches: mayGoUnread}, // all checks held where the logs were not read to their end
 		{Version: 4, Touches: mayGoUnread}, // code with short polls failed, and that which ignores the offset was polled until the time was up
+		{Version: 5, Touches: mayBeBehind}, // a node failed whose log was only behind at the end
 	},
 	Claim: lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
 	Presets: []lab.Preset{
@@ -355,6 +374,6 @@ var logLab = newLab(lab.Lab{
 	},
 }, defaults{nodes: 2, clients: 4, ops: 60, every: 30 * sim.Millisecond, calm: sim.Second, service: linKV, oneCopy: true, logs: true}, "log",
 	func(p plan) task {
-		return &logs{at: map[string]map[int]int{}, sent: map[string][]record{}, where: map[int]int{}, polls: map[string][]stretch{}, failed: map[int]any{},
+		return &logs{at: map[string]map[int]int{}, sent: map[string][]record{}, where: map[int]int{}, polls: map[string][]stretch{}, failed: map[int]any{}, waited: make([]sim.Time, p.nodes),
 			follows: p.programs != nil, commits: p.commits, read: map[reader]int{}, committed: map[string]int{}}
 	})

@@ -211,6 +211,29 @@ func TestLastPolls(t *testing.T) {
 	})
 }
 
+// follower is a log that n/0 keeps, and sends to the others so often.
+func follower(period string) string {
+	return `const logs = {};
+		on("send", (b) => me !== "n0" ? rpc("n0", b) : { type: "send_ok", offset: (logs[b.key] ??= []).push(b.msg) - 1 });
+		on("copy", (b) => { Object.assign(logs, b.logs); });
+		if (me === "n0") every(` + period + `, () => send("n1", { type: "copy", logs }));
+		on("poll", (b) => ({ type: "poll_ok",
+			msgs: Object.fromEntries(Object.entries(b.offsets).map(([key, from]) => [key, (logs[key] ?? []).map((msg, i) => [i, msg]).slice(from)])) }));`
+}
+
+// A log that is only behind at the end has skipped nothing.
+func TestLogThatIsBehind(t *testing.T) {
+	const lacks = "kept: n/1 does not have"
+	flaky := strings.Replace(follower("60000"), `on("poll", (b) => ({`, `let polls = 0; on("poll", (b) => now() > 4000 && ++polls === 5 ? Promise.reject({ code: 0 }) : ({`, 1)
+	expect(t, map[string]verdict{
+		"copied seldom":     {lab: logLab, code: follower("2000")},
+		"cut at the end":    {lab: logLab, code: follower("200"), script: during(2000, "cut n/0 n/1", 5000, "heal")},
+		"never copied":      {lab: logLab, code: follower("60000"), want: lacks},
+		"and one poll errs": {lab: logLab, code: flaky, want: lacks},
+		"and one is lost":   {lab: logLab, code: follower("60000"), script: during(5000, "cut c n/1", 5500, "heal"), want: lacks},
+	})
+}
+
 // A poll may bring as few messages as the node likes, also none of some logs.
 func TestShortPolls(t *testing.T) {
 	brings := func(most, log string) string {

@@ -158,6 +158,7 @@ func TestWhyNamesTheFault(t *testing.T) {
 		{broadcastLab, "", "program draft max-latency 50ms", during(0, "crash n/4", 60000, "restart n/4"), maxLatency, "its neighbours in the grid"}, // it is late without the crash, too
 		{broadcastLab, program("broadcast.draft"), "max-latency 50ms", during(0, "crash n/4", 60000, "restart n/4"), maxLatency, "its neighbours in the grid"},
 		{logLab, "", "", during(1000, "slow lin-kv 600ms", 60000, "heal"), "read", "is slowed by 600ms"},
+		{logLab, follower("200"), "", during(2000, "cut n/0 n/1", 60000, "heal"), "kept", "n/0 and n/1 is cut"},
 		{logLab, "", "delay 600ms", nil, "served", "is set to “600ms”"},
 		{logLab, triesAgain, "loss 10%", nil, "offsets", "does not reach n/0: cas_ok"},
 	} {
