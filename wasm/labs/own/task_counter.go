@@ -12,6 +12,7 @@ type counter struct {
 	sum, maybe int // what was surely added; what may have been
 	wrong      fault
 	short      bool // the first wrong value is too small
+	over       bool // it is too great
 	overwrites *overwrites
 }
 
@@ -50,15 +51,18 @@ func (t *counter) told(o *op) {
 	var is struct {
 		Value *int `json:"value"`
 	}
+	legible := o.fate == answered && o.read(&is) && is.Value != nil
+	if legible && t.wrong.count == 0 {
+		t.short, t.over = *is.Value < t.sum, *is.Value > t.sum+t.maybe
+	}
 	switch {
 	case o.answer == nil: // the check "answered" tells who is to blame
 	case o.fate == unknown && o.code == maelstrom.Timeout: // its own question to a service may have been lost
-	case o.fate != answered || !o.read(&is) || is.Value == nil:
+	case !legible:
 		t.wrong.show(o, orText(o, lab.Say("n/%d does not say its value: %s", "n/%d 没说它的值：%s", o.node, inWords(o.answer))))
 	case *is.Value > t.sum+t.maybe && t.maybe > 0:
 		t.wrong.show(o, lab.Say("n/%d says %d, and at most %d were added", "n/%d 说是 %d，实际最多加了 %d", o.node, *is.Value, t.sum+t.maybe))
 	case *is.Value < t.sum || *is.Value > t.sum+t.maybe:
-		t.short = t.short || t.wrong.count == 0 && *is.Value < t.sum
 		t.wrong.show(o, lab.Say("n/%d says %d, and %d were added", "n/%d 说是 %d，实际加了 %d", o.node, *is.Value, t.sum))
 	}
 }

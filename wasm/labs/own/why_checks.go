@@ -65,9 +65,30 @@ func (t *broadcast) why(w *world, past *lab.Past, check string) lab.Causes {
 		return w.whyTwice(past, w.nodeID(c.shownBy.node), c.messages[0])
 	}
 	if c := t.lost.clue; t.lost.count > 0 {
-		return lab.All(w.whyLacks(past, w.nodeID(c.shownBy.node), c.messages[0]), w.askedEarly(past, c.shownBy))
+		return lab.All(lab.Or(w.spreading(past, c.shownBy, c.messages[0]), w.whyLacks(past, w.nodeID(c.shownBy.node), c.messages[0])), w.askedEarly(past, c.shownBy))
 	}
 	return w.follow(past, t.mute.clue)
+}
+
+// spreading says that a message was still going from node to node when one that lacks it was asked
+// at the end: some node has first got it in the last half of the calm. Else it is nil.
+func (w *world) spreading(past *lab.Past, read *op, number int) lab.Causes {
+	o, node := &w.ops[number-1], w.nodeID(read.node)
+	brings, has := w.naming(sim.KindDeliver, sim.Nobody, o), map[sim.NodeID]bool{w.nodeID(o.node): true} // only looked up
+	var last *sim.Event
+	w.net.Journal.WalkOn(0, func(e *sim.Event) {
+		if e.At <= read.began && !has[e.Node] && brings(e) {
+			has[e.Node], last = true, e
+		}
+	})
+	if !past.Whole() || last == nil || has[node] || last.At < read.began-w.plan.calm/2 {
+		return nil
+	}
+	held := lab.Or(w.heldUp(past, node, o, nil), w.heldUp(past, last.Node, o, nil))
+	return lab.All(w.sends(w.asking(past, o)),
+		lab.At(last.At, "it is still spreading: the number %d needs %v to %s", "它还在传播：数字 %d 用了 %v 才到 %s", number, last.At-o.began, w.net.Name(last.Node)), held,
+		lab.At(read.began, "c/0 asks n/%d what it has, %v after the last request: what comes later does not count",
+			"c/0 去问 n/%d 有什么，这时距最后一个请求已有 %v：之后才到的不算", read.node, read.began-w.ops[len(w.ops)-1].began))
 }
 
 // askedEarly says that a node was asked at the end while a fault stood.
@@ -75,32 +96,6 @@ func (w *world) askedEarly(past *lab.Past, o *op) lab.Causes {
 	return lab.If(w.clients.gaveUp,
 		lab.At(o.began, "c/0 asks n/%d what it has, and does not wait more than %v for a fault to end: what comes later does not count",
 			"c/0 去问 n/%d 有什么；等故障结束最多等 %v，之后才到的不算", o.node, patience).Because(w.hindrance(past, o.began, o.began)))
-}
-
-func (t *counter) why(w *world, past *lab.Past, _ string) lab.Causes {
-	c := t.wrong.clue
-	if !t.short {
-		return w.follow(past, c)
-	}
-	c.messages = t.overwrites.lost
-	var crashed lab.Causes // follow tells of the node that was asked
-	for node := range w.plan.nodes {
-		if crashed == nil && node != c.shownBy.node {
-			crashed = w.forgets(past, w.nodeID(node), 0)
-		}
-	}
-	return lab.Or(w.overwritten(past, c.messages), lab.All(lab.Or(t.missed(past), w.follow(past, c)), crashed, w.askedEarly(past, c.shownBy)))
-}
-
-// missed is the last packet from another node that was lost for the one which says too little.
-func (t *counter) missed(past *lab.Past) lab.Causes {
-	o := t.wrong.clue.shownBy
-	if t.w.crashes[o.node] > 0 {
-		return nil
-	}
-	return t.w.lost(past, past.Last(nil, func(e *sim.Event) bool {
-		return e.Kind == sim.KindDrop && e.Node == t.w.nodeID(o.node) && uint8(e.Code) == kindBetween && e.At <= o.ended
-	}))
 }
 
 func (t *logs) why(w *world, past *lab.Past, check string) lab.Causes {

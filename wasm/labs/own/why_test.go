@@ -143,6 +143,19 @@ func TestWhyOfADoubledRequest(t *testing.T) {
 func TestWhyNamesTheFault(t *testing.T) {
 	renamed := strings.NewReplacer(`{ type: "gossip", messages }`, `{ type: "gossip", all: messages }`, "body.messages", "body.all").Replace(program("broadcast.answer"))
 	triesAgain := strings.NewReplacer("if (error.code !== 22) throw error;", "", "< 900", "< 9000").Replace(program("log.answer"))
+	batches := strings.Replace(program("broadcast.answer"), "every(200", "every(700", 1)
+	const tellsAll = `let sum = 0;
+		const tell = (n, by) => rpc(n, { type: "more", by }, 200).catch(() => tell(n, by));
+		on("add", (b) => { sum += b.delta; for (const n of nodes) if (n !== me) tell(n, b.delta); return { type: "add_ok" }; });
+		on("more", (b) => { sum += b.by; return { type: "more_ok" }; });
+		on("read", () => ({ type: "read_ok", value: sum }));`
+	const swaps = `const read = () => rpc("seq-kv", { type: "read", key: "sum" }, 100).then((r) => r.value, (e) => e.code === 20 ? 0 : read());
+		on("add", async (b) => { for (;;) try {
+			const from = await read();
+			await rpc("seq-kv", { type: "cas", key: "sum", from, to: from + b.delta, create_if_not_exists: true }, 100);
+			return { type: "add_ok" };
+		} catch (e) { /* again */ } });
+		on("read", async () => ({ type: "read_ok", value: await read() }));`
 	for _, c := range []struct {
 		lab            *taskLab
 		code, settings string
@@ -157,6 +170,13 @@ func TestWhyNamesTheFault(t *testing.T) {
 		{broadcastLab, "", "program tree max-latency 200ms loss 10%", nil, maxLatency, "“Loss” is set to"},
 		{broadcastLab, "", "program draft max-latency 50ms", during(0, "crash n/4", 60000, "restart n/4"), maxLatency, "its neighbours in the grid"}, // it is late without the crash, too
 		{broadcastLab, program("broadcast.draft"), "max-latency 50ms", during(0, "crash n/4", 60000, "restart n/4"), maxLatency, "its neighbours in the grid"},
+		{broadcastLab, batches, "nodes 25 delay 100ms", nil, "all", "3.18 s after the last request"},
+		{counterLab, tellsAll, "loss 10%", nil, "sum", "does not reach n/2: more_ok"},
+		{counterLab, tellsAll, "duplicate 10%", nil, "sum", "“Duplication” is set to"},
+		{counterLab, tellsAll, "delay 150ms", nil, "sum", "set 200 ms before"},
+		{counterLab, swaps, "loss 10%", nil, "sum", "does a second cas\na message from seq-kv/0 does not reach"},
+		{counterLab, strings.Replace(swaps, "/* again */", "if (e.code === 0) throw { code: 11 };", 1), "loss 10%", nil, "sum", "is told that nothing was done"},
+		{counterLab, strings.Replace(tellsAll, ".catch(() => tell(n, by))", ".catch(() => {})", 1), "delay 4s", nil, "sum", "is set to “4s”"},
 		{logLab, "", "", during(1000, "slow lin-kv 600ms", 60000, "heal"), "read", "is slowed by 600ms"},
 		{logLab, follower("200"), "", during(2000, "cut n/0 n/1", 60000, "heal"), "kept", "n/0 and n/1 is cut"},
 		{logLab, "", "delay 600ms", nil, "served", "is set to “600ms”"},
