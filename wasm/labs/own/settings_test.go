@@ -30,6 +30,7 @@ func TestCorrected(t *testing.T) {
 		{broadcastLab, "program answer", true}, {broadcastLab, "delay 0s", false},
 		{broadcastLab, "nodes 25 delay 100ms", true}, {broadcastLab, "delay 2s", false},
 		{counterLab, "program draft", false}, {counterLab, "program answer", false},
+		{logLab, "program draft", true}, {logLab, "duplicate 10%", false},
 	} {
 		if got := (lab.Run{Lab: &c.lab.Lab, Version: 1, Settings: lab.Settings(strings.Fields(c.settings)...)}).Repeats(); got != c.repeats {
 			t.Errorf("%s with %s: Repeats is %v", c.lab.ID, c.settings, got)
