@@ -145,7 +145,7 @@ func TestSignsFitTheirRows(t *testing.T) {
 		{"queue/kafka", "consumer/0", "group readers", lab.Cell{Text: lab.Plain("not in it"), Look: lab.Faded}, ""},
 		{"queue/idempotence\n6s crash consumer/0\n7s restart consumer/0", "consumer/0", "has read", lab.Cell{Look: lab.Lit}, "written twice; at the consumer: read again"},
 		{"queue/activemq mistakes=5 receipts=false", "producer/0", "errors about no message", lab.Cell{}, ""},
-		{"queue/activemq mistakes=5 receipts=false", "producer/0", "messages", lab.Cell{Text: lab.Plain("#9"), Look: lab.Crossed}, "refused, or lost with its connection"},
+		{"queue/activemq mistakes=5 receipts=false", "producer/0", "messages", lab.Cell{Text: lab.Plain("#9"), Look: lab.Crossed}, "refused, or given up without a receipt"},
 		{"queue/patterns\n2s crash consumer/0", "consumer/0", "from /queue/orders", lab.Cell{Look: lab.Crossed}, "cut short by a crash"},
 		{"queue/rabbitmq", "producer/0", "messages", lab.Cell{Color: lab.Grey}, "ready: it waits for a consumer; at the producer: not done yet"},
 	} {

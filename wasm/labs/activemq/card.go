@@ -20,7 +20,7 @@ var (
 	signDead   = lab.Sign{Cell: lab.Cell{Color: lab.Pink, Look: lab.Usual}, Label: lab.Text{En: "in the dead letter queue", Zh: "在死信队列里"}}
 	signLost   = lab.Sign{Cell: lab.Cell{Color: lab.Pink, Look: lab.Crossed}, Label: lab.Text{En: "lost, or thrown away", Zh: "丢失了，或被丢掉"}}
 	signCopies = lab.Sign{Cell: lab.Cell{Text: lab.Plain("×2"), Color: lab.Orange, Look: lab.Hatched}, Label: lab.Text{En: "copies, for two subscribers", Zh: "两份，给两个订阅者"}}
-	signReject = lab.Sign{Cell: lab.Cell{Color: lab.Grey, Look: lab.Crossed}, Label: lab.Text{En: "refused, or lost with its connection", Zh: "被拒绝，或随连接丢失"}}
+	signReject = lab.Sign{Cell: lab.Cell{Color: lab.Grey, Look: lab.Crossed}, Label: lab.Text{En: "refused, or given up without a receipt", Zh: "被拒绝，或没等到回执就放弃了"}}
 )
 
 func name(number int) lab.Text {
