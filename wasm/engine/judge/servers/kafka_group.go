@@ -148,19 +148,38 @@ func (k *kafkaServer) heartbeat() error {
 }
 
 func (k *kafkaServer) commit() error {
-	if err := k.produceFirst(); err != nil {
+	if _, err := k.produce("tea", "coffee", "cocoa", "the bill"); err != nil {
 		return err
 	}
 	if err := k.sync(); err != nil {
 		return err
 	}
-	r, back := kmsg.NewPtrOffsetCommitRequest(), kmsg.NewPtrOffsetFetchRequest()
+	// The later offset is neither the number of commits nor the log's end.
+	for _, offset := range []int64{1, 3} {
+		if err := k.commitAt(offset); err != nil {
+			return err
+		}
+	}
+	return k.noCommit()
+}
+
+// offsetFetch asks what a group has committed of the judge's partition.
+func (k *kafkaServer) offsetFetch(group string) *kmsg.OffsetFetchRequest {
+	r, t := kmsg.NewPtrOffsetFetchRequest(), kmsg.NewOffsetFetchRequestTopic()
+	t.Topic, t.Partitions = k.topic, []int32{0}
+	r.Group, r.Topics = group, append(r.Topics, t)
+	return r
+}
+
+// commitAt commits an offset, and asks for it on another connection.
+func (k *kafkaServer) commitAt(offset int64) error {
+	r, back := kmsg.NewPtrOffsetCommitRequest(), k.offsetFetch(k.group)
 	l, err := k.connectFor(r, back)
 	if err != nil {
 		return err
 	}
 	t, p := kmsg.NewOffsetCommitRequestTopic(), kmsg.NewOffsetCommitRequestTopicPartition()
-	p.Offset = 1
+	p.Offset = offset
 	t.Topic, t.Partitions = k.topic, append(t.Partitions, p)
 	r.Group, r.MemberID, r.Generation, r.Topics = k.group, k.member, k.generation, append(r.Topics, t)
 	a, err := ask[*kmsg.OffsetCommitResponse](l, r)
@@ -181,9 +200,6 @@ func (k *kafkaServer) commit() error {
 	if l, err = k.connect(); err != nil {
 		return err
 	}
-	f := kmsg.NewOffsetFetchRequestTopic()
-	f.Topic, f.Partitions = k.topic, []int32{0}
-	back.Group, back.Topics = k.group, append(back.Topics, f)
 	b, err := ask[*kmsg.OffsetFetchResponse](l, back)
 	if err != nil {
 		return err
@@ -194,13 +210,24 @@ func (k *kafkaServer) commit() error {
 	if err := l.namesPartition(b, &b.Topics[0].Topic, nil, &b.Topics[0].Partitions[0].Partition); err != nil {
 		return err
 	}
-	if got := &b.Topics[0].Partitions[0]; got.ErrorCode != 0 || got.Offset != p.Offset {
-		code, offset := got.ErrorCode, got.Offset
-		got.ErrorCode, got.Offset = 0, p.Offset
-		return l.wrong(b, "OffsetFetch says offset %d with error %d, expected offset %d, which the group has committed", offset, code, p.Offset)
+	if got := &b.Topics[0].Partitions[0]; got.ErrorCode != 0 || got.Offset != offset {
+		code, came := got.ErrorCode, got.Offset
+		got.ErrorCode, got.Offset = 0, offset
+		return l.wrong(b, "OffsetFetch says offset %d with error %d, expected offset %d, which the group has committed last", came, code, offset)
 	}
-	back.Group = k.fresh()
-	if b, err = ask[*kmsg.OffsetFetchResponse](l, back); err != nil {
+	l.conn.Close()
+	return nil
+}
+
+// noCommit asks for the offset of a group that has committed nothing.
+func (k *kafkaServer) noCommit() error {
+	r := k.offsetFetch(k.fresh())
+	l, err := k.connectFor(r)
+	if err != nil {
+		return err
+	}
+	b, err := ask[*kmsg.OffsetFetchResponse](l, r)
+	if err != nil {
 		return err
 	}
 	if b.ErrorCode != 0 || len(b.Topics) == 0 || len(b.Topics[0].Partitions) == 0 {

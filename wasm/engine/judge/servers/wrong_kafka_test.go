@@ -205,6 +205,9 @@ func TestWrongKafka(t *testing.T) {
 			words: []string{"Offset 2 is in the midst of the batch that begins at 1"}},
 		{name: "a coordinator elsewhere", stage: "coordinator", // the relay's own fault
 			words: []string{"FindCoordinator names port"}},
+		{name: "only the first commit counts", stage: "commit",
+			relay: requests(func(r *kmsg.OffsetCommitRequest) { r.Topics[0].Partitions[0].Offset = 1 }),
+			words: []string{"OffsetFetch says offset 1 with error 0, expected offset 3, which the group has committed last"}},
 		{name: "offset 0 for a new group", stage: "commit",
 			relay: answers(func(r *kmsg.OffsetFetchResponse) {
 				p := &r.Topics[0].Partitions[0]
