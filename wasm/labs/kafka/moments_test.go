@@ -34,6 +34,29 @@ func TestNobodySharesAnythingOut(t *testing.T) {
 	}
 }
 
+// TestOnTheirWay: a crash's caption has records on their way only where another replica is up to fetch them.
+func TestOnTheirWay(t *testing.T) {
+	for _, c := range []struct {
+		settings     []string
+		script, want string
+	}{
+		{[]string{"replicas", "1"}, "6s crash broker/0; 12s restart broker/0", "#0 #3, all acknowledged."},
+		{[]string{"replicas", "2", "min-insync", "1", "partitions", "1"}, "4s crash broker/1; 12s crash broker/0; 13s restart broker", "#3 … #23, all acknowledged."},
+		{[]string{"acks", "1", "every", "100ms", "partitions", "1"}, "5s slow broker/0 to broker/1-2 500ms; 6s crash broker/0",
+			"#26 … #33, all acknowledged; some may be on their way to the others."},
+	} {
+		said := ""
+		for _, m := range played(t, &Replicas, c.script, c.settings...).Moments() {
+			if rest, ok := strings.CutPrefix(m.Text.En, "broker/0 crashes. So far it alone has "); ok {
+				said = rest
+			}
+		}
+		if said != c.want {
+			t.Errorf("%v: it alone has %q, expected %q", c.settings, said, c.want)
+		}
+	}
+}
+
 // TestOutOfReach: records whose partition has no leader are not told to be lost, while a
 // broker that follows still has them.
 func TestOutOfReach(t *testing.T) {

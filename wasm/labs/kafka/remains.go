@@ -126,7 +126,11 @@ func (w *cluster) adds(e *sim.Event) lab.Text {
 	case !w.plan.losses:
 	case e.Kind == sim.KindCrash:
 		if role, member := w.split(e.Node); role == 'b' {
-			return naming(w.alone(member), "So far it alone has %s, all acknowledged; some may be on their way to the others.", "此刻只有它存着 %s，都已确认；有些可能还在复制途中。")
+			alone, followed := w.alone(member)
+			if !followed {
+				return naming(alone, "So far it alone has %s, all acknowledged.", "此刻只有它存着 %s，都已确认。")
+			}
+			return naming(alone, "So far it alone has %s, all acknowledged; some may be on their way to the others.", "此刻只有它存着 %s，都已确认；有些可能还在复制途中。")
 		}
 	case e.Code == noteLeads:
 		topic, partition, _ := unpack(e.Value)
@@ -145,11 +149,12 @@ func naming(numbers []int, en, zh string) lab.Text {
 }
 
 // alone are the acknowledged records that a broker has and no other; none if no
-// other is up.
-func (w *cluster) alone(member int) (alone []int) {
+// other is up. followed says that one which is up has a replica for some of them.
+func (w *cluster) alone(member int) (alone []int, followed bool) {
 	for topic, at := range w.plan.topics {
 		for part := range w.plan.settings.Partitions {
-			own, others, some := int64(0), int64(0), false // where the logs end
+			var own, others int64 // where the logs end
+			some, follower := false, false
 			for i := range w.plan.brokers {
 				b := w.brokers.Member(i)
 				if b == nil || b.broker == nil {
@@ -157,22 +162,22 @@ func (w *cluster) alone(member int) (alone []int) {
 				}
 				up := !w.down(b)
 				b = b.keeper()
-				p, _ := b.broker.Partition(at, part)
+				p, has := b.broker.Partition(at, part)
 				if i == member {
 					own = p.End
 					continue
 				}
-				others, some = max(others, b.end(&p)), some || up
+				others, some, follower = max(others, b.end(&p)), some || up, follower || up && has
 			}
 			for number := range w.history.All {
 				o := &w.history.All[number]
 				if some && o.Fate == messages.Acked && int(o.Topic) == topic && o.Partition == part && o.Offset >= others && o.Offset < own {
-					alone = append(alone, number)
+					alone, followed = append(alone, number), followed || follower
 				}
 			}
 		}
 	}
-	return alone
+	return alone, followed
 }
 
 // lostIn appends the lost records of one partition.
