@@ -44,7 +44,7 @@ var replicaSigns = []lab.Sign{
 	{Cell: lab.Cell{Text: lab.Plain("ISR")}, Label: lab.Text{En: "the brokers whose replicas are in sync", Zh: "有同步副本的代理"}},
 	{Cell: lab.Cell{Text: lab.Plain("HW")}, Label: lab.Text{En: "high watermark: read is what lies before it", Zh: "高水位：只能读到它之前的记录"}},
 	signKey,
-	{Cell: lab.Cell{Look: lab.Hatched}, Label: lab.Text{En: "not yet on every replica in sync", Zh: "还没复制到所有同步副本"}},
+	{Cell: lab.Cell{Look: lab.Hatched}, Label: lab.Text{En: "not yet known to be on every replica in sync", Zh: "还不知道是否已复制到所有同步副本"}},
 	{Cell: lab.Cell{Look: lab.Crossed}, Label: lab.Text{En: "the leader does not have it", Zh: "主副本没有这条记录"}},
 }
 

@@ -39,7 +39,7 @@ func TestLooksOfALogAreReadOut(t *testing.T) {
 		want string
 	}{
 		{&Kafka, lab.Faded, "all have read it"},
-		{&Replicas, lab.Hatched, "not yet on every replica in sync"},
+		{&Replicas, lab.Hatched, "not yet known to be on every replica in sync"},
 		{&Replicas, lab.Crossed, "the leader does not have it"},
 	} {
 		if said := readOut(c.lab, lab.Cell{Color: lab.Blue, Look: c.look, Max: -1}); said != c.want {
