@@ -216,7 +216,11 @@ func (w *cluster) allLed() bool {
 			continue // the table's
 		}
 		for part := range w.plan.settings.Partitions {
-			if b, _ := w.leader(topic, part); b == nil {
+			b, state := w.leader(topic, part)
+			if b == nil {
+				return false
+			}
+			if w.plan.losses && w.net.Paused(w.brokerID(b.member)) && !w.deposed(b, &state) { // another may yet be elected
 				return false
 			}
 		}

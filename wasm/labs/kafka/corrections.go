@@ -140,6 +140,14 @@ func crashesAfterTruncation(v lab.Values, script []lab.Action) bool {
 	})
 }
 
+// pausedLeads reports whether a run may end with a paused leader that nobody has deposed: it counted as
+// a leader. Not so if the network is good, and no more happens than that one of three or more is paused.
+func pausedLeads(v lab.Values, script []lab.Action) bool {
+	one := len(script) == 1 && strings.HasPrefix(script[0].Do, "pause broker/") && !strings.ContainsAny(script[0].Do, "-,")
+	link := lab.Physics(v)
+	return lostForGood(script, 0, "pause") && (!one || v.Int("brokers") < maxVoters || link.Loss > 0 || beyond(link, nearBrokers) > 0)
+}
+
 // lostForGood reports whether a script does one of these to brokers, from an instant on, and never undoes it.
 func lostForGood(script []lab.Action, from sim.Time, verbs ...string) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {

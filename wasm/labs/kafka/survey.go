@@ -149,25 +149,27 @@ func (w *cluster) latestOfKeys(leader *brokerNode, state *broker.PartitionState)
 // compacts says whether logs keep only the latest record of each key.
 func (w *cluster) compacts() bool { return w.plan.settings.CleanupPolicy == "compact" }
 
-// led says whether a partition has a leader. One that is paused or cut off still takes itself for
-// that when the controller has taken the lead from it.
+// led says whether a partition has a leader that runs.
 func (w *cluster) led(topic string, part int32) bool {
 	leader, state := w.leader(topic, part)
-	if leader == nil {
-		return false
-	}
+	return leader != nil && !w.net.Paused(w.brokerID(leader.member)) && !w.deposed(leader, &state)
+}
+
+// deposed says whether the controller has taken a partition's lead from a broker. One that is
+// paused or cut off still takes itself for the leader then.
+func (w *cluster) deposed(leader *brokerNode, state *broker.PartitionState) bool {
 	for i := range w.plan.brokers {
 		b := w.brokers.Member(i)
 		if b == nil || b.broker == nil || w.down(b) || lab.Reaches(w.net, w.brokerID(i), w.brokerID(leader.member)) {
 			continue
 		}
-		if t := b.broker.Image().Topic(topic); t != nil && int(part) < len(t.Partitions) {
-			if p := &t.Partitions[part]; p.LeaderEpoch > state.LeaderEpoch && int(p.Leader) != leader.member {
-				return false
+		if t := b.broker.Image().Topic(state.Topic); t != nil && int(state.Part) < len(t.Partitions) {
+			if p := &t.Partitions[state.Part]; p.LeaderEpoch > state.LeaderEpoch && int(p.Leader) != leader.member {
+				return true
 			}
 		}
 	}
-	return true
+	return false
 }
 
 // leader is the broker that is up and leads a partition in the highest epoch;

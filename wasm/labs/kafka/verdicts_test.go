@@ -50,6 +50,10 @@ func TestWhatChecksFind(t *testing.T) {
 		{"deleted, and then the brokers crash", &Kafka, []string{"late", "20s", "retention", "4s"}, "19s crash broker", "kept", "0 acknowledged records are there, 60 were deleted as too old, as retention asks"},
 		{"the only replica is cut off", &Replicas, []string{"replicas", "1", "records", "4"}, "6s cut broker/0", "led", "partitions without a leader: 1 (orders-0)"},
 		{"the only replica is paused", &Replicas, []string{"replicas", "1", "records", "4"}, "6s pause broker/0", "led", "partitions without a leader: 1 (orders-0)"},
+		{"all brokers are paused", &Replicas, []string{"records", "4"}, "6s pause broker", "led", "partitions without a leader: 3 (orders-0, orders-1, orders-2)"},
+		{"too few run to depose the paused", &Replicas, []string{"records", "4"}, "6s pause broker/0-1", "led", "partitions without a leader: 2 (orders-0, orders-1)"},
+		{"a paused leader is deposed", &Replicas, []string{"records", "4"}, "6s pause broker/0", "led", ""},
+		{"it is deposed late", &Replicas, []string{"records", "4"}, "6s pause broker/0; 6s slow disk broker/1 36x", "led", ""},
 		{"the only replica is back", &Replicas, []string{"replicas", "1", "records", "4"}, "6s cut broker/0; 12s heal", "led", ""},
 		{"two groups come too late", &Kafka, []string{"groups", "2", "late", "20s", "retention", "4s", "segment", "500"}, "", "read-in-time", "records deleted unread: 60 (#0 … #59)"},
 	} {
