@@ -2,7 +2,6 @@ package activemq
 
 import (
 	"slices"
-	"strings"
 
 	"grapevine/protocols/activemq"
 	"grapevine/wasm/lab"
@@ -116,7 +115,7 @@ func (w *world) ended() lab.Text {
 		text = lab.Say("every subscriber got all %d messages", "每个订阅者都收到全部 %d 条消息", done)
 	}
 	text = and(text, w.count(w.isBuried), ", %d went to the dead letter queue", "，%d 条进了死信队列")
-	text = and(text, w.count(func(b *became) bool { return b.refused }), ", %d were refused", "，%d 条被拒绝")
+	text = and(text, w.count(func(b *became) bool { return b.refused }), ", the broker refused %d", "，%d 条被拒绝")
 	return and(text, w.unheard(), ", %d got no receipt", "，%d 条没有收到回执")
 }
 
@@ -146,9 +145,6 @@ func and(text lab.Text, n int, en, zh string) lab.Text {
 	if n == 0 {
 		return text
 	}
-	if n == 1 {
-		en = strings.NewReplacer(" were ", " was ", " wait ", " waits ").Replace(en)
-	}
 	more := lab.Say(en, zh, n)
 	return lab.Text{En: text.En + more.En, Zh: text.Zh + more.Zh}
 }
@@ -172,7 +168,7 @@ func (w *world) checkOnce() lab.Check {
 			case w.twice >= 0:
 				return lab.Say("the queue's consumers worked on #%d twice", "队列里的 #%d 被处理了两次", w.twice)
 			case len(w.lost()) > 0:
-				return and(lab.Text{En: "no message of the queue was worked on twice", Zh: "队列里没有消息被处理两次"}, len(w.keptAt(false)), "; %d still wait for a consumer", "；还有 %d 条在等消费者")
+				return and(lab.Text{En: "no message of the queue was worked on twice", Zh: "队列里没有消息被处理两次"}, len(w.keptAt(false)), "; the queue still has %d for a consumer", "；还有 %d 条在等消费者")
 			}
 			return lab.Say("one consumer finished each of the queue's %d messages, the topic gave every subscriber a copy", "%d 条消息，队列里的每条只由一个消费者处理完，主题给每个订阅者都发了一份", w.done())
 		}}

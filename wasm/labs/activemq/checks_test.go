@@ -81,7 +81,7 @@ func TestTheQueueWaitsForItsConsumers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := verdict(p).En, "no message of the queue was worked on twice; 8 still wait for a consumer"; got != want {
+	if got, want := verdict(p).En, "no message of the queue was worked on twice; the queue still has 8 for a consumer"; got != want {
 		t.Errorf("%q, expected %q", got, want)
 	}
 	if got := cells(card(p, "producer/0").Rows[0], true); strings.Contains(got, "crossed") {
@@ -215,7 +215,7 @@ func TestAnswersWithoutWork(t *testing.T) {
 }
 
 func TestOneMessageIsRefused(t *testing.T) {
-	if got, want := verdict(play(t, &ActiveMQ, "mistakes 10", lab.Action{Do: "heal"})).En, "13 of 14 messages were worked on, 1 was refused"; got != want {
+	if got, want := verdict(play(t, &ActiveMQ, "mistakes 10", lab.Action{Do: "heal"})).En, "13 of 14 messages were worked on, the broker refused 1"; got != want {
 		t.Errorf("%q, expected %q", got, want)
 	}
 }
