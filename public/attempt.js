@@ -214,9 +214,14 @@ export class Attempt {
   /**
    * Ends the session before the learner returns to the course, whose page shows what the store has by then.
    * Where the store lacks something, it says false once and ends nothing, so that the notice is seen.
+   * @returns {Promise<boolean>}
    */
   async leave() {
-    if (!(await this.report()) && !this.warned) {
+    const number = this.reports + 1;
+    const taken = await this.report();
+    // Only the latest report can tell, and another may have begun: at the run's end, for example.
+    if (this.reports > number) return this.leave();
+    if (!taken && !this.warned) {
       this.warned = true;
       return false;
     }

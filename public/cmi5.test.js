@@ -1,14 +1,15 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { openRecords } from "./cmi5.js";
+import { answer, course, launch, visit } from "./testdata/course.js";
 
 test("a visit reads its own session and the latest answers, whatever the browser has kept", async (t) => {
-  let visit = 0;
+  let visits = 0;
   const kept = new Map();
   /** A store whose documents a browser keeps, as it does those with a date and no more. @param {string} address @param {RequestInit} init */
   const store = async (address, { method, cache }) => {
-    if (method === "POST") return Response.json({ "auth-token": `token ${++visit}` });
-    const now = address.includes("LaunchData") ? JSON.stringify({ contextTemplate: { visit } }) : JSON.stringify({ 1: visit });
+    if (method === "POST") return Response.json({ "auth-token": `token ${++visits}` });
+    const now = address.includes("LaunchData") ? JSON.stringify({ contextTemplate: { visit: visits } }) : JSON.stringify({ 1: visits });
     if (!kept.has(address) || cache === "no-store") kept.set(address, now);
     return new Response(kept.get(address));
   };
@@ -17,4 +18,12 @@ test("a visit reads its own session and the latest answers, whatever the browser
   await openRecords(query);
   const second = await openRecords(query);
   assert.deepEqual([second?.context, second?.saved], [{ visit: 2 }, "2"]);
+});
+
+test("a run that ends while the learner leaves does not hold the learner back", async () => {
+  const store = course();
+  const attempt = await visit(await launch());
+  await answer(attempt, 1, 2);
+  const [left] = await Promise.all([attempt.leave(), attempt.finish()]);
+  assert.deepEqual([left, store.verbs()], [true, "initialized answered terminated"]);
 });
