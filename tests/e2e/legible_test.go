@@ -68,6 +68,17 @@ func TestPanelsOnASmallPhonesSide(t *testing.T) {
 	}
 }
 
+// TestPictureBelowCurves: on a phone on its side the curves leave room for a row of nodes and their names.
+func TestPictureBelowCurves(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#queue/kafka-replicas?t=10s", browser.View{Width: 740, Height: 360, Phone: true})
+	tab.Wait(`document.querySelector("#caption strong")?.textContent.includes("broker/")`)
+	tab.Click("#tab-measures")
+	tab.Wait(`document.documentElement.dataset.panel === "measures"`)
+	if stage := browser.Eval[int](tab, `document.querySelector("#stage").offsetHeight`); stage < 60 {
+		t.Errorf("the picture has %d pixels of 360, expected 60 or more", stage)
+	}
+}
+
 // TestFoldedLegendHasWords: on a phone, in a presentation and in an embed it names the states
 // that nodes are in, and no others.
 func TestFoldedLegendHasWords(t *testing.T) {
