@@ -52,6 +52,16 @@ test("nodes stand on the stage and apart from each other, at every size", () => 
   }
 });
 
+test("on a low stage a tree leaves room for the names above its root and below its leaves", () => {
+  const c = /** @type {any} */ ({ measureText: (/** @type {string} */ text) => ({ width: 7 * text.length }) });
+  const [tree, size] = [scene(31, "tree"), 13];
+  for (const h of [140, 167, 220]) {
+    const labels = placeLabels(c, tree, arrange(tree, 520, h, 1, 1), size, 520);
+    assert.ok(labels.length > 0);
+    assert.deepEqual(labels.filter(({ y }) => y < size / 2 || y > h - size / 2).map(({ text }) => text), [], `${h} pixels high`);
+  }
+});
+
 test("a radial tree has its root in the middle, and no branch crosses another", () => {
   const n = 120;
   const from = Uint32Array.from({ length: n - 1 }, (_, i) => (i * 7919) % (i + 1)); // any earlier node

@@ -37,7 +37,8 @@ export function treePlan(scene, w, h, scale) {
   const long = sideways ? h : w;
   const short = sideways ? w : h;
   const padLong = Math.min(40 * scale, long * 0.08);
-  const padShort = Math.min(56 * scale, short * 0.14);
+  const forNames = Math.min(34 * scale, short / 4); // of the root and the leaves
+  const padShort = Math.min(56 * scale, Math.max(forNames, short * 0.14));
   const step = (long - 2 * padLong) / Math.max(1, leaves);
   const fall = (short - 2 * padShort) / Math.max(1, depth);
   const [x, y, lx, ly] = [new Float32Array(n), new Float32Array(n), new Float32Array(n), new Float32Array(n)];
