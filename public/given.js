@@ -156,11 +156,15 @@ function tick() {
     store(key, `${standing.done}/${steps.length}`);
     store(chosenKey, "");
   }
+  const hadFocus = document.hasFocus() && document.activeElement?.closest(".lesson");
   show();
   page().stage.say(fill(words.done, step.heading.replace(/^#+ /, "")));
-  // What has just been explained begins the text that is seen.
+  // What has just been explained begins the text that is seen, and Tab leads from there to the next question.
   const explained = [...document.querySelectorAll(".lesson > h3")].find((heading) => heading.textContent?.startsWith("✓"));
-  if (step.question && explained) scrollPanelTo(explained, "top");
+  if (!step.question || !(explained instanceof HTMLElement)) return;
+  scrollPanelTo(explained, "top");
+  explained.tabIndex = -1;
+  if (hadFocus) explained.focus({ preventScroll: true });
 }
 
 /**

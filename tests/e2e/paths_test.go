@@ -56,6 +56,9 @@ func TestPaths(t *testing.T) {
 				}
 				run.Finish()
 				tab.Wait(fmt.Sprintf(`localStorage["grapevine-path-%s"] === "%d/%d"`, c.family, step, steps))
+				if step < steps && tab.Script(`document.activeElement.matches(".lesson > h3")`) != "true" {
+					t.Errorf("after step %d the focus is not on the heading of its explanation", step)
+				}
 			}
 		})
 	}
