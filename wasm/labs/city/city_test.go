@@ -267,3 +267,29 @@ func TestCaptionsSayNoMoreThanIsSo(t *testing.T) {
 		}
 	}
 }
+
+// A shop keeps an order that it has written in vain, also when the customer has stopped waiting for the receipt.
+func TestCrashTellsOfAReceiptOnlyIfOneHasCome(t *testing.T) {
+	for _, c := range []struct{ answer, script, want string }{
+		{"late", "2.9s crash queue/0; 4.9s restart queue/0; 4.95s crash shop/1", "shop/1 crashes. It had #3 in hand."},
+		{"early", "2.23s cut shop to customer; 2.6s crash shop/1; 4s heal", "shop/1 crashes. It had #3 in hand."},
+		{"early", "2.6s crash shop/1", "shop/1 crashes. Its customer has the receipt of #3, but #3 was nowhere else."},
+	} {
+		moments := play(t, lab.Run{Seed: 1, Settings: lab.Settings("answer", c.answer), Script: actions(t, c.script)}).Moments()
+		at := slices.IndexFunc(moments, func(m lab.Happened) bool { return strings.HasPrefix(m.Text.En, "shop/1 crashes") })
+		if got := moments[at].Text.En; got != c.want {
+			t.Errorf("answer=%s, %s: %q, expected %q", c.answer, c.script, got, c.want)
+		}
+	}
+}
+
+// With this luck the queue's objection has gone round before anybody talks to the warehouse again.
+func TestWhyTheWarehouseWaitsLongAfterACut(t *testing.T) {
+	p := play(t, lab.Run{Seed: 1, Script: actions(t, "2.1s cut warehouse/0; 5.1s heal")})
+	past := p.Recall(30 * sim.Second)
+	past.Advance(1 << 22)
+	said := past.WhyNode(sim.NodeID(p.World.Net.Nodes() - 1)).Clauses()
+	if len(said) == 0 || !strings.Contains(said[0].Text.En, "could reach the queue now") {
+		t.Errorf("%+v", said)
+	}
+}

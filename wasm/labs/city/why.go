@@ -133,9 +133,10 @@ func (w *world) whyUnpacked(past *lab.Past, n int) lab.Causes {
 		lab.At(takes.At, "the shop gives the receipt before the queue has the order, so the customer does not ask again", "队列还没收到订单，商店就给了回执，顾客也就不会再下单").Because(past.Setting("answer"))))
 }
 
-// misinformed says so if a node could reach the queue, and does not try.
+// misinformed says so if a node could reach the queue, and does not try. One that has missed the queue's
+// objection learns better only when its agent reconnects, which is a matter of luck and can take long.
 func (w *world) misinformed(past *lab.Past, node sim.NodeID) lab.Causes {
-	if !lab.Reaches(w.net, node, w.queue()) || w.client(node).Open || len(w.node(node).find(serviceQueue)) > 0 {
+	if needs[w.roleOf(node)] != serviceQueue || !lab.Reaches(w.net, node, w.queue()) || w.client(node).Open || len(w.node(node).find(serviceQueue)) > 0 {
 		return nil
 	}
 	return lab.At(0, "%s could reach the queue now, but no gossip has told it that", "%s 现在连得上队列，可 Gossip 还没有告诉它", w.net.Name(node)).
@@ -342,7 +343,7 @@ func (w *world) tooLong(past *lab.Past) lab.Causes {
 // whyNode is why a node is in its state.
 func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
 	if w.state(node) == orders.Apart {
-		return w.unfound(past, node, past.Now())
+		return lab.Or(w.misinformed(past, node), w.unfound(past, node, past.Now()))
 	}
 	switch t := w.trade(node).(type) {
 	case *customer:
