@@ -57,7 +57,7 @@ func (b *backed) say(e *sim.Event) lab.Text {
 		return lab.Text{En: "is back, with what it had on its disk", Zh: "回来了，磁盘上还是原来的数据"}
 	case noteQuiet:
 		if e.Value == 0 {
-			return lab.Text{En: "is the last to drop the rumour: nobody was missed", Zh: "最后一个停止传播：没有漏掉谁"}
+			return lab.Text{En: "is the last to drop the rumour: all running nodes are up to date", Zh: "最后一个停止传播：运行中的节点都已是最新"}
 		}
 		return lab.Say("is the last to drop the rumour: nodes still missed: %d", "最后一个停止传播：还漏掉 %d 个节点", e.Value)
 	case noteSettledAll:
@@ -176,6 +176,16 @@ func (b *backed) undeadAway() (members []int) {
 	return members
 }
 
+// holders are the nodes that have what was written last, if only on their disks while they are down.
+func (b *backed) holders() (members []int) {
+	for m := range b.members {
+		if e, _ := b.members[m].Store.Get(theKey); e.Version == b.latest {
+			members = append(members, m)
+		}
+	}
+	return members
+}
+
 // checks look at the stores themselves, not at the books about them.
 func (b *backed) checks(net *sim.Network) []lab.Check {
 	some := func(members []int) string {
@@ -184,12 +194,6 @@ func (b *backed) checks(net *sim.Network) []lab.Check {
 			names = append(names, net.Name(sim.NodeID(m)))
 		}
 		return lab.Some(names)
-	}
-	lives := func() bool { // somebody has what was written last, if only on the disk of a node that is down
-		return slices.ContainsFunc(b.members, func(r gossip.Replica) bool {
-			e, _ := r.Store.Get(theKey)
-			return e.Version == b.latest
-		})
 	}
 	return []lab.Check{
 		{Name: "all-equal", Kind: lab.Finally,
@@ -222,15 +226,17 @@ func (b *backed) checks(net *sim.Network) []lab.Check {
 			}},
 		{Name: "newer-lives", Kind: lab.Finally,
 			Claim: lab.Text{En: "What was written after a deletion lives.", Zh: "删除之后新写入的数据不会丢。"},
-			Holds: func() bool { return b.deleted || b.erased.Counter == 0 || lives() },
+			Holds: func() bool { return b.deleted || b.erased.Counter == 0 || b.holders() != nil },
 			Detail: func() lab.Text {
-				switch {
+				switch holders := b.holders(); {
 				case b.deleted || b.erased.Counter == 0:
 					return lab.Text{En: "nothing was written after a deletion", Zh: "删除之后没有写入过数据"}
-				case !lives():
+				case holders == nil:
 					return lab.Text{En: "the old deletion has cancelled the new value: nobody has it", Zh: "新写入的值被以前的删除误删了：所有节点上都没有它了"}
+				case !slices.ContainsFunc(holders, func(m int) bool { return !b.nodesNow[m].down }):
+					return lab.Say("no running node has the new value, but it is still on the disk of %s", "运行中的节点都没有新写入的值，但它还在 %s 的磁盘上", some(holders))
 				}
-				return lab.Text{En: "no death certificate has cancelled it", Zh: "没有死亡证书误删它"}
+				return lab.Text{En: "the new value is still there", Zh: "新写入的值还在"}
 			}},
 	}
 }

@@ -241,3 +241,24 @@ func TestWriterIsNotTheLastToBeUpToDate(t *testing.T) {
 		t.Errorf("all are said to be up to date at %v, expected once, after %v", told, write.At)
 	}
 }
+
+// Comparisons may have found those whom the rumour has missed, before it is dropped.
+func TestRumourGetsNoCreditForComparisons(t *testing.T) {
+	var told string
+	for _, m := range playOut(t, &Backup, 1, writeOnly, "backup=1s").Moments() {
+		told += m.Text.En
+	}
+	if !strings.Contains(told, "no rumour had come") || !strings.Contains(told, "drop the rumour: all running nodes are up to date") {
+		t.Error(told)
+	}
+}
+
+// The certificate cancels the new value at all nodes but its writer, which is down.
+func TestNewValueOnADiskIsTold(t *testing.T) {
+	cancels := Backup.Presets[slices.IndexFunc(Backup.Presets, func(p lab.Preset) bool { return p.ID == "cancels" })]
+	script := append(slices.Clone(cancels.Script), lab.Action{At: 55 * sim.Second, Do: "crash gossiper/20"})
+	p, at := ended(t, lab.Run{Lab: &Backup, Seed: 1, Settings: cancels.Settings, Script: script}, "newer-lives")
+	if s := p.Checks()[at]; s.State != lab.Held || s.Detail.En != "no running node has the new value, but it is still on the disk of gossiper/20" {
+		t.Errorf("%v: %s", s.State, s.Detail.En)
+	}
+}
