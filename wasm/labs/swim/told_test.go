@@ -183,3 +183,14 @@ func TestSuspicionSpeaksForOneMember(t *testing.T) {
 		t.Errorf("%q, expected %q", got, want)
 	}
 }
+
+// Where nobody may object, no objection has been waited for.
+func TestDeclaringAtOnceWaitsForNoObjection(t *testing.T) {
+	var told string
+	for _, m := range play(t, 1, []lab.Action{{At: sim.Second, Do: "crash member/7"}}, nil, "suspicion", "0").Moments() {
+		told += m.Text.En
+	}
+	if !strings.Contains(told, "faulty at once: it has heard no answer in time") {
+		t.Error(told)
+	}
+}

@@ -186,6 +186,9 @@ func (g *group) say(e *sim.Event) lab.Text {
 	case noteSuspectsToo:
 		return lab.Say("suspects %s (#%d) too", "也怀疑 %s（#%d）", name, number)
 	case noteDeclares:
+		if g.config.SuspicionMult == 0 {
+			return lab.Say("declares %s (#%d) faulty at once: it has heard no answer in time", "立即确认 %s（#%d）故障：没有及时听到应答", name, number)
+		}
 		return lab.Say("declares %s (#%d) faulty: it has heard no objection in time", "确认 %s（#%d）故障：没有及时听到它反驳", name, number)
 	case noteAllKnow:
 		return lab.Say("is the last to hear that %s (#%d) is faulty", "最后一个得知 %s（#%d）故障", name, number)
