@@ -77,7 +77,7 @@ var Trees = lab.Lab{
 		stateTold:   {ID: "told", Label: lab.Text{En: "has heard of it, and waits", Zh: "得知有这条消息，正在等"}, Shape: "ring", Color: lab.Yellow},
 		stateAsked:  {ID: "asked", Label: lab.Text{En: "has asked for it", Zh: "已经去要（嫁接）"}, Shape: "bar", Color: lab.Green},
 		stateHas:    {ID: "has", Label: lab.Text{En: "has it", Zh: "已收到"}, Shape: "disc", Color: lab.Orange},
-		stateCutOff: {ID: "cut-off", Label: lab.Text{En: "cut off: missed the one before", Zh: "断开：漏掉了上一条消息"}, Shape: "bar", Color: lab.Pink},
+		stateCutOff: {ID: "cut-off", Label: lab.Text{En: "lacks the one before, or has no neighbour", Zh: "还缺上一条消息，或者没有邻居"}, Shape: "bar", Color: lab.Pink},
 	},
 	Kinds: []lab.Kind{
 		kindMessage: {ID: "gossip", Name: lab.Text{En: "GOSSIP", Zh: "GOSSIP"}, Label: lab.Text{En: "GOSSIP: the whole message", Zh: "GOSSIP：完整的消息"}, Mark: "M", Color: lab.Orange},

@@ -308,3 +308,12 @@ func TestCostOfAMessageUnderWay(t *testing.T) {
 		}
 	}
 }
+
+// #1 has reached all when the network is cut: there is nothing to excuse.
+func TestCutExcusesOnlyWhatIsMissing(t *testing.T) {
+	g := open(t, 1, split, "crash", "0%", "messages", "6")
+	g.run(sim.Forever)
+	if detail := g.checkAllHear().Detail().En; !strings.HasSuffix(detail, "as the network was cut: #2 #3 #4 #5") {
+		t.Error(detail)
+	}
+}

@@ -134,7 +134,7 @@ func (g *group) checkAllHear() lab.Check {
 
 // uncounted is what all-hear leaves out, though a living node may lack a message by it.
 func (g *group) uncounted() (all []lab.Text) {
-	var cut uint64
+	var cut, lacked uint64
 	for number := 1; number < len(g.messages); number++ {
 		if g.messages[number].cut {
 			cut |= 1 << number
@@ -142,6 +142,9 @@ func (g *group) uncounted() (all []lab.Text) {
 	}
 	var paused, anew []string
 	for i := range g.nodes {
+		if g.net.Up(sim.NodeID(i)) {
+			lacked |= ^g.nodes[i].heard
+		}
 		switch id, n := sim.NodeID(i), &g.nodes[i]; {
 		case !g.net.Up(id):
 		case g.net.Paused(id) && g.missed(n) != 0:
@@ -150,7 +153,7 @@ func (g *group) uncounted() (all []lab.Text) {
 			anew = append(anew, g.net.Name(id))
 		}
 	}
-	if cut != 0 {
+	if cut &= lacked; cut != 0 {
 		all = append(all, lab.Say("not counted, as the network was cut: %s", "网络断开期间的不算：%s", names(cut)))
 	}
 	if paused != nil {
