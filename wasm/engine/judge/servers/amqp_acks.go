@@ -23,11 +23,24 @@ func (a *amqpServer) ack() error {
 	if err := l.bye(); err != nil {
 		return err
 	}
-	// The count alone would not do: a server may always say 0.
-	if l, err = a.declared(0, queue); err == nil {
-		err = l.first(queue, "the second tea")
+	return when("the only message was acknowledged, and its consumer is gone", a.isEmpty(queue))
+}
+
+// isEmpty sends a message through a queue, since a server may always count 0. That message may be
+// marked as redelivered, by a server that has tried a consumer first which has just left.
+func (a *amqpServer) isEmpty(queue string) error {
+	const next = "the second tea"
+	l, err := a.declared(0, queue)
+	if err != nil {
+		return err
 	}
-	return when("the only message was acknowledged, and its consumer is gone", err)
+	if err := l.put(queue, next); err != nil {
+		return err
+	}
+	if err := l.consume(queue); err != nil {
+		return err
+	}
+	return l.inAnyOrder(next)
 }
 
 func (a *amqpServer) lost() error {
@@ -111,7 +124,6 @@ func (a *amqpServer) othersKeep() error {
 	if err := leaves.bye(); err != nil {
 		return err
 	}
-	leaves.conn.Close()
 	// No answer is asked for, as the delivery may come before it. It may be marked as redelivered,
 	// by a server that has tried the other consumer first.
 	err = stays.say(amqp.AppendMessage(nil, stays.on, &amqp.BasicPublish{RoutingKey: queue}, &amqp.Message{Body: []byte(next)}, stays.frameMax))

@@ -140,9 +140,10 @@ func (l *amqpLine) wrong(channel uint16, want amqp.Method, format string, args .
 	return l.beside(b, format, args...)
 }
 
-// bye ends the connection in good order.
+// bye ends the connection in good order. A server may wait for the hang-up before it tidies up.
 func (l *amqpLine) bye() error {
 	_, err := l.ask(0, &amqp.ConnectionClose{Closing: amqp.Closing{ReplyCode: amqp.ReplySuccess, ReplyText: "bye"}}, &amqp.ConnectionCloseOk{})
+	l.conn.Close()
 	return err
 }
 

@@ -49,7 +49,7 @@ func oneMessageAtATime() relay {
 	}}
 }
 
-const publish, channelClose = "\x00\x3c\x00\x28", "\x00\x14\x00\x28"
+const publish, channelClose, connectionClose = "\x00\x3c\x00\x28", "\x00\x14\x00\x28", "\x00\x0a\x00\x32"
 
 func TestWrongPropertiesAndChannels(t *testing.T) {
 	var replyTo string
@@ -161,7 +161,6 @@ func TestWrongUnknownQueuesAndClosings(t *testing.T) {
 
 // givesAllBack is a server that, once a connection is closed, has taken back what any consumer has not acknowledged.
 func givesAllBack() func([]byte) []byte {
-	const connectionClose = "\x00\x0a\x00\x32"
 	closed := false
 	return func(b []byte) []byte {
 		closed = closed || isMethod(b, connectionClose)
@@ -169,5 +168,30 @@ func givesAllBack() func([]byte) []byte {
 			return append(amqp.AppendMethod(nil, 1, &amqp.BasicNack{Multiple: true, Requeue: true}), b...)
 		}
 		return b
+	}
+}
+
+// A server may answer connection.close, and tidy up only when the client has hung up, as all clients do.
+func TestRightToWaitForTheHangUp(t *testing.T) {
+	t.Parallel()
+	const spare = 3 // a channel that is opened in place of the closing, so that there is an answer
+	to := labtest.Start(t, "queue/rabbitmq", "messages=1", "delay=0s").Addr
+	r := relay{size: amqpSize,
+		asks: func(b []byte) []byte {
+			if isMethod(b, connectionClose) {
+				return amqp.AppendMethod(nil, spare, &amqp.ChannelOpen{})
+			}
+			return b
+		},
+		says: func(b []byte) []byte {
+			if b[2] == spare {
+				return amqp.AppendMethod(nil, 0, &amqp.ConnectionCloseOk{})
+			}
+			return b
+		}}
+	for _, stage := range []string{"ack", "lost"} {
+		if status, said := run(t, "amqp", r.listen(t, to), "-stage", stage, "-wait", "20s"); status != passed {
+			t.Errorf("status %d: %s", status, said)
+		}
 	}
 }

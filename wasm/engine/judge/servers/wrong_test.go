@@ -236,7 +236,7 @@ func TestWrongAMQP(t *testing.T) {
 		{name: "no acknowledgement", stage: "ack", relay: relay{asks: without(ack)},
 			words: []string{"The only message was acknowledged, and its consumer is gone: queue.declare-ok speaks of the queue", "message-count 1 0"}},
 		{name: "no acknowledgement, and no count", stage: "ack", relay: relay{asks: without(ack), says: changed(declareOk, func(b []byte) { clear(b[len(b)-9:][:4]) })},
-			words: []string{`and its consumer is gone: the message has the body "the first tea", expected "the second tea"`}},
+			words: []string{`and its consumer is gone: "the first tea" came, expected "the second tea"`}},
 		{name: "no acknowledgement before the break", stage: "lost", relay: relay{asks: without(ack)},
 			words: []string{`acknowledged the first: the message has the body "one tea", expected "two teas"`}},
 		{name: "one tag for all", stage: "deliver", relay: relay{says: changed(deliver, func(b []byte) { b[12+int(b[11])+7] = 1 })},
