@@ -138,7 +138,7 @@ func (w *world) checkOnce() lab.Check {
 		Holds: func() bool { return w.twice < 0 },
 		Detail: func() lab.Text {
 			if w.twice >= 0 {
-				return lab.Say("#%d came again after a consumer was done with it", "#%d 处理完之后又来了一次", w.twice)
+				return lab.Say("#%d was worked on again, though a consumer was done with it", "#%d 已经处理完，却又被处理了一次", w.twice)
 			}
 			return lab.Text{En: "no message was worked on twice", Zh: "没有消息被处理两次"}
 		}}
@@ -174,7 +174,7 @@ func (w *world) checkEnds() lab.Check {
 			case rounds > maxRounds:
 				return lab.Say("#%d was delivered over %d times, and still goes round", "#%d 已经投递了 %d 次以上，还在打转", number, maxRounds)
 			case rounds > 0 && w.fate(number) == inQueue:
-				return lab.Say("#%d was delivered %d times, and has not been put aside", "#%d 投递了 %d 次，还没有被放到一边", number, rounds)
+				return lab.Say("#%d was delivered %d "+byCount(rounds, "time", "times")+", and has not been put aside", "#%d 投递了 %d 次，还没有被放到一边", number, rounds)
 			case rounds > 0 && w.fate(number) == lost && w.became[number].dead == 0:
 				return lab.Say("#%d was lost before it was put aside", "#%d 还没被放到一边就丢失了", number)
 			case rounds == 1:
@@ -238,7 +238,7 @@ func (w *world) checkServes() lab.Check {
 		Claim: lab.Say("There is always a broker that serves clients; at most %v without one.", "总有一个代理在为客户端服务，最多中断 %v。", messages.Tolerated),
 		Holds: func() bool {
 			serves := false
-			w.eachBroker(func(_ int, b *rabbitmq.Broker) { serves = serves || b.Serves() })
+			w.eachBroker(func(i int, b *rabbitmq.Broker) { serves = serves || b.Serves() && !w.net.Paused(w.broker(i)) })
 			if w.everUp = w.everUp || serves; !w.everUp { // to begin they have all the time of the run
 				return !w.hasEnded()
 			}
@@ -266,6 +266,9 @@ func (w *world) checkServes() lab.Check {
 			}
 			if w.apart > messages.Tolerated {
 				return lab.Say("for over %v no broker served anybody, though not all had crashed", "有 %v 以上，没有一个代理提供服务，尽管并非全部崩溃", messages.Tolerated)
+			}
+			if w.apart > 0 {
+				return lab.Say("at times no broker served anybody, but never for over %v", "有时没有一个代理提供服务，但都没有超过 %v", messages.Tolerated)
 			}
 			return lab.Text{En: "there was always a broker that served", Zh: "一直有代理在提供服务"}
 		}}

@@ -142,6 +142,22 @@ func dropsByOrder(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions("delete-queue")(v, script) || lab.Mentions(orderImport)(v, script)
 }
 
+// losesDeadLetters says whether a visitor may take the dead letters' exchange, queue or binding away, or import queues that lack them.
+func losesDeadLetters(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions(" "+deadExchange)(v, script) || lab.Mentions("dead-letter-exchange")(v, script)
+}
+
+// pausesLastBroker says whether a broker may be paused while no other one serves.
+func pausesLastBroker(v lab.Values, script []lab.Action) bool {
+	faults := slices.DeleteFunc(slices.Clone(script), func(a lab.Action) bool {
+		return strings.HasPrefix(a.Do, "resume ") || !strings.Contains(a.Do, "broker") && (strings.Contains(a.Do, "producer") || strings.Contains(a.Do, "consumer"))
+	})
+	if len(faults) == 1 && strings.HasPrefix(faults[0].Do, "pause broker/") && !strings.ContainsAny(faults[0].Do, "-,") {
+		return v.Choice("partitions") != "ignore" || mayNeverBegin(v, script)
+	}
+	return lab.Mentions("pause ")(v, faults)
+}
+
 // The rest finds the runs in which a consumer may subscribe while it works. Older versions
 // did so again if the work ended before the broker's answer.
 

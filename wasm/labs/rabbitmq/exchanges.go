@@ -10,7 +10,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 8, SameSince: 1, Older: neverRecovered,
+	ID: "queue/rabbitmq", Version: 9, SameSince: 1, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -89,6 +89,8 @@ var Exchanges = lab.Lab{
 			limited := v.Time("ttl") > 0 || v.Int("length") > 0
 			return dropsByOrder(v, script) || limited && (len(script) > 0 || mayFallSilent(v, script))
 		}},
+		// A dead letter that no queue took seemed to lie in one.
+		{Version: 9, Touches: losesDeadLetters},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

@@ -35,6 +35,7 @@ type became struct {
 	read       uint64   // those of whose consumers one has worked on it
 	left       uint64   // those that have forgotten it as they delivered it
 	dropped    uint64   // those that have thrown it away
+	buried     uint64   // those that have sent it to a dead letter exchange
 	given      sim.Time // when it was last delivered; 0: never
 	dead       sim.Time // when it came among the dead letters; 0: never
 	stray      bool     // its routing key is one that no binding is meant for
@@ -79,19 +80,7 @@ func (w *world) fates() func(number int) fate {
 // if that is down, its disk.
 func (w *world) whereabouts() (inHands, inQueues []bool) {
 	inHands, inQueues = make([]bool, len(w.All)), make([]bool, len(w.All))
-	hand := func(d delivery) {
-		if d.number >= 0 {
-			inHands[d.number] = true
-		}
-	}
-	w.eachConsumer(func(_ int, c *consumer) {
-		for _, d := range c.inbox {
-			hand(d)
-		}
-		for _, j := range c.jobs {
-			hand(j.Delivery)
-		}
-	})
+	w.eachInHands(func(number int) { inHands[number] = true })
 	for i := range w.plan.brokers {
 		b := w.holder(i)
 		if b == nil {
@@ -111,6 +100,23 @@ func (w *world) whereabouts() (inHands, inQueues []bool) {
 		})
 	}
 	return inHands, inQueues
+}
+
+// eachInHands visits the lab's messages that consumers have.
+func (w *world) eachInHands(visit func(number int)) {
+	hand := func(d delivery) {
+		if d.number >= 0 {
+			visit(d.number)
+		}
+	}
+	w.eachConsumer(func(_ int, c *consumer) {
+		for _, d := range c.inbox {
+			hand(d)
+		}
+		for _, j := range c.jobs {
+			hand(j.Delivery)
+		}
+	})
 }
 
 // fateSoFar is what the steps say that a message has taken.
@@ -291,11 +297,17 @@ func (s *server) passed(h *sim.Host, e *rabbitmq.Event, number int) {
 			s.hurry(h, e, number)
 		}
 	case rabbitmq.Unroutable:
+		if e.Exchange == deadExchange && b.buried != 0 {
+			b.dropped, b.droppedFor = b.dropped|b.buried, b.buriedFor
+			h.Note(noteDropped, noDeadQueue<<32|int64(number))
+			return
+		}
 		b.unroutable = true
 		if !e.Again {
 			h.Note(noteNowhere, int64(number))
 		}
 	case rabbitmq.DeadLettered:
+		b.buried |= 1 << s.w.queue(e.Queue)
 		b.buriedFor = reasons[e.Reason]
 		h.Note(noteBuried, int64(number))
 	case rabbitmq.Dropped:

@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 13, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 14, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -88,6 +88,10 @@ var Mirrors = lab.Lab{
 		}},
 		// A run ended before a consumer had subscribed.
 		{Version: 13, Touches: delaysConsumers},
+		// A paused broker counted as one that serves.
+		{Version: 14, Touches: pausesLastBroker},
+		// A dead letter that no queue took seemed to lie in one.
+		{Version: 14, Touches: losesDeadLetters},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
@@ -146,7 +150,7 @@ var Mirrors = lab.Lab{
 		{ID: "single", Label: lab.Text{En: "Without mirrors: the queue is out with its node", Zh: "没有镜像：节点崩溃，队列就不可用"},
 			Settings: lab.Settings("queue", "single")},
 	},
-	States: nodeStates, Signs: []lab.Sign{signSent, signReady, signUnacked, signWorks, signAgain, signDone, signLost}, Kinds: packetKinds, Layout: "columns", SpeedPermille: 300,
+	States: nodeStates, Signs: []lab.Sign{signSent, signReady, signUnacked, signWorks, signAgain, signDone, messages.SignCutShort, signLost}, Kinds: packetKinds, Layout: "columns", SpeedPermille: 300,
 	File: definitionsFile,
 	Orders: append([]lab.Button{buttonMore,
 		{Role: "broker", Form: "send {a} " + orderStop, Label: lab.Text{En: "Shut down in order", Zh: "有序关机"}},

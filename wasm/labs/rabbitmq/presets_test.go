@@ -98,11 +98,11 @@ func TestCommitsAreSlow(t *testing.T) {
 	playTo(p, sim.Forever)
 	var told []string
 	for _, m := range p.Moments() {
-		if strings.Contains(m.Text.En, "are safe") {
+		if strings.Contains(m.Text.En, "has an answer") {
 			told = append(told, m.Text.En)
 		}
 	}
-	if len(told) != 2 || !strings.Contains(told[0], "producer/1 knows that all its messages are safe, 80 ms") || !strings.Contains(told[1], "producer/0 knows that all its messages are safe, 960 ms") {
+	if len(told) != 2 || !strings.Contains(told[0], "producer/1 has an answer for all its messages, 80 ms") || !strings.Contains(told[1], "producer/0 has an answer for all its messages, 960 ms") {
 		t.Errorf("the captions say %q", told)
 	}
 }

@@ -1,6 +1,8 @@
 package rabbitmq
 
 import (
+	"strings"
+
 	"grapevine/protocols/amqp"
 	"grapevine/protocols/rabbitmq"
 	"grapevine/wasm/lab"
@@ -95,7 +97,11 @@ var whyDropped = [...]lab.Text{
 	{En: "it was delivered too often", Zh: "投递次数太多"},
 	{En: "somebody has emptied its queue", Zh: "队列被清空了"},
 	{En: "its queue was deleted", Zh: "队列被删除了"},
+	noDeadQueue: {En: "no queue takes it as a dead letter", Zh: "它成了死信，却没有队列收下"},
 }
+
+// noDeadQueue is the reason in whyDropped that is not a queue's own.
+const noDeadQueue = 6
 
 func (w *world) say(e *sim.Event) lab.Text {
 	n := int(int32(e.Value))
@@ -147,13 +153,13 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteBehind:
 		return lab.Say("gets #%d, which is urgent, behind others that it has already: %d", "收到紧急的 #%d，可它手里还有更早的 %d 条", n, e.Value>>32)
 	case noteCommits:
-		return lab.Say("commits %s: only now do queues get them", "提交 %s：到这时队列才收到", w.told[n%len(w.told)])
+		return lab.Say("commits %s: only now do queues get "+pronoun(w.told[n%len(w.told)]), "提交 %s：到这时队列才收到", w.told[n%len(w.told)])
 	case noteCommitted:
 		return lab.Say("knows that %s is committed", "得知 %s 已经提交", w.told[n%len(w.told)])
 	case noteRollsBack:
-		return lab.Say("rolls %s back: no queue ever gets them", "回滚 %s：它们不会进任何队列", w.told[n%len(w.told)])
+		return lab.Say("rolls %s back: no queue ever gets "+pronoun(w.told[n%len(w.told)]), "回滚 %s：不会进任何队列", w.told[n%len(w.told)])
 	case noteSafe:
-		return lab.Say("knows that all its messages are safe, %v after it began", "得知自己的消息全都存好了，从开始发布算起用了 %v", messages.Rounded(sim.Time(e.Value)))
+		return lab.Say("has an answer for all its messages, %v after it began", "的消息全都得到了应答，从开始发布算起用了 %v", messages.Rounded(sim.Time(e.Value)))
 	case noteImports:
 		return lab.Text{En: "makes what the definitions have", Zh: "按定义文件建立交换器、队列和绑定"}
 	case noteStops:
@@ -190,6 +196,17 @@ func (w *world) say(e *sim.Event) lab.Text {
 		return text("begins anew, and #%d is lost: no queue has it any more", "重新开始，#%d 就在这一步丢了：哪个队列里都没有它")
 	}
 	return lab.Text{En: "cannot use its disk", Zh: "无法使用磁盘"}
+}
+
+// pronoun stands for a list of messages.
+func pronoun(numbers string) string { return byCount(strings.Count(numbers, "#"), "it", "them") }
+
+// mayBeSaved says whether a note tells of a message that no queue has any more, and that a consumer may still finish.
+func (w *world) mayBeSaved(e *sim.Event) (some bool) {
+	if lab.Noted(sim.Nobody, noteLostDown, noteLostMirror, noteSurrendered)(e) {
+		w.eachInHands(func(number int) { some = some || number == int(e.Value) })
+	}
+	return some
 }
 
 // The states of nodes.
@@ -288,7 +305,7 @@ func (w *world) world(checks ...lab.Check) *lab.World {
 	all := &lab.World{
 		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Remains: w.remains, Talk: talk, Doing: messages.Doing(noteBegins, noteDone, noteCannot), Say: w.say, Trace: w.trace, Why: w.reasons(),
 		Metrics: w.metrics, Checks: checks, CurveMax: int64(w.plan.messages * w.plan.producers), Kinds: w.kinds(),
-		Curves: curves, Listeners: listeners, Import: w.importFile, Export: w.exportFile,
+		Curves: curves, Listeners: listeners, Import: w.importFile, Export: w.exportFile, Quiet: w.mayBeSaved,
 	}
 	all.Outside = func([]string) { w.bridged(all) }
 	return all

@@ -20,11 +20,17 @@ func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) l
 	case reasons[rabbitmq.Rejected]:
 		return lab.All(cannot, past.Setting("refusal"), lab.If(e.Code == noteDropped, past.Setting("dead")))
 	case reasons[rabbitmq.Expired]:
+		if back := w.about(past, e, number, noteBack); back != nil {
+			return lab.At(e.At, "the time to live of #%d does not begin anew when it is put back", "#%d 重新入队时，TTL 不会重新计算", number).
+				Because(past.Event(back), w.untaken(past, number, e.At), past.Setting("ttl"))
+		}
 		return lab.At(e.At, "no consumer has taken #%d within its time to live", "#%d 在 TTL 之内没有被消费者取走", number).Because(w.untaken(past, number, e.At), past.Setting("ttl"))
 	case reasons[rabbitmq.TooMany]:
 		return lab.All(w.untaken(past, number, e.At), full(past, e.At))
 	case reasons[rabbitmq.DeliveryLimit]:
 		return lab.At(e.At, "#%d has come back more often than its queue allows", "#%d 重新入队的次数超过了队列的限制", number).Because(cannot, past.Setting("type"))
+	case noDeadQueue:
+		return lab.All(past.Event(w.about(past, e, number, noteBuried)), byOrder(past, e.At, "unbind", "delete-"))
 	}
 	return byOrder(past, e.At, "delete-")
 }

@@ -91,3 +91,29 @@ func TestWhyAMessageComesAgain(t *testing.T) {
 		c.try(t, &Mirrors)
 	}
 }
+
+func TestAPausedBrokerServesNobody(t *testing.T) {
+	for _, c := range []asked{
+		{"brokers=2", "2s crash broker/0; 3s pause broker/1; 9s resume broker/1", "serves", "broker/1 is paused", "always"},
+		{"brokers=2 partitions=pause-minority", "2s pause broker/1", "serves", "no broker served anybody", ""},
+		{"", "15s pause broker", "serves", "no broker served anybody", ""},
+		{"", "2s pause broker/0", "serves", "there was always a broker that served", ""},
+		{"", "2s crash broker; 2.5s restart broker", "serves", "but never for over 1.5 s", "always"},
+	} {
+		c.try(t, &Mirrors)
+	}
+}
+
+func TestDeadLettersThatNoQueueTakes(t *testing.T) {
+	for _, c := range []asked{
+		{"length=2 every=50ms dead=true", "500ms send producer/0 delete-exchange dead", "kept", "delete-exchange", "lie in a queue"},
+		{"length=2 every=50ms dead=true", "500ms send producer/0 delete-queue dead%20letters", "kept", "“Longest queue” is set to “2”", "Mandatory"},
+		{"bad=4 dead=true", "1s send producer/0 delete-exchange dead", "kept", "9 of 12 messages were worked on, 3 were thrown away", ""},
+	} {
+		c.try(t, &Exchanges)
+	}
+}
+
+func TestWhyAMessageExpiresThatWasTaken(t *testing.T) {
+	asked{"bad=4 refusal=requeue ttl=2s", "0s heal", "kept", "cannot work on #3", "no consumer has taken"}.try(t, &Exchanges)
+}
