@@ -159,6 +159,9 @@ func (g *grpcServer) plain(message grpc.Raw) error {
 		return err
 	}
 	if err := l.good(call); err != nil {
+		if held := call.Queued(); held > 0 && l.closed == nil {
+			return when(fmt.Sprintf("%d bytes of it wait for credit, which the stream and the connection each need by WINDOW_UPDATE", held), err)
+		}
 		return err
 	}
 	if l.said < len(message) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"time"
 
 	"grapevine/protocols/field"
 	"grapevine/protocols/grpc"
@@ -68,6 +69,9 @@ func (l *grpcLine) flush() error {
 		}
 		l.machine.Sent(len(b))
 		l.said += len(b)
+		if dataBytes(b) > 0 { // a small window takes a long message in many steps: the answer's time counts from the last
+			l.until = time.Now().Add(l.talk.wait)
+		}
 	}
 }
 

@@ -338,6 +338,8 @@ func TestWrongGRPC(t *testing.T) {
 			words: []string{`is answered by the message "OK", which is none of Protocol Buffers`}},
 		{name: "an answer to the first piece", stage: "long-request", relay: firstPiece(),
 			words: []string{"the call is answered when only", "Read the whole message first"}},
+		{name: "no credit", silent: true, stage: "long-request", relay: relay{says: firstPiece().says},
+			words: []string{"bytes of it wait for credit, which the stream and the connection each need"}},
 		{name: "a deadline too early", stage: "deadline", relay: impatient(),
 			words: []string{"Another call has an hour by grpc-timeout", "ends with 4 (DEADLINE_EXCEEDED)"}},
 		{name: "silence", silent: true, stage: "call", relay: relay{says: func(b []byte) []byte {
