@@ -17,12 +17,12 @@ const (
 // Registry is the lab rpc/registry: servers that register, clients that look
 // them up, and what goes wrong when somebody in between is not there.
 var Registry = lab.Lab{
-	ID: "rpc/registry", Version: 3, SameSince: 1,
+	ID: "rpc/registry", Version: 4, SameSince: 1,
 	// A watch ended after a server's lease, even if that was before its renewal.
 	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool {
 		p := registryPlan{link: lab.Physics(v)}
 		return v.Choice("follow") == "watch" && v.Time("refresh")+p.retry() > v.Time("lease")
-	}}, {Version: 3, Touches: changesMayCross}},
+	}}, {Version: 3, Touches: changesMayCross}, {Version: 4, Touches: weighsShares}},
 	Title: lab.Text{En: "A service registry", Zh: "服务注册中心"},
 	Claim: lab.Text{
 		En: "Service addressing: servers register, clients look up who is there. A crashed server stays listed until its lease ends, and calls go on when the registry itself is down.",
@@ -109,10 +109,17 @@ var Registry = lab.Lab{
 // changesMayCross says whether users may move because some servers come while others go. Version 2
 // counted that as one server's doing if the list became one longer or shorter.
 func changesMayCross(v lab.Values, script []lab.Action) bool {
-	hashes := v.Choice("balance") == "hash" || v.Choice("balance") == "modulo"
-	return hashes && (len(script) > 0 || slices.ContainsFunc(v.Settings(false), func(s lab.Setting) bool {
+	return goesByUser(v) && (len(script) > 0 || slices.ContainsFunc(v.Settings(false), func(s lab.Setting) bool {
 		return !slices.Contains([]string{"balance", "users", "virtual", "weight"}, s.Name)
 	}))
+}
+
+// weighsShares says whether users are shared out among servers of unequal weights. Version 3
+// allowed every server the share of server/0.
+func weighsShares(v lab.Values, _ []lab.Action) bool { return goesByUser(v) && v.Int("weight") > 1 }
+
+func goesByUser(v lab.Values) bool {
+	return v.Choice("balance") == "hash" || v.Choice("balance") == "modulo"
 }
 
 // slowServer is the load of the presets with one: so many calls that it shows.

@@ -137,6 +137,8 @@ func (c *registryClient) call(h *sim.Host) {
 			}
 			c.w.tally.homeless++
 			c.w.note(h, noteHomeless, int64(o.user), o.errand)
+		} else {
+			c.w.tally.early++
 		}
 	}
 }

@@ -1,6 +1,10 @@
 package ownrpc
 
-import "grapevine/wasm/lab"
+import (
+	"cmp"
+
+	"grapevine/wasm/lab"
+)
 
 func (w *registryWorld) metrics() []lab.Metric {
 	t := &w.tally
@@ -16,7 +20,7 @@ func (w *registryWorld) metrics() []lab.Metric {
 		{Name: "failed", Label: lab.Text{En: "calls that failed", Zh: "失败的调用"}, Value: float64(t.failed)},
 		{Name: "to_dead", Label: lab.Text{En: "sent to a crashed server", Zh: "发给已崩溃服务器的调用"}, Value: float64(t.toDead)},
 		{Name: "elsewhere", Label: lab.Text{En: "tried at another server", Zh: "换服务器重试的次数"}, Value: float64(t.elsewhere)},
-		{Name: "homeless", Label: lab.Text{En: "calls with nobody to call", Zh: "无处可调用的次数"}, Value: float64(t.homeless)},
+		{Name: "homeless", Label: lab.Text{En: "calls with nobody left to call", Zh: "列表变空后无处可调用的次数"}, Value: float64(t.homeless)},
 		{Name: "t_dead", Label: lab.Text{En: "called the longest after its crash", Zh: "崩溃后多久还有人调用"}, Value: float64(t.deadFor), Unit: "us"},
 		{Name: "t_oldest", Label: lab.Text{En: "the oldest list in use", Zh: "用过的最旧列表"}, Value: float64(t.oldest), Unit: "us"},
 		{Name: "t_call", Label: lab.Text{En: "a call takes, on average", Zh: "一次调用平均用时"}, Value: mean, Unit: "us"},
@@ -71,6 +75,10 @@ func (w *registryWorld) checkAddresses() lab.Check {
 			if w.tally.homeless == 0 && w.tally.begun == 0 {
 				return noCallSent
 			}
+			if w.tally.homeless == 0 && w.tally.early > 0 {
+				return lab.Say("calls not sent because their clients had not heard of any server yet: %d; no other met an empty list",
+					"有 %d 次调用没有发出，当时客户端还没有得知任何服务器；其余调用都没有遇到空列表", w.tally.early)
+			}
 			if w.tally.homeless == 0 {
 				return lab.Say("no call met an empty list; the oldest in use was %v old", "没有哪次调用遇到空列表；用过的列表最旧的是 %v 前的", w.tally.oldest)
 			}
@@ -85,7 +93,7 @@ func (w *registryWorld) checkUsersStay() lab.Check {
 		Name: "users-stay", Kind: lab.Always,
 		Claim: lab.Text{En: "When one server comes or goes, at most twice its fair share of the users change servers.",
 			Zh: "一台服务器上线或下线时，换服务器的用户不超过它应得份额的两倍。"},
-		Holds: func() bool { return !w.tally.movedBadly },
+		Holds: func() bool { return w.tally.movedBadly == 0 },
 		Detail: func() lab.Text {
 			if w.tally.movedOf == 0 && w.tally.movedOtherwise {
 				return lab.Text{En: "users moved only when several servers came or went at once, which is not counted", Zh: "只有多台服务器同时上线或下线时才有用户换过服务器，这种情况不算在内"}
@@ -93,7 +101,7 @@ func (w *registryWorld) checkUsersStay() lab.Check {
 			if w.tally.movedOf == 0 {
 				return lab.Text{En: "nobody had to change", Zh: "没有人需要换"}
 			}
-			return lab.Say("users moved at once: %d of %d; servers: %d", "%[3]d 台服务器时，%[2]d 个用户里一次换了 %[1]d 个", w.tally.movedMost, w.plan.users, w.tally.movedOf)
+			return lab.Say("users moved at once: %d of %d; servers: %d", "%[3]d 台服务器时，%[2]d 个用户里一次换了 %[1]d 个", cmp.Or(w.tally.movedBadly, w.tally.movedMost), w.plan.users, w.tally.movedOf)
 		},
 	}
 }

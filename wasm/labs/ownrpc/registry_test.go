@@ -1,6 +1,7 @@
 package ownrpc
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -67,4 +68,26 @@ func TestRegistryTellsWatchersOfAShortLease(t *testing.T) {
 			t.Errorf("server/1 is called %v after its crash, expected a lease and the way of two messages at most", sim.Time(m.Value))
 		}
 	}
+}
+
+// The weight of server/0 does not add to the fair share of server/1, and remainders know no weights.
+func TestAWeightExcusesOnlyItsOwnServersUsers(t *testing.T) {
+	leaves := func(server string, settings ...string) *lab.Play {
+		return played(t, &Registry, lab.Settings(settings...), sim.Forever, lab.Action{At: 6 * sim.Second, Do: "send " + server + " leave"})
+	}
+	expectCheck(t, leaves("server/1", "balance", "modulo", "weight", "3"), "users-stay", lab.Failed, "19 of 24")
+	expectCheck(t, leaves("server/0", "balance", "modulo", "weight", "3"), "users-stay", lab.Failed, "")
+	expectCheck(t, leaves("server/1", "balance", "hash", "weight", "2", "virtual", "1", "users", "400"), "users-stay", lab.Failed, "167 of 400")
+	expectCheck(t, leaves("server/0", "balance", "hash", "weight", "10"), "users-stay", lab.Held, "")
+}
+
+func TestCallsBeforeTheFirstAddressAreTold(t *testing.T) {
+	p := played(t, &Registry, lab.Settings("follow", "ask"), sim.Forever)
+	unsent := 0
+	for number := 1; number < 100; number++ {
+		if strings.HasPrefix(p.World.Trace(number).Fate.En, "never sent") {
+			unsent++
+		}
+	}
+	expectCheck(t, p, "addresses", lab.Held, fmt.Sprintf("had not heard of any server yet: %d;", unsent))
 }

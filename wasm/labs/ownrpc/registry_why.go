@@ -1,6 +1,8 @@
 package ownrpc
 
 import (
+	"cmp"
+
 	"grapevine/protocols/rpc/registry"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/orders"
@@ -233,7 +235,9 @@ func (w *registryWorld) whyCheck(past *lab.Past, name string) lab.Causes {
 		}
 	case "users-stay":
 		moved := lab.Noted(sim.Nobody, noteMoved)
-		return past.Event(past.First(nil, func(e *sim.Event) bool { return moved(e) && e.Value == int64(w.tally.movedMost) }))
+		return past.Event(past.First(nil, func(e *sim.Event) bool {
+			return moved(e) && e.Value == int64(cmp.Or(w.tally.movedBadly, w.tally.movedMost))
+		}))
 	}
 	return nil
 }

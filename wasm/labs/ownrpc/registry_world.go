@@ -48,15 +48,16 @@ type registryTally struct {
 	toDead, deadest         int      // attempts that went to a server that was down; the call for which it had been so the longest
 	elsewhere               int      // attempts after the first of a call
 	homeless, firstHomeless int      // calls for which a client that once had addresses had none; the number of the first
+	early                   int      // calls of clients that had never had an address
 	deadFor                 sim.Time // the longest that a server had been down when it was called
 	byServer                []int    // calls answered
 	waited, worst           sim.Time // of answered calls
 	oldest                  sim.Time // the oldest list by which a server was chosen
 	asks                    int      // messages of the registry's protocol
 	movedMost               int      // users that changed servers when one came or went, at most
+	movedBadly              int      // likewise, of the changes that moved too many
 	movedOf                 int      // the servers there then were
-	movedBadly              bool
-	movedOtherwise          bool // users changed servers when several came or went
+	movedOtherwise          bool     // users changed servers when several came or went
 }
 
 // registryPort is the registry's, and the one from which others speak to it.
@@ -170,17 +171,28 @@ func (w *registryWorld) moved(users int, was, is uint64) {
 		t.movedOtherwise = true
 		return
 	}
-	if users > t.movedMost {
-		t.movedMost, t.movedOf = users, servers
+	switch {
+	case users > max(t.movedBadly, w.plan.mayMove(was^is, was|is)):
+		t.movedBadly, t.movedOf = users, servers
+	case users > t.movedMost && t.movedBadly == 0:
+		t.movedOf = servers
 	}
-	t.movedBadly = t.movedBadly || users > w.plan.mayMove(servers)
+	t.movedMost = max(t.movedMost, users)
 }
 
-// mayMove is how many users may change servers when one of n comes or goes:
+// mayMove is how many users may change servers when one of all comes or goes:
 // twice its fair share, because a ring's shares are not all alike.
-func (p *registryPlan) mayMove(n int) int {
-	heavy := n - 1 + int(p.weight)
-	return (2*p.users*int(p.weight) + heavy - 1) / heavy
+func (p *registryPlan) mayMove(one, all uint64) int {
+	return (2*p.users*p.weigh(one) + p.weigh(all) - 1) / p.weigh(all)
+}
+
+// weigh adds up the weights of servers, a bit each. Remainders know no weights.
+func (p *registryPlan) weigh(servers uint64) int {
+	n := bits.OnesCount64(servers)
+	if servers&1 != 0 && p.balance == byRing {
+		n += int(p.weight) - 1
+	}
+	return n
 }
 
 func (p *registryPlan) hashes() bool { return p.balance == byRing || p.balance == byModulo }
