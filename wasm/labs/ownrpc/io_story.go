@@ -102,6 +102,9 @@ func (w *ioWorld) sayStep(number int, r *ioRequest, s *ioStep) lab.Text {
 		}
 		return lab.Say("%[2]s has read #%[1]d and asks the database", "%[2]s 读完 #%[1]d，去查数据库", number, thread)
 	case ioStalls:
+		if w.plan.loops > 1 {
+			return lab.Say("%[2]s waits for the database on behalf of #%[1]d, and serves none of its other connections", "%[2]s 在替 #%[1]d 等数据库，顾不上它负责的其他连接", number, thread)
+		}
 		return lab.Say("stands still: %[2]s waits for the database on behalf of #%[1]d, and nobody else is served", "整个停住：%[2]s 在替 #%[1]d 等数据库，别的请求都没人处理", number, thread)
 	case ioFound:
 		return ioQueued(lab.Say("gets what #%d wants of the database", "收到数据库给 #%d 的结果", number), loop, thread, s.count)

@@ -240,6 +240,9 @@ func (w *ioWorld) say(e *sim.Event) lab.Text {
 	case noteIOAnswers:
 		return lab.Say("answers #%d, on connection %d", "应答 #%d，来自连接 %d", number, e.Value)
 	case noteIOStalls:
+		if w.plan.loops > 1 {
+			return lab.Say("has a loop that stands still: it waits for the database on behalf of #%d", "有一个事件循环停住了：它在替 #%d 等数据库", number)
+		}
 		return lab.Say("stands still: its loop waits for the database on behalf of #%d", "整个停住：事件循环在替 #%d 等数据库", number)
 	}
 	return lab.Text{En: "turns a connection away: there is no room", Zh: "拒绝一个连接：没有余地了"}
@@ -313,7 +316,7 @@ func (w *ioWorld) checkAccepted() lab.Check {
 						ioRoles[t.model], t.threadsMax, t.memoryMax>>20)
 				}
 			}
-			return lab.Text{En: "all were taken in", Zh: "全部接受"}
+			return lab.Text{En: "none was turned away for want of room", Zh: "没有连接因为容不下而被拒绝"}
 		},
 	}
 }
