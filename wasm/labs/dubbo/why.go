@@ -138,7 +138,7 @@ func (w *world) whyNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
 		asks := orders.About(sim.Nobody, n, noteElsewhere)
 		again := past.Last(orders.Begun(past, e), asks)
 		if again == nil { // the first attempt is the last to end
-			again = past.Last(e, asks)
+			again = past.First(nil, asks)
 		}
 		return orders.Twice(past.Event(again))
 	case noteRefuses:

@@ -78,6 +78,9 @@ func (c *Call) Overdue() (causes lab.Causes) {
 	if c.Done != nil && c.Done.At > c.Began.At && c.Done.At+c.longest() >= c.Until { // too late for any answer
 		causes = lab.All(causes, Worked(c.Past, c.Done, c.Began.At, c.Order, c.Work))
 	}
+	if round := 2 * c.longest(); c.Began != nil && c.Done == nil && round >= c.Until-c.Sent { // even no work may be too much
+		causes = lab.All(causes, lab.At(0, "a request and its answer can take %v on their way alone", "请求和应答光在路上就可能用掉 %v", round).Because(c.Length()))
+	}
 	return lab.All(causes, c.stands())
 }
 
