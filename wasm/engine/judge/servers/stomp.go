@@ -23,7 +23,7 @@ func stompStages(at *server) []stage {
 		{"ack", "A message that was acknowledged does not come again.", s.ack},
 		{"lost", "One that was not comes again when its client's connection has broken, also to a subscriber that waits.", s.lost},
 		{"heart-beat", "It lets the client hear of it as often as was agreed.", s.heartBeat},
-		{"error", "It ends the connection of a client whose command is none, best after an ERROR that says so.", s.nonsense},
+		{"error", "It ends the connection of a client whose command is none, best after an ERROR that says so. Before version 1.2 the ERROR will do.", s.nonsense},
 		{"disconnect", "It answers a DISCONNECT that asks for a receipt, and serves the next client.", s.disconnect},
 	}
 }
@@ -398,8 +398,8 @@ func (l *stompLine) beats(agreed time.Duration) error {
 	}
 }
 
-// nonsense expects what the specification makes a duty: the connection's end. The ERROR
-// before it is a courtesy.
+// nonsense expects the connection's end, or an ERROR, after which only version 1.2 makes the end
+// a duty. The specification also lets a server pass the frame over, and go on.
 func (s *stompServer) nonsense() error {
 	l, _, err := s.connect("0,0")
 	if err != nil {
@@ -413,10 +413,16 @@ func (s *stompServer) nonsense() error {
 		return nil
 	}
 	if err != nil {
+		if l.sendAndAwait(frame("SEND", "two teas", "destination", s.queue())) == nil {
+			return lacking("the server passes over a command that it does not know, as it may, and tells its client nothing")
+		}
 		return err
 	}
 	if f.Command != "ERROR" {
 		return l.instead(frame("ERROR", "", "message", "there is no command BREW"), "%s came, expected ERROR", f.Command)
+	}
+	if l.reader.Version < stomp.V12 {
+		return nil
 	}
 	for until := time.Now().Add(s.wait); time.Now().Before(until); {
 		if _, err := l.listen(time.Until(until)); err != nil {
