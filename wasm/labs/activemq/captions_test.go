@@ -52,3 +52,21 @@ func TestCaptionsWithoutAcknowledgements(t *testing.T) {
 		}
 	}
 }
+
+// To acknowledge is what consumers do: a message that has only its receipt is not acknowledged.
+func TestAReceiptIsNoAcknowledgement(t *testing.T) {
+	for _, c := range []struct {
+		settings string
+		number   int
+		want     string
+	}{
+		{"heartbeat 0s", 4, "confirmed by a receipt, and not worked on yet"},
+		{"memory 4 consumers 1", 6, "on its way: its producer has no receipt yet"},
+	} {
+		p := play(t, &ActiveMQ, c.settings, lab.Action{At: 2 * sim.Second, Do: "crash consumer/0"})
+		playTo(p, sim.Forever)
+		if got := p.World.Trace(c.number).Fate.En; got != c.want {
+			t.Errorf("%s: #%d is %q, expected %q", c.settings, c.number, got, c.want)
+		}
+	}
+}

@@ -223,6 +223,8 @@ func (w *world) trace(number int) lab.Trace {
 		t.Fate = lab.Text{En: "among the dead letters", Zh: "成了死信"}
 	case b.discarded:
 		t.Fate = lab.Text{En: "thrown away by the broker", Zh: "被代理丢掉"}
+	case m.Fate == messages.Waiting && m.Done == 0: // "acknowledged" is what consumers do
+		t.Fate = lab.Text{En: "on its way: its producer has no receipt yet", Zh: "在途：生产者还没有收到回执"}
 	case m.Fate != messages.Acked:
 	case w.over() && !slices.Contains(w.holds(w.holder()), number):
 		t.Fate = lab.Text{En: "lost: the broker does not have it", Zh: "丢失了：代理那里没有它"}
@@ -233,6 +235,8 @@ func (w *world) trace(number int) lab.Trace {
 		t.Fate = lab.Text{En: "worked on more than once by some, others have yet to", Zh: "有的消费者处理了不止一次，还有的没有处理"}
 	case m.Done == 0 && !w.plan.receipts:
 		t.Fate = lab.Text{En: "sent without a receipt, and not worked on yet", Zh: "已发送，不等回执，还没有处理"}
+	case m.Done == 0:
+		t.Fate = lab.Text{En: "confirmed by a receipt, and not worked on yet", Zh: "已收到回执，还没有处理"}
 	}
 	return t
 }
