@@ -26,7 +26,7 @@ func (w *world) checks() []lab.Check {
 				unread := w.unread()
 				switch {
 				case len(unread) > 0:
-					return lab.Say("%d of %d were not delivered: %s", "%[2]d 条里有 %[1]d 条没有送达：%[3]s", len(unread), len(w.All), lab.Numbers(unread))
+					return lab.Say("%d of %d were not worked on by all who should: %s", "%[2]d 条里有 %[1]d 条没有被该收的一方处理完：%[3]s", len(unread), len(w.All), lab.Numbers(unread))
 				case w.Acked == 0:
 					return lab.Text{En: "no socket took a message", Zh: "套接字没有收下任何消息"}
 				case w.Acked < len(w.All):

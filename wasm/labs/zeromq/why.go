@@ -217,6 +217,9 @@ func (w *world) whyUnarrived(past *lab.Past, sent *sim.Event, number int) lab.Ca
 		return lab.All(lab.At(sent.At, "%s sends #%d to %s, and it does not get there", "%s 把 #%d 发给 %s，却没有送到", from, number, to).Because(causes),
 			lab.If(lab.Severed(w.net, sent.Node, sent.Peer, w.plan.wait, now), alone))
 	case came != nil && w.node(sent.Peer).place == receiver:
+		if cut := w.unlingered(past, past.Last(nil, lab.Noted(sent.Node, noteExits))); cut != nil && w.over() { // only its beginning has come
+			return cut
+		}
 		return lab.At(came.At, "the socket of %s has not read #%d from its connection yet", "%s 的套接字还没有从连接里读出 #%d", to, number).Because(w.atWork(past, sent.Peer))
 	}
 	return messages.OnItsWay(sent.At, number, to)
@@ -303,7 +306,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		return lab.All(past.Event(asked), lab.At(0, "its questions have no numbers by which to tell their answers", "问题没有编号，分不清应答属于哪一个").Because(past.Setting("correlate")))
 	case noteExits:
-		return lab.At(e.At, "it has sent all its messages, and its socket has none left", "它的消息都发完了，套接字里也没有剩下的")
+		return lab.Or(w.unlingered(past, e), lab.At(e.At, "it has sent all its messages, and its socket has none left", "它的消息都发完了，套接字里也没有剩下的"))
 	}
 	return nil
 }
@@ -381,9 +384,18 @@ func (w *world) whyDropped(past *lab.Past, e *sim.Event, number int) lab.Causes 
 		}
 		return lab.At(e.At, "its connection ends, and the queue with it", "连接断了，队列也随之清空").Because(w.apart(past, w.senderOf(number), w.readers(-1), w.All[number].Sent, e.At))
 	case zeromq.Lingered:
-		return lab.At(e.At, "its program has closed the socket, which does not wait until all is sent", "程序关闭了套接字，而套接字不等消息发完").Because(past.Setting("linger"))
+		return w.unlingered(past, e)
 	}
 	return nil
+}
+
+// unlingered says that the node of an event has closed its socket without waiting; nil if there
+// is no event, or sockets linger.
+func (w *world) unlingered(past *lab.Past, e *sim.Event) lab.Causes {
+	if e == nil || w.plan.options.LingerMicros != 0 {
+		return nil
+	}
+	return lab.At(e.At, "the program %s has closed its socket, which does not wait until all is sent", "程序 %s 关闭了套接字，而套接字不等消息发完", w.net.Name(e.Node)).Because(past.Setting("linger"))
 }
 
 // unanswered is why a REQ has no answer to a question until an instant.

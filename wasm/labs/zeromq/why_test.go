@@ -59,3 +59,44 @@ func TestWhyNoAnswerComesAfterACut(t *testing.T) {
 		t.Errorf("expected the cut in %v", said)
 	}
 }
+
+// With LINGER 0 a program exits before all is sent, even in the midst of a message.
+func TestWhyASocketDoesNotLinger(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("linger", "none", "size", "20000", "every", "5ms")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	past := p.Recall(sim.Forever)
+	past.Advance(1 << 20)
+	const read, push = 0, 0
+	for _, causes := range []lab.Causes{past.WhyCheck(read), past.WhyNode(push)} {
+		if said := causes.Clauses(); !slices.ContainsFunc(said, func(c lab.Clause) bool { return strings.HasPrefix(c.Text.En, "“LINGER”") }) {
+			t.Errorf("expected LINGER in %v", said)
+		}
+	}
+}
+
+// What a PULL works on when it crashes was delivered all the same.
+func TestWhatIsUnreadMayHaveArrived(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("messages", "1"), Script: []lab.Action{{At: 600 * sim.Millisecond, Do: "crash pull"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	if got, want := p.Checks()[0].Found().En, "1 of 1 were not worked on by all who should: #0"; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+}
+
+// Nobody acknowledges here: a message that no socket takes is still with its program.
+func TestFateOfAMessageThatNoSocketTakes(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("immediate", "true"), Script: []lab.Action{{At: sim.Millisecond, Do: "crash pull"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	if got, want := p.World.Trace(0).Fate.En, "not sent yet: its program waits until the socket takes it"; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+}
