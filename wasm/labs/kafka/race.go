@@ -88,6 +88,7 @@ func (r *race) logStats() (all sim.DiskStats) {
 		all.WriteBytes += s.WriteBytes
 		all.ReadBytes += s.ReadBytes
 		all.CachedReads += s.CachedReads
+		all.Throttlings += s.Throttlings
 	}
 	return all
 }

@@ -204,3 +204,29 @@ func TestLookingStartsNoClock(t *testing.T) {
 		}
 	}
 }
+
+// "Why?" names the setting that has cost the log its lead, and no disk that it does not wait for.
+func TestWhyTheLeadIsSmall(t *testing.T) {
+	for _, c := range []struct{ settings, want, not string }{
+		{"cache 2048", "“Page cache in KB”", "waits for its disk"},
+		{"cache 1024 partitions 20", "“Page cache in KB”", "waits for its disk"},
+		{"cache 65536 segment 1000", "“Page cache in KB”", "has to seek"},
+		{"size 1000", "“Record size”", "network"},
+		{"segment 10000", "“Segment size”", "network"},
+		{"cache 1024 jitter 5ms", "“Jitter”", "the table"},
+		{"consumers 1", "“Consumers”", "“Segment size”"},
+		{"cache 1024 sync true", "“Sync to disk”", "the table"},
+	} {
+		p, _ := playRace(t, sim.Forever, strings.Fields(c.settings)...)
+		past := p.Recall(p.Now())
+		for !past.Advance(1 << 20) {
+		}
+		said := ""
+		for _, clause := range past.WhyCheck(0).Clauses() {
+			said += clause.Text.En + "; "
+		}
+		if !strings.Contains(said, c.want) || strings.Contains(said, c.not) {
+			t.Errorf("%s: %sexpected %s, and not %q", c.settings, said, c.want, c.not)
+		}
+	}
+}

@@ -8,6 +8,9 @@ import (
 // pageBytes is how large the pages of sim's cache are.
 const pageBytes = 4096
 
+// movesOfASegment is about how often the head moves when a segment is full.
+const movesOfASegment = 6
+
 // whyCheck is why the log is not ten times as fast as the table, or why records are gone.
 func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 	w, now := r.w, past.Now()
@@ -27,12 +30,17 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 	var causes lab.Causes
 	brokers := w.plan.brokers
 	busy := min(int(r.busy(0))*brokers/min(brokers, int(w.plan.settings.Partitions)), 100) // of the disks that have a partition
-	if 10*int64(log.Seeks) > inLog && busy >= 25 {
+	cached := w.plan.disk.CacheBytes > 0 && !w.plan.settings.FlushEach
+	if cached && log.Throttlings == 0 && log.ReadBytes == 0 {
+		busy = 0 // nobody waits for what they do
+	}
+	mostlySeeks := 2*sim.Time(log.Seeks)*w.plan.disk.Seek > log.Busy
+	if 10*int64(log.Seeks) > inLog && busy >= 25 || mostlySeeks && busy >= 50 {
 		causes = lab.At(0, "the log's disk has to seek, too: %d times for %d records", "日志的磁盘也得寻道：%[2]d 条记录寻道 %[1]d 次", log.Seeks, inLog)
 		if w.plan.settings.Partitions > 1 {
 			causes = causes.Because(lab.At(0, "each partition's log has an end of its own", "每个分区的日志各有一个末尾").Because(past.Setting("partitions")))
 		}
-		if size, segment := int64(w.plan.size), int64(w.plan.settings.SegmentBytes); segment < 100*size && inLog*size > segment*int64(w.plan.settings.Partitions) {
+		if 4*movesOfASegment*r.fullSegments() >= int(log.Seeks) {
 			causes = causes.Because(lab.At(0, "a segment is full after few records, and each new one takes several moves", "没写几条，日志段就满了；每换一段，磁头都要移动几次").Because(past.Setting("segment"), past.Setting("size")))
 		}
 		if w.plan.disk.CacheBytes > 0 {
@@ -57,12 +65,24 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 			eased = lab.All(eased, past.Setting("cache"))
 		}
 		causes = lab.All(causes, lab.At(0, "writing all over costs the table little: its disk works %v for a record", "随机写没让表吃什么亏：每条记录磁盘只忙 %v", each).Because(eased))
+	} else if moves := int64(sim.Second / w.plan.disk.Seek); cached && r.rate(1) > moves && r.rate(0) >= 10*moves {
+		causes = lab.All(causes, lab.At(0, "the table takes more rows than its head can go to: they wait in the page cache", "表收下的行比磁头写得过来的还多：它们先留在页缓存里").Because(past.Setting("cache")))
 	}
 	if causes = lab.All(lab.At(0, "the log's writing is held up", "日志的写入被耽误了").OnlyBecause(faults), causes); causes == nil {
 		return lab.At(0, "the log waits for the network and its brokers more than for its disk, which has worked %v of %v", "日志等网络和代理比等磁盘多：%[2]v 里磁盘只忙了 %[1]v", log.Busy/sim.Time(brokers), now).
 			Because(past.Setting("delay"), lab.If(w.plan.link.Jitter > 0, past.Setting("jitter")), past.Setting("batch"))
 	}
 	return causes
+}
+
+// fullSegments is how many of its segments the log has filled.
+func (r *race) fullSegments() (n int) {
+	for part := range r.w.plan.settings.Partitions {
+		if b, state := r.w.leader(r.w.plan.topics[0], part); b != nil {
+			n += len(b.broker.Log(state.Topic, part).Segments()) - 1
+		}
+	}
+	return n
 }
 
 // whyNode is why a server is at its disk, or is not. That ends by the clock, without an event.
