@@ -230,3 +230,11 @@ func TestWhyTheLeadIsSmall(t *testing.T) {
 		}
 	}
 }
+
+// The rows that a table wrote last may have been in its memory only.
+func TestADeadTableShowsNoRows(t *testing.T) {
+	p := played(t, &Disk, "300ms crash table", "cache", "256")
+	if row := p.World.Remains(0).Rows[0]; len(row.Cells) > 0 || row.More > 0 {
+		t.Errorf("%s: %d rows and %d more, and the last ones are lost", row.Label.En, len(row.Cells), row.More)
+	}
+}

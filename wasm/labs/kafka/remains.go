@@ -15,8 +15,11 @@ import (
 // remains is the card of a node that is down. Its rows are those of its card.
 func (w *cluster) remains(node sim.NodeID) lab.Card {
 	card := w.card(node)
-	if role, _ := w.split(node); role == 'b' {
+	switch role, _ := w.split(node); {
+	case role == 'b':
 		return card // made of what is on the disk
+	case role == 't' && card.Rows != nil:
+		card.Rows[0].Cells, card.Rows[0].More = nil, 0 // the rows written last may not have reached it
 	}
 	for i := range card.Rows {
 		forget(&card.Rows[i])
