@@ -50,6 +50,6 @@ var replicaSigns = []lab.Sign{
 
 var producerSigns = []lab.Sign{
 	{Cell: lab.Cell{Color: lab.Pink, Look: lab.Lit}, Label: lab.Text{En: "written twice; at the consumer: read again", Zh: "写了两次；在消费者上：又读了一次"}},
-	{Cell: lab.Cell{Color: lab.Orange, Look: lab.Hatched}, Label: lab.Text{En: "under way, or of an open transaction", Zh: "在途，或事务还没结束"}},
+	{Cell: lab.Cell{Color: lab.Orange, Look: lab.Hatched}, Label: lab.Text{En: "under way, or in or behind an open transaction", Zh: "在途，或在未结束的事务之中、之后"}},
 	{Cell: lab.Cell{Color: lab.Pink, Look: lab.Crossed}, Label: lab.Text{En: "its transaction was aborted", Zh: "事务已中止"}},
 }

@@ -69,3 +69,20 @@ func TestCardOfOneWhoLeaves(t *testing.T) {
 		t.Errorf("the card says %q, expected %q", said, want)
 	}
 }
+
+// A record that is committed stays hatched while another producer's transaction before it is open.
+func TestSignOfARecordThatIsHeldBack(t *testing.T) {
+	script := []lab.Action{{At: 4 * sim.Second, Do: "crash producer/1"}}
+	p, faults, err := lab.Open(lab.Run{Lab: &Idempotence, Seed: 1, Settings: lab.Settings("txn", "4", "producers", "2"), Script: script, Scripted: true})
+	if err != nil || len(faults) > 0 {
+		t.Fatal(err, faults)
+	}
+	const broker = 2 // after the producers
+	p.Advance(5500*sim.Millisecond, 1<<20)
+	cells := p.World.Card(broker).Rows[0].Cells
+	slices.Reverse(cells)
+	last := cells[slices.IndexFunc(cells, func(c lab.Cell) bool { return c.Text.En == "✓" })+1]
+	if said, want := readOut(&Idempotence, last), "under way, or in or behind an open transaction"; said != want {
+		t.Errorf("%s, which is committed, is read out as %q, expected %q", last.Text.En, said, want)
+	}
+}
