@@ -77,9 +77,10 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 
 // fullSegments is how many of its segments the log has filled.
 func (r *race) fullSegments() (n int) {
+	topic := r.w.plan.topics[0]
 	for part := range r.w.plan.settings.Partitions {
-		if b, state := r.w.leader(r.w.plan.topics[0], part); b != nil {
-			n += len(b.broker.Log(state.Topic, part).Segments()) - 1
+		if b, _ := r.w.leader(topic, part); b != nil && b.broker.Log(topic, part) != nil {
+			n += len(b.broker.Log(topic, part).Segments()) - 1
 		}
 	}
 	return n
