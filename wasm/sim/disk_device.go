@@ -17,7 +17,7 @@ type device struct {
 	torn      uint64 // writes that crashes cut short
 }
 
-// DiskStats count what a device has done since the run began.
+// DiskStats count what a device has done since the run began, and what it has still to do.
 type DiskStats struct {
 	Reads, Writes           uint64
 	ReadBytes, WriteBytes   int64
@@ -31,6 +31,25 @@ type DiskStats struct {
 
 // Stats are the counters of the disk, for inspectors and checks.
 func (d *Disk) Stats() DiskStats { return d.stats }
+
+// Begun is Stats without the reads, writes and seeks that still wait for the device.
+func (d *Disk) Begun() DiskStats {
+	s := d.stats
+	for _, w := range d.queue {
+		if w.from <= d.net.now {
+			continue
+		}
+		if w.write {
+			s.Writes, s.WriteBytes = s.Writes-1, s.WriteBytes-w.length
+		} else {
+			s.Reads, s.ReadBytes = s.Reads-1, s.ReadBytes-w.length
+		}
+		if w.seek {
+			s.Seeks--
+		}
+	}
+	return s
+}
 
 // BusyUntil is when the device is done with all it was told.
 func (d *Disk) BusyUntil() Time { return d.busyUntil }
@@ -209,6 +228,7 @@ func (d *Disk) crash(cause EventID) {
 			f.truncate(f.safe)
 		}
 	}
+	d.stats = d.Begun()
 	clear(d.writes)
 	clear(d.queue)
 	d.queue = d.queue[:0]

@@ -70,7 +70,7 @@ func (w *cluster) deviceRow(d *sim.Disk) lab.Row {
 // driveRows count what a disk has done: how often its head moved, how much of
 // the time that took, and what is only in memory.
 func (w *cluster) driveRows(d *sim.Disk) []lab.Row {
-	s := d.Stats()
+	s := d.Begun()
 	moving := int64(0)
 	if now := int64(w.net.Now()); now > 0 {
 		moving = min(int64(s.Seeks)*int64(w.plan.disk.Seek)*100/now, 100)
@@ -89,7 +89,7 @@ func kilobytes(n int64) string { return fmt.Sprintf("%d KB", n>>10) }
 
 // diskFacts is what the inspector says of a disk.
 func diskFacts(d *sim.Disk) (facts []lab.Fact) {
-	s := d.Stats()
+	s := d.Begun()
 	add := func(label, value lab.Text) { facts = append(facts, lab.Fact{Label: label, Value: value}) }
 	add(lab.Text{En: "disk: writes", Zh: "磁盘：写"}, lab.Say("%d, of %d bytes", "%d 次，共 %d 字节", s.Writes, s.WriteBytes))
 	add(lab.Text{En: "disk: reads", Zh: "磁盘：读"}, lab.Say("%d, of %d bytes", "%d 次，共 %d 字节", s.Reads, s.ReadBytes))

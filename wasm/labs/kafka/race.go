@@ -70,7 +70,7 @@ func (r *race) world() *lab.World {
 		{ID: "log", Label: lab.Text{En: "records in the log", Zh: "日志里的记录"}, Color: lab.Orange, Measure: func() int64 { return int64(r.acked(0)) }},
 		{ID: "table", Label: lab.Text{En: "records in the table", Zh: "表里的记录"}, Color: lab.Pink, Measure: func() int64 { return int64(r.acked(1)) }},
 		{ID: "log-moves", Label: lab.Text{En: "moves of the log's head", Zh: "日志一方磁头移动"}, Color: lab.Blue, Measure: func() int64 { return int64(r.logStats().Seeks) }},
-		{ID: "table-moves", Label: lab.Text{En: "moves of the table's head", Zh: "表一方磁头移动"}, Color: lab.Yellow, Measure: func() int64 { return int64(tableDisk.Stats().Seeks) }},
+		{ID: "table-moves", Label: lab.Text{En: "moves of the table's head", Zh: "表一方磁头移动"}, Color: lab.Yellow, Measure: func() int64 { return int64(tableDisk.Begun().Seeks) }},
 	}
 	round := 2*w.plan.link.Delay + 100
 	world.CurveMax = int64(w.plan.window) * int64(r.length/round)
@@ -82,7 +82,7 @@ func (r *race) world() *lab.World {
 // logStats is what the disks of all brokers have done.
 func (r *race) logStats() (all sim.DiskStats) {
 	for i := range r.w.plan.brokers {
-		s := r.w.disks.Member(i).Stats()
+		s := r.w.disks.Member(i).Begun()
 		all.Seeks += s.Seeks
 		all.Busy += s.Busy
 		all.WriteBytes += s.WriteBytes

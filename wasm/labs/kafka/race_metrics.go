@@ -7,7 +7,7 @@ import (
 
 func (r *race) metrics() []lab.Metric {
 	w := r.w
-	l, t := r.logStats(), w.tableDisks.Member(0).Stats()
+	l, t := r.logStats(), w.tableDisks.Member(0).Begun()
 	ratio := float64(0)
 	if r.rate(1) > 0 {
 		ratio = float64(r.rate(0)) / float64(r.rate(1))

@@ -238,3 +238,16 @@ func TestADeadTableShowsNoRows(t *testing.T) {
 		t.Errorf("%s: %d rows and %d more, and the last ones are lost", row.Label.En, len(row.Cells), row.More)
 	}
 }
+
+// Moves that wait in a disk's queue are not made yet, and after a crash they never are.
+func TestOnlyMovesThatAreMadeCount(t *testing.T) {
+	for _, c := range []struct {
+		script string
+		want   float64
+	}{{"", 72}, {"300ms crash table", 34}} {
+		p := played(t, &Disk, c.script, "batch", "20")
+		if moves := measure(p, "table_moves").Value; moves != c.want {
+			t.Errorf("%q: %v moves of 8 ms until %v, expected %v", c.script, moves, p.Now(), c.want)
+		}
+	}
+}
