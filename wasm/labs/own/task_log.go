@@ -15,6 +15,7 @@ type logs struct {
 	noTask
 	at     map[string]map[int]int // by key and offset: the message; only looked up
 	sent   map[string][]record    // by key: those whose client knows the offset
+	unsure map[string][]record    // by key: those that a poll has got, and whose client does not know what became of them
 	where  map[int]int            // by message: the offset at which it was first seen; only looked up
 	polls  map[string][]stretch   // by key: those that have got something; only looked up
 	wrong  fault
@@ -177,9 +178,11 @@ func polled(o *op) (map[string][][2]int, bool) {
 }
 
 func (t *logs) told(o *op) {
-	if sent, is := o.asked.(sending); is && o.fate == refused {
-		if offset, seen := t.where[sent.Msg]; seen {
+	if sent, is := o.asked.(sending); is && o.fate != answered {
+		if offset, seen := t.where[sent.Msg]; seen && o.fate == refused {
 			t.wrong.show(o, refusedAndKept(sent.Key, offset, o), o.number)
+		} else if seen {
+			t.turnsUp(sent.Key, offset, sent.Msg)
 		}
 	}
 	t.shown = t.shown || o.number == 0 && o.fate == answered
@@ -285,8 +288,28 @@ func (t *logs) place(o *op, key string, offset, message int) {
 		t.wrong.show(o, refusedAndKept(key, offset, &t.w.ops[message-1]), message)
 	case !seen:
 		t.where[message] = offset
+		if t.w.ops[message-1].fate == unknown {
+			t.turnsUp(key, offset, message)
+		}
 	case !t.w.duplicates(): // Maelstrom's network never does, so its programs need not expect it
 		t.wrong.show(o, lab.Say("log %s has #%d twice, at the offsets %d and %d", "日志 %s 里 #%d 出现了两次，偏移量分别是 %d 和 %d", key, message, min(other, offset), max(other, offset)), message)
+	}
+}
+
+// turnsUp notes that a message of unknown outcome is in a log. No poll may go past it, earlier or later.
+func (t *logs) turnsUp(key string, offset, message int) {
+	r := record{offset: offset, message: message}
+	t.unsure[key] = append(t.unsure[key], r)
+	for _, s := range t.polls[key] {
+		t.compare(key, s, r)
+	}
+}
+
+// compare judges a poll by such a message.
+func (t *logs) compare(key string, s stretch, r record) {
+	if s.skips(r.offset) {
+		t.lost.show(s.by, lab.Say("a poll of log %s at n/%d has gone past offset %d without #%d, which another poll has got there",
+			"在 n/%[2]d 读取日志 %[1]s 时跳过了偏移量 %[3]d，可另一次读取在那里读到了 #%[4]d", key, s.by.node, r.offset, r.message), r.message)
 	}
 }
 
@@ -315,6 +338,9 @@ func (t *logs) look(o *op, key string, from int, list [][2]int, atEnd bool) {
 	s := stretch{o, from, list}
 	if len(list) > 0 {
 		t.polls[key] = append(t.polls[key], s)
+		for _, r := range t.unsure[key] {
+			t.compare(key, s, r)
+		}
 	}
 	for _, r := range t.sent[key] {
 		if r.known > o.began && len(list) > 0 && s.skips(r.offset) {
@@ -363,10 +389,11 @@ var logLab = newLab(lab.Lab{
 	ID: "own/log", Title: lab.Text{En: "Your own: a log, like Kafka's", Zh: "自己写：像 Kafka 那样的日志"},
 	Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
-		{Version: 2, Touches: runsAnswer},  // the answer tried again for longer than a client waits
-		{Version: 3, Touches: mayGoUnread}, // all checks held where the logs were not read to their end
-		{Version: 4, Touches: mayGoUnread}, // code with short polls failed, and that which ignores the offset was polled until the time was up
-		{Version: 5, Touches: mayBeBehind}, // a node failed whose log was only behind at the end
+		{Version: 2, Touches: runsAnswer},              // the answer tried again for longer than a client waits
+		{Version: 3, Touches: mayGoUnread},             // all checks held where the logs were not read to their end
+		{Version: 4, Touches: mayGoUnread},             // code with short polls failed, and that which ignores the offset was polled until the time was up
+		{Version: 5, Touches: mayBeBehind},             // a node failed whose log was only behind at the end
+		{Version: 5, Touches: lab.Mentions("program")}, // code passed whose polls skip a message that has timed out
 	},
 	Claim: lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
 	Presets: []lab.Preset{
@@ -374,6 +401,6 @@ var logLab = newLab(lab.Lab{
 	},
 }, defaults{nodes: 2, clients: 4, ops: 60, every: 30 * sim.Millisecond, calm: sim.Second, service: linKV, oneCopy: true, logs: true}, "log",
 	func(p plan) task {
-		return &logs{at: map[string]map[int]int{}, sent: map[string][]record{}, where: map[int]int{}, polls: map[string][]stretch{}, failed: map[int]any{}, waited: make([]sim.Time, p.nodes),
-			follows: p.programs != nil, commits: p.commits, read: map[reader]int{}, committed: map[string]int{}}
+		return &logs{at: map[string]map[int]int{}, sent: map[string][]record{}, unsure: map[string][]record{}, where: map[int]int{}, polls: map[string][]stretch{}, failed: map[int]any{},
+			waited: make([]sim.Time, p.nodes), follows: p.programs != nil, commits: p.commits, read: map[reader]int{}, committed: map[string]int{}}
 	})

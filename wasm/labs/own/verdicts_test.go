@@ -191,6 +191,27 @@ func TestLogs(t *testing.T) {
 	})
 }
 
+// A message is in the log once a poll has got it, also if its client was told of a timeout.
+func TestSkippedWithoutAnswer(t *testing.T) {
+	// n/0 keeps the logs. It says that #7 has timed out, and shows that message where the condition holds.
+	shows := func(condition string) string {
+		return `const logs = {};
+			on("send", (b) => { if (me !== "n0") return rpc("n0", b);
+				const offset = (logs[b.key] ??= []).push(b.msg) - 1;
+				if (b.msg === 7) throw { code: 0 };
+				return { type: "send_ok", offset }; });
+			on("poll", (b, from) => me !== "n0" ? rpc("n0", b) : { type: "poll_ok", msgs: Object.fromEntries(Object.entries(b.offsets).map(([key, first]) =>
+				[key, (logs[key] ?? []).map((msg, i) => [i, msg]).slice(first).filter(([, msg]) => msg !== 7 || ` + condition + `)])) });`
+	}
+	const skips = " has gone past offset 2 without #7, which another poll has got there"
+	expect(t, map[string]verdict{
+		"always":      {lab: logLab, code: shows("true")},
+		"never":       {lab: logLab, code: shows("false")},
+		"late":        {lab: logLab, code: shows("now() > 3000"), settings: "ops 100", want: "kept: a poll of log 1 at n/0" + skips},
+		"at one node": {lab: logLab, code: shows(`from !== "n1"`), want: "kept: a poll of log 1 at n/1" + skips},
+	})
+}
+
 // A log is read at the end, at one node at least.
 func TestLastPolls(t *testing.T) {
 	refuses := func(who, code string) string {
