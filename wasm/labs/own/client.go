@@ -190,7 +190,7 @@ func (r *clients) Deliver(ctx *sim.Ctx, p sim.Packet) {
 		var e maelstrom.Error
 		_ = json.Unmarshal(m.Body, &e) // without a code it is a timeout's: nobody can tell
 		o.code = e.Code
-		if fate = unknown; e.Code.Definite() {
+		if fate = unknown; r.w.definite(e.Code) {
 			fate = refused
 		}
 	}

@@ -77,6 +77,14 @@ func (p *plan) invite(programs Programs) {
 	}
 }
 
+// definite reports whether an error says that nothing was done. To Maelstrom a code that it does not
+// know, such as 500, says nothing, and programs written for it may rely on that.
+func (w *world) definite(code maelstrom.Code) bool {
+	known := []maelstrom.Code{maelstrom.NodeNotFound, maelstrom.NotSupported, maelstrom.Unavailable, maelstrom.Malformed,
+		maelstrom.Abort, maelstrom.NoSuchKey, maelstrom.KeyExists, maelstrom.Precondition, maelstrom.TxnConflict}
+	return code.Definite() && (w.plan.programs == nil || slices.Contains(known, code))
+}
+
 // guests is the role of nodes that are programs outside.
 type guests struct{ w *world }
 

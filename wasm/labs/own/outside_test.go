@@ -100,6 +100,18 @@ func TestAvailability(t *testing.T) {
 	}
 }
 
+// A code that Maelstrom does not know promises nothing: the request may have been done.
+func TestUnknownCodeOutside(t *testing.T) {
+	for code, want := range map[string]string{"11": "sum served", "30": "sum served", "13": "served", "500": "served", "-1": "served"} {
+		got := failedOutside(t, counterLab, nil, func(_ int, kind string) string {
+			return map[string]string{"add": `{"type":"error","code":` + code + `}`, "read": `{"type":"read_ok","value":5}`}[kind]
+		})
+		if got != want {
+			t.Errorf("code %s: %q failed, expected %q", code, got, want)
+		}
+	}
+}
+
 // Who may leave requests unanswered does not pass by never saying what it has.
 func TestSilenceProvesNothing(t *testing.T) {
 	got := failedOutside(t, broadcastLab, percent(0), func(_ int, kind string) string {
