@@ -12,10 +12,22 @@ import (
 // broadcast: what a client tells one node, all get to know.
 type broadcast struct {
 	noTask
-	sent []bool // by message: its client knows that it was taken
-	mute fault  // nodes that do not say what they have, or say what cannot be
-	lost fault  // messages that a node does not have
-	more fault  // messages that a node has more than once
+	sent  []bool   // by message: its client knows that it was taken
+	lists []listed // at the end
+	mute  fault    // nodes that do not say what they have, or say what cannot be
+	lost  fault    // messages that a node does not have
+	more  fault    // messages that a node has more than once
+}
+
+// listed is what a node has, in order.
+type listed struct {
+	by       *op
+	messages []int
+}
+
+func (l listed) has(message int) bool {
+	_, found := slices.BinarySearch(l.messages, message)
+	return found
 }
 
 type message struct {
@@ -62,9 +74,26 @@ func (t *broadcast) told(o *op) {
 			t.more.show(o, lab.Say("n/%d has #%d more than once", "n/%d 把 #%d 记了不止一次", o.node, m), m)
 		}
 	}
+	list := listed{o, has.Messages}
 	for i, sent := range t.sent {
-		if _, found := slices.BinarySearch(has.Messages, i+1); sent && !found {
+		if sent && !list.has(i+1) {
 			t.lost.show(o, lab.Say("n/%d does not have #%d", "n/%d 没有 #%d", o.node, i+1), i+1)
+		}
+	}
+	t.lists = append(t.lists, list)
+	for i, sent := range t.sent {
+		if asked := &t.w.ops[i]; !sent && (asked.answer != nil || !t.w.excused(asked)) { // else it may only just have come to its node
+			t.allOrNone(i + 1)
+		}
+	}
+}
+
+// allOrNone judges a message whose client got no broadcast_ok, by the newest list: once a node has it, it was taken.
+func (t *broadcast) allOrNone(message int) {
+	first, newest := slices.IndexFunc(t.lists, func(l listed) bool { return l.has(message) }), len(t.lists)-1
+	for i, l := range t.lists {
+		if first >= 0 && max(first, i) == newest && !l.has(message) {
+			t.lost.show(l.by, lab.Say("n/%d does not have #%d, which n/%d has", "n/%d 没有 #%d，而 n/%d 有", l.by.node, message, t.lists[first].by.node), message)
 		}
 	}
 }
@@ -87,7 +116,7 @@ func (t *broadcast) checks() []lab.Check {
 
 var broadcastLab = newLab(lab.Lab{
 	ID: "own/broadcast", Title: lab.Text{En: "Your own: broadcast", Zh: "自己写：广播"},
-	Version: 3, SameSince: 1,
+	Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Without a delay the nodes never heard who their neighbours are.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return lab.Physics(v).Delay == 0 }},
@@ -101,6 +130,8 @@ var broadcastLab = newLab(lab.Lab{
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
 			return len(boundsOf(v)) > 0 && lab.Mentions("lose ")(v, script)
 		}},
+		// A message whose client got no broadcast_ok could stay at some nodes. The lab's own code answers at once.
+		{Version: 4, Touches: lab.Mentions("program")},
 	},
 	Claim: lab.Text{En: "Clients tell single nodes, and all nodes have to know in the end, also when the network was cut for a while.", Zh: "客户端只告诉一个节点，最后所有节点都要知道，哪怕网络中断过一阵。"},
 	Presets: []lab.Preset{

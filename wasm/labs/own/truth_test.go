@@ -36,8 +36,8 @@ func TestRightAfterFaults(t *testing.T) {
 
 func TestLinksWithFaults(t *testing.T) {
 	for want, scripts := range map[bool][][]lab.Action{
-		true:  {cutForAWhile, during(1000, "pause n/1", 2000, "resume n/1"), {{Do: "send n program x"}}},
-		false: {cutForAWhile[:1], during(1000, "cut n/1", 5000, "heal"), during(1000, "crash n/1", 2000, "restart n/1")},
+		true:  {cutForAWhile, during(1000, "pause n/1", 2000, "resume n/1")},
+		false: {cutForAWhile[:1], during(1000, "cut n/1", 5000, "heal"), during(1000, "crash n/1", 2000, "restart n/1"), {{Do: "send n program x"}}},
 	} {
 		for _, script := range scripts {
 			if got := (lab.Run{Lab: &broadcastLab.Lab, Version: 1, Script: script}).Repeats(); got != want {

@@ -61,6 +61,24 @@ func TestSilence(t *testing.T) {
 	})
 }
 
+// What one node has, all have to have: a timeout for the client does not excuse a message that got halfway.
+func TestBroadcastWithoutAnswer(t *testing.T) {
+	tells := func(how string) string {
+		return `const has = new Set(), tell = (n, message) => rpc(n, { type: "tell", message })` + how + `;
+			on("topology", () => ({ type: "topology_ok" }));
+			on("tell", (b) => { has.add(b.message); return { type: "tell_ok" }; });
+			on("broadcast", async (b) => { await Promise.all(nodes.map((n) => tell(n, b.message))); return { type: "broadcast_ok" }; });
+			on("read", () => ({ type: "read_ok", messages: [...has] }));`
+	}
+	expect(t, map[string]verdict{
+		"once":              {lab: broadcastLab, code: tells(""), script: cutForAWhile, want: "all: n/2 does not have #5, which n/0 has"},
+		"the last lacks it": {lab: broadcastLab, code: tells(""), script: during(1000, "cut n/4", 3000, "heal"), want: "all: n/4 does not have #5, which n/0 has"},
+		"again":             {lab: broadcastLab, code: tells(".catch((error) => { tell(n, message).catch(() => {}); throw error; })"), script: cutForAWhile},
+		"it comes late":     {lab: broadcastLab, script: during(2000, "slow c/1 to n 4600ms", 3500, "heal")},
+		"nobody has it":     {lab: broadcastLab, script: during(1000, "cut c n", 3000, "heal")},
+	})
+}
+
 // Wrong code does not pass because the nodes say nothing at the end.
 func TestLastWords(t *testing.T) {
 	const takes = `on("broadcast", () => ({ type: "broadcast_ok" })); on("add", () => ({ type: "add_ok" }));`
