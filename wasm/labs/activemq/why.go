@@ -305,7 +305,16 @@ func (w *world) swept(past *lab.Past, number, queue int) lab.Causes {
 	if freed == nil || w.plan.ack != stomp.AckClient {
 		return nil
 	}
-	sweeps := past.Last(nil, lab.During(0, freed.At, lab.Noted(freed.Peer, noteSweeps)))
+	got := w.push.Got(freed.Peer, number, freed.At)
+	if got == nil {
+		return nil
+	}
+	is := lab.During(got.At, freed.At, lab.Noted(freed.Peer, noteSweeps))
+	sweeps := past.First(nil, func(e *sim.Event) bool { // the first ACK of one that has come after it, perhaps at the same instant
+		return is(e) && got != w.push.Latest(e.At, func(s *messages.Step) bool {
+			return s == got || s.Is == messages.Gets && s.Node == e.Node && s.Number == int(int32(e.Value))
+		})
+	})
 	return lab.At(freed.At, "the broker counts #%d as consumed, and forgets it", "代理把 #%d 算作已消费，删掉了它", number).OnlyBecause(past.Event(sweeps))
 }
 
@@ -411,7 +420,8 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 	p, s, c := w.split(node)
 	switch state := w.state(node); {
 	case c != nil:
-		return w.push.Consumer(past, node, w.broker(), past.Last(nil, lab.Noted(node, noteBegins)))
+		begins, works := lab.Noted(node, noteBegins), w.client(node).Works
+		return w.push.Consumer(past, node, w.broker(), past.Last(nil, func(e *sim.Event) bool { return begins(e) && slices.Contains(works, int(e.Value)) }))
 	case state == stateApart:
 		return w.push.Apart(past, node)
 	case state == stateStuck:

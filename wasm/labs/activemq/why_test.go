@@ -80,3 +80,24 @@ func TestWhyThereIsNoRoom(t *testing.T) {
 		}
 	}
 }
+
+// The ACK of #4 sweeps #0 away. That of #2 follows before it has arrived, and changes nothing.
+func TestWhyNamesTheACKThatSweeps(t *testing.T) {
+	said := whyFails(t, "worked-on", "ack client workers 5 prefetch 5 consumers 1 every 0s work 1s",
+		lab.Action{At: 1400 * sim.Millisecond, Do: "crash consumer/0"}, lab.Action{At: 2500 * sim.Millisecond, Do: "restart consumer/0"})
+	if want := "consumer/0 acknowledges #4,"; !strings.Contains(said, want) {
+		t.Errorf("expected %q in\n%s", want, said)
+	}
+}
+
+// At that instant #4, which was begun last, and #2 are done.
+func TestWhyAConsumerIsBusyNamesWorkThatIsLeft(t *testing.T) {
+	const at, consumer = 1330 * sim.Millisecond, 2
+	p := play(t, &ActiveMQ, "ack client workers 5 prefetch 5 consumers 1 every 0s work 1s")
+	playTo(p, at)
+	past := p.Recall(at)
+	past.Advance(1 << 20)
+	if got, want := past.WhyNode(consumer)[0].Text.En, "consumer/0 begins to work on #3"; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+}
