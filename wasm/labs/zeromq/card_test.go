@@ -25,3 +25,18 @@ func TestCardTellsThatPeersHaveLeft(t *testing.T) {
 		t.Errorf("at the end: %q", got)
 	}
 }
+
+// An address at which nobody listens is a port of the first PULL's machine, and not that PULL.
+func TestCardNamesNobodyForAnAbsentPeer(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("absent", "1")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	const push, thirdPeer = 0, 4
+	for at := sim.Millisecond; at < 2*sim.Second; at += 20 * sim.Millisecond {
+		p.Advance(at, 1<<20)
+		if got := p.World.Card(push).Rows[0].Cells[thirdPeer].Text.En; got != "?" {
+			t.Fatalf("at %v the third queue is for %q", at, got)
+		}
+	}
+}

@@ -42,6 +42,8 @@ func (w *world) fate(number int) lab.Text {
 	m := &w.All[number]
 	dropped := number < len(w.dropped) && w.dropped[number]
 	switch {
+	case m.Fate == messages.Waiting && !w.net.Up(w.senderOf(number)):
+		return lab.Text{En: "never sent: its program has crashed", Zh: "没能发出：程序崩溃了"}
 	case m.Fate == messages.Waiting:
 		return lab.Text{En: "not sent yet: its program waits until the socket takes it", Zh: "还没发出：程序在等套接字收下它"}
 	case m.Fate != messages.Acked || w.Missing(m) == 0:

@@ -184,14 +184,11 @@ func (w *world) inspect(id sim.NodeID) (facts []lab.Fact) {
 
 // peer names whom a socket has a queue for.
 func (w *world) peer(e *end, p zeromq.Pipe) string {
-	if s := e.Stream(p.ID); s != nil {
-		return w.net.Name(s.Peer())
-	}
-	if p.Endpoint >= 0 && p.Endpoint < len(e.to) {
-		to := e.to[p.Endpoint]
-		if to.port >= absentPort {
-			return "?"
+	if p.Accepted {
+		if s := e.Stream(p.ID); s != nil {
+			return w.net.Name(s.Peer())
 		}
+	} else if to := e.to[p.Endpoint]; to.port < absentPort {
 		return w.net.Name(to.node)
 	}
 	return "?"

@@ -108,9 +108,6 @@ func (w *world) queued(number int, id sim.NodeID) lab.Causes {
 
 // peerOf is whom a socket has a queue for; false: nobody that is known.
 func (w *world) peerOf(e *end, p zeromq.Pipe) (sim.NodeID, bool) {
-	if !p.Accepted && e.to[p.Endpoint].port >= absentPort {
-		return sim.Nobody, false
-	}
 	id, known := w.net.Named(w.peer(e, p))
 	return id, known && w.has(id)
 }

@@ -100,3 +100,16 @@ func TestFateOfAMessageThatNoSocketTakes(t *testing.T) {
 		t.Errorf("%q, expected %q", got, want)
 	}
 }
+
+// A program that has crashed waits no more, though it does not come back to forget.
+func TestFateOfAMessageWhoseProgramCrashesWaiting(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("immediate", "true"),
+		Script: []lab.Action{{At: sim.Millisecond, Do: "crash pull"}, {At: sim.Second, Do: "crash push/0"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	if got, want := p.World.Trace(0).Fate.En, "never sent: its program has crashed"; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+}
