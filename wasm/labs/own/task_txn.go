@@ -18,7 +18,7 @@ type transactions struct {
 	wrong     fault
 	loose     bool  // its own writes are not judged: Maelstrom's checker leaves that to levels above read committed
 	misread   int   // the value, if the first fault is that one was read; else 0
-	own       fault // an answer goes against the transaction's own writes
+	own       fault // what Maelstrom lets pass, such as an answer that goes against the transaction's own writes
 	near, far sight // of what was written at the same node, and at others
 }
 
@@ -160,6 +160,10 @@ func (t *transactions) read(o *op, m micro, writes map[int]write) {
 	switch w, written := writes[*m.value]; {
 	case !written:
 		what = lab.Say("#%d has read %d, which nobody wrote", "#%d 读到了 %d，可谁也没写过", o.number, *m.value)
+		if t.loose && *m.value < 0 { // it stands for null, and Maelstrom takes it for the key's initial value
+			t.own.show(o, what, o.number)
+			return
+		}
 	case w.key != m.key:
 		what = lab.Say("#%d has read %d under the key %d, which was written under the key %d", "#%d 在键 %[3]d 下读到了 %[2]d，可它是写在键 %[4]d 下的", o.number, *m.value, m.key, w.key)
 	case w.by == o:

@@ -170,7 +170,8 @@ func TestWhatProgramsOutsideGetAwayWith(t *testing.T) {
 		"no transaction has read what another wrote: #2 finds nothing under the key 0 at n/0, where #1 wrote it 1 s before": {reads(0, "null")},
 		"no transaction has read what was written at another node":                                                          {reads(0, "10"), reads(1, "null")},
 		"#2 has written 10 under the key 0, and then read null there":                                                       {{asked: txn{"txn", []micro{write, read}}, answer: []byte(`{"txn":[["w",0,10],["r",0,null]]}`)}},
-		"": {reads(0, "null"), reads(1, "10")},
+		"#2 has read -1, which nobody wrote":                                                                                {reads(1, "-1"), reads(0, "10"), reads(1, "10")},
+		"":                                                                                                                  {reads(0, "null"), reads(1, "10")},
 	} {
 		w, err := transactionsLab.build(transactionsLab.Defaults(), 1, struct{ Programs }{})
 		if err != nil {
