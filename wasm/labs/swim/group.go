@@ -47,6 +47,7 @@ type memberTally struct {
 	fellAt                       sim.Time   // the latest crash of a member
 	fell                         sim.NodeID // sim.Nobody: none has
 	suspected, declared, known   sim.Time   // how long after it
+	served                       sim.Time   // the instants at which members have gone, less those at which they came
 }
 
 // memberHosts tells the group of crashes.
@@ -73,6 +74,7 @@ func (g *group) part(node sim.NodeID, s *swim.Member) {
 	s.Changes(func(e swim.Entry) { g.count(g.nodeAt(e.Addr), e.State, -1) })
 	g.joined[node] = false
 	g.running--
+	g.tally.served += g.net.Now()
 	g.change()
 }
 

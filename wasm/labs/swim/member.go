@@ -75,6 +75,7 @@ func (m *member) begin(h *sim.Host, roster *swim.Roster, name string) {
 	h.Listen(swimPort)
 	g.names[h.Self()], g.joined[h.Self()] = name, true
 	g.running++
+	g.tally.served -= h.Now()
 	g.compared, g.searched = false, false
 	m.settle(h)
 }

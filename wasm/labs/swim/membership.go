@@ -20,7 +20,7 @@ var (
 
 // Membership is the lab gossip/membership: members that find out who is alive.
 var Membership = lab.Lab{
-	ID: "gossip/membership", Version: 5, SameSince: 1,
+	ID: "gossip/membership", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: outlasts}, {Version: 3, Touches: misjudged}, {Version: 3, Touches: missesNews}, {Version: 4, Touches: rejoins},
 		// A member that came back asked only one seed.
@@ -30,6 +30,7 @@ var Membership = lab.Lab{
 		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
 			return lab.Mentions("cut ")(v, script) && !lab.IsRun(v, script, nil, halves) && !lab.IsRun(v, script, lab.Settings("tcp", "true"), noUDP)
 		}},
+		{Version: 6, Touches: comeAndGo},
 	},
 	Title: lab.Text{En: "Who is alive?", Zh: "成员管理：谁还在？"},
 	Claim: lab.Text{

@@ -146,6 +146,22 @@ func TestLoad(t *testing.T) {
 	}
 }
 
+// Those who are down do not share the load.
+func TestLoadIsOfThoseWhoRun(t *testing.T) {
+	script := []lab.Action{{At: 2 * sim.Second, Do: "crash member/15-29"}}
+	p := play(t, 1, script, nil)
+	periods := int(p.Now()/sim.Second) + 1
+	want := float64(p.World.Net.Journal.Count(sim.KindSend)) / float64(15*2+15*periods)
+	for _, m := range p.World.Metrics() {
+		if m.Name == "load" && m.Value != want {
+			t.Errorf("a member sends %.2f packets in a period, expected %.2f", m.Value, want)
+		}
+	}
+	if (lab.Run{Lab: &Membership, Version: 5, Script: script}).Repeats() || !(lab.Run{Lab: &Membership, Version: 5}).Repeats() {
+		t.Error("of these two links of version 5, just the one that crashes half of the members is to get a notice")
+	}
+}
+
 // Each suspicion has a number and an end of its own, also the second one of a member.
 func TestSuspicionsAreTold(t *testing.T) {
 	script := []lab.Action{{At: sim.Second, Do: "pause member/11"}, {At: 7 * sim.Second, Do: "resume member/11"},

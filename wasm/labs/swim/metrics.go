@@ -2,6 +2,7 @@ package swim
 
 import (
 	"math"
+	"strings"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -10,7 +11,6 @@ import (
 // metrics are about the latest crash of a member, about suspicion, and the load.
 func (g *group) metrics() []lab.Metric {
 	t := &g.tally
-	periods := int64(g.net.Now())/g.config.PeriodMicros + 1
 	return append([]lab.Metric{
 		{Name: "suspected", Label: lab.Text{En: "crash to first suspicion", Zh: "从崩溃到首次被怀疑"}, Value: span(t.suspected), Unit: "us"},
 		{Name: "declared", Label: lab.Text{En: "crash to declared faulty", Zh: "从崩溃到确认故障"}, Value: span(t.declared), Unit: "us"},
@@ -18,9 +18,33 @@ func (g *group) metrics() []lab.Metric {
 		{Name: "suspicions", Label: lab.Text{En: "suspicions", Zh: "怀疑次数"}, Value: float64(t.suspicions)},
 		{Name: "refuted", Label: lab.Text{En: "objections", Zh: "反驳次数"}, Value: float64(t.refuted)},
 		{Name: "wrong", Label: lab.Text{En: "healthy, and declared faulty", Zh: "健康却被确认故障的次数"}, Value: float64(t.wrong)},
-		{Name: "load", Label: lab.Text{En: "packets a member sends in a period", Zh: "每个成员每周期发送的数据包数"},
-			Value: float64(g.net.Journal.Count(sim.KindSend)) / float64(periods*int64(g.n))},
+		{Name: "load", Label: lab.Text{En: "packets a member sends in a period", Zh: "每个成员每周期发送的数据包数"}, Value: g.load()},
 	}, lab.Traffic(g.net)...)
+}
+
+// load shares all packets among the periods in which members have taken part. The present one counts whole.
+func (g *group) load() float64 {
+	period := sim.Time(g.config.PeriodMicros)
+	served := g.tally.served + sim.Time(g.running)*(g.net.Now()/period+1)*period
+	if served == 0 {
+		return 0
+	}
+	return float64(g.net.Journal.Count(sim.KindSend)) / (float64(served) / float64(period))
+}
+
+// comeAndGo reports whether more than one member in thirty may come or go. Version 5 shared the load among
+// those of the beginning; in the lab's own story that comes to nearly the same.
+func comeAndGo(v lab.Values, script []lab.Action) bool {
+	moves := 0
+	for _, a := range script {
+		if strings.Contains(a.Do, "crash ") || strings.Contains(a.Do, " leave") || strings.Contains(a.Do, " join") {
+			if strings.Contains(a.Do, "-") || !strings.Contains(a.Do, "/") {
+				return true // several at once
+			}
+			moves++
+		}
+	}
+	return 30*moves > v.Int("n")
 }
 
 // span is how long something took; NaN: it has not happened.
