@@ -262,3 +262,19 @@ func TestNewValueOnADiskIsTold(t *testing.T) {
 		t.Errorf("%v: %s", s.State, s.Detail.En)
 	}
 }
+
+// A dormant certificate goes nowhere until an old copy awakens it.
+func TestWhyTellsOfTheAwakening(t *testing.T) {
+	p, _ := ended(t, lab.Run{Lab: &Backup, Seed: 1}, "stays-deleted")
+	past := p.Recall(sim.Forever)
+	for !past.Advance(1 << 20) {
+	}
+	swept := past.Last(nil, lab.Noted(15, noteSwept))
+	var told []string
+	for _, c := range past.WhyEvent(swept).Clauses() {
+		told = append(told, c.Text.En)
+	}
+	if all := strings.Join(told, "; "); !strings.Contains(all, "awakens its death certificate") || strings.Contains(all, "dormant") {
+		t.Errorf("gossiper/15 learns of the deletion because %s", all)
+	}
+}

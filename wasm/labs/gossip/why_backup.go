@@ -32,6 +32,9 @@ func (b *backed) wayOf(past *lab.Past, note *sim.Event) lab.Causes {
 	var way []hop
 	for h, sent := hopOf(past, note); sent != nil && note.Code != noteAwakens; h, sent = hopOf(past, note) {
 		way, note = append(way, h), lastChange(past, h.from, sent)
+		if note != nil && note.Code == noteSleeps { // it answers first, and then notes the awakening
+			note = past.First(sent, lab.Noted(h.from, noteAwakens))
+		}
 	}
 	return passedOn(past, what, way, past.Event(note))
 }
