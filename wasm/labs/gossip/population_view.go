@@ -109,7 +109,11 @@ func (p *population) inspect(s *gossip.Site) []lab.Fact {
 		add("steps from the origin", "离源头几步", lab.Plain(strconv.Itoa(int(s.Hops))))
 	}
 	if p.config.Stop == gossip.Counter {
-		add("useless contacts", "无效联系次数", lab.Say("%d of %d", "%d（满 %d 次就停）", s.Count, p.config.K))
+		en, zh := "useless contacts", "无效联系次数"
+		if p.config.Memory == gossip.Blind {
+			en, zh = "contacts", "联系次数"
+		}
+		add(en, zh, lab.Say("%d of %d", "%d（满 %d 次就停）", s.Count, p.config.K))
 	}
 	if v := p.config.View; v != nil {
 		add("peers walked through", "已轮到的伙伴", lab.Say("%d of %d", "%d 个，共 %d 个", s.Sent, v.Degree()))

@@ -278,3 +278,14 @@ func TestWhyTellsOfTheAwakening(t *testing.T) {
 		t.Errorf("gossiper/15 learns of the deletion because %s", all)
 	}
 }
+
+// Without feedback a node cannot know which of its contacts were useless.
+func TestBlindNodesCountAllContacts(t *testing.T) {
+	for memory, want := range map[string]string{"blind": "contacts", "feedback": "useless contacts"} {
+		p, _ := ended(t, lab.Run{Lab: &Rumor, Seed: 1, Settings: lab.Settings("memory", memory)}, "hears")
+		facts := p.World.Inspect(0)
+		if last := facts[len(facts)-1]; last.Label.En != want || last.Value.En != "2 of 2" {
+			t.Errorf("memory=%s: %s: %s", memory, last.Label.En, last.Value.En)
+		}
+	}
+}
