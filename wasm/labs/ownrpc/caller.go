@@ -94,6 +94,9 @@ func (c *caller) connect(h *sim.Host) {
 		done.dials = append(done.dials, dial{at: h.Now(), opened: sim.Forever, port: stream.LocalPort()})
 	}
 	c.pipe = newPipe(rpc.NewClientTransport(p.transport, rpc.TransportLimits{}), stream, to, rpcPort)
+	if p.transport == rpc.OverHTTP1 && p.tasks > 1 {
+		c.pipe.Marks = driver.MarkFunc(markByBody)
+	}
 	c.machine.Resend(int64(h.Now()))
 	c.drain(h)
 }

@@ -1,6 +1,8 @@
 package ownrpc
 
 import (
+	"bytes"
+
 	"grapevine/protocols/machine"
 	"grapevine/protocols/rpc"
 	"grapevine/wasm/driver"
@@ -29,6 +31,13 @@ func (p *pipe) send(h *sim.Host, slot uint32, frame []byte) error {
 	p.Flush(h)
 	p.kind = kindStream
 	return err
+}
+
+// markByBody marks a request of HTTP/1.1 that may have waited for its turn, and so goes out
+// later than in send.
+func markByBody(request []byte) (uint8, int) {
+	_, frame, _ := bytes.Cut(request, []byte("\r\n\r\n"))
+	return kindOf(frame), len(request)
 }
 
 // The kinds of packets, in the order of the labs' tables.

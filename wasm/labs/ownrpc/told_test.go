@@ -58,12 +58,12 @@ func TestCallsThatTakeTurnsHaveTheTime(t *testing.T) {
 		p := played(t, &Transport, lab.Settings(append(settings, "transport", "http1")...), sim.Forever)
 		expectCheck(t, p, "returns", lab.Held, "")
 		expectCheck(t, p, "never-twice", lab.Held, "")
-		if (lab.Run{Lab: &Transport, Version: 1, Settings: p.Values.Settings(false)}).Repeats() {
+		if !turnsOutlast(p.Values, nil) {
 			t.Errorf("%v: a link of version 1 gets no notice", settings)
 		}
 	}
-	if !(lab.Run{Lab: &Transport, Version: 1, Settings: lab.Settings("transport", "http1")}).Repeats() {
-		t.Error("the preset gets a notice")
+	if !(lab.Run{Lab: &Transport, Version: 1, Settings: lab.Settings("transport", "http1", "tasks", "1")}).Repeats() {
+		t.Error("a run in which no calls take turns gets a notice")
 	}
 }
 
@@ -237,5 +237,21 @@ func TestLeavingTheRegistryHasACaption(t *testing.T) {
 	all := p.Moments()
 	if last := all[len(all)-1].Text.En; last != "registry/0 takes server/1 off the list: it left." {
 		t.Errorf("the last caption is %q", last)
+	}
+}
+
+func TestARequestThatWaitedForItsTurnTravelsAsARequest(t *testing.T) {
+	p := played(t, &Transport, lab.Settings("transport", "http1"), 0)
+	p.World.Net.Journal.Keep(sim.All)
+	p.Advance(sim.Forever, 1<<22)
+	requests := 0
+	p.World.Net.Journal.Walk(func(e *sim.Event) bool {
+		if e.Kind == sim.KindSend && uint8(e.Code) == kindRequest {
+			requests++
+		}
+		return true
+	})
+	if requests != 60 {
+		t.Errorf("%d packets are requests, expected one for each of the 60 calls", requests)
 	}
 }

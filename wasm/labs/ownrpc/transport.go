@@ -9,8 +9,8 @@ import (
 
 // Transport is the lab rpc/transport: the same calls, carried four ways.
 var Transport = lab.Lab{
-	ID: "rpc/transport", Version: 3, SameSince: 1,
-	Corrections: []lab.Correction{callsOutliveCallers, {Version: 2, Touches: turnsOutlast}, hangsUpAfterTimeouts},
+	ID: "rpc/transport", Version: 4, SameSince: 1,
+	Corrections: []lab.Correction{callsOutliveCallers, {Version: 2, Touches: turnsOutlast}, hangsUpAfterTimeouts, {Version: 4, Touches: takesTurns}},
 	Title:       lab.Text{En: "By what transport?", Zh: "用什么传送？"},
 	Claim: lab.Text{
 		En: "Call ID and arguments can travel in datagrams, a stream, HTTP/1.1 or HTTP/2; what is lost, doubled or slow then hurts different calls.",
@@ -90,6 +90,9 @@ func transportTimes(v lab.Values, turns sim.Time) (timeout, end sim.Time) {
 	// A stream repeats what is lost by itself; the client asks again only when all hope is gone.
 	return max(10*round, 10*sim.Second, turns*round*3/2), end
 }
+
+// takesTurns reports whether requests wait for one another. Version 3 showed those as packets of the transport's own.
+func takesTurns(v lab.Values, _ []lab.Action) bool { return turns(v) > 1 }
 
 // turnsOutlast reports whether calls that take turns may need more time than version 1 gave them.
 func turnsOutlast(v lab.Values, _ []lab.Action) bool {
