@@ -22,7 +22,13 @@ func (w *world) inspect(node sim.NodeID) []lab.Fact {
 }
 
 func (w *world) inspectClient(c *clientNode) []lab.Fact {
-	facts := []lab.Fact{lab.NumberFact(lab.Text{En: "calls begun", Zh: "已发起的调用"}, w.begun[c.member])}
+	begun := 0 // those that a visitor has ordered, too
+	for i := range w.history {
+		if w.history[i].client == c.member {
+			begun++
+		}
+	}
+	facts := []lab.Fact{lab.NumberFact(lab.Text{En: "calls begun", Zh: "已发起的调用"}, begun)}
 	for _, p := range c.conns {
 		facts = append(facts, connectionFact(lab.Say("connection to server/%d", "到 server/%d 的连接", p.calls.server), p))
 	}

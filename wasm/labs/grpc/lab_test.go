@@ -295,3 +295,10 @@ func TestLostCallsDoNotDependOnWhenTheyAreRead(t *testing.T) {
 		}
 	}
 }
+
+func TestACallByAButtonCountsAsBegun(t *testing.T) {
+	w := at(t, sim.Forever, lab.Action{At: 500 * sim.Millisecond, Do: "send client/0 unary"})
+	if begun := w.Inspect(0)[0]; begun.Value.En != "9" {
+		t.Errorf("%s: %s, expected the program's 8 and one more", begun.Label.En, begun.Value.En)
+	}
+}
