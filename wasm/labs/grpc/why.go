@@ -131,8 +131,9 @@ func (w *world) whyClosed(past *lab.Past, e *sim.Event, member int) lab.Causes {
 		return lab.At(e.At, "HTTP/2 waits only %v for the answer to its SETTINGS, and connecting takes two round trips", "HTTP/2 等 SETTINGS 的确认只等 %v，而建立连接要两次往返", settingsTimeout).
 			Because(past.Setting("delay"))
 	}
-	if timed && keepalive > 0 {
-		causes := past.Silence(e.Node, server, e.At)
+	// After a GOAWAY a timer also ends the connection, when it is the deadline of the last call.
+	shuts := w.closing(past, server, e)
+	if causes := past.Silence(e.Node, server, e.At); timed && keepalive > 0 && (causes != nil || shuts == nil) {
 		if causes == nil {
 			causes = lab.All(past.Between(e.Node, server, e.At-2*keepalive, e.At), orders.Way{Past: past, Link: w.plan.link}.Length())
 		}
@@ -141,7 +142,7 @@ func (w *world) whyClosed(past *lab.Past, e *sim.Event, member int) lab.Causes {
 	if last := past.Last(e, orders.About(e.Node, member, noteClosed, noteLeft)); last != nil && last.Code == noteLeft {
 		return past.Event(last)
 	}
-	if shuts := w.closing(past, server, e); shuts != nil {
+	if shuts != nil {
 		return past.Event(shuts)
 	}
 	return orders.Broken(past, e.Node, server, e)

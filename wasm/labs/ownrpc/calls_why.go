@@ -278,6 +278,9 @@ func (w *calls) unreturned(past *lab.Past, place int) lab.Causes {
 		return lab.All(stubWorks(past, place), past.StoppedNow(client), timeUp)
 	}
 	causes := c.Unanswered()
+	if d := c.Done; o.noRoom && d != nil && d.Code == noteRefuses && now > d.At+orders.Longest(c.Link) && c.Held(c.Server, client, d.At, now) == nil {
+		causes = lab.At(0, "after a refusal its client waits a while before it asks again", "被拒绝后，客户端要等一会儿才重发").Because(past.Event(d))
+	}
 	if forever := w.plan.client.TimeoutMicros == w.plan.client.MaxTimeoutMicros; forever && past.Between(client, c.Server, c.Sent, now) != nil {
 		return lab.All(causes, lab.At(0, "its client neither asks again nor gives up", "客户端既不重发，也不放弃").Because(past.Setting("wait")))
 	}

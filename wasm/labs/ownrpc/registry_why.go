@@ -97,9 +97,7 @@ func (w *registryWorld) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteKnows:
 		return w.whyKnows(past, e)
 	case noteMissed:
-		return past.Event(past.Last(e, func(d *sim.Event) bool {
-			return d.Kind == sim.KindDrop && d.Node == e.Node && uint8(d.Code) == kindChange
-		}))
+		return past.Event(w.lostChange(past, e))
 	case noteMoved:
 		rule := lab.At(0, "a user's server is a hash modulo the length of the list: with another length, most remainders are others", "用户去哪台服务器，由哈希值对列表长度取余决定：长度一变，多数余数都跟着变").Because(past.Setting("balance"))
 		if w.plan.balance == byRing {
@@ -114,6 +112,18 @@ func (w *registryWorld) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		return past.Event(w.lastChange(past, e, 0))
 	}
 	return nil
+}
+
+// lostChange is the loss of the change that a client misses at an event; nil if none was lost
+// since its list was last up to date.
+func (w *registryWorld) lostChange(past *lab.Past, e *sim.Event) *sim.Event {
+	knows, since := lab.Noted(e.Node, noteKnows), sim.Time(0)
+	if fresh := past.Last(e, func(k *sim.Event) bool { return knows(k) && k.Value>>16 == int64(registry.Fresh) }); fresh != nil {
+		since = fresh.At - orders.Longest(w.plan.link) // that list was on its way for so long
+	}
+	return past.Last(e, lab.During(since, e.At, func(d *sim.Event) bool {
+		return d.Kind == sim.KindDrop && d.Node == e.Node && uint8(d.Code) == kindChange
+	}))
 }
 
 // firstBeatLate says so if a lease has ended that was too short for the server's first heartbeat.

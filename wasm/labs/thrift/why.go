@@ -173,8 +173,8 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 		return orders.Awaits(client.order, w.book.All[client.order].Begun, w.call(past, client.order, past.Now()).Unanswered())
 	case state == orders.Apart:
 		causes := orders.Unconnected(past, node, w.serverFor(node), since)
-		if since.Kind == sim.KindDeliver && w.plan.heard != w.plan.transport && !causes.Explained() {
-			causes[0].Causes = past.Event(past.Last(since, w.unread(past, node)))
+		if since.Kind == sim.KindDeliver && (w.plan.heard != w.plan.transport || w.plan.hangUp) && !causes.Explained() {
+			causes[0].Causes = w.failure(past, since, 0)
 		}
 		return causes
 	case client != nil:
