@@ -9,7 +9,7 @@ import (
 )
 
 func amqpStages(at *server) []stage {
-	a := &amqpServer{at}
+	a := &amqpServer{server: at}
 	return []stage{
 		{"listen", "It takes a connection.", a.listens},
 		{"start", "It answers the protocol's header by connection.start, with PLAIN among its mechanisms.", a.start},
@@ -32,7 +32,10 @@ func amqpStages(at *server) []stage {
 	}
 }
 
-type amqpServer struct{ *server }
+type amqpServer struct {
+	*server
+	oneByOne bool // it was seen to deliver a message only when the one before is acknowledged
+}
 
 const (
 	ownChannel, otherChannel = 1, 2
@@ -287,7 +290,7 @@ func (a *amqpServer) through(queue string, bodies ...string) (*amqpLine, error) 
 		return nil, err
 	}
 	for _, body := range bodies[1:] {
-		if err := l.message(queue, body, false); err != nil {
+		if err := a.following(l, func() error { return l.message(queue, body, false) }); err != nil {
 			return nil, err
 		}
 	}
@@ -300,6 +303,9 @@ func (a *amqpServer) deliver() error {
 	if err != nil {
 		return err
 	}
+	if err := a.makeRoom(consumer); err != nil {
+		return err
+	}
 	publisher, err := a.connect()
 	if err != nil {
 		return err
@@ -309,6 +315,9 @@ func (a *amqpServer) deliver() error {
 	}
 	if err := consumer.message(queue, "a late tea", false); err != nil {
 		return when("a message was published while a consumer waited", err)
+	}
+	if err := a.makeRoom(consumer); err != nil {
+		return err
 	}
 	other, err := a.consumer(queue)
 	if err != nil {

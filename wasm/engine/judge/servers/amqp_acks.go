@@ -1,6 +1,37 @@
 package servers
 
-import "grapevine/protocols/amqp"
+import (
+	"time"
+
+	"grapevine/protocols/amqp"
+)
+
+// acknowledge does so with the last delivery.
+func (l *amqpLine) acknowledge() error {
+	return l.do(l.on, &amqp.BasicAck{DeliveryTag: l.tags[l.on]})
+}
+
+// following waits by get for a delivery to a consumer that holds the one before. AMQP lets a server send
+// nothing in advance, and one that is being built may not know basic.ack yet: so that is only said when the wait was in vain.
+func (a *amqpServer) following(l *amqpLine, get func() error) error {
+	if err := a.makeRoom(l); err != nil {
+		return err
+	}
+	err := get()
+	if err != nil && !a.oneByOne && time.Now().After(l.until) && l.acknowledge() == nil && get() == nil {
+		a.oneByOne = true
+		return nil
+	}
+	return err
+}
+
+// makeRoom acknowledges the last delivery, if the server needs that to send another.
+func (a *amqpServer) makeRoom(l *amqpLine) error {
+	if a.oneByOne {
+		return l.acknowledge()
+	}
+	return nil
+}
 
 // acknowledged sends messages into a new queue, and has a consumer acknowledge the first.
 func (a *amqpServer) acknowledged(queue string, bodies ...string) (*amqpLine, error) {
@@ -11,7 +42,7 @@ func (a *amqpServer) acknowledged(queue string, bodies ...string) (*amqpLine, er
 	if err := l.first(queue, bodies...); err != nil {
 		return nil, err
 	}
-	return l, l.do(ownChannel, &amqp.BasicAck{DeliveryTag: l.tags[l.on]})
+	return l, l.acknowledge()
 }
 
 func (a *amqpServer) ack() error {
@@ -90,8 +121,8 @@ func (a *amqpServer) outOfTurn() error {
 	if err := l.first(queue, first, second, third); err != nil {
 		return err
 	}
-	if err := l.message(queue, second, false); err != nil {
-		return err
+	if err := a.following(l, func() error { return l.message(queue, second, false) }); err != nil || a.oneByOne {
+		return err // who gets one at a time cannot acknowledge out of turn
 	}
 	ack := &amqp.BasicAck{DeliveryTag: l.tags[l.on]}
 	if err := l.message(queue, third, false); err != nil {
@@ -122,6 +153,9 @@ func (a *amqpServer) othersKeep() error {
 		return err
 	}
 	if err := leaves.bye(); err != nil {
+		return err
+	}
+	if err := a.makeRoom(stays); err != nil {
 		return err
 	}
 	// No answer is asked for, as the delivery may come before it. It may be marked as redelivered,

@@ -70,20 +70,18 @@ func (a *amqpServer) channelClose() error {
 	if err != nil {
 		return err
 	}
-	if err := l.do(otherChannel, &amqp.BasicAck{DeliveryTag: l.tags[otherChannel]}); err != nil {
+	if err := l.acknowledge(); err != nil {
 		return err
 	}
 	other, err := a.connect()
 	if err != nil {
 		return err
 	}
-	coffee := func(body string) error {
-		if err := other.put(coffees, body); err != nil {
-			return err
-		}
-		return l.message(coffees, body, false)
+	const second, third = "a second coffee", "a third coffee"
+	if err = other.put(coffees, second); err == nil {
+		err = l.message(coffees, second, false)
 	}
-	if err := coffee("a second coffee"); err != nil {
+	if err != nil {
 		return when("channel 2 has acknowledged its message, and another was published", err)
 	}
 	if _, err := l.ask(ownChannel, &amqp.ChannelClose{Closing: amqp.Closing{ReplyCode: amqp.ReplySuccess, ReplyText: "bye"}}, &amqp.ChannelCloseOk{}); err != nil {
@@ -95,5 +93,8 @@ func (a *amqpServer) channelClose() error {
 	if err != nil {
 		return when("channel 2 has acknowledged its first message, channel 1 was closed without doing so, and another client consumes from that one's queue", err)
 	}
-	return when("channel 1 was closed, and channel 2 still consumes", coffee("a third coffee"))
+	if err = other.put(coffees, third); err == nil {
+		err = a.following(l, func() error { return l.message(coffees, third, false) })
+	}
+	return when("channel 1 was closed, and channel 2 still consumes", err)
 }

@@ -30,7 +30,17 @@ func (a *amqpServer) properties() error {
 		return err
 	}
 	for i, want := range all {
-		got, msg, err := l.delivery(queue, body, false)
+		var got *amqp.BasicDeliver
+		var msg *amqp.Message
+		get := func() (err error) {
+			got, msg, err = l.delivery(queue, body, false)
+			return err
+		}
+		if i == 0 {
+			err = get()
+		} else {
+			err = a.following(l, get)
+		}
 		if err != nil {
 			return when("messages with properties were published", err)
 		}

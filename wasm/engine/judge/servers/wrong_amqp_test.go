@@ -195,3 +195,19 @@ func TestRightToWaitForTheHangUp(t *testing.T) {
 		}
 	}
 }
+
+// A server may send less in advance than a consumer allows, and so one message at a time.
+func TestRightToSendNothingInAdvance(t *testing.T) {
+	t.Parallel()
+	const qosOk = "\x00\x3c\x00\x0b"
+	to := labtest.Start(t, "queue/rabbitmq", "messages=1", "delay=0s").Addr
+	r := relay{size: amqpSize, says: withoutWords(qosOk + "\xce"), asks: func(b []byte) []byte {
+		if isMethod(b, consume) {
+			return append(amqp.AppendMethod(nil, uint16(b[2]), &amqp.BasicQos{PrefetchCount: 1}), b...)
+		}
+		return b
+	}}
+	if status, said := run(t, "amqp", r.listen(t, to), "-wait", "10s"); status != passed {
+		t.Errorf("status %d: %s", status, said)
+	}
+}
