@@ -32,3 +32,31 @@ func TestCaptionsSayWhatIsSo(t *testing.T) {
 		}
 	}
 }
+
+// A message that is returned or worked on in the end is not called gone on the way there.
+func TestNoMessageIsGivenUpTooEarly(t *testing.T) {
+	for _, c := range []struct {
+		settings, script string
+		number           int
+		metric           string
+		at               sim.Time
+		fate             string
+		count            float64
+	}{
+		{"strays=4 mandatory=true", "0s heal", 3, "unroutable", 1720 * sim.Millisecond, "no queue wanted it, and its producer has yet to hear that", 0},
+		{"strays=4", "0s heal", 3, "unroutable", 1720 * sim.Millisecond, "gone: no queue wanted it, and nobody was told", 1},
+		// No queue has #0 to #3 any more, but consumers are at work on the first two.
+		{"persistent=false work=3s", "2s crash broker/0; 3s restart broker/0", 0, "lost", 3200 * sim.Millisecond, "in its queue, or in a consumer's hands", 2},
+	} {
+		p := opened(t, &Exchanges, c.settings, c.script)
+		playTo(p, c.at)
+		if fate := p.World.Trace(c.number).Fate.En; fate != c.fate {
+			t.Errorf("%s: #%d is %q, expected %q", c.settings, c.number, fate, c.fate)
+		}
+		for _, m := range p.World.Metrics() {
+			if m.Name == c.metric && m.Value != c.count {
+				t.Errorf("%s: %s is %v, expected %v", c.settings, m.Name, m.Value, c.count)
+			}
+		}
+	}
+}

@@ -49,7 +49,7 @@ func (w *world) producerRow(p *producer) lab.Row {
 		switch fateOf(number) {
 		case workedOn:
 			paint(signDone)
-		case inQueue, onItsWay:
+		case inQueue, onItsWay, returning:
 			if cell.Color == signDone.Cell.Color {
 				cell.Color = lab.Grey
 			}

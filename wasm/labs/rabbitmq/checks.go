@@ -86,6 +86,7 @@ func (w *world) ended() lab.Text {
 		{inQueue, "lies in a queue", "lie in a queue", "在队列里"},
 		{dead, "is among the dead letters", "are among the dead letters", "在死信队列里"},
 		{returned, "came back", "came back", "被退回"},
+		{returning, "is to come back", "are to come back", "即将退回"},
 		{unroutable, "reached no queue", "reached no queue", "没有进任何队列"},
 		{dropped, "was thrown away", "were thrown away", "被丢掉"},
 		{refused, "was " + failed.En, "were " + failed.En, failed.Zh},

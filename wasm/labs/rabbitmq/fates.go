@@ -21,6 +21,7 @@ const (
 	workedOn        // by a consumer of every queue that got it
 	dead            // it is among the dead letters
 	returned        // no queue got it, and its producer knows
+	returning       // no queue got it, and its producer may yet be told
 	unroutable      // no queue got it, and nobody knows
 	dropped         // by a limit of its queue, or a consumer that refused it
 	lost            // with a broker, or with a mirror that lacked it
@@ -59,7 +60,11 @@ func (w *world) fate(number int) fate { return w.fates()(number) }
 // fates says the fate of any message, now. What is gone without a step that says so is found
 // when the run has ended, by looking who still has it: once, for all of them.
 func (w *world) fates() func(number int) fate {
-	if p := &w.plan; !p.noAck && p.confirms && p.persistent || !w.hasEnded() {
+	ended := w.hasEnded()
+	if !ended && w.net.Now() < w.length() {
+		return w.fatesMeanwhile()
+	}
+	if p := &w.plan; !p.noAck && p.confirms && p.persistent || !ended {
 		return w.fateSoFar
 	}
 	inHands, inQueues := w.whereabouts()
@@ -71,6 +76,25 @@ func (w *world) fates() func(number int) fate {
 			return vanished
 		case f == inQueue && acked && !(w.plan.persistent && w.plan.confirms) && !inQueues[number]:
 			return lost
+		}
+		return f
+	}
+}
+
+// fatesMeanwhile calls no message gone that may yet come back to its producer, or that a consumer may yet finish.
+func (w *world) fatesMeanwhile() func(number int) fate {
+	var inHands []bool // looked for only once a message is lost: cards ask for every picture
+	return func(number int) fate {
+		f := w.fateSoFar(number)
+		if f == unroutable && w.plan.mandatory {
+			return returning
+		}
+		if f == lost && inHands == nil {
+			inHands = make([]bool, len(w.All))
+			w.eachInHands(func(number int) { inHands[number] = true })
+		}
+		if f == lost && inHands[number] {
+			return inQueue
 		}
 		return f
 	}
@@ -370,6 +394,7 @@ var fateNames = [...]lab.Text{
 	workedOn:   {En: "worked on", Zh: "已处理"},
 	dead:       {En: "among the dead letters", Zh: "成了死信"},
 	returned:   {En: "returned to its producer: no queue wanted it", Zh: "退回给生产者：没有队列要它"},
+	returning:  {En: "no queue wanted it, and its producer has yet to hear that", Zh: "没有队列要它，生产者还不知道"},
 	unroutable: {En: "gone: no queue wanted it, and nobody was told", Zh: "没了：没有队列要它，也没人知道"},
 	dropped:    {En: "thrown away by its queue", Zh: "被队列丢掉"},
 	lost:       {En: "lost with a broker", Zh: "随代理一起丢失"},

@@ -119,7 +119,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 		return lab.Or(last(noteLostDown, noteLostMirror, noteSurrendered), w.whyLost(past, w.became[number].loss, number))
 	case returned:
 		return last(noteReturned)
-	case unroutable:
+	case returning, unroutable:
 		return lab.Or(last(noteNowhere), w.unbound(past, number, past.Now()))
 	case rolledBack:
 		return lab.At(m.Settled, "its producer rolls the transaction of #%d back", "生产者回滚了 #%d 所在的事务", number).Because(past.Setting("rollbacks"))
