@@ -14,6 +14,7 @@ type Push struct {
 	Link      sim.Link
 	Heartbeat sim.Time // 0: there are none
 	AutoAck   bool     // a message counts as consumed when it is sent
+	Quorum    bool     // only one broker at a time can give a queue's messages out
 	// Client is what a producer or a consumer has now.
 	Client func(node sim.NodeID) Client
 	// Shut, if set, is why a broker that runs takes no clients at an instant; nil if it does.
@@ -312,14 +313,18 @@ func (p *Push) Delivered(past *lab.Past, got *Step, sender sim.NodeID) lab.Cause
 	if len(keeps) >= len(gets) {
 		return again.Because(p.resent(past, keeps[len(keeps)-2], keeps[len(keeps)-1], sender))
 	}
-	broker := before.Peer
+	broker, given := before.Peer, before.At
 	if give := p.Step(Gives, number, got.Queue, before.At); give != nil {
-		broker = give.Node
+		broker, given = give.Node, give.At
 	}
 	other := p.Step(Gives, number, got.Queue, got.At)
-	if other != nil && other.Node != broker && Crash(past, broker, before.At, got.At) == nil && p.shut(past, broker, other.At) == nil {
-		return again.Because(lab.At(other.At, "both %s and %s give it out, each as the queue's master", "%s 和 %s 都以主队列的身份投递了它", p.Net.Name(broker), p.Net.Name(other.Node)).
-			Because(past.Between(broker, other.Node, 0, got.At)))
+	if other != nil && other.Node != broker && Crash(past, broker, given, got.At) == nil && p.shut(past, broker, other.At) == nil {
+		first, second := p.Net.Name(broker), p.Net.Name(other.Node)
+		both := lab.At(other.At, "both %s and %s give it out, each as the queue's master", "%s 和 %s 都以主队列的身份投递了它", first, second)
+		if p.Quorum {
+			both = lab.At(other.At, "%s gave it out, and %s, which leads the queue after it, knows of no acknowledgement", "%s 投递过它，而接手队列的 %s 没有见到确认", first, second)
+		}
+		return again.Because(both.Because(past.Between(broker, other.Node, 0, got.At)))
 	}
 	if own := p.Latest(got.At, func(s *Step) bool {
 		return s.Is == Gives && s.Number == number && s.Queue == got.Queue && s.Peer == got.Node

@@ -117,3 +117,15 @@ func TestDeadLettersThatNoQueueTakes(t *testing.T) {
 func TestWhyAMessageExpiresThatWasTaken(t *testing.T) {
 	asked{"bad=4 refusal=requeue ttl=2s", "0s heal", "kept", "cannot work on #3", "no consumer has taken"}.try(t, &Exchanges)
 }
+
+// Only a classic queue whose master lives on has two.
+func TestWhyTellsOfTwoMastersOnlyWhereThereAre(t *testing.T) {
+	for _, c := range []asked{
+		{"queue=quorum", "4.9s cut broker/0 broker/1-2; 9s heal", "once", "broker/1, which leads the queue after it, knows of no acknowledgement / the link", "master"},
+		{"queue=quorum", "4.9s pause broker/0; 9s resume broker/0", "once", "broker/0 is paused", "master"},
+		{"queue=mirrored", "4.8s crash broker/0", "once", "broker/0 crashes", "master"}, // while the delivery is under way
+		{"queue=mirrored", "4.9s cut broker/0 broker/1-2; 9s heal", "once", "each as the queue's master", ""},
+	} {
+		c.try(t, &Mirrors)
+	}
+}
