@@ -22,7 +22,7 @@ func (w *cluster) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	switch e.Code {
 	case noteSent, noteAcked, noteFailed, noteTaken, noteRead:
 		return w.whyRecordNote(past, e)
-	case noteJoined, noteAssigned, noteIdle, noteRevoked, noteLost, noteRebalanced:
+	case noteJoined, noteAssigned, noteIdle, noteRevoked, noteLost, noteLeft, noteRebalanced:
 		return w.whyGroupNote(past, e)
 	case noteLeads:
 		return w.whyLeads(past, e, at)
@@ -267,7 +267,11 @@ func (w *cluster) awaited(past *lab.Past) lab.Causes {
 			faults = lab.All(faults, w.unheard(past, w.brokerID(i), 0, past.Now()))
 		}
 	}
-	return lab.At(0, "the lab's programs wait until all brokers have joined the cluster", "实验里的程序要等所有代理都加入集群才开始").OnlyBecause(faults)
+	return programsWait().OnlyBecause(faults)
+}
+
+func programsWait() lab.Causes {
+	return lab.At(0, "the lab's programs wait until all brokers have joined the cluster", "实验里的程序要等所有代理都加入集群才开始")
 }
 
 // whyNode is why a node is in its state, where its last change does not say.
@@ -303,19 +307,20 @@ func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab
 			if w.unconfirmed() {
 				en, zh = "it has not sent #%d yet", "它还没有发出 #%d"
 			}
-			return lab.At(w.history.All[waiting[0]].Sent, en, zh, waiting[0]).Because(past.WhyMessage(waiting[0]))
+			return lab.At(w.history.All[waiting[0]].Sent, en, zh, waiting[0]).Because(w.whyWaiting(past, waiting[0]))
 		}
 	case role == 'c' && state == stateBusy:
 		return past.Event(past.Last(nil, lab.Noted(node, noteTaken)))
 	case role == 'p' && state == stateIdle:
 		return lab.At(0, "it waits for no acknowledgement, and has no record to send now", "它没有在等的确认，现在也没有要发的记录").Because(past.Told(past.Last(nil, lab.Noted(node, noteAcked, noteFailed))))
 	case role == 'c' && state == stateIdle:
-		if idle := past.Last(nil, lab.Noted(node, noteIdle, noteAssigned)); idle != nil && idle.Code == noteIdle {
-			return past.Event(idle)
-		}
-		return lab.At(0, "it has worked on all that it has fetched, and waits for more", "拉到的记录都处理完了，它在等新的").Because(w.apart(past, node, past.Now(), past.Now()))
+		return w.whyIdle(past, node, w.consumers.Member(member))
 	case role == 'c' && past.Last(nil, lab.Noted(node, noteLeft)) == nil && w.consumers.Member(member).why == nil:
-		return lab.At(0, "its program has not begun to read yet", "它的程序还没开始读").Because(past.Setting("late"), past.Setting("join"))
+		causes := lab.At(0, "its program has not begun to read yet", "它的程序还没开始读")
+		if joins := w.plan.joins; joins != nil && joins(member) > past.Now() {
+			return causes.Because(past.Setting("late"), past.Setting("join"))
+		}
+		return causes.Because(programsWait())
 	}
 	return nil
 }

@@ -3,6 +3,7 @@ package kafka
 import (
 	"slices"
 
+	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -42,6 +43,8 @@ func (w *cluster) whyGroupNote(past *lab.Past, e *sim.Event) lab.Causes {
 			return left
 		}
 		return lab.At(e.At, "its group shares the partitions out anew", "消费者组要重新分配分区").Because(past.Setting("assignor"))
+	case noteLeft:
+		return w.left(past, e.Node, e.At)
 	case noteLost:
 		joined := past.Last(e, lab.Noted(e.Node, noteJoined))
 		if joined == nil {
@@ -54,9 +57,31 @@ func (w *cluster) whyGroupNote(past *lab.Past, e *sim.Event) lab.Causes {
 		causes = past.Event(past.Last(e, w.ofRecord(w.groupOf(e.Node), noteRebalanced)))
 	}
 	if e.Code == noteIdle {
-		return lab.All(lab.At(0, "a partition has one owner in a group, and none is left", "一个分区在组里只归一个消费者，已经没有剩下的了").Because(past.Setting("partitions")), causes)
+		return lab.All(w.whyNoShare(past, e), causes)
 	}
 	return causes
+}
+
+// whyNoShare is why a generation has given a member no partition.
+func (w *cluster) whyNoShare(past *lab.Past, e *sim.Event) lab.Causes {
+	rolls := w.rollsOf(w.groupOf(e.Node), e)
+	if n := len(rolls); n > 0 && len(rolls[n-1].members) <= int(w.plan.settings.Partitions) && slices.Contains(w.plan.consume.Assignors, client.CooperativeSticky) {
+		return lab.At(0, "others have to give up its partitions first: it gets them in a second round", "该归它的分区要先由别人交出来，下一轮才分给它").Because(past.Setting("assignor"))
+	}
+	return lab.At(0, "a partition has one owner in a group, and none is left", "一个分区在组里只归一个消费者，已经没有剩下的了").Because(past.Setting("partitions"))
+}
+
+// whyIdle is why a consumer that takes part works on nothing.
+func (w *cluster) whyIdle(past *lab.Past, node sim.NodeID, r *consumerNode) lab.Causes {
+	apart := w.apart(past, node, past.Now(), past.Now())
+	last := past.LastInLife(nil, node, noteIdle, noteAssigned, noteRevoked, noteLost)
+	switch {
+	case len(r.consumer.Positions()) == 0 && (r.joining() || r.consumer.Membership() == "preparing"):
+		return lab.At(0, "it has no partitions to read until its group has shared them out", "消费者组分好分区之前，它没有分区可读").Because(past.Event(last), apart)
+	case last != nil && last.Code == noteIdle:
+		return past.Event(last)
+	}
+	return lab.At(0, "it has worked on all that it has fetched, and waits for more", "拉到的记录都处理完了，它在等新的").Because(apart)
 }
 
 // readBefore is when the group of a note's consumer has last worked on its record; nil if never.
@@ -78,6 +103,11 @@ func (w *cluster) whyAgain(past *lab.Past, e *sim.Event) lab.Causes {
 		return nil
 	}
 	name, began := w.net.Name(first.Node), first.At
+	if _, member := w.split(e.Node); w.plan.group(member) == "" {
+		if anew := past.Crashes(e.Node, first.At, e.At); anew != nil {
+			return lab.At(e.At, "%s keeps no offset, and reads the log from its start again", "%s 不保存偏移量，又从日志开头读起", name).Because(anew)
+		}
+	}
 	if taken := past.Last(first, lab.Noted(first.Node, noteTaken)); taken != nil {
 		began = taken.At // it may have lost the partition while it worked
 	}
@@ -159,10 +189,15 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 	if !held && w.compacts() {
 		return lab.At(0, "compaction has taken #%d away: a later record has its key", "#%d 在压实时被删掉了：后来的记录有同样的键", at.number).Because(past.Setting("cleanup"))
 	}
-	if never := lab.All(w.whySkipped(past, at, group), w.whyMissed(past, at, w.members(group)[0])); never != nil {
+	if never := w.whyNever(past, at, group); never != nil {
 		return never
 	}
 	return w.whyBehind(past, at, group, w.brokerID(leader.member))
+}
+
+// whyNever is why a group will not work on a record that is in its log; nil if it may yet.
+func (w *cluster) whyNever(past *lab.Past, at write, group int) lab.Causes {
+	return lab.All(w.whySkipped(past, at, group), w.whyMissed(past, at, w.members(group)[0]))
 }
 
 // whySkipped is why a group reads on behind a record that it has not worked on; nil if it does not.

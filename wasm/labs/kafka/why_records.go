@@ -47,6 +47,13 @@ func (w *cluster) whyRecord(past *lab.Past, number int) lab.Causes {
 		return w.whyUnacked(past, at)
 	}
 	for group := range w.history.Groups {
+		if m.ReadBy[group] == 0 && w.skipped(m).En != "" { // its fate names this group, though others may be behind
+			if never := w.whyNever(past, at, group); never != nil {
+				return never
+			}
+		}
+	}
+	for group := range w.history.Groups {
 		if m.ReadBy[group] == 0 {
 			return w.whyUnread(past, at, group)
 		}
@@ -263,6 +270,15 @@ func (w *cluster) hinderedAt(past *lab.Past, number int, part int32, until sim.T
 		}
 		return unreached(leads.Node)
 	}
+}
+
+// whyWaiting is why a producer waits for a record's acknowledgement. That consumers have read it is no cause.
+func (w *cluster) whyWaiting(past *lab.Past, number int) lab.Causes {
+	writes := slices.DeleteFunc(w.writesOf(number), func(at write) bool { return at.repeated })
+	if n := len(writes); n > 0 && w.whyLost(past, writes[n-1]) == nil {
+		return w.whyUnacked(past, writes[n-1])
+	}
+	return past.WhyMessage(number)
 }
 
 // whyUnacked is why a producer has heard nothing of a record that was written.

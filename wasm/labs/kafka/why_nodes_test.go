@@ -1,0 +1,81 @@
+package kafka
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// midst is a preset's run until an instant in milliseconds; a script takes the place of its own.
+func midst(t *testing.T, l *lab.Lab, preset string, ms sim.Time, script ...lab.Action) *lab.Past {
+	t.Helper()
+	run := lab.Run{Lab: l, Seed: 1}
+	if i := slices.IndexFunc(l.Presets, func(p lab.Preset) bool { return p.ID == preset }); i >= 0 {
+		run.Settings, run.Script = l.Presets[i].Settings, l.Presets[i].Script
+	}
+	if script != nil {
+		run.Script = script
+	}
+	run.Scripted = run.Script != nil
+	p, _, err := lab.Open(run)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(ms*sim.Millisecond, 1<<20)
+	past := p.Recall(p.Now())
+	for !past.Advance(1 << 20) {
+	}
+	return past
+}
+
+func nodeNamed(past *lab.Past, name string) (node sim.NodeID) {
+	for past.World().Net.Name(node) != name {
+		node++
+	}
+	return node
+}
+
+func wantCause(t *testing.T, causes lab.Causes, want, not string) {
+	t.Helper()
+	said := ""
+	for _, c := range causes.Clauses() {
+		said += c.Text.En + "\n"
+	}
+	if !strings.Contains(said, want) || strings.Contains(said, not) {
+		t.Errorf("want %q and not %q in\n%s", want, not, said)
+	}
+}
+
+func TestWhyOfNodesInMidRun(t *testing.T) {
+	for _, c := range []struct {
+		lab             *lab.Lab
+		preset          string
+		ms              sim.Time
+		script          []lab.Action
+		node, want, not string
+	}{
+		{&Groups, "", 7818, nil, "consumer/0", "until its group has shared them out", "all that it has fetched"},
+		{&Groups, "cooperative", 4400, nil, "consumer/1", "“Assignor”", "none is left"},
+		{&Groups, "idle", 14000, nil, "consumer/4", "none is left", "“Assignor”"},
+		{&Kafka, "", 1000, nil, "consumer/0", "until all brokers have joined", "come after"},
+		{&Kafka, "expired", 5000, nil, "consumer/0", "come after", "all brokers"},
+		{&Idempotence, "", 5000, nil, "producer/0", "is cut", "consumer/0"},
+		{&PubSub, "", 7000, []lab.Action{{At: 5 * sim.Second, Do: "send consumer/0 close"}}, "consumer/0", "consumer/0 close", "timer"},
+	} {
+		past := midst(t, c.lab, c.preset, c.ms, c.script...)
+		wantCause(t, past.WhyNode(nodeNamed(past, c.node)), c.want, c.not)
+	}
+}
+
+// Another subscriber, which is only behind, is not why one has missed a record.
+func TestWhyIsAboutWhoHasMissedIt(t *testing.T) {
+	wantCause(t, midst(t, &PubSub, "away", 7333).WhyMessage(10), "consumer/2 keeps no offset", "consumer/1")
+}
+
+func TestALoneReaderHasNoCommitToLose(t *testing.T) {
+	past := midst(t, &Idempotence, "", 9000, lab.Action{At: 5 * sim.Second, Do: "crash consumer/0"}, lab.Action{At: 6 * sim.Second, Do: "restart consumer/0"})
+	wantCause(t, past.WhyMessage(0), "keeps no offset", "no commit")
+}
