@@ -125,10 +125,11 @@ func (w *cluster) consumerRows(r *consumerNode) []lab.Row {
 		places.Label, places.Room = lab.Text{En: "next offset", Zh: "下一个偏移量"}, 2*int(w.plan.settings.Partitions)
 	}
 	rows := []lab.Row{w.membership(r)}
-	behind := int64(0)
+	behind, known := int64(0), true
 	if r.consumer != nil {
 		for _, p := range r.consumer.Positions() {
 			places.Cells = append(places.Cells, w.placeCells(r, &p, alone)...)
+			known = known && p.HighWatermark >= 0
 			if p.HighWatermark > p.Offset && p.Offset >= 0 {
 				behind += p.HighWatermark - p.Offset
 			}
@@ -136,6 +137,9 @@ func (w *cluster) consumerRows(r *consumerNode) []lab.Row {
 	}
 	if len(places.Cells) > 0 {
 		lag.Cells = []lab.Cell{{Text: lab.Plain(fmt.Sprint(behind)), Color: lab.Pink, Value: min(behind, shown), Max: shown}}
+		if behind == 0 && !known { // only the answer to a fetch tells it
+			lag.Cells[0].Text = lab.Plain("–")
+		}
 	}
 	if w.plan.copies == copiesByNumber { // the copies say it all
 		return append(rows, lag, w.copiesRow(r))

@@ -82,7 +82,12 @@ func (w *cluster) driveRows(d *sim.Disk) []lab.Row {
 	}
 	most := w.plan.disk.DirtyBytes
 	return []lab.Row{moves, {Label: lab.Text{En: "only in memory", Zh: "只在内存里"}, Form: lab.Gauge,
-		Cells: []lab.Cell{{Text: lab.Plain(kilobytes(d.DirtyBytes())), Color: lab.Yellow, Value: min(d.DirtyBytes(), most), Max: max(most, 1)}}}}
+		Cells: []lab.Cell{{Text: lab.Plain(kilobytes(unwritten(d))), Color: lab.Yellow, Value: min(unwritten(d), most), Max: max(most, 1)}}}}
+}
+
+// unwritten are the bytes that wait in a disk's page cache, or in its queue.
+func unwritten(d *sim.Disk) int64 {
+	return d.DirtyBytes() + d.Stats().WriteBytes - d.Begun().WriteBytes
 }
 
 func kilobytes(n int64) string { return fmt.Sprintf("%d KB", n>>10) }
@@ -95,7 +100,7 @@ func diskFacts(d *sim.Disk) (facts []lab.Fact) {
 	add(lab.Text{En: "disk: reads", Zh: "磁盘：读"}, lab.Say("%d, of %d bytes", "%d 次，共 %d 字节", s.Reads, s.ReadBytes))
 	add(lab.Text{En: "disk: moves of the head", Zh: "磁盘：磁头移动"}, lab.Say("%d", "%d 次", s.Seeks))
 	add(lab.Text{En: "disk: busy for", Zh: "磁盘：工作时间"}, lab.Plain(s.Busy.String()))
-	add(lab.Text{En: "disk: not written yet", Zh: "磁盘：还没写的"}, lab.Say("%d bytes", "%d 字节", d.DirtyBytes()))
+	add(lab.Text{En: "disk: not written yet", Zh: "磁盘：还没写的"}, lab.Say("%d bytes", "%d 字节", unwritten(d)))
 	if d.Slow() > 1 {
 		add(lab.Text{En: "disk: slowed down", Zh: "磁盘：变慢"}, lab.Say("%d times", "%d 倍", d.Slow()))
 	}

@@ -110,7 +110,7 @@ func (w *cluster) inspect(node sim.NodeID) (facts []lab.Fact) {
 	case 't':
 		if t := w.tables.Member(i).table; t != nil {
 			add(lab.Text{En: "rows of the table", Zh: "表的行数"}, lab.Plain(strconv.Itoa(tableBytes/w.plan.size)))
-			add(lab.Text{En: "rows written", Zh: "写过的行"}, lab.Plain(strconv.FormatInt(t.Count(), 10)))
+			add(lab.Text{En: "rows taken since it started", Zh: "启动以来收下的行"}, lab.Plain(strconv.FormatInt(t.Count(), 10)))
 			facts = append(facts, diskFacts(w.tableDisks.Member(i))...)
 		}
 	case 'c':

@@ -1,0 +1,42 @@
+package kafka
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+func TestTheFateOfARecordReadAtTwoOffsets(t *testing.T) {
+	if fate := midst(t, &Idempotence, "duplicates", 9000).World().Trace(12).Fate.En; fate != "written more than once, and worked on more than once" {
+		t.Error(fate)
+	}
+}
+
+// Eleven records wait for this consumer, whose first fetch is not answered yet.
+func TestALagThatIsNotKnownIsNotZero(t *testing.T) {
+	past := midst(t, &PTP, "away", 12875)
+	rows := past.World().Card(nodeNamed(past, "consumer/0")).Rows
+	lag := rows[slices.IndexFunc(rows, func(r lab.Row) bool { return r.Label.En == "lag" })]
+	if got := lag.Cells[0].Text.En; got != "–" {
+		t.Errorf("the lag is %s", got)
+	}
+}
+
+func TestWritesThatWaitForTheDiskAreNotWrittenYet(t *testing.T) {
+	past := midst(t, &Disk, "batches", 600)
+	table, waiting := nodeNamed(past, "table/0"), 0
+	past.World().Net.Journal.Walk(func(e *sim.Event) bool {
+		if work := sim.ParseDiskWork(e); e.Kind == sim.KindDevice && e.Node == table && work.Write && work.From > past.Now() {
+			waiting += int(work.Bytes)
+		}
+		return true
+	})
+	facts := past.World().Inspect(table)
+	i := slices.IndexFunc(facts, func(f lab.Fact) bool { return f.Label.En == "disk: not written yet" })
+	if got := facts[i].Value.En; waiting == 0 || got != fmt.Sprint(waiting, " bytes") {
+		t.Errorf("%s, and %d wait", got, waiting)
+	}
+}
