@@ -32,9 +32,11 @@ type DiskStats struct {
 // Stats are the counters of the disk, for inspectors and checks.
 func (d *Disk) Stats() DiskStats { return d.stats }
 
-// Begun is Stats without the reads, writes and seeks that still wait for the device.
+// Begun is Stats without the reads, writes and seeks that still wait for the device, and without
+// the time that it has yet to work.
 func (d *Disk) Begun() DiskStats {
 	s := d.stats
+	s.Busy -= max(d.busyUntil-d.net.now, 0)
 	for _, w := range d.queue {
 		if w.from <= d.net.now {
 			continue

@@ -40,3 +40,18 @@ func TestWritesThatWaitForTheDiskAreNotWrittenYet(t *testing.T) {
 		t.Errorf("%s, and %d wait", got, waiting)
 	}
 }
+
+// The table's disk has 0.7 s of work in its queue when the race ends, or when a crash drops it.
+func TestADiskIsNotBusyForLongerThanItRuns(t *testing.T) {
+	for _, c := range []struct {
+		script []lab.Action
+		want   string
+	}{{nil, "600ms"}, {[]lab.Action{{At: 300 * sim.Millisecond, Do: "crash table"}, {At: 590 * sim.Millisecond, Do: "restart table"}}, "300ms"}} {
+		past := midst(t, &Disk, "batches", 600, c.script...)
+		facts := past.World().Inspect(nodeNamed(past, "table/0"))
+		i := slices.IndexFunc(facts, func(f lab.Fact) bool { return f.Label.En == "disk: busy for" })
+		if got := facts[i].Value.En; got != c.want {
+			t.Errorf("%v: busy for %s of %v, expected %s", c.script, got, past.Now(), c.want)
+		}
+	}
+}

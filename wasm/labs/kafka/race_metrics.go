@@ -50,8 +50,7 @@ func (r *race) worked(sender int) (all sim.Time) {
 		disks, count = r.w.tableDisks, 1
 	}
 	for i := range count {
-		d := disks.Member(i)
-		all += d.Stats().Busy - max(d.BusyUntil()-r.w.net.Now(), 0)
+		all += disks.Member(i).Begun().Busy
 	}
 	return all / sim.Time(count)
 }
