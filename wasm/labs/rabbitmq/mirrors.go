@@ -150,7 +150,7 @@ var Mirrors = lab.Lab{
 		{ID: "single", Label: lab.Text{En: "Without mirrors: the queue is out with its node", Zh: "没有镜像：节点崩溃，队列就不可用"},
 			Settings: lab.Settings("queue", "single")},
 	},
-	States: nodeStates, Signs: []lab.Sign{signSent, signReady, signUnacked, signWorks, signAgain, signDone, messages.SignCutShort, signLost}, Kinds: packetKinds, Layout: "columns", SpeedPermille: 300,
+	States: nodeStates, Signs: []lab.Sign{signSent, signReady, signUnacked, signWorks, signAgain, signDone, signLost}, Kinds: packetKinds, Layout: "columns", SpeedPermille: 300,
 	File: definitionsFile,
 	Orders: append([]lab.Button{buttonMore,
 		{Role: "broker", Form: "send {a} " + orderStop, Label: lab.Text{En: "Shut down in order", Zh: "有序关机"}},
