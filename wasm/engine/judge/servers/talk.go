@@ -2,12 +2,12 @@ package servers
 
 import (
 	"bytes"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"math/big"
 	"net"
 	"os"
-	"strconv"
 	"strings"
 	"time"
 
@@ -24,10 +24,10 @@ type server struct {
 	names           int
 }
 
-// fresh makes a name that the server has not heard before, however often it is judged.
+// fresh makes a name that the server has not heard before, however often it is judged, also by several at once.
 func (s *server) fresh() string {
 	s.names++
-	return fmt.Sprintf("judge-%s-%d", strconv.FormatInt(time.Now().UnixMicro(), 36), s.names)
+	return fmt.Sprintf("judge-%s-%d", strings.ToLower(rand.Text()[:10]), s.names)
 }
 
 // talk is one connection to the server, with all that was said on it.

@@ -36,3 +36,12 @@ func TestTooNewDoesNotSayThatVersion0WasAskedFor(t *testing.T) {
 		t.Errorf("status %d:\n%s", status, said)
 	}
 }
+
+func TestJudgesAtOneServerTakeDifferentNames(t *testing.T) {
+	var one, other server
+	for range 1000 {
+		if name := one.fresh(); name == other.fresh() {
+			t.Fatalf("both take %s", name)
+		}
+	}
+}
