@@ -280,13 +280,19 @@ func quoted(s string) string {
 	return fmt.Sprintf("%q", s)
 }
 
-// through sends messages through a new queue, and returns its consumer.
-func (a *amqpServer) through(queue string, bodies ...string) (*amqpLine, error) {
+// holding sends messages into a new queue, and returns its consumer, which has got the first.
+func (a *amqpServer) holding(queue string, bodies ...string) (*amqpLine, error) {
 	l, err := a.declared(0, queue)
 	if err != nil {
 		return nil, err
 	}
-	if err := l.first(queue, bodies...); err != nil {
+	return l, l.first(queue, bodies...)
+}
+
+// through sends messages through a new queue, and returns its consumer.
+func (a *amqpServer) through(queue string, bodies ...string) (*amqpLine, error) {
+	l, err := a.holding(queue, bodies...)
+	if err != nil {
 		return nil, err
 	}
 	for _, body := range bodies[1:] {

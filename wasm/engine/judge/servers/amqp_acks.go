@@ -35,11 +35,8 @@ func (a *amqpServer) makeRoom(l *amqpLine) error {
 
 // acknowledged sends messages into a new queue, and has a consumer acknowledge the first.
 func (a *amqpServer) acknowledged(queue string, bodies ...string) (*amqpLine, error) {
-	l, err := a.declared(0, queue)
+	l, err := a.holding(queue, bodies...)
 	if err != nil {
-		return nil, err
-	}
-	if err := l.first(queue, bodies...); err != nil {
 		return nil, err
 	}
 	return l, l.acknowledge()
@@ -114,11 +111,8 @@ func (a *amqpServer) lost() error {
 func (a *amqpServer) outOfTurn() error {
 	const first, second, third = "a green tea", "a black tea", "a white tea"
 	queue := a.fresh()
-	l, err := a.declared(0, queue)
+	l, err := a.holding(queue, first, second, third)
 	if err != nil {
-		return err
-	}
-	if err := l.first(queue, first, second, third); err != nil {
 		return err
 	}
 	if err := a.following(l, func() error { return l.message(queue, second, false) }); err != nil || a.oneByOne {
