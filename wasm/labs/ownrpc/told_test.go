@@ -58,9 +58,12 @@ func TestCallsThatTakeTurnsHaveTheTime(t *testing.T) {
 		p := played(t, &Transport, lab.Settings(append(settings, "transport", "http1")...), sim.Forever)
 		expectCheck(t, p, "returns", lab.Held, "")
 		expectCheck(t, p, "never-twice", lab.Held, "")
-		if !turnsOutlast(p.Values, nil) {
+		if !turnsOutlast(p.Values, nil) || (lab.Run{Lab: &Transport, Version: 1, Settings: p.Values.Settings(false)}).Repeats() {
 			t.Errorf("%v: a link of version 1 gets no notice", settings)
 		}
+	}
+	if turnsOutlast(played(t, &Transport, lab.Settings("transport", "http1"), 0).Values, nil) {
+		t.Error("the preset counts as a run that had too little time")
 	}
 	if !(lab.Run{Lab: &Transport, Version: 1, Settings: lab.Settings("transport", "http1", "tasks", "1")}).Repeats() {
 		t.Error("a run in which no calls take turns gets a notice")
