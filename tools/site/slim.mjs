@@ -1,11 +1,11 @@
-// Makes a program of Go's a tenth smaller to download, and faster (jumps.mjs, offsets.mjs).
-// It does the same, but its stack traces name functions only, no lines.
+// Makes a program of Go's a sixth smaller to download, and faster (jumps.mjs, offsets.mjs).
+// It does the same, but its stack traces name functions only: no lines, no arguments, no inlined calls.
 //
 //   node slim.mjs PROGRAM TO
 //
 // Go's linker writes the data as up to 100,000 pieces, to leave out the zeros between them.
 // Each piece says where it goes, which costs more than zeros once all is compressed.
-// And each function has tables of its files and lines, which only a stack trace reads.
+// And each function has tables of its lines, arguments and inlined calls, which only a stack trace reads.
 
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
@@ -17,6 +17,11 @@ import { folded } from "./offsets.mjs";
 const codeSection = 10;
 const dataSection = 11;
 const maxZeros = 1024; // between two pieces that become one
+
+/** Where the fields of Go's record of a function are, in bytes. */
+const field = { stackPointer: 16, files: 20, lines: 24, npcdata: 28, firstLine: 36, funcID: 40, nfuncdata: 43, pcdata: 44 };
+const unusedPcdata = [0, 2, 3]; // UnsafePoint (for signals, which WebAssembly has not), InlTreeIndex, ArgLiveIndex
+const unusedFuncdata = [3, 5, 6]; // InlTree, ArgInfo, ArgLiveInfo
 
 /** A piece of memory with its content. @typedef {{at: number, bytes: Uint8Array}} Piece */
 
@@ -71,12 +76,12 @@ function read(input) {
   return pieces.sort((a, b) => a.at - b.at);
 }
 
-/** Joins what has few zeros between, without the lines. @param {Piece[]} pieces */
+/** Joins what has few zeros between, without the tables for traces. @param {Piece[]} pieces */
 function joined(pieces) {
   const last = pieces.at(-1);
   const memory = Buffer.alloc(last ? last.at + last.bytes.length : 0);
   for (const { at, bytes } of pieces) memory.set(bytes, at);
-  dropLines(memory);
+  dropTraces(memory);
 
   /** @type {Piece[]} */
   const found = [];
@@ -104,11 +109,11 @@ function signed(value) {
 }
 
 /**
- * Fills the tables of files and lines with zeros. They are as runtime/symtab.go has them
- * (pcHeader) and runtime/runtime2.go (_func); a Go with others keeps its own.
+ * Fills the tables that only stack traces read with zeros. They are as runtime/symtab.go has them
+ * (pcHeader), runtime/runtime2.go (_func) and internal/abi/symtab.go; a Go with others keeps its own.
  * @param {Buffer} memory
  */
-function dropLines(memory) {
+function dropTraces(memory) {
   const header = Buffer.from([0xf1, 0xff, 0xff, 0xff, 0, 0, 1, 8]); // since Go 1.20, for WebAssembly
   let start = memory.indexOf(header);
   while (start % 8 !== 0 && start >= 0) start = memory.indexOf(header, start + 1);
@@ -122,12 +127,17 @@ function dropLines(memory) {
   const kept = new Uint8Array(index - tables);
   for (let i = 0; i < functions; i++) {
     const at = index + memory.readUInt32LE(index + 8 * i + 4);
-    const [stackPointer, files, lines, others, firstLine, data] = [16, 20, 24, 28, 36, 44];
-    keep(memory.readUInt32LE(at + stackPointer));
-    for (let other = memory.readUInt32LE(at + others); other > 0; other--) keep(memory.readUInt32LE(at + data + 4 * (other - 1)));
-    memory.writeUInt32LE(0, at + files); // there is no such table
-    memory.writeUInt32LE(0, at + lines);
-    memory.writeUInt32LE(0, at + firstLine);
+    memory.writeUInt32LE(0, at + field.files); // there is no such table
+    memory.writeUInt32LE(0, at + field.lines);
+    memory.writeUInt32LE(0, at + field.firstLine);
+    const pcdata = Array.from({ length: memory.readUInt32LE(at + field.npcdata) }, (_, n) => at + field.pcdata + 4 * n);
+    const funcdata = Array.from({ length: memory[at + field.nfuncdata] }, (_, n) => at + field.pcdata + 4 * (pcdata.length + n));
+    // Wrappers and the runtime's special functions stay whole: recover counts the calls inlined in them.
+    if (memory[at + field.funcID] === 0) {
+      pcdata.forEach((entry, n) => unusedPcdata.includes(n) && memory.writeUInt32LE(0, entry));
+      funcdata.forEach((entry, n) => unusedFuncdata.includes(n) && memory.writeInt32LE(-1, entry));
+    }
+    for (const entry of [at + field.stackPointer, ...pcdata]) keep(memory.readUInt32LE(entry));
   }
   memory.fill(0, start + word(5), tables); // the files' names
   kept.forEach((keeps, i) => {

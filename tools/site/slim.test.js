@@ -24,10 +24,10 @@ test("a program is smaller, and does the same but for the lines in its traces", 
   writeFileSync(slimmed, slim(bytes));
 
   const run = (/** @type {string} */ file) => String(execFileSync(process.execPath, [node, file], { env: { PATH: process.env.PATH } }));
-  assert.match(run(whole), /^10000\n-1\nrecovered: as planned\nmain\.main\.func1 .*main\.go \d+\n$/);
-  assert.equal(run(slimmed), "10000\n-1\nrecovered: as planned\nmain.main.func1 ? 0\n");
+  assert.match(run(whole), /^10000\n-1\ntrue\nrecovered: as planned\nmain\.main\.func1 .*main\.go \d+\n$/);
+  assert.equal(run(slimmed), "10000\n-1\ntrue\nrecovered: as planned\nmain.main.func1 ? 0\n");
   const smaller = compressedSize(readFileSync(slimmed)) / compressedSize(bytes);
-  assert.ok(smaller < 0.9, `${smaller} of its size`);
+  assert.ok(smaller < 0.77, `${smaller} of its size`);
   assert.deepEqual(slim(readFileSync(slimmed)), readFileSync(slimmed), "what is slim stays as it is");
 });
 

@@ -10,6 +10,7 @@ import (
 func main() {
 	fmt.Println(deep(10_000, new(int)))
 	fmt.Println(valueOf(nil))
+	fmt.Println(passesBy(&indirect{}))
 	defer func() {
 		fmt.Println("recovered:", recover())
 		pc, file, line, _ := runtime.Caller(0)
@@ -27,6 +28,20 @@ func valueOf(p *int) (value int) {
 	}()
 	return *p
 }
+
+// passesBy reports whether a panic passes by c's Close, when that is deferred.
+func passesBy(c interface{ Close() }) (passed bool) {
+	defer func() { passed = recover() != nil }()
+	defer c.Close()
+	panic("for the outer one")
+}
+
+// indirect calls recover one call too deep to stop a panic. Its Close is inlined in the wrapper for pointers.
+type indirect struct{}
+
+func (indirect) Close() { tryRecover() }
+
+func tryRecover() { _ = recover() }
 
 // deep returns n, one step on each frame of the stack.
 func deep(n int, from *int) int {
