@@ -13,7 +13,7 @@ type Config struct {
 	// and expire by it. nil: it began in 1970.
 	Wall func(now int64) (ms int64)
 	// MemoryBytes is what messages may take up: memoryUsage without a disk,
-	// storeUsage with one. Who sends more waits. 64 MiB.
+	// storeUsage and tempUsage with one. Who sends more waits. 64 MiB.
 	MemoryBytes int64
 	// How many messages a consumer is sent before it acknowledges one, unless it
 	// asks for another number: 1,000, 32,766 and 100.

@@ -33,7 +33,7 @@ type conn struct {
 	over     bool     // Hangup was told
 	dirty    bool     // among Broker.dirtyConns
 
-	held  *sending // a SEND that waits for memory and holds up all behind it
+	held  *sending // a SEND that waits for room and holds up all behind it
 	subs  []*subscription
 	acks  map[string]*entry // what may be acknowledged by an ack header; nil: it was, or its subscription is over
 	stale []string          // those that are nil, the oldest first
@@ -62,7 +62,7 @@ func (b *Broker) Accept(now int64, from string) Conn {
 }
 
 // Window is how many bytes Receive takes of a connection at this time. Who has
-// more leaves them where they are until Room: that is how a broker whose memory
+// more leaves them where they are until Room: that is how a broker that
 // is full holds up a producer. What is given beyond the window ends the connection.
 func (b *Broker) Window(id Conn) int {
 	c := b.conns[id]

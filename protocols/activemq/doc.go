@@ -45,8 +45,16 @@
 //
 // Left out, of what ActiveMQ does over STOMP: advisory messages, transformations of
 // JMS messages (JSON, XML), scheduled delivery, retroactive consumers, selectors in
-// XPath, a check of login and passcode, and moving a queue's messages to the disk
-// when memory is short: with a disk MemoryBytes is what the disk may hold, and all
-// of it is in memory as well. A topic's message takes up room until it is acknowledged;
-// for subscribers that are not durable, ActiveMQ counts it only until it is sent.
+// XPath, and a check of login and passcode.
+//
+// With a disk, ActiveMQ keeps there what its memory cannot hold: in its store what has
+// to outlast it, the rest in its temp store. Producers wait when these are full, so
+// that is the limit which MemoryBytes sets here. It is simpler than ActiveMQ's:
+//
+//   - It is one for both stores; in ActiveMQ a full one does not stop what goes to the other.
+//   - There is room as soon as a message is consumed. ActiveMQ frees whole files, every 30 s.
+//   - With a disk nobody waits for memory. In ActiveMQ an open transaction can fill it, and
+//     so can a topic or a large prefetch where a destination has a memoryLimit of its own.
+//   - A topic's message takes up room until it is acknowledged; for subscribers that are
+//     not durable, ActiveMQ counts it only until it is sent.
 package activemq

@@ -19,7 +19,7 @@ const (
 	Returned     // which has gone without that: it waits again
 	DeadLettered // it was refused or is too old, and has gone to ActiveMQ.DLQ
 	Discarded    // likewise, but it was not persistent, or came from there: it is no more
-	Waits        // Conn's SEND to Destination waits for memory; nobody tells the client
+	Waits        // Conn's SEND to Destination waits for room; nobody tells the client
 	GoesOn       // it was taken now
 	Refused      // Conn was answered by an ERROR: Err; Body is that of its frame
 	Failed       // the disk did not take what was to be kept: Err

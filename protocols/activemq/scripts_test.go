@@ -114,7 +114,7 @@ func TestScripts(t *testing.T) {
 			v.config.Wall = func(now int64) int64 { return 1_700_000_000_000 + now/1000 }
 			if options.Persistent {
 				v.disk = &prototest.Disk{}
-				v.config.MemoryBytes = 0
+				v.config.MemoryBytes = int64(options.DiskBytes)
 			}
 			v.start()
 			got := activemqtest.Play(string(text), v, false)

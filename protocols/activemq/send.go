@@ -9,10 +9,10 @@ import (
 // Sending
 //
 // Messages are taken while they take up less than the limit, so that the one
-// that reaches it is the last. What comes then waits, and nobody says so: a
-// SEND that asks for a receipt waits for it, and the connection goes on; one
-// that does not holds up all that is behind it, ACKs as well. When there is room
-// again the latter go first.
+// that reaches it is the last. What comes then waits, and nobody says so. It holds
+// up all that is behind it on its connection, ACKs as well. Only a broker without
+// a disk, whose limit is its memory, puts a SEND aside if that asks for a receipt,
+// and reads on. When there is room again, those that hold up a connection go first.
 
 // sending is a SEND that was understood.
 type sending struct {
@@ -66,7 +66,7 @@ func (b *Broker) onSend(now int64, c *conn, f *stomp.Frame) (int64, error) {
 		return b.accept(now, s)
 	}
 	b.tell(Event{Kind: Waits, Conn: c.id, Destination: s.to[0].String(), Message: s.id, Body: s.body})
-	if _, ok := f.Look("receipt"); ok {
+	if _, ok := f.Look("receipt"); ok && b.journal.disk == nil {
 		b.parked = append(b.parked, s)
 	} else {
 		c.held = s

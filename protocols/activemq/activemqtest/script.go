@@ -258,10 +258,11 @@ func (p *player) name(kind byte, value string) string {
 type Options struct {
 	Persistent  bool
 	MemoryBytes int
+	DiskBytes   int // the limit of the store, and that of the temp store; 0: the broker's own
 }
 
 // ReadOptions reads them from the script's first line, "# broker: persistent=false
-// memory=100000"; without it they are ActiveMQ's defaults.
+// memory=100000 disk=500000"; without it they are ActiveMQ's defaults.
 func ReadOptions(script string) Options {
 	o := Options{Persistent: true, MemoryBytes: 64 << 20}
 	first, _, _ := strings.Cut(script, "\n")
@@ -274,6 +275,8 @@ func ReadOptions(script string) Options {
 			o.Persistent = value == "true"
 		} else if n, err := strconv.Atoi(value); name == "memory" && err == nil {
 			o.MemoryBytes = n
+		} else if name == "disk" && err == nil {
+			o.DiskBytes = n
 		}
 	}
 	return o

@@ -27,7 +27,7 @@ const settings = `<beans xmlns="http://www.springframework.org/schema/beans" xml
 	http://www.springframework.org/schema/beans http://www.springframework.org/schema/beans/spring-beans.xsd
 	http://activemq.apache.org/schema/core http://activemq.apache.org/schema/core/activemq-core.xsd">
 <broker xmlns="http://activemq.apache.org/schema/core" brokerName="real" useJmx="false" persistent="%t" dataDirectory="data">
-<systemUsage><systemUsage><memoryUsage><memoryUsage limit="%d"/></memoryUsage></systemUsage></systemUsage>
+%s<systemUsage><systemUsage><memoryUsage><memoryUsage limit="%d"/></memoryUsage>%s</systemUsage></systemUsage>%s
 <transportConnectors><transportConnector uri="stomp://%s"/></transportConnectors>
 </broker></beans>`
 
@@ -70,7 +70,13 @@ func (r *real) start() {
 		path = append(path, found...)
 	}
 	file := filepath.Join(r.home, "broker.xml")
-	text := fmt.Sprintf(settings, r.options.Persistent, r.options.MemoryBytes, r.addr())
+	var store, limits, temp string
+	if n := r.options.DiskBytes; n > 0 { // whole files count against the limits, so they have to be small
+		store = `<persistenceAdapter><kahaDB directory="data/store" journalMaxFileLength="65536"/></persistenceAdapter>`
+		limits = fmt.Sprintf(`<storeUsage><storeUsage limit="%d"/></storeUsage><tempUsage><tempUsage limit="%[1]d"/></tempUsage>`, n)
+		temp = `<tempDataStore><pListStoreImpl directory="data/temp" journalMaxFileLength="65536"/></tempDataStore>`
+	}
+	text := fmt.Sprintf(settings, r.options.Persistent, store, r.options.MemoryBytes, limits, temp, r.addr())
 	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 		r.t.Fatal(err)
 	}

@@ -163,7 +163,7 @@ func TestHowLongTheMemoryIsFull(t *testing.T) {
 		"crash broker/0":   "the broker's memory was full for 400 ms at a stretch at most",
 		"crash producer/0": "the broker's memory was full for 830 ms at a stretch at most",
 	} {
-		p := play(t, &ActiveMQ, "memory 8 size 1000 every 50ms work 1s", lab.Action{At: sim.Second, Do: do})
+		p := play(t, &ActiveMQ, "store false memory 8 size 1000 every 50ms work 1s", lab.Action{At: sim.Second, Do: do})
 		playTo(p, sim.Forever)
 		if room := p.Checks()[3]; room.State != lab.Held || room.Detail.En != want {
 			t.Errorf("%s: %q, expected %q", do, room.Detail.En, want)

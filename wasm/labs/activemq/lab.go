@@ -10,7 +10,7 @@ import (
 
 // ActiveMQ is the lab queue/activemq.
 var ActiveMQ = lab.Lab{
-	ID: "queue/activemq", Version: 7, SameSince: 1,
+	ID: "queue/activemq", Version: 8, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A consumer got nothing of what waited behind the broker's page of 200 messages.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("producers")*v.Int("messages") > 200 }},
@@ -44,8 +44,7 @@ var ActiveMQ = lab.Lab{
 		}},
 		// The memory of a broker that had crashed counted as full.
 		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
-			most := 2 * int64(v.Int("producers")*v.Int("messages")) * int64(v.Int("size")+1024) // bytes, with answers and what the broker adds
-			return most >= int64(v.Int("memory"))<<10 && lab.Mentions("crash broker")(v, script)
+			return mayFill(v, script) && lab.Mentions("crash broker")(v, script)
 		}},
 		// A run's time was up before slow heart-beats were missed, or large messages were through.
 		{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool { return overtime(v) > 0 }},
@@ -54,6 +53,10 @@ var ActiveMQ = lab.Lab{
 		// A COMMIT was not synced unless it asked for a receipt.
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Choice("answers") == "transaction" && v.Choice("to") == "queue" && v.Bool("persistent") && v.Bool("store")
+		}},
+		// A broker whose store was full read on behind a SEND that asked for a receipt.
+		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
+			return mayFill(v, script) && v.Bool("store") && v.Bool("receipts")
 		}},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
@@ -189,6 +192,14 @@ func everyParam(normal sim.Time) lab.Param {
 	return lab.SpanParam("every", normal, 60*sim.Second, lab.Text{En: "Pause", Zh: "间隔"},
 		lab.Text{En: "How long a producer waits from one message to the next.", Zh: "生产者发出一条消息后隔多久再发下一条。"})
 }
+
+// mayFill says whether a run's messages can reach the broker's limit. Each action may order one more.
+func mayFill(v lab.Values, script []lab.Action) bool {
+	return mostBytes(v.Int("producers")*(v.Int("messages")+len(script)), v.Int("size")) >= int64(v.Int("memory"))<<10
+}
+
+// mostBytes is what messages may come to at the broker: with what it adds to each, and an answer or a copy for a topic.
+func mostBytes(count, size int) int64 { return 2 * int64(count) * int64(size+1024) }
 
 // partsFromBroker is the Touches of the versions since which a client resets the connection to a broker that stays silent.
 func partsFromBroker(v lab.Values, script []lab.Action) bool {

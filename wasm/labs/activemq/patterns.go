@@ -10,7 +10,7 @@ import (
 
 // Patterns is the lab queue/patterns.
 var Patterns = lab.Lab{
-	ID: "queue/patterns", Version: 5, SameSince: 1,
+	ID: "queue/patterns", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before its readers had found the broker again.
 		{Version: 2, Touches: lab.Mentions("restart broker")},
@@ -22,6 +22,8 @@ var Patterns = lab.Lab{
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return fittingBeat(lab.Physics(v)) > usualBeat }},
 		// A client waited for ever for a CONNECTED that was lost.
 		{Version: 5, Touches: stompclient.MayLoseGreeting},
+		// A broker whose store was full read on behind a SEND that waited.
+		{Version: 6, Touches: func(v lab.Values, _ []lab.Action) bool { return MayFillLane(v.Int("messages"), patternSize) }},
 	},
 	Title: lab.Text{En: "Queue and topic: one taker, or a copy for each", Zh: "队列与主题：一人处理，还是人手一份"},
 	Claim: lab.Text{
@@ -48,7 +50,7 @@ var Patterns = lab.Lab{
 	Build: func(v lab.Values, seed uint64) (*lab.World, error) {
 		beat := fittingBeat(lab.Physics(v))
 		w := build(seed, plan{
-			producers: 1, consumers: v.Int("consumers"), subscribers: v.Int("subscribers"), messages: v.Int("messages"), every: v.Time("every"), work: v.Time("work"), heartbeat: beat, size: 20,
+			producers: 1, consumers: v.Int("consumers"), subscribers: v.Int("subscribers"), messages: v.Int("messages"), every: v.Time("every"), work: v.Time("work"), heartbeat: beat, size: patternSize,
 			ack: stomp.AckIndividual, persistent: true, receipts: true, durable: v.Bool("durable"), store: true, prefetch: 1, workers: 1,
 			memory: laneMemory, version: "1.2", link: lab.Physics(v),
 		})
@@ -57,6 +59,9 @@ var Patterns = lab.Lab{
 		return world, nil
 	},
 }
+
+// patternSize is how many bytes a message has.
+const patternSize = 20
 
 // fittingBeat is a time between heart-beats with which connections last on a link.
 func fittingBeat(link sim.Link) sim.Time { return max(usualBeat, 2*(link.Delay+link.Jitter)) }

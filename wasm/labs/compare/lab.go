@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/activemq"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/labs/rabbitmq"
 	"grapevine/wasm/labs/stompclient"
@@ -12,7 +13,7 @@ import (
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 7, SameSince: 5, // before that, the systems had unequal disks and packets
+	ID: "queue/compare", Version: 8, SameSince: 5, // before that, the systems had unequal disks and packets
 	Corrections: []lab.Correction{
 		// ActiveMQ's clients waited for ever for a CONNECTED that was lost.
 		{Version: 6, Touches: stompclient.MayLoseGreeting},
@@ -24,6 +25,10 @@ var Compare = lab.Lab{
 		{Version: 7, Touches: lab.Mentions("leave")},
 		// RabbitMQ's producer missed a confirm beside a message whose key was too long.
 		{Version: 7, Touches: rabbitmq.PublishesLongName},
+		// ActiveMQ read on behind a SEND that waited for room in its store.
+		{Version: 8, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Choice("settings") == "safe" && activemq.MayFillLane(v.Int("messages"), v.Int("size"))
+		}},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{
