@@ -115,7 +115,7 @@ func (w *world) brokerRows(b *activemq.Broker, readers []reader) (rows []lab.Row
 	}
 	if w.plan.both() {
 		add(lab.Text{En: queueName + ": to one", Zh: queueName + "：只给一个"}, b.Queue(queueName)).Room = 4
-		return append(rows, w.topicRow(b, readers)) // and there is memory to spare
+		return append(rows, w.topicRow(b, readers)) // and there is room to spare
 	}
 	if w.plan.consumers > 0 {
 		add(lab.Plain(queueName), b.Queue(queueName))
@@ -146,7 +146,7 @@ func (w *world) brokerRows(b *activemq.Broker, readers []reader) (rows []lab.Row
 	if used >= limit {
 		color = lab.Pink
 	}
-	return append(rows, lab.Row{Label: lab.Text{En: "memory", Zh: "内存"}, Form: lab.Gauge,
+	return append(rows, lab.Row{Label: w.plan.space(), Form: lab.Gauge,
 		Cells: []lab.Cell{{Text: lab.Plain(fmt.Sprintf("%d KB", used>>10)), Color: color, Value: min(used, limit), Max: limit}}})
 }
 

@@ -212,7 +212,7 @@ func (w *world) count(is func(b *became) bool) (n int) {
 	return n
 }
 
-// fullFor is the longest time in which messages have waited for memory, and the broker has taken none.
+// fullFor is the longest time in which messages have waited for room, and the broker has taken none.
 func (w *world) fullFor() sim.Time {
 	if w.stuck > 0 && w.net.Up(w.broker()) {
 		return max(w.longest, w.net.Now()-w.since)
@@ -231,14 +231,14 @@ func (w *world) fullSince() sim.Time {
 // checkPrompt: a broker that is full soon has room again. Who waits behind others waits longer.
 func (w *world) checkPrompt() lab.Check {
 	return lab.Check{Name: "room", Kind: lab.Always,
-		Claim: lab.Text{En: "A broker whose memory is full has room again within 1.5 seconds.", Zh: "代理的内存满了，1.5 秒内就能腾出空间。"},
+		Claim: lab.Text{En: "A broker that is full has room again within 1.5 seconds.", Zh: "代理满了，1.5 秒内就能腾出空间。"},
 		Holds: func() bool { return w.fullFor() <= messages.Tolerated },
 		Detail: func() lab.Text {
 			switch t := messages.Rounded(w.fullFor()); {
 			case w.fullFor() > messages.Tolerated:
-				return lab.Say("for over %v the broker's memory was full: it took no message, and told no producer why", "代理的内存满了 %v 以上：它不再接收消息，也没有告诉生产者原因", messages.Tolerated)
+				return lab.Say("for over %v the broker's %s was full: it took no message, and told no producer why", "代理的%[2]s满了 %[1]v 以上：它不再接收消息，也没有告诉生产者原因", messages.Tolerated, w.plan.space())
 			case t > 0:
-				return lab.Say("the broker's memory was full for %v at a stretch at most", "代理的内存每次最多满 %v", t)
+				return lab.Say("the broker's %s was full for %v at a stretch at most", "代理的%s每次最多满 %v", w.plan.space(), t)
 			}
 			return lab.Text{En: "the broker had room for every message at once", Zh: "代理一直有空间放新消息"}
 		}}

@@ -171,6 +171,32 @@ func TestHowLongTheMemoryIsFull(t *testing.T) {
 	}
 }
 
+// A broker with a store lets nobody wait for memory. Gauge, verdict and "Why?" name what is full.
+func TestWhatIsFull(t *testing.T) {
+	for settings, want := range map[string]string{
+		"store false":            "memory",
+		"store true":             "store",
+		"durable false":          "store",
+		"to topic":               "store",
+		"persistent false":       "temporary space",
+		"to topic durable false": "temporary space",
+	} {
+		settings += " memory 8 size 1000 every 50ms work 2s"
+		p := play(t, &ActiveMQ, settings)
+		playTo(p, sim.Second)
+		if rows := card(p, "broker/0").Rows; rows[len(rows)-1].Label.En != want {
+			t.Errorf("%s: the gauge is called %q, expected %q", settings, rows[len(rows)-1].Label.En, want)
+		}
+		playTo(p, sim.Forever)
+		if said := p.Checks()[3].Detail.En; !strings.Contains(said, "the broker's "+want+" was full") {
+			t.Errorf("%s: expected a full %s in %q", settings, want, said)
+		}
+		if said := whyFails(t, "room", settings); !strings.Contains(said, "fill its "+want) {
+			t.Errorf("%s: expected a full %s in\n%s", settings, want, said)
+		}
+	}
+}
+
 // On a slow network, queue/patterns fits its heart-beats to it; queue/activemq has them set, and says what is wrong.
 func TestASlowNetwork(t *testing.T) {
 	const hangsUp = "; the delay is longer than the heart-beats allow, so the broker hangs up on everybody"

@@ -46,5 +46,5 @@ func (w *world) heldUp(past *lab.Past) lab.Causes {
 		return nil
 	}
 	return lab.At(waits.At, "the answer to #%d waits for room, and until then the broker reads no ACK of that consumer",
-		"#%d 的应答在等内存，在这之前代理不读那个消费者的 ACK", missing[0]).Because(w.whyFull(past, waits, waits.At, waits.At))
+		"#%d 的应答在等代理腾出空间，在这之前代理不读那个消费者的 ACK", missing[0]).Because(w.whyFull(past, waits, waits.At, waits.At))
 }

@@ -59,7 +59,7 @@ func TestWhyNamesTheSetting(t *testing.T) {
 	}
 }
 
-// The memory stays full for what happens in the stretch that is too long, and for what nobody takes.
+// The broker stays full for what happens in the stretch that is too long, and for what nobody takes.
 func TestWhyThereIsNoRoom(t *testing.T) {
 	const tight = "memory 8 size 1000 every 50ms"
 	for _, c := range []struct {
@@ -134,7 +134,7 @@ func TestWhyABadMessageIsNoDeadLetter(t *testing.T) {
 	}{
 		{"refuse 3 work 1500ms persistent false", restart, "“Persistent” is switched off"},
 		{"refuse 3 work 1500ms store false", restart, "“Store” is switched off"},
-		{"refuse 4 messages 8 answers transaction memory 4", []lab.Action{{Do: "heal"}}, "“Memory limit in KB” is set to “4”"},
+		{"refuse 4 messages 8 answers transaction memory 4", []lab.Action{{Do: "heal"}}, "“Space limit in KB” is set to “4”"},
 	} {
 		if said := whyFails(t, "worked-on", c.settings, c.script...); !strings.Contains(said, c.want) {
 			t.Errorf("%s: expected %q in\n%s", c.settings, c.want, said)
@@ -142,7 +142,7 @@ func TestWhyABadMessageIsNoDeadLetter(t *testing.T) {
 	}
 }
 
-// Answers that nobody takes fill the memory however fast the consumers are.
+// Answers that nobody takes fill the store however fast the consumers are.
 func TestWhyThereIsNoRoomThoughConsumersKeepUp(t *testing.T) {
 	said := whyFails(t, "room", "memory 8 size 1000 answers alone work 0s", lab.Action{Do: "heal"})
 	if !strings.Contains(said, "“Answers”") || strings.Contains(said, "“Work”") {

@@ -34,6 +34,18 @@ type plan struct {
 // both says whether each message goes into the queue and into the topic.
 func (p *plan) both() bool { return p.consumers > 0 && p.subscribers > 0 }
 
+// space names what the broker's limit bounds. With a disk ActiveMQ keeps there what its memory cannot hold:
+// in its store what has to outlast it, the rest in temporary files.
+func (p *plan) space() lab.Text {
+	switch {
+	case !p.store:
+		return lab.Text{En: "memory", Zh: "内存"}
+	case p.persistent && (p.consumers > 0 || p.durable):
+		return lab.Text{En: "store", Zh: "存储"}
+	}
+	return lab.Text{En: "temporary space", Zh: "临时空间"}
+}
+
 // world is one broker with its clients, and what somebody knows who sees them all.
 type world struct {
 	plan        plan
@@ -51,7 +63,7 @@ type world struct {
 	became  []became   // of each message, beside what the History says
 	twice   int        // the first of the queue's messages that was worked on again; -1: none
 	outside *lab.World // this one, if programs outside take part
-	stuck   int        // messages that wait for the broker's memory
+	stuck   int        // messages that wait for room at the broker
 	since   sim.Time   // when they began to, or the broker last took one of them
 	longest sim.Time   // see fullFor
 	tooLong sim.Time   // when the first stretch began that was longer than tolerated, once longest is
