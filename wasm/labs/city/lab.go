@@ -11,7 +11,7 @@ var Labs = []*lab.Lab{&Shop}
 
 // Shop is the lab city/shop.
 var Shop = lab.Lab{
-	ID: "city/shop", Version: 5, SameSince: 1,
+	ID: "city/shop", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: misended}, {Version: 2, Touches: stranded}, {Version: 2, Touches: opensSoon},
 		// A client waited for ever for a CONNECTED that was lost.
@@ -19,6 +19,10 @@ var Shop = lab.Lab{
 		// gRPC ended the connection on which hundreds of calls in a row were given up.
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("orders")*(1+v.Int("retries")) > 250 }},
 		{Version: 5, Touches: waitsUnseen},
+		// The queue read on behind a SEND that waited for room in its store, which holds some 60,000 orders.
+		{Version: 6, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Int("customers")*v.Int("orders")*(1+v.Int("retries")) > 50_000
+		}},
 	},
 	Title: lab.Text{En: "A shop in the city", Zh: "城里的商店"},
 	Claim: lab.Text{

@@ -23,6 +23,6 @@ func Widen(l *sim.Limits) { l.SendBytes, l.ReceiveBytes, l.SegmentBytes = 4<<20,
 // them wait without a word. outside is nil if there are none.
 func TellFull(outside *lab.World, broker string) {
 	if outside != nil && outside.Tell != nil {
-		outside.Tell(broker + " takes no more messages until some are consumed: they fill its memory")
+		outside.Tell(broker + " takes no more messages until some are consumed: they fill all the room that it has")
 	}
 }
