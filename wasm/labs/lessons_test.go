@@ -90,6 +90,20 @@ func TestMembershipLessonLeavesItsPresets(t *testing.T) {
 	}
 }
 
+// In the preset with a shutdown no call crosses the GOAWAY: the lesson needs a run of its own for that.
+func TestGRPCLessonShowsACallThatComesTooLate(t *testing.T) {
+	for _, lang := range []string{"en", "zh"} {
+		lesson, err := os.ReadFile("../../public/lessons/" + lang + "/rpc-grpc.md")
+		if step := "(?servers=2&clients=2&do=350ms+send+server/0+shutdown)"; !strings.Contains(string(lesson), step) {
+			t.Errorf("the %s lesson has no step %s: %v", lang, step, err)
+		}
+	}
+	story := tell(t, "the step", "rpc/grpc servers=2 clients=2\n350ms send server/0 shutdown")
+	if strings.Count(story, "client/0 calls Haggle #6") != 2 || strings.Contains(story, "server/0 begins Haggle #6") {
+		t.Errorf("#6 is not sent again, or server/0 has begun it:\n%s", story)
+	}
+}
+
 // A link behind '#' names a lab. With a panel's name alone, it throws the student out of the run.
 func TestLessonsLinkToLabs(t *testing.T) {
 	files, err := filepath.Glob("../../public/lessons/*/*.md")
