@@ -223,10 +223,9 @@ func (g *group) missed(id sim.NodeID) (bits uint64) {
 	return bits
 }
 
-// excuses says whether a node may have been cut off from the message's sender. Where a whole part of the
-// network is, any node may: all its ways can lead through that part.
+// excuses says whether a node was cut off from the message's sender.
 func (b *broadcast) excuses(id sim.NodeID) bool {
-	return slices.ContainsFunc(b.beyond, func(s sim.Span) bool { return s.Count > 1 || s.Has(id) })
+	return slices.ContainsFunc(b.beyond, func(s sim.Span) bool { return s.Has(id) })
 }
 
 // over ends a run some time after its last message, or the script's last action, once

@@ -3,6 +3,7 @@ package trees
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"grapevine/protocols/hyparview"
 	"grapevine/protocols/plumtree"
@@ -21,6 +22,13 @@ func cuts(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions("cut ")(v, script) && !lab.IsRun(v, script, lab.Settings("crash", "0%", "messages", "6"), split)
 }
 
+// cutsSeveral reports whether such a run cuts a range of nodes, or heals a part of a cut.
+func cutsSeveral(v lab.Values, script []lab.Action) bool {
+	return cuts(v, script) && slices.ContainsFunc(script, func(a lab.Action) bool {
+		return strings.HasPrefix(a.Do, "cut ") && strings.Contains(a.Do, "-") || strings.HasPrefix(a.Do, "heal ")
+	})
+}
+
 // overlaps reports whether a message may still be on its way when the next one is sent.
 func overlaps(v lab.Values, script []lab.Action) bool {
 	c := configOf(v)
@@ -30,7 +38,7 @@ func overlaps(v lab.Values, script []lab.Action) bool {
 
 // Trees is the lab gossip/trees: broadcasts along a tree that mends itself.
 var Trees = lab.Lab{
-	ID: "gossip/trees", Version: 4, SameSince: 1,
+	ID: "gossip/trees", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: endedEarly},
 		// A cut of any one link excused all misses and all copies.
@@ -39,6 +47,8 @@ var Trees = lab.Lab{
 		{Version: 4, Touches: cuts},
 		// Every PRUNE counted for the latest message.
 		{Version: 4, Touches: overlaps},
+		// Several nodes that were cut off from the sender excused its own side, too.
+		{Version: 5, Touches: cutsSeveral},
 	},
 	Title: lab.Text{En: "A tree that mends itself", Zh: "广播树：会自己修复的树"},
 	Claim: lab.Text{

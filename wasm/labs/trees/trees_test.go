@@ -356,3 +356,20 @@ func TestATreeFormsInEachPart(t *testing.T) {
 		}
 	}
 }
+
+// A part that is cut off does not hide what the sender's side misses.
+func TestACutOffPartExcusesOnlyItself(t *testing.T) {
+	script := []lab.Action{{Do: "cut node/1-2"}, {At: 10 * sim.Second, Do: "crash node/20-39"}}
+	g := open(t, 1, script, "timeout", "60s")
+	g.run(sim.Forever)
+	if check := g.checkAllHear(); check.Holds() || g.missed(1)|g.missed(2) != 0 {
+		t.Errorf("all-hear: %v, %q", check.Holds(), check.Detail().En)
+	}
+	if (lab.Run{Lab: &Trees, Version: 4, Script: script}).Repeats() {
+		t.Error("a link of version 4 gets no notice")
+	}
+	script[0].Do = "cut node/1"
+	if !(lab.Run{Lab: &Trees, Version: 4, Script: script}).Repeats() {
+		t.Error("a link of version 4 that cuts off one node gets a notice")
+	}
+}
