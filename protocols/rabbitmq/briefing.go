@@ -84,7 +84,7 @@ func (b *Broker) learned(now int64, from *link) {
 		b.withdraw(^l.running)
 		b.proposeAgain(now)
 		b.followAll()
-		b.sendAllKept(now)
+		b.sendOutboxes(now)
 		for _, number := range sorted(b.queues) {
 			if q := b.queues[number]; q != nil && !q.isQuorum() { // a new leader says so again
 				was, ok := leaders[q]

@@ -30,6 +30,7 @@ type Broker struct {
 	letters   line[letter]   // to be published when what goes on is done
 	arriving  map[uint64]*arriving
 	sent      uint64 // letters that are to be confirmed
+	posted    uint64 // the number of the latest message in an outbox
 	behind    int    // links that have too much to send
 	gathers   bool   // some link has something gathered
 
@@ -53,7 +54,8 @@ func New(now int64, config Config, disk Disk) (*Broker, error) {
 	config.fill()
 	b := &Broker{
 		config: config, now: now, wake: machine.Never, due: machine.Never,
-		conns: map[Conn]*conn{}, vhosts: map[string]*vhost{}, queues: map[uint64]*queue{}, arriving: map[uint64]*arriving{},
+		posted: uint64(now) << 16, // queues may remember messages of former lives
+		conns:  map[Conn]*conn{}, vhosts: map[string]*vhost{}, queues: map[uint64]*queue{}, arriving: map[uint64]*arriving{},
 		logReader: amqp.Reader{MaxFrame: 1 << 40}, logRecords: amqp.Assembler{Other: records},
 		cluster: cluster{
 			self: config.Node, life: uint64(now), nodes: make([]peer, max(len(config.Nodes), 1)), links: map[Conn]*link{}, redialAt: machine.Never,

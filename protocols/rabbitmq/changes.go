@@ -166,7 +166,6 @@ func (m *queueGone) apply(b *Broker, now int64) {
 			b.forget(q, e)
 		}
 	}
-	b.sendKept(now, q)
 	b.firstLed(q)
 	b.moved(now, q, true)
 }

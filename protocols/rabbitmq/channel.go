@@ -91,20 +91,16 @@ func (ch *channel) send(now int64, q *queue, c *command) {
 
 // send gives a command to a queue, at whatever node it is.
 func (b *Broker) send(now int64, q *queue, c *command) {
-	if q.leader == b.self && q.process.leading && !q.comesAgain(c, b.version) {
-		b.carryOut(now, q, c)
-		return
-	}
-	if q.leader == b.self {
-		b.keepForLeader(q, c) // nobody leads the quorum queue now: who does next is told to all
-		return
-	}
 	switch {
+	case c.op == publish && c.origin == nil && b.needsOutbox(q):
+		b.post(now, q, c)
+	case q.leader == b.self && q.process.leading && !q.comesAgain(c, b.version):
+		b.carryOut(now, q, c)
+	case q.leader == b.self: // nobody leads the quorum queue now: who does next is told to all
 	case b.reachesLeader(q):
 		b.wayTo(q.leader).passOn(q, c)
-	case q.isQuorum():
-		b.keepForLeader(q, c) // its leader is gone: who leads next is told to all
-	case c.op == publish:
+	case q.isQuorum(): // its leader is gone: who leads next is told to all
+	case c.op == publish && (c.origin == nil || !b.present.has(q.leader)):
 		if c.seq != 0 {
 			b.notify(c.from, &notice{kind: refused, queue: q, seq: c.seq})
 		}
@@ -278,6 +274,10 @@ func (b *Broker) notify(to ref, n *notice) (taken bool) {
 		b.arrived(n.seq, n.kind == refused)
 		return true
 	}
+	if to == b.outboxRef() {
+		b.answered(n.queue, n.seq, n.kind)
+		return true
+	}
 	if to.node != b.self {
 		if l := b.wayTo(to.node); l != nil {
 			l.tellChannel(to, n)
@@ -328,6 +328,7 @@ func (b *Broker) channelOf(r ref) *channel {
 // moved tells all channels that a queue has another master, none for now, or with
 // gone that it is no more.
 func (b *Broker) moved(now int64, q *queue, gone bool) {
+	b.sendOutbox(now, q)
 	for _, id := range sorted(b.conns) {
 		c := b.conns[id]
 		if c == nil {
@@ -350,9 +351,12 @@ func (ch *channel) moved(now int64, q *queue, gone bool) {
 	}
 	ch.late.lose(q)
 	// What a queue that is no more had not confirmed counts as confirmed; what its old
-	// master had not, as refused: nobody can tell.
+	// master had not, as refused, unless the outbox has it for the new one.
+	outgoing := q.outgoingOf(ch.ref())
 	for i := range ch.pending.all() {
-		ch.settledAt(i, q, !gone)
+		if _, waits := slices.BinarySearch(outgoing, ch.oldestPending()+uint64(i)); !waits {
+			ch.settledAt(i, q, !gone)
+		}
 	}
 	b := ch.conn.broker
 	lives := !gone && b.reachesLeader(q)

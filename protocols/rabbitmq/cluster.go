@@ -309,7 +309,7 @@ func (b *Broker) begin(now int64) {
 	for _, p := range b.processes {
 		b.soon(p.deadline())
 	}
-	b.sendAllKept(now)
+	b.sendOutboxes(now)
 }
 
 // members is what the disk keeps of the cluster.

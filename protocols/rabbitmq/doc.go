@@ -41,7 +41,8 @@
 // given to its channel (channel.go, publish.go). Its exchange finds the queues that get it
 // (route.go). Each of them is a process (process.go), at one of the nodes: channels speak
 // to it by commands and hear from it by notices (command.go), across nodes as well
-// (link.go). The process has the message written down (journal.go) and copied to mirrors
+// (link.go). If the queue may get another leader, the channel's node keeps the message
+// meanwhile (outbox.go). The process has the message written down (journal.go) and copied to mirrors
 // (mirrors.go), after which its publisher hears a confirm; it gives it to the consumer
 // whose turn it is (consumers.go, consume.go), and forgets it when that has acknowledged
 // it. What is refused, too old or too much becomes a dead letter (dead.go). states.go has
@@ -56,7 +57,6 @@
 // Left out, of what RabbitMQ does: the protocol that streams have of their own, users
 // other than one and their permissions, limits of rates, the time limit for an
 // acknowledgement, and moving messages to the disk when memory is short: all are in memory
-// as well. Nor does a channel send a message to the mirrors itself, or again to a quorum
-// queue's next leader: what it has sent to a master that is dead is refused, and lost if
-// nobody waits for a confirm.
+// as well. Nor is a message sent again to a stream's next leader: it is refused, and lost
+// if nobody waits for a confirm.
 package rabbitmq

@@ -48,9 +48,16 @@ type wirePublish struct {
 	Seq             uint64
 	Exchange, First string
 	Keys            amqp.Table
+	Origin          *origin // nil: it comes from no outbox, and the record ends here
+	Again           bool
 }
 
-func (*wirePublish) ID() amqp.ID     { return ownClass | 41 }
+func (m *wirePublish) ID() amqp.ID {
+	if m.Origin != nil {
+		return ownClass | 46
+	}
+	return ownClass | 41
+}
 func (*wirePublish) CarriesMessage() {}
 func (m *wirePublish) since() uint64 { return m.Version }
 func (m *wirePublish) Arguments(see func(string, any)) {
@@ -63,6 +70,10 @@ func (m *wirePublish) Arguments(see func(string, any)) {
 	see("exchange", &m.Exchange)
 	see("key", &m.First)
 	see("keys", &m.Keys)
+	if m.Origin != nil {
+		m.Origin.arguments(see)
+		see("again", &m.Again)
+	}
 }
 
 // wireNotice is a notice for a channel of another node.
@@ -194,7 +205,7 @@ func (l *link) passOn(q *queue, c *command) {
 	}
 	if c.msg != nil {
 		l.publish = wirePublish{Queue: q.number, Version: l.version(), Conn: uint64(c.from.conn), Channel: c.from.channel, Life: c.from.life, Seq: c.seq,
-			Exchange: c.msg.exchange, First: c.msg.key(), Keys: furtherKeys(c.msg)}
+			Exchange: c.msg.exchange, First: c.msg.key(), Keys: furtherKeys(c.msg), Origin: c.origin, Again: c.again}
 		l.sayMessage(&l.publish, &c.msg.Message)
 		return
 	}
@@ -206,12 +217,7 @@ func (l *link) passOn(q *queue, c *command) {
 func (b *Broker) obey(now int64, l *link, queue, version uint64, c command) {
 	if q := b.led(queue); q != nil && q.process.leading && (b.running.has(l.node) && !q.comesAgain(&c, version) || q.quorum != nil && q.quorum.told.has(l.node)) {
 		b.carryOut(now, q, &c)
-	} else if q := b.queues[queue]; q != nil && b.running.has(l.node) {
-		b.keepForLeader(q, &c)
-		if q.leader != b.self {
-			b.sendKept(now, q) // the sender has not heard of the next leader yet
-		}
-	} else if q != nil && q.quorum != nil {
+	} else if q := b.queues[queue]; q != nil && q.quorum != nil && !b.running.has(l.node) {
 		q.quorum.ignored |= only(l.node)
 	}
 }
@@ -224,7 +230,7 @@ func (m *wireCommand) command(from int) command {
 func (m *wirePublish) command(from int, content *amqp.Message) command {
 	msg, _ := readMessage(content, m.Exchange, m.First)
 	msg.addKeys(m.Keys)
-	return command{op: publish, from: ref{from, Conn(m.Conn), m.Channel, m.Life}, seq: m.Seq, msg: msg}
+	return command{op: publish, from: ref{from, Conn(m.Conn), m.Channel, m.Life}, seq: m.Seq, msg: msg, origin: m.Origin.clone(), again: m.Again}
 }
 
 // tellChannel sends a notice to a channel's node.

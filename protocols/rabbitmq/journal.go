@@ -85,9 +85,15 @@ type entryStored struct {
 	Expires       uint64 // 0: never
 	Exchange, Key string
 	Keys          amqp.Table // further ones, without names
+	Origin        *origin    // nil: it has none, and the record is shorter
 }
 
-func (*entryStored) ID() amqp.ID     { return ownClass | 20 }
+func (m *entryStored) ID() amqp.ID {
+	if m.Origin != nil {
+		return ownClass | 28
+	}
+	return ownClass | 20
+}
 func (*entryStored) CarriesMessage() {}
 func (m *entryStored) Arguments(see func(string, any)) {
 	see("queue", &m.Queue)
@@ -97,6 +103,7 @@ func (m *entryStored) Arguments(see func(string, any)) {
 	see("exchange", &m.Exchange)
 	see("key", &m.Key)
 	see("keys", &m.Keys)
+	m.Origin.arguments(see)
 }
 
 // entryGone says that a queue has forgotten a message.
@@ -134,7 +141,7 @@ func (j *journal) record(now int64, m amqp.Method) {
 
 // stored is an entry's record.
 func stored(q *queue, e *entry) entryStored {
-	r := entryStored{Queue: q.number, Number: e.id, Again: e.again, Exchange: e.msg.exchange, Key: e.msg.key(), Keys: furtherKeys(e.msg)}
+	r := entryStored{Queue: q.number, Number: e.id, Again: e.again, Exchange: e.msg.exchange, Key: e.msg.key(), Keys: furtherKeys(e.msg), Origin: e.origin}
 	if e.expires != machine.Never {
 		r.Expires = uint64(e.expires)
 	}
@@ -159,6 +166,11 @@ func (j *journal) copy(record []byte, e *entry) {
 func (j *journal) append(b []byte, q *queue, e *entry) []byte {
 	j.stored = stored(q, e)
 	return j.encoder.AppendMessage(b, 0, &j.stored, &e.msg.Message, 0)
+}
+
+// await has somebody hear when all is safe that was written, even if it is already.
+func (j *journal) await(now int64, c confirmation) {
+	j.waiting, j.lazyAt = append(j.waiting, c), cmp.Or(j.lazyAt, now)
 }
 
 // flush writes what has gathered, and begins to sync if somebody waits for it.
@@ -435,6 +447,10 @@ func (b *Broker) restore(now int64, m *entryStored, content *amqp.Message) *entr
 	e := q.process.newEntry(now, m.Number, msg)
 	if e.again, e.expires = m.Again, machine.Never; m.Expires != 0 {
 		e.expires = int64(m.Expires)
+	}
+	if !b.journal.isBeingRead() { // there what a mirror has thrown away looks as if it was consumed
+		e.origin = m.Origin.clone()
+		q.process.received.add(e)
 	}
 	e.kept = b.keeps(q, msg)
 	b.used += msg.size()

@@ -257,9 +257,9 @@ const (
 // say.
 func PurposeOf(id amqp.ID) (p Purpose, ok bool) {
 	switch id {
-	case (*wireCommand)(nil).ID(), (*wirePublish)(nil).ID(), (*wireNotice)(nil).ID(), (*wireAnswer)(nil).ID(), (*wireDeliver)(nil).ID(), (*wireConfirmed)(nil).ID():
+	case (*wireCommand)(nil).ID(), new(wirePublish).ID(), posted().ID(), (*wireNotice)(nil).ID(), (*wireAnswer)(nil).ID(), (*wireDeliver)(nil).ID(), (*wireConfirmed)(nil).ID():
 		return Forwarding, true
-	case (*entryStored)(nil).ID(), (*entriesMarked)(nil).ID(), (*held)(nil).ID(), (*quorumSaid)(nil).ID():
+	case new(entryStored).ID(), storedPosted().ID(), (*entriesMarked)(nil).ID(), (*held)(nil).ID(), (*quorumSaid)(nil).ID():
 		return Copying, true
 	}
 	return Keeping, id&^0xFFFF == ownClass

@@ -117,13 +117,16 @@ func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Messa
 		}
 	case *entryStored:
 		if q := b.mirrored(m.Queue, l); q != nil {
-			if e := b.restore(now, m, msg); e != nil {
-				if e.kept {
-					b.journal.copy(l.record, e)
-					b.journal.waiting = append(b.journal.waiting, confirmation{queue: q, id: e.id})
-				} else {
-					b.have(q, e.id)
-				}
+			e := b.restore(now, m, msg)
+			if e != nil && e.kept {
+				b.journal.copy(l.record, e)
+			} else if e == nil && m.Origin != nil {
+				e = q.process.find(m.Number) // a new master may have it to confirm
+			}
+			if e != nil && e.kept {
+				b.journal.await(now, confirmation{queue: q, id: e.id})
+			} else if e != nil {
+				b.have(q, e.id)
 			}
 		}
 	case *entriesMarked:
@@ -244,6 +247,7 @@ func (b *Broker) throwAway(now int64, q *queue, counts []uint64) {
 	for _, e := range q.process.entries() {
 		if _, found := slices.BinarySearch(counts, e.id); !found {
 			q.process.remove(e)
+			q.process.received.remove(e)
 			b.forget(q, e)
 			dropped++
 		}

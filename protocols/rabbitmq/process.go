@@ -15,16 +15,17 @@ type process struct {
 	// headOnly says that no message expires while one of a higher priority waits.
 	headOnly bool
 
-	lastID  uint64
-	ready   []fifo // by priority; one without priorities, two in a quorum queue: see comesBack
-	count   int    // of those in ready
-	bytes   int64  // of their bodies
-	taken   fifo   // delivered, and not acknowledged yet
-	turns   uint64 // how many were delivered
-	leaving fifo   // dead letters that have not arrived
-	againAt int64  // when the first of them is sent again
-	marks   marks
-	segment int64 // bytes that have come since a stream has last looked for old messages
+	lastID   uint64
+	ready    []fifo // by priority; one without priorities, two in a quorum queue: see comesBack
+	count    int    // of those in ready
+	bytes    int64  // of their bodies
+	taken    fifo   // delivered, and not acknowledged yet
+	turns    uint64 // how many were delivered
+	leaving  fifo   // dead letters that have not arrived
+	againAt  int64  // when the first of them is sent again
+	marks    marks
+	received received
+	segment  int64 // bytes that have come since a stream has last looked for old messages
 
 	consumers []*consumer // the higher priority first, and then in turn
 	active    *consumer   // the only one that gets something, if the queue wants that
@@ -53,6 +54,8 @@ type host interface {
 	// stored says that an entry is new; from is told when it is as safe as the queue
 	// makes it. It returns false if the entry is not in the queue yet.
 	stored(p *process, e *entry, from ref, seq uint64) (now bool)
+	// storedBefore says that an entry's message has come a second time; from is told as above.
+	storedBefore(p *process, e *entry, from ref, seq uint64)
 	// handed says that a channel has an entry, which it can still lose.
 	handed(p *process, e *entry)
 	// returned says that an entry of a quorum queue came back to another place.
@@ -73,18 +76,20 @@ type host interface {
 
 // entry is a message in a queue.
 type entry struct {
-	id       uint64 // its place in the queue
-	msg      *message
-	priority uint8
-	count    uint32    // how often it was delivered
-	kept     bool      // the journal has it
-	again    bool      // it was delivered, and came back
-	expires  int64     // of one that leaves: when it is sent again; in a stream: when it came
-	turn     uint64    // when it was delivered, last
-	reason   Reason    // for which it leaves
-	letter   uint64    // as which it was sent, last
-	to       *consumer // who has it; nil: it is ready, or somebody has asked for it by basic.get
-	holder   ref       // the channel of who has it
+	id        uint64 // its place in the queue
+	msg       *message
+	origin    *origin // nil: it came from no outbox
+	priority  uint8
+	count     uint32    // how often it was delivered
+	kept      bool      // the journal has it
+	again     bool      // it was delivered, and came back
+	undecided bool      // a quorum queue's leader has proposed it, and waits for a majority
+	expires   int64     // of one that leaves: when it is sent again; in a stream: when it came
+	turn      uint64    // when it was delivered, last
+	reason    Reason    // for which it leaves
+	letter    uint64    // as which it was sent, last
+	to        *consumer // who has it; nil: it is ready, or somebody has asked for it by basic.get
+	holder    ref       // the channel of who has it
 }
 
 // consumer is one that was made by basic.consume.
@@ -175,8 +180,13 @@ func (p *process) do(now int64, c *command) {
 
 // publish takes a new message.
 func (p *process) publish(now int64, c *command) {
+	if e := p.received.of(c.origin); e != nil {
+		p.host.storedBefore(p, e, c.from, c.seq)
+		return
+	}
 	s := &p.queue.settings
 	e := p.newEntry(now, p.lastID+1, c.msg)
+	e.origin, e.again = c.origin, c.again
 	if s.overflow != dropHead && p.refuses(c.msg) {
 		p.tell(Refused, c.msg, "", false)
 		if s.overflow == rejectPublishDLX && s.isDead {
@@ -187,6 +197,7 @@ func (p *process) publish(now int64, c *command) {
 		}
 		return
 	}
+	p.received.add(e)
 	p.segment += int64(len(c.msg.Body))
 	if p.host.stored(p, e, c.from, c.seq) {
 		p.enter(e)

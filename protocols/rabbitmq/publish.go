@@ -78,9 +78,12 @@ func (ch *channel) pass(now int64, p publication) {
 	}
 }
 
+// oldestPending is the number of the first of ch.pending.
+func (ch *channel) oldestPending() uint64 { return ch.published - uint64(ch.pending.len()) + 1 }
+
 // settled hears from a queue what became of a message.
 func (ch *channel) settled(q *queue, seq uint64, refused bool) {
-	if first := ch.published - uint64(ch.pending.len()) + 1; seq >= first {
+	if first := ch.oldestPending(); seq >= first {
 		ch.settledAt(int(seq-first), q, refused)
 	}
 }
@@ -148,7 +151,7 @@ func (ch *channel) report() {
 // they are alike.
 func (ch *channel) confirm() {
 	all := ch.pending.all()
-	first := ch.published - uint64(len(all)) + 1
+	first := ch.oldestPending()
 	n := 0
 	for n < len(all) && len(all[n].waits) == 0 && !all[n].refused && !all[n].told {
 		n++

@@ -17,15 +17,15 @@ type queue struct {
 	declared            amqp.Table
 	settings            settings
 	policy              Policy
-	leader              int         // the node with its master
-	mirrors             []int       // the oldest first
-	synced              nodeSet     // those that have all that the master has, and the master
-	process             *process    // that has its messages, here; nil: neither the master nor a mirror is
-	quorum              *quorum     // this node's member of a quorum queue
-	kept                *raft.Saved // what the disk has of it, until it begins
-	across              *link       // by which a leader that is apart has told of itself: see apart.go
-	unsureUntil         int64       // so long other nodes may not know of it; 0: they do
-	unled               bool        // a new quorum queue, of whose first leader this node has not heard
-	held                []func()    // what channels have for that one
-	unsent              []*message  // that wait here for a later one: see unled.go
+	leader              int            // the node with its master
+	mirrors             []int          // the oldest first
+	synced              nodeSet        // those that have all that the master has, and the master
+	process             *process       // that has its messages, here; nil: neither the master nor a mirror is
+	quorum              *quorum        // this node's member of a quorum queue
+	kept                *raft.Saved    // what the disk has of it, until it begins
+	across              *link          // by which a leader that is apart has told of itself: see apart.go
+	unsureUntil         int64          // so long other nodes may not know of it; 0: they do
+	unled               bool           // a new quorum queue, of whose first leader this node has not heard
+	held                []func()       // what channels have for that one
+	outbox              line[outgoing] // what was published here, and is not confirmed: see outbox.go
 }

@@ -15,9 +15,8 @@ import (
 // channels speak to; a message is in the queue, and is confirmed, when a majority
 // has it.
 //
-// Left out: when another member takes over, consumers get again what they had, and
-// publishers are refused what was not confirmed. RabbitMQ's clients on other nodes
-// are told of the new leader, and go on with both.
+// Left out: when another member takes over, consumers get again what they had. RabbitMQ's
+// consumers on other nodes are told of the new leader, and go on with it.
 
 // quorum is one member.
 type quorum struct {
@@ -72,9 +71,9 @@ func (m *queueLed) apply(b *Broker, now int64) {
 }
 
 // comesAgain says whether a command to a quorum queue's leader is from before its channel knew of
-// that one. The channel begins anew when it does, and must not have anything twice then.
+// that one. The channel begins anew when it does, and must not have anything twice then, nor out of order.
 func (q *queue) comesAgain(c *command, version uint64) bool {
-	return q.quorum != nil && c.op != publish && version < q.quorum.known
+	return q.quorum != nil && (c.op != publish || c.origin != nil) && version < q.quorum.known
 }
 
 // ledBy has channels turn to a quorum queue's new leader; across is the link to one that is apart.
@@ -87,8 +86,8 @@ func (b *Broker) ledBy(now int64, q *queue, leader int, across *link) {
 	q.mirrors = slices.DeleteFunc(members, func(node int) bool { return node == q.leader })
 	q.synced = only(q.leader)
 	b.tell(Event{Kind: Promoted, Queue: q.name, Node: q.leader})
-	b.sendKept(now, q)
 	if q.unled {
+		b.sendOutbox(now, q)
 		b.firstLed(q)
 	} else {
 		b.moved(now, q, false)
@@ -289,6 +288,7 @@ func (m *quorum) decided(now int64, e *raft.Event) {
 		if a.entry.msg.ttl == 0 || p.queue.settings.ttl == 0 {
 			a.entry.expires = now // it may not wait, and has only now come
 		}
+		a.entry.undecided = false
 		p.enter(a.entry)
 		if a.seq != 0 {
 			m.notify(a.from, &notice{kind: confirmed, queue: m.queue, seq: a.seq})
@@ -344,9 +344,15 @@ func (m *quorum) stored(p *process, e *entry, from ref, seq uint64) (now bool) {
 	r := stored(m.queue, e)
 	if index := m.propose(&r, &e.msg.Message); index != 0 {
 		m.broker.used += e.msg.size()
-		m.arrives[index] = arrival{e, from, seq}
+		m.arrives[index], e.undecided = arrival{e, from, seq}, true
 	}
 	return false
+}
+
+func (m *quorum) storedBefore(p *process, e *entry, from ref, seq uint64) {
+	if !e.undecided { // otherwise it is confirmed when it is decided
+		m.notify(from, &notice{kind: confirmed, queue: m.queue, seq: seq})
+	}
 }
 
 func (m *quorum) handed(p *process, e *entry) { m.moved(e, e.id, true) }

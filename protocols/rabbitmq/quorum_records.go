@@ -246,6 +246,12 @@ func (m *quorum) snapshot(now int64) (snapshot []byte) {
 		m.replayDecided(now)
 		p, q.process, b.used = q.process, ahead, used
 	}
+	for _, from := range p.received { // they come and go; those that are still there come again below
+		for _, e := range from.all() {
+			r := stored(q, e)
+			snapshot = amqp.AppendMethod(amqp.AppendMessage(snapshot, 0, &r, &amqp.Message{}, 0), 0, &entryGone{q.number, e.id})
+		}
+	}
 	for _, e := range p.entries() {
 		r := stored(q, e)
 		snapshot = amqp.AppendMessage(snapshot, 0, &r, &e.msg.Message, 0)

@@ -15,15 +15,20 @@ var recordTypes = numbered(
 	// What the disk has besides.
 	of[entryStored]("entry.stored"), of[entryGone]("entry.gone"), of[entryMoved]("entry.moved"), of[entriesMarked]("entry.marked"),
 	of[begun]("journal.begun"), of[members]("journal.members"), of[quorumLogged]("quorum.logged"), of[quorumSnapshot]("quorum.snapshot"),
+	recordType{"entry.posted", storedPosted},
 	// What nodes say to one another.
 	of[wireCommand]("queue.command"), of[wirePublish]("queue.publish"), of[wireNotice]("queue.notice"), of[wireAnswer]("queue.answer"),
-	of[wireDeliver]("queue.deliver"), of[wireConfirmed]("queue.confirmed"),
+	of[wireDeliver]("queue.deliver"), of[wireConfirmed]("queue.confirmed"), recordType{"queue.post", posted},
 	of[hello]("node.hello"), of[join]("node.join"), of[teaching]("node.teaching"), of[taught]("node.taught"), of[side]("node.side"), of[giveUp]("node.give-up"),
 	of[clients]("node.clients"),
 	of[propose]("change.propose"), of[apply]("change.apply"), of[applied]("change.applied"), of[agreed]("change.agreed"),
 	of[follow]("mirror.follow"), of[keep]("mirror.keep"), of[held]("mirror.held"), of[whole]("mirror.whole"), of[quorumHere]("quorum.here"), of[quorumSaid]("quorum.said"),
 	of[quorumLeads]("quorum.leads"), of[quorumGone]("quorum.gone"),
 )
+
+// The records of a message that comes from an outbox.
+func posted() amqp.Method       { return &wirePublish{Origin: new(origin)} }
+func storedPosted() amqp.Method { return &entryStored{Origin: new(origin)} }
 
 type recordType struct {
 	name  string

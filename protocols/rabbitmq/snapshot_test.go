@@ -19,7 +19,7 @@ func TestSnapshotHasOnlyWhatIsDecided(t *testing.T) {
 
 	w.cut(0, 1, true)
 	w.cut(0, 2, true)
-	c.publish("q", "never decided")
+	c.publish("q", "sent again")
 	c.say(1, &amqp.BasicReject{DeliveryTag: 1, Requeue: true})
 	member := c.life.queues[1].quorum
 	member.node.Compact(member.snapshot(w.agenda.Now))
@@ -48,8 +48,8 @@ func TestSnapshotHasOnlyWhatIsDecided(t *testing.T) {
 	w.run(10_000_000)
 	c.say(1, &amqp.BasicConsume{Queue: "q"})
 	w.run(1_000_000)
-	if got := c.bodies(); got != "confirmed" {
-		t.Errorf("the first leader delivers %q, expected \"confirmed\"", got)
+	if got, want := c.bodies(), "sent again"+"confirmed"; got != want {
+		t.Errorf("the first leader delivers %q, expected %q", got, want)
 	}
 }
 

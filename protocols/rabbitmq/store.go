@@ -55,6 +55,27 @@ func (b *Broker) stored(p *process, e *entry, from ref, seq uint64) (now bool) {
 	return true
 }
 
+// storedBefore confirms an entry that the former master had taken, when it is as safe as a new one.
+func (b *Broker) storedBefore(p *process, e *entry, from ref, seq uint64) {
+	q := p.queue
+	if p.find(e.id) != e && p.taken.get(e.id) != e { // it has come and gone
+		b.confirm(from, q, seq)
+		return
+	}
+	waits := q.synced | p.founders | only(b.self)
+	for node, f := range p.followers {
+		if l := b.linkTo(node); l != nil && f.wasSent(e) {
+			waits |= only(node)
+			l.sayEntries(q, []*entry{e}) // so that it answers
+		}
+	}
+	if p.unconfirmed[e.id] = (unconfirmed{from, seq, waits}); e.kept {
+		b.journal.await(b.now, confirmation{queue: q, id: e.id})
+	} else {
+		b.safe(q, e.id, b.self)
+	}
+}
+
 // confirm tells a publisher that a queue has its message, or that it is not safe there.
 func (b *Broker) confirm(to ref, q *queue, seq uint64) {
 	b.notice = notice{kind: confirmed, queue: q, seq: seq}

@@ -409,6 +409,8 @@ func (s *storm) checkAnswered() {
 	for i, n := range s.w.nodes {
 		for _, q := range n.broker.Queues("/") {
 			switch {
+			case len(n.broker.Outbox("/", q.Name)) > 0:
+				s.t.Errorf("unsent: node %d keeps messages for %+v", i, q)
 			case q.Leader != i || s.t.Failed():
 			case !q.Serves:
 				s.t.Errorf("unserved: %+v", q)
@@ -438,7 +440,7 @@ func (s *storm) checkCopies() {
 	}
 }
 
-// checkKept: each node serves each durable queue, and these have what was confirmed.
+// checkKept: each node serves each durable queue, and these have what was confirmed, once.
 func (s *storm) checkKept() {
 	for _, name := range s.names {
 		// What is declared during a partition may go with its side.
@@ -455,8 +457,12 @@ func (s *storm) checkKept() {
 		if unsure || name[0] == 'c' && (s.divided() || s.forfeit[name]) {
 			continue
 		}
+		has := map[string]bool{}
 		for _, m := range s.w.nodes[s.w.nodes[0].broker.vhosts["/"].queues[name].leader].broker.Queue("/", name) {
-			s.consumed[string(m.Body)] = true
+			if s.consumed[string(m.Body)] = true; has[string(m.Body)] {
+				s.t.Errorf("twice: message %s is in queue %s", m.Body, name)
+			}
+			has[string(m.Body)] = true
 		}
 		for _, body := range sorted(s.confirmed) {
 			if s.confirmed[body] == name && !s.consumed[body] {

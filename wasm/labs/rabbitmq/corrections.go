@@ -10,11 +10,6 @@ import (
 
 // For the labs' Corrections: which runs each of them may have changed.
 
-// followsAgain says whether a message may cross a mirror's second follow. In the lab's own runs none does.
-func followsAgain(v lab.Values, script []lab.Action) bool {
-	return v.Choice("queue") == "mirrored" && v.Int("brokers") > 2 && !lab.IsRun(v, script, nil, nil) && !lab.IsRun(v, script, atOnce, nil)
-}
-
 // troublesBrokers says whether brokers may meet at other instants than in those of the lab's own runs that were right.
 func troublesBrokers(v lab.Values, script []lab.Action) bool {
 	if lab.IsRun(v, script, oneLate, lateMirror("crash broker/0")) || lab.IsRun(v, script, twoPaused, oneOfTwo) || lab.IsRun(v, script, quorumHalves, splits) {
@@ -46,11 +41,6 @@ func isUneven(v lab.Values, script []lab.Action) bool {
 	link := lab.Physics(v)
 	return link.Loss > 0 || link.Jitter > 0 || link.Reorder > 0 ||
 		slices.ContainsFunc([]string{"slow", "lose", "reorder"}, func(verb string) bool { return lab.Mentions(verb)(v, script) })
-}
-
-// outrunsMirrors says whether a message may reach a master before a mirror follows that.
-func outrunsMirrors(v lab.Values, script []lab.Action) bool {
-	return v.Choice("queue") == "mirrored" && (v.Int("producers") > 2 || isUneven(v, script))
 }
 
 // inheritsUnseen says whether a quorum queue's next leader may have a message that nobody publishes
@@ -105,20 +95,6 @@ func delaysConsumers(v lab.Values, script []lab.Action) bool {
 // weighsSides says whether a side of several brokers may have to know its clients for autoheal.
 func weighsSides(v lab.Values, script []lab.Action) bool {
 	return v.Choice("partitions") == "autoheal" && v.Int("brokers") > 2 && !lab.IsRun(v, script, twoHalves, splits)
-}
-
-// deposesUnheard says whether a quorum queue's leader may be deposed, and a follower not hear of it.
-func deposesUnheard(v lab.Values, script []lab.Action) bool {
-	if v.Int("brokers") == 2 || v.Choice("queue") != "quorum" && !importsQuorum(v, script) || lab.IsRun(v, script, quorumHalves, splits) {
-		return false
-	}
-	return isUneven(v, script) || lab.Mentions("cut")(v, script) || lab.Mentions("pause")(v, script)
-}
-
-// takesSnapshots says whether a quorum queue's log may grow to the 4,096 entries at which it is shortened.
-// A message makes three of them, and more when it is published or delivered again.
-func takesSnapshots(v lab.Values, script []lab.Action) bool {
-	return (v.Choice("queue") == "quorum" || importsQuorum(v, script)) && v.Int("producers")*v.Int("messages") > 200
 }
 
 // PublishesLongName says whether a visitor may publish with an exchange or a key of more than AMQP's 255 bytes.

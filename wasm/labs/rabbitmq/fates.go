@@ -101,11 +101,14 @@ func (w *world) fatesMeanwhile() func(number int) fate {
 	}
 }
 
-// whereabouts says of each message whether a consumer has it, and whether a broker does or,
-// if that is down, its disk.
+// whereabouts says of each message whether a consumer or an outbox has it, and whether a queue does or,
+// if its broker is down, the disk.
 func (w *world) whereabouts() (inHands, inQueues []bool) {
 	inHands, inQueues = make([]bool, len(w.All)), make([]bool, len(w.All))
 	w.eachInHands(func(number int) { inHands[number] = true })
+	for _, number := range w.inOutboxes() {
+		inHands[number] = true
+	}
 	for i := range w.plan.brokers {
 		b := w.holder(i)
 		if b == nil {
@@ -142,6 +145,20 @@ func (w *world) eachInHands(visit func(number int)) {
 			hand(j.Delivery)
 		}
 	})
+}
+
+// inOutboxes are the messages that brokers would send to a queue's next leader.
+func (w *world) inOutboxes() (numbers []int) {
+	w.eachBroker(func(_ int, b *rabbitmq.Broker) {
+		w.eachQueue(b, func(vhost string, q *rabbitmq.QueueState) {
+			for _, body := range b.Outbox(vhost, q.Name) {
+				if number, ok := w.Number(body); ok && b.Serves() { // one that has stopped or paused begins anew
+					numbers = append(numbers, number)
+				}
+			}
+		})
+	})
+	return numbers
 }
 
 // fateSoFar is what the steps say that a message has taken.
@@ -354,12 +371,14 @@ func (s *server) passed(h *sim.Host, e *rabbitmq.Event, number int) {
 var reasons = map[rabbitmq.Reason]int64{rabbitmq.Rejected: 0, rabbitmq.Expired: 1, rabbitmq.TooMany: 2, rabbitmq.DeliveryLimit: 3, rabbitmq.Purged: 4, rabbitmq.Deleted: 5}
 
 // lose looks, after a broker has done something that may cost messages, for those
-// that were confirmed, and that no queue has any more which is served.
+// that were confirmed, and that no queue has any more which is served, nor will get again.
 func (w *world) lose(h *sim.Host, member int, by uint16) {
 	kept, serves := w.held()
 	if !serves {
 		return
 	}
+	kept = append(kept, w.inOutboxes()...)
+	slices.Sort(kept)
 	loss := &sim.Event{ID: sim.EventID(w.net.Journal.Total()) + 1, At: h.Now(), Kind: sim.KindNote, Node: h.Self(), Code: by}
 	for number := range w.All {
 		b := &w.became[number]

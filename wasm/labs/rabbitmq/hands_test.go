@@ -82,7 +82,7 @@ func TestLongKey(t *testing.T) {
 			t.Errorf("routed: %s", c.Check.Detail().En)
 		}
 	}
-	for _, old := range []lab.Run{{Lab: &Exchanges, Version: 6}, {Lab: &Mirrors, Version: 11}} {
+	for _, old := range []lab.Run{{Lab: &Exchanges, Version: 6}, {Lab: &Mirrors, Version: 11, Settings: single}} {
 		if old.Script = script[:2]; !old.Repeats() {
 			t.Errorf("%s: a link with short keys gets a notice", old.Lab.ID)
 		}

@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 15, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 16, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -32,12 +32,6 @@ var Mirrors = lab.Lab{
 			}
 			return parted && (!slices.Equal(script, splits) || v.Choice("queue") == "quorum" && v.Choice("partitions") == "autoheal")
 		}},
-		// A run ended before a quorum queue had its leader again.
-		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
-			return v.Choice("queue") == "quorum" && v.Int("brokers") == 2 && lab.Mentions("restart")(v, script)
-		}},
-		// A mirror that followed again threw away what had just come, or all that it had if it was not synchronised.
-		{Version: 7, Touches: followsAgain},
 		// Much went wrong where brokers left or came back: they fell apart, messages and confirms were dropped
 		// or held up, a quorum queue served without a majority, and runs ended too early.
 		{Version: 7, Touches: troublesBrokers},
@@ -48,19 +42,10 @@ var Mirrors = lab.Lab{
 		{Version: 9, Touches: lab.Mentions("delete-queue")},
 		{Version: 10, Touches: beatsBriefly},
 		{Version: 10, Touches: dropsExchange},
-		// A new queue's mirrors lacked what came before they followed, and what was gone by then was never confirmed.
-		{Version: 10, Touches: outrunsMirrors},
-		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
-			return v.Choice("queue") == "quorum" && inheritsUnseen(v, script)
-		}},
 		// A cluster that never began counted as one that had always served.
 		{Version: 10, Touches: mayNeverBegin},
 		// Messages were confirmed when their queue vanished, because the next senior node had not heard of it.
 		{Version: 10, Touches: declaresInTrouble},
-		// A quorum queue's members voted, and its leader delivered, before their disks knew of it.
-		{Version: 11, Touches: func(v lab.Values, script []lab.Action) bool {
-			return v.Choice("queue") == "quorum" || importsQuorum(v, script)
-		}},
 		// A client was told of a queue that not all brokers knew yet.
 		{Version: 11, Touches: meetsNewQueue},
 		// Messages without confirms counted as confirmed in no time.
@@ -70,10 +55,6 @@ var Mirrors = lab.Lab{
 		{Version: 12, Touches: troublesConsumers},
 		// Autoheal did not count all of a side's clients, and could throw away the side that had more.
 		{Version: 12, Touches: weighsSides},
-		// A quorum queue's member refused its vote while it counted on a leader that was deposed.
-		{Version: 12, Touches: deposesUnheard},
-		// A quorum queue's leader put into its snapshot what was not decided, and could lose messages later.
-		{Version: 12, Touches: takesSnapshots},
 		// A producer missed a confirm beside a message whose key was too long.
 		{Version: 12, Touches: PublishesLongName},
 		// Losses were not counted in a run that ended because nothing was left to happen.
@@ -98,6 +79,11 @@ var Mirrors = lab.Lab{
 		{Version: 15, Touches: endsUnserved},
 		// An imported queue's dead letters seemed to stay in it, whether another queue took them or none did.
 		{Version: 15, Touches: lab.Mentions("dead-letter-exchange")},
+		// What was published during a failover was refused, or lost. All runs with copies have changed by that,
+		// so earlier corrections that concerned only those are not listed.
+		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("queue") != "single" || lab.Mentions(orderImport)(v, script)
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

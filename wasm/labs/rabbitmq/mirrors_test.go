@@ -20,9 +20,14 @@ func TestMirrorsKeepWhatCrossesTheirFollow(t *testing.T) {
 	if (lab.Run{Lab: &Mirrors, Version: 6, Settings: p.Values.Settings(false)}).Repeats() {
 		t.Error("a link of version 6 gets no notice")
 	}
-	for _, own := range []lab.Run{{}, {Settings: atOnce}, {Settings: twoPaused, Script: oneOfTwo}} {
-		if own.Lab, own.Version = &Mirrors, 6; !own.Repeats() {
-			t.Errorf("%v gets a notice, and is the run that it was", own.Settings)
+}
+
+var single = lab.Settings("queue", "single")
+
+func TestLinksOfVersion15(t *testing.T) {
+	for _, queue := range []string{"mirrored", "quorum", "single"} {
+		if repeats := (lab.Run{Lab: &Mirrors, Version: 15, Settings: lab.Settings("queue", queue)}).Repeats(); repeats != (queue == "single") {
+			t.Errorf("%s repeats: %v; only runs without copies are what they were", queue, repeats)
 		}
 	}
 }
@@ -39,7 +44,7 @@ func TestOlderLinksToQuorumQueuesGetANotice(t *testing.T) {
 }
 
 func TestLinksOfVersion8(t *testing.T) {
-	run := lab.Run{Lab: &Mirrors, Version: 8, Script: masterCrashes}
+	run := lab.Run{Lab: &Mirrors, Version: 8, Settings: single, Script: masterCrashes}
 	if !run.Repeats() {
 		t.Error("a crash alone has not changed, and gets a notice")
 	}
@@ -55,10 +60,10 @@ func TestLinksOfVersion7(t *testing.T) {
 	}{
 		{lab.Run{Settings: lab.Settings("queue", "quorum"), Script: masterCrashes}, false},
 		{lab.Run{Settings: quorumHalves, Script: splits}, false},
-		{lab.Run{Script: masterCrashes}, true},
+		{lab.Run{Settings: single, Script: masterCrashes}, true},
 		{lab.Run{Settings: twoHalves, Script: splits}, false},
-		{lab.Run{Settings: lab.Settings("brokers", "2")}, false},
-		{lab.Run{Settings: lab.Settings("delay", "100ms")}, false},
+		{lab.Run{Settings: lab.Settings("queue", "single", "brokers", "2")}, false},
+		{lab.Run{Settings: lab.Settings("queue", "single", "delay", "100ms")}, false},
 	} {
 		if c.run.Lab, c.run.Version = &Mirrors, 7; c.run.Repeats() != c.repeats {
 			t.Errorf("%v repeats: %v, expected %v", c.run.Settings, !c.repeats, c.repeats)
@@ -78,8 +83,14 @@ func TestVerdictsOfTheCluster(t *testing.T) {
 		{"producers=2 partitions=pause-minority", "210ms pause producer/1; 310ms cut broker/0 to broker/1; 400ms resume producer/1; 9s heal", "kept", lab.Held, "32 of 32 messages were worked on"},
 		{"producers=3 messages=14 work=50ms jitter=5ms partitions=pause-minority",
 			"210ms pause producer/0; 210ms pause producer/1; 353ms cut broker/0 to broker/1; 3s resume producer/0; 3s resume producer/1; 9s heal", "kept", lab.Held, "42 of 42 messages were worked on"},
-		{"queue=quorum confirms=false", crash, "kept", lab.Failed, "5 of 16 messages were published without a confirm and are gone: #11 … #15"},
-		{"queue=quorum confirms=false", "2400ms crash broker/0; 2400ms crash consumer", "kept", lab.Failed, "5 of 16 messages were published without a confirm and are gone: #11 … #15"},
+		{"confirms=false", crash, "kept", lab.Held, "16 of 16 messages were worked on"},
+		{"queue=quorum confirms=false", crash, "kept", lab.Held, "16 of 16 messages were worked on"},
+		{"queue=quorum confirms=false", "2400ms crash broker/0; 2400ms crash consumer", "kept", lab.Held, "0 of 16 messages were worked on, 16 lie in a queue"},
+		// The master has messages that no mirror gets. They are sent again by a broker that is not promoted.
+		{"confirms=false producers=2", "2s cut broker/0 to broker/1-2; 2400ms crash broker/0", "kept", lab.Held, "32 of 32 messages were worked on"},
+		// The producer's broker crashes while it keeps messages for the next leader.
+		{"confirms=false", crash + "; 3500ms crash broker/1; 6s restart broker/1", "kept", lab.Failed, "5 of 16 messages were published without a confirm and are gone: #11 … #15"},
+		{"queue=quorum confirms=false", crash + "; 3500ms crash broker/1; 6s restart broker/1", "kept", lab.Failed, "5 of 16 messages were published without a confirm and are gone: #11 … #15"},
 		{"tick=0s", crash, "serves", lab.Failed, "no broker has begun to serve: they give one another up before an answer can come"},
 		{"tick=2s", "0s crash broker/2", "serves", lab.Failed, "no broker has begun to serve: they have not all found one another"},
 	} {

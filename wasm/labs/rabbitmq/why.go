@@ -163,13 +163,14 @@ func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 	if w.fate(number) == vanished && w.argument("x-overflow") == "reject-publish" && !lab.Severed(w.net, producer, master, m.Sent, now) {
 		return lab.All(w.full(past, m.Sent), unconfirmed(past, m.Sent))
 	}
-	if causes := w.withoutMajority(past, w.queues[0]); causes != nil && w.plan.confirms {
+	if causes := w.withoutMajority(past, w.queues[0]); causes != nil && (w.plan.confirms || w.fate(number) != vanished) {
 		return causes
 	}
 	causes := w.push.Unreached(past, number, producer, master, m.Sent, now)
 	if w.fate(number) == vanished && w.push.Hindered(past, producer, master, m.Sent, now) == nil {
 		causes = lab.Or(w.discarded(past, number), causes)
 	}
+	causes = lab.Or(lab.If(w.fate(number) == vanished, w.notSentAgain(past, number, master)), causes)
 	return lab.All(causes, lab.If(m.Fate == messages.Acked && !w.plan.confirms && (w.fate(number) == vanished || lab.Severed(w.net, producer, master, m.Sent, now)), unconfirmed(past, m.Sent)))
 }
 

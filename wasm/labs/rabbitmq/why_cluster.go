@@ -176,6 +176,25 @@ func (w *world) masterless(past *lab.Past, client sim.NodeID, at sim.Time) lab.C
 	}))
 }
 
+// notSentAgain is why a broker has forgotten a message while it waited for a master's successor; nil if none has.
+func (w *world) notSentAgain(past *lab.Past, number int, master sim.NodeID) lab.Causes {
+	sent := w.All[number].Sent
+	via := w.push.Connection(w.producerOf(number), sent)
+	if !w.copies() || via == nil || lab.Severed(w.net, via.Node, via.Peer, sent, sent+w.plan.link.Delay) {
+		return nil
+	}
+	waited := past.First(nil, lab.During(sent, past.Now(), func(e *sim.Event) bool {
+		return lab.OfKind(via.Peer, sim.KindCrash)(e) || lab.Noted(via.Peer, noteStops, notePauses, noteAgain)(e) || lab.Noted(sim.Nobody, noteLeads, noteLacks)(e) ||
+			!w.plan.quorum && lab.Noted(via.Peer, noteMisses)(e) && w.broker(int(e.Value)) == master
+	}))
+	if waited == nil || lab.Noted(sim.Nobody, noteLeads, noteLacks, noteMisses)(waited) {
+		return nil
+	}
+	away := w.unheard(past, via.Peer, master, waited.At)
+	return lab.If(away != nil, lab.At(sent, "%s keeps #%d for the next master, but only in its memory", "%s 为下一个主队列留着 #%d，但只放在内存里", w.net.Name(via.Peer), number).
+		Because(away, past.Event(waited)))
+}
+
 // copies says whether other brokers than its master have what a queue has.
 func (w *world) copies() bool {
 	return w.plan.brokers > 1 && (w.plan.cluster.Policy.Mirrors != 0 || w.argument("x-queue-type") != nil)

@@ -77,7 +77,9 @@ func TestWhyNamesTheSettingThatMatters(t *testing.T) {
 
 func TestWhyAShutdownCostsMessages(t *testing.T) {
 	for _, c := range []asked{
-		{"confirms=false queue=quorum", "2.1s send broker/0 stop; 7.6s send broker/0 start", "kept", "broker/0 is to stop", "on its way"},
+		{"confirms=false queue=quorum", "2.1s send broker/1 stop; 7.6s send broker/1 start", "kept", "broker/1 is to stop", "on its way"},
+		{"confirms=false queue=quorum", "2.1s send broker/0 stop; 2.3s send broker/1 stop; 7.6s send broker/0-1 start", "kept",
+			"broker/1 keeps #9 for the next master, but only in its memory / broker/0 is to stop", "on its way"},
 		{"confirms=false", "900ms send broker/1 stop; 2.7s send broker/1 start; 6s send broker/0 stop", "kept", "broker/1 is to stop", "broker/0 is to stop"},
 		// The broker that took the message is not the first to be back.
 		{"persistent=false", "2s send broker/0 stop; 3s send broker/1 stop; 4s send broker/2 stop; 6s send broker/2 start", "kept", "“Persistent” is switched off", ""},
@@ -91,14 +93,14 @@ func TestWhyAMessageComesAgain(t *testing.T) {
 		// A master that hands its queue over is not one of two.
 		{"", "6s send broker/0 stop", "once", "broker/0 is to stop", "both"},
 		{"queue=quorum", "6s send broker/0 stop", "once", "broker/0 is to stop", "both"},
-		{"queue=quorum", "2.3s send broker/0 stop", "once", "broker/0 is to stop", ""},
+		{"queue=quorum producers=3", "2260ms send broker/0 stop", "once", "broker/0 is to stop", ""},
 		{"queue=single", "6s send broker/0 stop; 9s send broker/0 start", "once", "broker/0 is to stop", ""},
 		{"", "5.6s cut broker/0", "once", "both broker/0 and broker/1 give it out", ""},
 		// A minority that pauses sends no confirm any more.
 		{"brokers=2 partitions=pause-minority messages=8 every=500ms", "2s crash broker/1; 9s restart broker/1", "once", "broker/1 crashes", ""},
 		// The master waits for a mirror that it has not missed yet, and for no other.
-		{"", "1s crash broker/2; 2.4s crash broker/0; 6s restart broker/0", "once", "have copied / broker/2 crashes", ""},
-		{"", "100ms crash broker/2; 3130ms crash broker/0", "once", "broker/0 crashes", "broker/2"},
+		{"", "1s crash broker/2; 2.4s crash broker/1; 6s restart broker/1", "once", "have copied / broker/2 crashes", ""},
+		{"", "100ms crash broker/2; 3130ms crash broker/1", "once", "broker/1 crashes", "broker/2"},
 		// The broker closes the client's channel.
 		{"", "345ms send producer/0 bind amq.topic terrace a", "once", "no queue 'terrace' in vhost '/' / the script says", ""},
 		{"", "2.4s crash broker/0; 5614ms send consumer/0 consume terrace; 6s restart broker/0", "once", "consume terrace", "crashes"},
