@@ -139,6 +139,9 @@ func (a *received) find(o *origin) (from *line[*entry], at int, found bool) {
 		*a = append(*a, line[*entry]{})
 	}
 	from = &(*a)[o.node]
+	if n := from.len(); n == 0 || from.all()[n-1].origin.number < o.number { // as nearly always
+		return from, n, false
+	}
 	at, found = slices.BinarySearchFunc(from.all(), o.number, func(e *entry, n uint64) int { return cmp.Compare(e.origin.number, n) })
 	return from, at, found
 }
@@ -158,9 +161,12 @@ func (a *received) add(e *entry) {
 	if e.origin == nil {
 		return
 	}
-	a.remove(e)
-	from, at, _ := a.find(e.origin)
-	from.insert(at, e)
+	from, at, found := a.find(e.origin)
+	if found {
+		from.all()[at] = e
+	} else {
+		from.insert(at, e)
+	}
 	for from.len() > 0 && from.all()[0].origin.number < e.origin.oldest {
 		from.drop(1)
 	}
