@@ -119,11 +119,20 @@ func (q *queue) outgoingOf(channel ref) (seqs []uint64) {
 	return seqs
 }
 
-// Outbox returns the bodies of the messages that this node keeps until a queue confirms them.
+// Outbox returns the bodies of the messages that this node keeps until a queue confirms them:
+// those for the named queue, and the dead letters that this one sends at least once.
 func (b *Broker) Outbox(vhost, name string) (bodies [][]byte) {
-	if v := b.vhosts[vhost]; v != nil && v.queues[name] != nil {
-		for _, o := range v.queues[name].outbox.all() {
-			bodies = append(bodies, o.msg.Body)
+	v := b.vhosts[vhost]
+	if v == nil || v.queues[name] == nil {
+		return nil
+	}
+	q := v.queues[name]
+	for _, o := range q.outbox.all() {
+		bodies = append(bodies, o.msg.Body)
+	}
+	if q.process != nil {
+		for _, e := range q.process.leaving.all() {
+			bodies = append(bodies, e.msg.Body)
 		}
 	}
 	return bodies

@@ -147,7 +147,7 @@ func (w *world) eachInHands(visit func(number int)) {
 	})
 }
 
-// inOutboxes are the messages that brokers would send to a queue's next leader.
+// inOutboxes are the messages that brokers will send again unless a queue confirms them.
 func (w *world) inOutboxes() (numbers []int) {
 	w.eachBroker(func(_ int, b *rabbitmq.Broker) {
 		w.eachQueue(b, func(vhost string, q *rabbitmq.QueueState) {

@@ -146,6 +146,8 @@ func TestDeadLettersThatNoQueueTakes(t *testing.T) {
 		{"", imports(`"x-max-length": 1`), "kept", "no queue takes it as a dead letter", "Longest queue"},
 		// This queue keeps a dead letter until another has it.
 		{"", imports(`"x-message-ttl": 100, "x-queue-type": "quorum", "x-overflow": "reject-publish", "x-dead-letter-strategy": "at-least-once"`), "kept", "11 lie in a queue", "thrown away"},
+		{"", imports(`"x-message-ttl": 100, "x-queue-type": "quorum", "x-overflow": "reject-publish", "x-dead-letter-strategy": "at-least-once"`) +
+			"; 9s crash broker/0; 10s restart broker/0", "kept", "11 lie in a queue", "gone"},
 		{"length=2 every=50ms dead=true", "500ms send producer/0 delete-exchange dead", "kept", "delete-exchange", "lie in a queue"},
 		{"length=2 every=50ms dead=true", "500ms send producer/0 delete-queue dead%20letters", "kept", "“Longest queue” is set to “2”", "Mandatory"},
 		{"bad=4 dead=true", "1s send producer/0 delete-exchange dead", "kept", "9 of 12 messages were worked on, 3 were thrown away", ""},
