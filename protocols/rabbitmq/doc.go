@@ -39,14 +39,14 @@
 //
 // One message's journey: a basic.publish is read from its connection's bytes (conn.go) and
 // given to its channel (channel.go, publish.go). Its exchange finds the queues that get it
-// (route.go). Each of them is a process (process.go), at one of the nodes: channels speak
-// to it by commands and hear from it by notices (command.go), across nodes as well
-// (link.go). If the queue may get another leader, the channel's node keeps the message
-// meanwhile (outbox.go). The process has the message written down (journal.go) and copied to mirrors
-// (mirrors.go), after which its publisher hears a confirm; it gives it to the consumer
-// whose turn it is (consumers.go, consume.go), and forgets it when that has acknowledged
-// it. What is refused, too old or too much becomes a dead letter (dead.go). states.go has
-// the picture of all this.
+// (route.go). Each of them is a process (process.go), at one of the nodes: channels speak to
+// it by commands and hear from it by notices (command.go), across nodes as well (link.go).
+// If the queue may get another leader, the channel's node keeps the message meanwhile
+// (outbox.go). The process has the message written down (journal.go) and copied to mirrors
+// (mirrors.go), after which its publisher hears a confirm; it gives it to the consumer whose
+// turn it is (consumers.go, consume.go), and forgets it when that has acknowledged it. What
+// is refused, too old or too much becomes a dead letter (dead.go). states.go has the picture
+// of all this.
 //
 // What is declared is the same at all nodes: declare.go proposes changes, changes.go makes
 // them, metadata.go puts them in order, and cluster.go knows who belongs to the cluster.
