@@ -240,6 +240,7 @@ export class Editor {
     if (this.source === this.drafts.text) this.drafts.write(this.source, packed, false);
     const link = withProgram(location.hash.slice(1), packed);
     if (`#${link}` === location.hash) document.getElementById("restart")?.click();
+    else if (parent !== window) location.replace(`#${link}`); // the way back is that of the page around this one
     else location.hash = link;
     this.tell(words.running);
   }

@@ -276,11 +276,7 @@ func TestHeight(t *testing.T) {
 // TestWayBack: whoever has tried a preset and a link in an embedded page leaves the
 // course page by one step back, as without the lab.
 func TestWayBack(t *testing.T) {
-	site := broken(t, func(dir string) error {
-		return os.WriteFile(filepath.Join(dir, "course.html"), []byte(`<!doctype html><link rel="icon" href="data:,">
-			<iframe src="embed.html?show=all#gossip/rumor?n=20" width="1200" height="780"></iframe>`), 0o644)
-	})
-	tab := chromium(t).OpenView(site+"course.html", browser.View{Before: listens})
+	tab := framing(t, "embed.html?show=all#gossip/rumor?n=20")
 	const steps = "history.length"
 	tab.Wait(`last("progress")?.time > 0`)
 	before := tab.Script(steps)
@@ -290,6 +286,30 @@ func TestWayBack(t *testing.T) {
 		tab.Wait(fmt.Sprintf(`last("ready").link !== %q`, link))
 	}
 	if after := tab.Script(steps); after != before {
+		t.Errorf("the course's history has %s steps, expected %s", after, before)
+	}
+}
+
+// framing opens a course page of the site's own origin, with a frame of this address.
+func framing(t *testing.T, address string) *browser.Tab {
+	t.Helper()
+	site := broken(t, func(dir string) error {
+		return os.WriteFile(filepath.Join(dir, "course.html"), []byte(`<!doctype html><link rel="icon" href="data:,">
+			<iframe src="`+address+`" width="1200" height="780"></iframe>`), 0o644)
+	})
+	return chromium(t).OpenView(site+"course.html", browser.View{Before: listens})
+}
+
+// TestWayBackFromCode: code that is run in an embedded page leaves no step in the course's history.
+func TestWayBackFromCode(t *testing.T) {
+	tab := framing(t, "embed.html?show=all#own/echo")
+	tab.Wait(`last("finished")`)
+	before := tab.Script("history.length")
+	tab.Script(`frames[0].document.querySelector("#tab-code").click()`)
+	tab.Wait(`frames[0].document.querySelector("#editor .said")?.textContent.includes("Please echo 1")`)
+	tab.ClickOn(`frames[0].document.querySelector("#editor .run")`)
+	tab.Wait(`last("ready").link.includes("program")`)
+	if after := tab.Script("history.length"); after != before {
 		t.Errorf("the course's history has %s steps, expected %s", after, before)
 	}
 }
