@@ -81,12 +81,15 @@ func TestSequenceOnAPhonesSide(t *testing.T) {
 
 // TestPictureBelowCurves: on a phone on its side the curves leave room for a row of nodes and their names.
 func TestPictureBelowCurves(t *testing.T) {
-	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#queue/kafka-replicas?t=10s", browser.View{Width: 740, Height: 360, Phone: true})
-	tab.Wait(`document.querySelector("#caption strong")?.textContent.includes("broker/")`)
-	tab.Click("#tab-measures")
-	tab.Wait(`document.documentElement.dataset.panel === "measures"`)
-	if stage := browser.Eval[int](tab, `document.querySelector("#stage").offsetHeight`); stage < 60 {
-		t.Errorf("the picture has %d pixels of 360, expected 60 or more", stage)
+	for _, view := range []browser.View{{Width: 740, Height: 360, Phone: true}, {Width: 667, Height: 375, Phone: true}} {
+		tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#queue/kafka-replicas?t=10s", view)
+		tab.Wait(`document.querySelector("#caption strong")?.textContent.includes("broker/")`)
+		tab.Click("#tab-measures")
+		tab.Wait(`document.documentElement.dataset.panel === "measures"`)
+		if stage := browser.Eval[int](tab, `document.querySelector("#stage").offsetHeight`); stage < 60 {
+			t.Errorf("the picture has %d pixels of %d, expected 60 or more", stage, view.Height)
+		}
+		tab.Close()
 	}
 }
 
