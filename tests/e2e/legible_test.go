@@ -93,6 +93,15 @@ func TestPictureBelowCurves(t *testing.T) {
 	}
 }
 
+// TestPictureInALowEmbed: in the lowest frame that a lab asks for, the picture has more room than its legend.
+func TestPictureInALowEmbed(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"embed.html#queue/rabbitmq?t=3s", browser.View{Width: 480, Height: 360})
+	tab.Wait(`document.querySelector("#legend").textContent.includes("dead-lettered")`)
+	if stage := browser.Eval[int](tab, `document.querySelector("#stage").offsetHeight`); stage < 150 {
+		t.Errorf("the picture has %d pixels of 360, expected 150 or more", stage)
+	}
+}
+
 // TestFoldedLegendHasWords: on a phone, in a presentation and in an embed it names the states
 // that nodes are in, and no others.
 func TestFoldedLegendHasWords(t *testing.T) {
