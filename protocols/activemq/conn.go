@@ -31,6 +31,7 @@ type conn struct {
 	told     bool     // that there is Output
 	full     bool     // more came than is read; Room is owed
 	over     bool     // Hangup was told
+	closed   bool     // by the client, whose last frames are still to be read
 	dirty    bool     // among Broker.dirtyConns
 
 	held  *sending // a SEND that waits for room and holds up all behind it
@@ -94,8 +95,16 @@ func (b *Broker) Receive(now int64, id Conn, bytes []byte) {
 
 // Closed says that a connection is no more. A name that the broker does not know
 // (any more) is passed over.
+//
+// While a SEND holds up its connection, ActiveMQ does not read that it has ended, and finds
+// out only by writing. So the messages of a producer that is sent neither heart-beats nor
+// messages are still taken when there is room.
 func (b *Broker) Closed(now int64, id Conn) {
-	if c := b.conns[id]; c != nil {
+	switch c := b.conns[id]; {
+	case c == nil:
+	case c.held != nil && c.pulse.SendMicros == 0 && len(c.subs) == 0:
+		c.closed, c.out, c.answered = true, nil, 0
+	default:
 		b.part(now, c)
 		c.over, c.owed, c.out = true, nil, nil
 		delete(b.conns, id)
@@ -174,6 +183,9 @@ func (b *Broker) serve(now int64, c *conn) {
 }
 
 func (c *conn) write(now int64, f *stomp.Frame) {
+	if c.closed {
+		return
+	}
 	c.out = stomp.Append(c.out, c.in.Version, f)
 	c.pulse.Sent(now)
 }
@@ -214,6 +226,9 @@ func (b *Broker) read(now int64, c *conn) {
 	if ok {
 		b.handle(now, c, &f)
 		b.markReady(c)
+	}
+	if c.closed && (!ok || len(c.subs) > 0) {
+		b.part(now, c)
 	}
 	if c.full && c.in.Waiting() < b.config.Limits.MaxInputBytes {
 		c.full = false

@@ -104,3 +104,31 @@ func TestSlowReader(t *testing.T) {
 		t.Errorf("%d of 100 messages came", n)
 	}
 }
+
+// A producer sends three messages, of which the second has to wait, and ends.
+func TestProducerEndsWhileItWaits(t *testing.T) {
+	send := func(body string) string { return "SEND\ndestination:/queue/a\nreceipt:r\n\n" + body + "\x00" }
+	const subscribe = "SUBSCRIBE\nid:1\ndestination:/queue/a\n\n\x00"
+	for _, c := range []struct {
+		name, greeting, behind string
+		want                   int
+	}{
+		{"nothing is written to it", "\n\x00", "", 3},
+		{"it has subscribed last", "\n\x00", subscribe + send("4"), 3},
+		{"heart-beats find it gone", "heart-beat:0,1000\n\n\x00", "", 1},
+		{"it is a consumer too", "\n\x00SUBSCRIBE\nid:1\ndestination:/queue/b\n\n\x00", "", 1},
+	} {
+		v := &virtual{now: 1, disk: &prototest.Disk{}, config: Config{MemoryBytes: 1}}
+		v.start()
+		v.Open("p")
+		v.Write("p", []byte("CONNECT\naccept-version:1.2\n"+c.greeting+send("1")+send("2")+send("3")+c.behind))
+		v.Close("p")
+		v.Open("c")
+		v.Write("c", []byte("CONNECT\naccept-version:1.2\n\n\x00"+subscribe))
+		v.Do("wait 1000")
+		out, _ := v.Read("c", 0)
+		if n := strings.Count(string(out), "MESSAGE\n"); n != c.want || len(v.broker.conns) != 1 {
+			t.Errorf("%s: %d messages arrive, expected %d; %d connections are left", c.name, n, c.want, len(v.broker.conns))
+		}
+	}
+}

@@ -315,7 +315,8 @@ func (w *world) finish() {
 		last.modes[strconv.Itoa(i)] = stomp.AckClient
 		last.Subscribe(w.now, strconv.Itoa(i), "/queue/"+name, stomp.AckClient)
 		w.settle()
-		for _, m := range last.inbox {
+		for len(last.inbox) > 0 { // each ACK may make room for what a producer has left waiting
+			m := shift(&last.inbox)
 			body, f := strings.TrimRight(string(m.Body), "."), w.fate(&m)
 			if seen[body]++; seen[body] > 1 {
 				w.t.Errorf("message %s comes twice", body)
@@ -323,15 +324,12 @@ func (w *world) finish() {
 			if f.consumed {
 				w.t.Errorf("message %s comes again after a receipt for its ACK", body)
 			}
-			if i == 3 && !f.inDLQ {
+			if m.Get("subscription") == "3" && !f.inDLQ {
 				w.t.Errorf("message %s is in the dead letter queue, and nobody has refused it", body)
 			}
-		}
-		if n := len(last.inbox); n > 0 {
-			last.Ack(w.now, &last.inbox[n-1])
+			last.Ack(w.now, &m)
 			w.settle()
 		}
-		last.inbox = nil
 	}
 	for i, f := range w.fates {
 		if f.sent && !f.touched && seen[strconv.Itoa(i)] == 0 {

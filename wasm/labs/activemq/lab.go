@@ -58,6 +58,10 @@ var ActiveMQ = lab.Lab{
 		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
 			return mayFill(v, script) && v.Bool("store") && v.Bool("receipts")
 		}},
+		// A full broker dropped what a producer without heart-beats had sent before its connection ended.
+		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
+			return mayFill(v, script) && v.Time("heartbeat") == 0 && (len(script) > 0 || lab.Physics(v).Loss > 0)
+		}},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{
