@@ -104,6 +104,20 @@ func TestGRPCLessonShowsACallThatComesTooLate(t *testing.T) {
 	}
 }
 
+// The step before leaves a proxy open, to which a restarted PUB connects anew: there no SUB misses anything.
+func TestZeroMQLessonShowsASUBThatNeverFindsOut(t *testing.T) {
+	for _, lang := range []string{"en", "zh"} {
+		lesson, err := os.ReadFile("../../public/lessons/" + lang + "/queue-zeromq.md")
+		if step := "(?pattern=pub-sub&do=1.5s+crash+pub/0;2s+restart+pub/0)"; !strings.Contains(string(lesson), step) {
+			t.Errorf("the %s lesson has no step %s: %v", lang, step, err)
+		}
+	}
+	story := tell(t, "the step", "queue/zeromq pattern=pub-sub\n1.5s crash pub/0\n2s restart pub/0")
+	if !strings.Contains(story, "pub/0 throws #11 away: nobody has subscribed to it") {
+		t.Errorf("the restarted PUB finds its subscribers again:\n%s", story)
+	}
+}
+
 // A link behind '#' names a lab. With a panel's name alone, it throws the student out of the run.
 func TestLessonsLinkToLabs(t *testing.T) {
 	files, err := filepath.Glob("../../public/lessons/*/*.md")
