@@ -119,7 +119,7 @@ func (l *link) said() {
 		return // it has no connection: see wayTo
 	}
 	l.pulse.Sent(l.broker.now)
-	if !l.behind && l.out.len() >= creditBytes {
+	if !l.behind && l.out.len() >= creditBytes && l.broker.links[l.id] == l { // one that has ended would never catch up
 		l.behind = true
 		l.broker.behind++
 	}

@@ -64,6 +64,25 @@ func TestPublishedDuringFailover(t *testing.T) {
 	}
 }
 
+// A publisher is held up because too much waits for a silent node. It goes on when that is given up,
+// though what it has sent meanwhile would fill the link once more: small messages grow as they are passed on.
+func TestFloodDuringFailover(t *testing.T) {
+	for _, quorum := range []bool{false, true} {
+		w, c := failover(t, Config{}, quorum, 2)
+		c.ask(&amqp.ConfirmSelect{})
+		w.crash(0)
+		w.jammed = only(0)
+		sent := 0
+		for ; c.life.Window(c.conn) > 100; sent++ {
+			c.publish("q", "a")
+		}
+		w.run(5_000_000)
+		if heard := c.answers(); heard != strings.Repeat("+", sent) {
+			t.Errorf("quorum %v: %d of %d messages are confirmed", quorum, strings.Count(heard, "+"), sent)
+		}
+	}
+}
+
 func TestCommitDuringFailover(t *testing.T) {
 	w, c := failover(t, Config{}, false, 2)
 	c.ask(&amqp.TxSelect{})

@@ -16,6 +16,7 @@ type world struct {
 	config  Config
 	nodes   []*node
 	cuts    map[[2]int]bool
+	jammed  nodeSet // nodes for which the transport takes nothing more
 	draw    func(n int) int
 	delay   int64            // from one node to another
 	further map[[2]int]int64 // what two nodes, the lower one first, add to that
@@ -173,8 +174,8 @@ func (w *world) dial(n *node, e Event) {
 
 func (w *world) flush(n *node, id Conn) {
 	p := n.pipes[id]
-	if p != nil && p.back == nil {
-		return // it does not stand yet
+	if p != nil && (p.back == nil || w.jammed.has(p.to.number)) {
+		return // it does not stand yet, or is full
 	}
 	for out := n.broker.Output(id); len(out) > 0; out = n.broker.Output(id) {
 		b := append([]byte(nil), out...)

@@ -36,6 +36,12 @@ func joinsInTrouble(v lab.Values, script []lab.Action) bool {
 	})
 }
 
+// floodsLink says whether producers may fill a link between brokers, which holds 1 MB, and have as much again waiting.
+func floodsLink(v lab.Values, _ []lab.Action) bool {
+	const framesBytes = 200
+	return v.Int("producers") > 1 && v.Int("producers")*v.Int("messages") > (2<<20)/(v.Int("size")+framesBytes)
+}
+
 // isUneven says whether some packets take longer than others.
 func isUneven(v lab.Values, script []lab.Action) bool {
 	link := lab.Physics(v)

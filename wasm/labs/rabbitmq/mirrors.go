@@ -84,6 +84,8 @@ var Mirrors = lab.Lab{
 		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("queue") != "single" || lab.Mentions(orderImport)(v, script)
 		}},
+		// A broker read from no producer again after it had given up another, for which much was waiting.
+		{Version: 16, Touches: floodsLink},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -30,6 +30,9 @@ func TestLinksOfVersion15(t *testing.T) {
 			t.Errorf("%s repeats: %v; only runs without copies are what they were", queue, repeats)
 		}
 	}
+	if (lab.Run{Lab: &Mirrors, Version: 15, Settings: lab.Settings("queue", "single", "producers", "10", "size", "100000", "tick", "4s")}).Repeats() {
+		t.Error("a run whose producers could be held up for good gets no notice")
+	}
 }
 
 func TestOlderLinksToQuorumQueuesGetANotice(t *testing.T) {
