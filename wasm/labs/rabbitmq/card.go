@@ -215,6 +215,9 @@ func (w *world) inspect(node sim.NodeID) (facts []lab.Fact) {
 			}
 			facts = append(facts, lab.Fact{Label: w.in(vhost, lab.Plain(q.Name)), Value: has})
 		})
+		if kept := w.outboxOf(s.broker); len(kept) > 0 && w.net.Up(node) {
+			facts = append(facts, lab.Fact{Label: lab.Text{En: "kept until the queue confirms", Zh: "留着等队列确认的消息"}, Value: lab.Plain(lab.Numbers(kept))})
+		}
 		for _, vhost := range w.plan.vhosts {
 			for _, x := range s.broker.Exchanges(vhost) {
 				for _, b := range x.Bindings {

@@ -149,14 +149,18 @@ func (w *world) eachInHands(visit func(number int)) {
 
 // inOutboxes are the messages that brokers will send again unless a queue confirms them.
 func (w *world) inOutboxes() (numbers []int) {
-	w.eachBroker(func(_ int, b *rabbitmq.Broker) {
-		w.eachQueue(b, func(vhost string, q *rabbitmq.QueueState) {
-			for _, body := range b.Outbox(vhost, q.Name) {
-				if number, ok := w.Number(body); ok && b.Serves() { // one that has stopped or paused begins anew
-					numbers = append(numbers, number)
-				}
+	w.eachBroker(func(_ int, b *rabbitmq.Broker) { numbers = append(numbers, w.outboxOf(b)...) })
+	return numbers
+}
+
+// outboxOf are those of one broker.
+func (w *world) outboxOf(b *rabbitmq.Broker) (numbers []int) {
+	w.eachQueue(b, func(vhost string, q *rabbitmq.QueueState) {
+		for _, body := range b.Outbox(vhost, q.Name) {
+			if number, ok := w.Number(body); ok && b.Serves() { // one that has stopped or paused begins anew
+				numbers = append(numbers, number)
 			}
-		})
+		}
 	})
 	return numbers
 }

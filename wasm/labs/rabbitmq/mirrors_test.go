@@ -22,6 +22,16 @@ func TestMirrorsKeepWhatCrossesTheirFollow(t *testing.T) {
 	}
 }
 
+func TestKeptMessagesAreSeen(t *testing.T) {
+	p := opened(t, &Mirrors, "", "2400ms crash broker/0")
+	playTo(p, 2800*sim.Millisecond)
+	const broker1 = 2
+	facts := p.World.Inspect(broker1)
+	if state, kept := p.World.State(broker1), facts[len(facts)-1].Value.En; state != stateBusy || kept != "#11 #12" {
+		t.Errorf("broker/1 %s, and keeps %q; expected that it holds #11 #12", nodeStates[state].Label.En, kept)
+	}
+}
+
 var single = lab.Settings("queue", "single")
 
 func TestLinksOfVersion15(t *testing.T) {

@@ -239,7 +239,9 @@ func (w *world) state(node sim.NodeID) uint8 {
 			return stateShut
 		}
 		busy := len(s.broker.Gathered()) > 0
-		w.eachQueue(s.broker, func(_ string, q *rabbitmq.QueueState) { busy = busy || q.Ready+q.Unacked > 0 })
+		w.eachQueue(s.broker, func(vhost string, q *rabbitmq.QueueState) {
+			busy = busy || q.Ready+q.Unacked > 0 || len(s.broker.Outbox(vhost, q.Name)) > 0
+		})
 		if busy {
 			return stateBusy
 		}
