@@ -272,9 +272,13 @@ func (b *Broker) hearNotice(m *wireNotice, msg *amqp.Message) {
 	b.notify(ref{b.self, Conn(m.Conn), m.Channel, m.Life}, &n)
 }
 
-func (b *Broker) hearDelivery(m *wireDeliver, content *amqp.Message) {
+func (b *Broker) hearDelivery(l *link, m *wireDeliver, content *amqp.Message) {
+	q := b.queues[m.Queue]
+	if q != nil && q.leader != l.node && !q.isQuorum() && !q.isStream() && !m.NoAck {
+		return // it is a former master's: the next one delivers it, perhaps under another number
+	}
 	msg, _ := readMessage(content, m.Exchange, m.First)
-	n := notice{kind: deliver, queue: b.queues[m.Queue], id: m.Entry, tag: m.Tag, msg: msg, again: m.Again, noAck: m.NoAck, count: m.Count}
+	n := notice{kind: deliver, queue: q, id: m.Entry, tag: m.Tag, msg: msg, again: m.Again, noAck: m.NoAck, count: m.Count}
 	if ch := b.channelOf(ref{b.self, Conn(m.Conn), m.Channel, m.Life}); ch != nil {
 		ch.deliverFrom(n)
 	}

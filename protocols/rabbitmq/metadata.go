@@ -382,7 +382,7 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 	case *wireCommand:
 		b.obey(now, l, m.Queue, m.Version, m.command(l.node))
 	case *wireDeliver:
-		b.hearDelivery(m, msg)
+		b.hearDelivery(l, m, msg)
 	case *wireConfirmed:
 		b.hearConfirmed(m)
 	case *wireAnswer:

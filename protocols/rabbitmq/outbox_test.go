@@ -96,6 +96,30 @@ func TestCommitDuringFailover(t *testing.T) {
 	}
 }
 
+// A master is shut down, and the next one's delivery of a message overtakes its own. The older one
+// is dropped: it would come second, and not be marked as redelivered.
+func TestFormerMasterDeliversNothing(t *testing.T) {
+	w := newWorld(t, Config{TickMicros: 2_000_000, Guests: true, Policy: Policy{Mirrors: -1}}, 3)
+	w.run(1_000_000)
+	w.client(1).ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c := w.client(2)
+	c.ask(&amqp.BasicConsume{Queue: "q"})
+	w.run(1_000_000)
+	w.further[[2]int{1, 2}] = 50_000
+	c.publish("q", "a")
+	w.run(60_000)
+	w.nodes[1].broker.Shutdown(w.agenda.Now)
+	w.drain(w.nodes[1])
+	w.run(1_000_000)
+	var marks []bool
+	for _, m := range c.hear() {
+		marks = append(marks, m.Method.(*amqp.BasicDeliver).Redelivered)
+	}
+	if len(marks) != 1 || !marks[0] {
+		t.Errorf("the deliveries are marked %v, expected one that is", marks)
+	}
+}
+
 // A message is consumed, and only its confirm goes with the leader. It does not come again.
 func TestConsumedBeforeFailover(t *testing.T) {
 	for _, kind := range []string{"mirrored", "quorum", "snapshot"} {
