@@ -68,19 +68,24 @@ func TestLessonsNameWhatIsThere(t *testing.T) {
 	}
 }
 
-// The last steps about membership follow a preset in which nobody joins or objects: they need runs of their own.
-func TestMembershipLessonLeavesItsPresets(t *testing.T) {
+// mustLink fails unless a lesson has a link in both languages.
+func mustLink(t *testing.T, name, link string) {
+	t.Helper()
 	for _, lang := range []string{"en", "zh"} {
-		lesson, err := os.ReadFile("../../public/lessons/" + lang + "/gossip-membership.md")
+		lesson, err := os.ReadFile("../../public/lessons/" + lang + "/" + name + ".md")
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, step := range []string{"(?do=500ms+send+newcomer/0+join;7s+crash+newcomer/0)", "(?n=7)"} {
-			if !strings.Contains(string(lesson), step) {
-				t.Errorf("the %s lesson has no step %s", lang, step)
-			}
+		if !strings.Contains(string(lesson), "]("+link+")") {
+			t.Errorf("the %s lesson %s has no link %s", lang, name, link)
 		}
 	}
+}
+
+// The last steps about membership follow a preset in which nobody joins or objects: they need runs of their own.
+func TestMembershipLessonLeavesItsPresets(t *testing.T) {
+	mustLink(t, "gossip-membership", "?do=500ms+send+newcomer/0+join;7s+crash+newcomer/0")
+	mustLink(t, "gossip-membership", "?n=7")
 	for insert, want := range map[string]sim.Time{"true": 9, "false": 30} {
 		p := playUntil(t, []string{"gossip/membership insert=" + insert, "500ms send newcomer/0 join", "7s crash newcomer/0", "end"})
 		i := slices.IndexFunc(p.Moments(), func(m lab.Happened) bool { return strings.Contains(m.Text.En, "suspects newcomer/0") })
@@ -92,12 +97,7 @@ func TestMembershipLessonLeavesItsPresets(t *testing.T) {
 
 // In the preset with a shutdown no call crosses the GOAWAY: the lesson needs a run of its own for that.
 func TestGRPCLessonShowsACallThatComesTooLate(t *testing.T) {
-	for _, lang := range []string{"en", "zh"} {
-		lesson, err := os.ReadFile("../../public/lessons/" + lang + "/rpc-grpc.md")
-		if step := "(?servers=2&clients=2&do=350ms+send+server/0+shutdown)"; !strings.Contains(string(lesson), step) {
-			t.Errorf("the %s lesson has no step %s: %v", lang, step, err)
-		}
-	}
+	mustLink(t, "rpc-grpc", "?servers=2&clients=2&do=350ms+send+server/0+shutdown")
 	story := tell(t, "the step", "rpc/grpc servers=2 clients=2\n350ms send server/0 shutdown")
 	if strings.Count(story, "client/0 calls Haggle #6") != 2 || strings.Contains(story, "server/0 begins Haggle #6") {
 		t.Errorf("#6 is not sent again, or server/0 has begun it:\n%s", story)
@@ -106,15 +106,30 @@ func TestGRPCLessonShowsACallThatComesTooLate(t *testing.T) {
 
 // The step before leaves a proxy open, to which a restarted PUB connects anew: there no SUB misses anything.
 func TestZeroMQLessonShowsASUBThatNeverFindsOut(t *testing.T) {
-	for _, lang := range []string{"en", "zh"} {
-		lesson, err := os.ReadFile("../../public/lessons/" + lang + "/queue-zeromq.md")
-		if step := "(?pattern=pub-sub&do=1.5s+crash+pub/0;2s+restart+pub/0)"; !strings.Contains(string(lesson), step) {
-			t.Errorf("the %s lesson has no step %s: %v", lang, step, err)
-		}
-	}
+	mustLink(t, "queue-zeromq", "?pattern=pub-sub&do=1.5s+crash+pub/0;2s+restart+pub/0")
 	story := tell(t, "the step", "queue/zeromq pattern=pub-sub\n1.5s crash pub/0\n2s restart pub/0")
 	if !strings.Contains(story, "pub/0 throws #11 away: nobody has subscribed to it") {
 		t.Errorf("the restarted PUB finds its subscribers again:\n%s", story)
+	}
+}
+
+// The step before sets a connection limit. With it the first packet is only a knock, and the rumour dies with its origin.
+func TestRumorLessonLiftsTheLimitBeforeTheCrash(t *testing.T) {
+	mustLink(t, "gossip-rumor", "?limit=0")
+	for limit, want := range map[string]lab.CheckState{"0": lab.Held, "1": lab.Failed} {
+		if got := standingAtEnd(t, "gossip/rumor limit="+limit+"\n1us crash gossiper/0", "hears").State; got != want {
+			t.Errorf("limit=%s: %v, want %v", limit, got, want)
+		}
+	}
+}
+
+// The first packet leaves before the cut, and may be for the other half.
+func TestFaultsLessonShowsAPacketAheadOfTheCut(t *testing.T) {
+	mustLink(t, "gossip-faults", "?heal=0s&seed=2")
+	for seed, want := range map[string]lab.CheckState{"1": lab.Failed, "2": lab.Held} {
+		if got := standingAtEnd(t, "gossip/faults heal=0s seed="+seed, "all").State; got != want {
+			t.Errorf("seed %s: %v, want %v", seed, got, want)
+		}
 	}
 }
 
