@@ -1,4 +1,4 @@
-// Makes a program of Go's a sixth smaller to download, and faster (jumps.mjs, offsets.mjs).
+// Makes a program of Go's a quarter smaller to download, and faster (jumps.mjs, offsets.mjs).
 // It does the same, but its stack traces name functions only: no lines, no arguments, no inlined calls.
 //
 //   node slim.mjs PROGRAM TO
