@@ -12,7 +12,7 @@ const luckUpdates = 102
 // AntiEntropy is the lab gossip/anti-entropy: nodes compare everything they
 // have until all agree, which also fills the store of one that joins empty.
 var AntiEntropy = lab.Lab{
-	ID: "gossip/anti-entropy", Version: 1,
+	ID: "gossip/anti-entropy", Version: 2, SameSince: 1, Corrections: []lab.Correction{waitsLonger},
 	Title: lab.Text{En: "Anti-entropy", Zh: "反熵传播"},
 	Claim: lab.Text{
 		En: "Everything is compared until all agree: nobody is missed for good and a newcomer is filled up, at a price in traffic that digests and hash trees bring down by incremental sync.",
@@ -71,10 +71,6 @@ func oneUpdate(mode string) []lab.Setting {
 	return lab.Settings("mode", mode, "clock", "cycles", "n", "200", "keys", "10", "updates", "1", "join", "0s", "delay", "150ms")
 }
 
-// antiEntropyPeriods is how long the run goes on at most after the last update
-// or joining.
-const antiEntropyPeriods = 60
-
 func buildAntiEntropy(v lab.Values, seed uint64) (*lab.World, error) {
 	n, keys := v.Int("n"), v.Int("keys")
 	physics, err := link(v)
@@ -114,7 +110,7 @@ func buildAntiEntropy(v lab.Values, seed uint64) (*lab.World, error) {
 	role := net.AddRole("gossiper", n, r)
 	net.Connect(role, role, physics)
 	w := r.world(net, from+1)
-	w.End = from + antiEntropyPeriods*c.period
+	w.End = from + periodsToAgree(v)*c.period
 	w.Quiet = func(e *sim.Event) bool { return noHealing(net, e) || e.Kind == sim.KindWake && int(e.Node) != c.joiner }
 	w.CurveMax = int64(n)
 	w.Curves = r.antiEntropyCurves()

@@ -14,7 +14,7 @@ const luckWriters = 101
 // Exchange is the lab gossip/exchange: what push, pull and push-pull really
 // send, and how versions settle what was written at once.
 var Exchange = lab.Lab{
-	ID: "gossip/exchange", Version: 1,
+	ID: "gossip/exchange", Version: 2, SameSince: 1, Corrections: []lab.Correction{waitsLonger},
 	Title: lab.Text{En: "Push, pull, push-pull", Zh: "推（Push）、拉（Pull）、推拉（Push/Pull）"},
 	Claim: lab.Text{
 		En: "Push sends keys, values and versions; pull sends keys and versions and gets what is newer; push-pull does both, and the newest version wins everywhere: eventual consistency.",
@@ -67,8 +67,6 @@ var Exchange = lab.Lab{
 	Build: buildExchange,
 }
 
-const exchangePeriods = 60 // after which the run ends at the latest
-
 func buildExchange(v lab.Values, seed uint64) (*lab.World, error) {
 	n, keys, writes := v.Int("n"), v.Int("keys"), v.Int("writes")
 	if writes > n {
@@ -93,7 +91,7 @@ func buildExchange(v lab.Values, seed uint64) (*lab.World, error) {
 	role := net.AddRole("gossiper", n, r)
 	net.Connect(role, role, lab.Physics(v))
 	w := r.world(net, 1)
-	w.End = exchangePeriods * c.period
+	w.End = periodsToAgree(v) * c.period
 	w.CurveMax = int64(n)
 	w.Curves = []lab.Curve{
 		{ID: "current", Label: lab.Text{En: "have the newest of every key", Zh: "每个键都最新"}, Color: lab.Blue,

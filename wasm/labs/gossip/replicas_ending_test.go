@@ -1,0 +1,34 @@
+package gossip
+
+import (
+	"testing"
+
+	"grapevine/wasm/lab"
+)
+
+// Each of these runs needs more than the usual time.
+func TestLossOnlyDelaysAgreement(t *testing.T) {
+	for _, c := range []struct {
+		lab      *lab.Lab
+		seed     uint64
+		settings []string
+	}{
+		{&AntiEntropy, 3, []string{"compare=merkle", "loss=50%"}},
+		{&AntiEntropy, 1, []string{"loss=80%"}},
+		{&Exchange, 1, []string{"mode=pull", "loss=70%"}},
+		{&Exchange, 2, []string{"mode=push", "compare=digest", "loss=50%"}},
+		{&Exchange, 2, []string{"loss=90%"}},
+	} {
+		if p := playOut(t, c.lab, c.seed, nil, c.settings...); standing(t, p, "all-equal") != lab.Held {
+			t.Errorf("%s %v: %s", c.lab.ID, c.settings, describe(p))
+		}
+	}
+}
+
+func TestOnlyLinksWithHeavyLossAreToldOfTheLongerWait(t *testing.T) {
+	for loss, want := range map[string]bool{"0%": true, "50%": true, "90%": false, "100%": true} {
+		if got := (lab.Run{Lab: &Exchange, Version: 1, Settings: lab.Settings("loss", loss)}).Repeats(); got != want {
+			t.Errorf("loss=%s: repeats is %v, want %v", loss, got, want)
+		}
+	}
+}
