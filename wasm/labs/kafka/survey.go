@@ -109,7 +109,7 @@ func (w *cluster) surveyPartition(s *survey, topic int, name string, part int32)
 			s.replaced++
 			continue
 		}
-		if s.lost == 0 {
+		if s.lost == 0 || number < s.firstLost { // another partition may have lost a later one
 			s.firstLost = number
 		}
 		if leader == nil {
