@@ -113,7 +113,8 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	}
 	if waits := w.about(past, nil, number, noteWaits, noteGoesOn); waits != nil && waits.Code == noteWaits && w.push.Step(messages.Keeps, number, 0, waits.At) == nil &&
 		messages.Crash(past, w.broker(), waits.At, past.Now()) == nil {
-		return past.Event(waits)
+		return lab.All(past.Event(waits), lab.If(w.stuck == 0, lab.At(0, "the broker drops #%d with the connection that it came by", "连接一断，代理就丢掉了还在等待的 #%d", number).
+			OnlyBecause(w.whyEnded(past, w.producerOf(number), m.Sent))))
 	}
 	var causes lab.Causes
 	w.readers(func(_ sim.NodeID, c *consumer) {
@@ -319,7 +320,7 @@ func (w *world) whyUncopied(past *lab.Past, number int, q messages.Queue, came s
 		return lab.At(came, "#%d comes to the topic before %s has subscribed", "#%d 到达主题时，%s 还没有订阅", number, name).
 			Because(lab.Or(lab.If(w.client(node).Comes > 0, past.Setting("late")), past.Between(node, w.broker(), 0, came), lab.If(w.plan.link.Reorder > 0, past.Setting("reorder"))))
 	}
-	ends := w.whyEnded(past, admitted)
+	ends := w.whyEnded(past, node, admitted.At)
 	switch {
 	case ends == nil || slices.Contains(w.client(node).Works, number) && w.net.Up(node):
 		q.Held, q.Given = true, give != nil
@@ -333,12 +334,12 @@ func (w *world) whyUncopied(past *lab.Past, number int, q messages.Queue, came s
 	return lab.All(lab.At(came, "#%d comes to the topic, and the subscription of %s ends before it is its turn", "#%d 到达主题，可还没轮到它，%s 的订阅就断了", number, name).Because(ends), durable)
 }
 
-// whyEnded is the first that has ended a subscription; nil if it lasts.
-func (w *world) whyEnded(past *lab.Past, admitted *messages.Step) lab.Causes {
-	node, until := admitted.Peer, past.Now()
-	since := w.connectedAt(node, admitted.At) // a broker also admits subscribers who have crashed or hung up since they asked
+// whyEnded is the first that has ended the connection that a client had at an instant; nil if it lasts.
+func (w *world) whyEnded(past *lab.Past, node sim.NodeID, at sim.Time) lab.Causes {
+	until := past.Now()
+	since := w.connectedAt(node, at) // a broker also admits subscribers who have crashed or hung up since they asked
 	var ends lab.Causes
-	for _, crash := range []*sim.Event{messages.Crash(past, w.broker(), admitted.At, until), messages.Crash(past, node, since, until)} {
+	for _, crash := range []*sim.Event{messages.Crash(past, w.broker(), at, until), messages.Crash(past, node, since, until)} {
 		if crash != nil && crash.At <= until {
 			ends, until = past.Told(crash), crash.At
 		}

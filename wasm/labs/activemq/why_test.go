@@ -157,3 +157,17 @@ func TestCommittedAnswersOutlastTheBroker(t *testing.T) {
 		t.Errorf("expected that the check holds, not\n%s", said)
 	}
 }
+
+// A message that waits for room is only late. It is lost when its producer's connection ends meanwhile.
+func TestWhyAMessageThatWaitedIsLost(t *testing.T) {
+	for _, c := range []struct{ do, undo, want string }{
+		{"crash producer/0", "restart producer/0", "producer/0 crashes"},
+		{"cut producer/0", "heal", "the connection of producer/0 to broker/0 ends"},
+	} {
+		said := whyFails(t, "worked-on", "memory 8 size 1000 every 50ms work 2s receipts false",
+			lab.Action{At: 1500 * sim.Millisecond, Do: c.do}, lab.Action{At: 4500 * sim.Millisecond, Do: c.undo})
+		if !strings.Contains(said, "has no room for") || !strings.Contains(said, c.want) {
+			t.Errorf("%s: expected the full broker and %q in\n%s", c.do, c.want, said)
+		}
+	}
+}
