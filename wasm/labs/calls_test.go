@@ -3,6 +3,7 @@ package labs
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"grapevine/wasm/sim"
@@ -55,6 +56,28 @@ func TestGRPCWithoutItsServer(t *testing.T) {
 		{"rpc/grpc\n1ms crash server/0", "nobody-hangs held: calls that have ended: 0; programs that have not begun, for want of a first connection: 1"},
 		{"rpc/grpc\n90ms crash client/0", "nobody-hangs held: no call has ended"},
 	})
+}
+
+// A client may have its next connection when the old one ends, and a dial that fails ends none.
+func TestGRPCTellsAConnectionsEndFromAFailedDial(t *testing.T) {
+	const connects, ends, fails = "is connected to server/0", "sees a connection to server/0 end", "fails to connect to server/0"
+	for _, c := range []struct {
+		run  string
+		want []string
+	}{
+		{"rpc/grpc\n300ms crash server/0", []string{connects, ends, fails}},
+		{"rpc/grpc kind=unary calls=2 tasks=1 work=8s deadline=0s pings=300s", []string{connects, connects, ends}},
+	} {
+		var said []string
+		for line := range strings.Lines(tell(t, c.run, c.run)) {
+			if _, note, _ := strings.Cut(strings.TrimSpace(line), "client/0 "); strings.Contains(note, "connect") && strings.Contains(note, "server/0") {
+				said = append(said, note)
+			}
+		}
+		if len(said) < len(c.want) || !slices.Equal(said[:len(c.want)], c.want) {
+			t.Errorf("%s: the client says %q, want first %q", c.run, said, c.want)
+		}
+	}
 }
 
 // The story of a call is what the journal says of it, so one that was never sent needs a note.

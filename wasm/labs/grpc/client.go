@@ -78,7 +78,9 @@ func (c *clientNode) dial(h *sim.Host) {
 
 func (c *clientNode) Opened(h *sim.Host, s *sim.Stream) {
 	c.w.tally.connected++
-	h.Note(noteConnected, int64(s.User.(*conn).calls.server))
+	p := s.User.(*conn)
+	p.opened = true
+	h.Note(noteConnected, int64(p.calls.server))
 }
 
 func (c *clientNode) Data(h *sim.Host, s *sim.Stream) {
@@ -104,6 +106,9 @@ func (c *clientNode) drop(h *sim.Host, p *conn) {
 		return
 	}
 	c.conns = slices.Delete(c.conns, i, i+1)
+	if !p.opened {
+		c.w.failedDials[dialEnd{h.Self(), p.calls.server, h.Now()}] = true
+	}
 	h.Note(noteClosed, int64(p.calls.server))
 	p.Machine.Closed(int64(h.Now()))
 	p.Drain(h)

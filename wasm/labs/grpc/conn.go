@@ -12,8 +12,9 @@ import (
 // conn carries one gRPC connection over a stream.
 type conn struct {
 	driver.Conn
-	grpc  *grpc.Conn
-	calls *connCalls // nil for programs outside
+	grpc   *grpc.Conn
+	calls  *connCalls // nil for programs outside
+	opened bool       // of a client: its dial has succeeded
 }
 
 // listener is told what happens on a connection.

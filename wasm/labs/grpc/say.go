@@ -61,7 +61,10 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteConnected:
 		return lab.Say("is connected to server/%d", "连上了 server/%d", e.Value)
 	case noteClosed:
-		return lab.Say("has no connection to server/%d any more", "与 server/%d 的连接结束了", e.Value)
+		if w.failedDials[dialEnd{e.Node, int(e.Value), e.At}] {
+			return lab.Say("fails to connect to server/%d", "没能连上 server/%d", e.Value)
+		}
+		return lab.Say("sees a connection to server/%d end", "与 server/%d 的一条连接结束了", e.Value) // it may have the next one already
 	case noteLeft:
 		return lab.Say("learns that server/%d takes no new calls", "得知 server/%d 不再接受新调用", e.Value)
 	case noteShuts:

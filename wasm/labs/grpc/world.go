@@ -29,6 +29,8 @@ type world struct {
 	history []callRecord
 	// connections find a call by its connection and stream; only looked up.
 	connections map[uint64]*connCalls
+	// failedDials tell which noteClosed are of a connection that never opened; only looked up.
+	failedDials map[dialEnd]bool
 	begun       []int // calls, by client, over its lives
 	running     []int // tasks that have not made all their calls, by client
 	hung        int   // before this place in the history nobody waits
@@ -115,6 +117,13 @@ type connCalls struct {
 	places []int32 // by stream: 1, 3, 5, ...
 }
 
+// dialEnd is when a client stopped dialling a server.
+type dialEnd struct {
+	client sim.NodeID
+	server int
+	at     sim.Time
+}
+
 // tally counts what happened.
 type tally struct {
 	calls               [kindsOfCall]int
@@ -151,6 +160,7 @@ func (w *world) build(seed uint64) *lab.World {
 	}
 	w.registry = services.NewRegistry()
 	w.connections = map[uint64]*connCalls{}
+	w.failedDials = map[dialEnd]bool{}
 	w.begun = make([]int, p.clients)
 	w.running = make([]int, p.clients)
 	for i := range p.clients {
