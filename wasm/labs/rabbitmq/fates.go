@@ -274,7 +274,9 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 		}
 		w.push.Add(messages.Leads, h.Self(), sim.Nobody, 0, w.queue(e.Queue))
 		s.inherit(h, e.Queue)
-		w.lose(h, s.member, noteLostMirror)
+		if w.plan.brokers == 1 { // in a cluster, settle looks for losses
+			w.lose(h, s.member, noteLostMirror)
+		}
 	case rabbitmq.Synchronised:
 		if e.Node == s.member {
 			h.Note(noteSynced, int64(w.queue(e.Queue)))

@@ -81,7 +81,9 @@ func (s *server) settle(h *sim.Host) {
 	if s.broker == nil {
 		return
 	}
+	promoted := false
 	for e, ok := s.broker.Poll(); ok; e, ok = s.broker.Poll() {
+		promoted = promoted || e.Kind == rabbitmq.Promoted && e.Node == s.member
 		switch e.Kind {
 		case rabbitmq.Dial:
 			s.Dial(h, e.Conn, s.w.broker(e.Node), nodePort)
@@ -106,6 +108,9 @@ func (s *server) settle(h *sim.Host) {
 		default:
 			s.happened(h, &e)
 		}
+	}
+	if promoted && s.w.plan.brokers > 1 { // only now is it known what it has thrown away for the outboxes' messages
+		s.w.lose(h, s.member, noteLostMirror)
 	}
 	s.Arm(h)
 }
