@@ -166,6 +166,9 @@ func (m *queueGone) apply(b *Broker, now int64) {
 			b.forget(q, e)
 		}
 	}
+	if q.quorum != nil {
+		q.quorum.dropUndecided()
+	}
 	b.firstLed(q)
 	b.moved(now, q, true)
 }

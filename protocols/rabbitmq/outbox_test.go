@@ -270,3 +270,26 @@ func (w *world) consume(node int) string {
 	defer w.run(1_000_000)
 	return c.bodies()
 }
+
+// A quorum queue is deleted while a message is on its way between its members, at each step of that way.
+func TestDeletedQuorumQueueTakesNoRoom(t *testing.T) {
+	for i := range 3 * 6 * 2 {
+		node, after, crashes := i%3, int64(i/3%6)*delayMicros, i >= 3*6
+		if crashes && node == 0 {
+			continue
+		}
+		w, c := failover(t, Config{Guests: true}, true, node)
+		if crashes {
+			w.crash(0)
+		}
+		c.publish("q", "a")
+		w.run(after)
+		c.say(1, &amqp.QueueDelete{Queue: "q"})
+		w.run(6_000_000)
+		for at, n := range w.nodes {
+			if (at > 0 || !crashes) && n.broker.used != 0 {
+				t.Errorf("from node %d, after %d, crash %v: %d bytes stay in use at node %d", node, after, crashes, n.broker.used, at)
+			}
+		}
+	}
+}

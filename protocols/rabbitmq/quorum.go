@@ -240,14 +240,19 @@ func (m *quorum) follow(now int64) {
 		b.release(e)
 		delete(b.arriving, e.letter)
 	}
-	for _, index := range sorted(m.arrives) {
-		b.release(m.arrives[index].entry)
-	}
+	m.dropUndecided()
 	m.leads, m.told, m.proof, m.stalled = false, 0, 0, 0
 	m.handovers = line[handover]{}
-	clear(m.arrives)
 	b.processes = slices.DeleteFunc(b.processes, func(p *process) bool { return p.queue == q })
 	m.replayDecided(now)
+}
+
+// dropUndecided forgets the messages that are on their way between the members.
+func (m *quorum) dropUndecided() {
+	for _, index := range sorted(m.arrives) {
+		m.broker.release(m.arrives[index].entry)
+	}
+	clear(m.arrives)
 }
 
 // replayDecided gives the queue a new process, with what the log has come to as far as it is decided.
