@@ -31,8 +31,8 @@ type conn struct {
 	opened     uint32 // so many channels were
 
 	out       line[byte]
-	outbox    line[delivery]    // messages for its consumers, to be written when there is room
-	relieved  bool              // the outbox was full, and its queues have not heard yet that it has room
+	unsent    line[delivery]    // messages for its consumers, to be written when there is room
+	relieved  bool              // unsent was full, and its queues have not heard yet that it has room
 	lastTurn  uint16            // the channel that has put a message there last
 	told      bool              // that there is Output
 	full      bool              // more came than is read; Room is owed
@@ -205,7 +205,7 @@ func (c *conn) beat(now int64) {
 // unsend forgets what waits for the consumers of a channel.
 func (c *conn) unsend(ch *channel) {
 	left := 0
-	all := c.outbox.all()
+	all := c.unsent.all()
 	for i := range all {
 		if d := &all[i]; d.channel == ch {
 			c.written(d)
@@ -215,7 +215,7 @@ func (c *conn) unsend(ch *channel) {
 		}
 	}
 	c.relieved = c.relieved || len(all) >= maxUnsent
-	c.outbox.cut(left, len(all))
+	c.unsent.cut(left, len(all))
 }
 
 // crowded says whether so much waits to be sent that nothing is to be added.

@@ -170,7 +170,7 @@ const maxUnsent = 200
 // deliver takes a message for a consumer, unless there are enough.
 func (ch *channel) deliver(n *notice) (taken bool) {
 	s := ch.consumers[n.tag]
-	if s != nil && s.isLimited() && ch.limit > 0 && ch.limited >= ch.limit || ch.conn.outbox.len() >= maxUnsent {
+	if s != nil && s.isLimited() && ch.limit > 0 && ch.limited >= ch.limit || ch.conn.unsent.len() >= maxUnsent {
 		return false
 	}
 	ch.hand(n)
@@ -211,7 +211,7 @@ func (ch *channel) hand(n *notice) {
 	if s.queue.isStream() {
 		s.asked.ids[0], s.asked.ids[1] = goingOn, n.id // there it goes on if another node takes over
 	}
-	ch.conn.outbox.push(delivery{channel: ch, tag: n.tag, number: ch.tag, again: n.again, msg: msg})
+	ch.conn.unsent.push(delivery{channel: ch, tag: n.tag, number: ch.tag, again: n.again, msg: msg})
 	ch.conn.ready()
 }
 
@@ -232,7 +232,7 @@ func counted(q *queue, n *notice) *message {
 
 // deliver writes messages to consumers as long as there is room.
 func (c *conn) deliver() {
-	if c.writeOutbox(false); c.relieved {
+	if c.writeUnsent(false); c.relieved {
 		c.relieved = false
 		numbers := sorted(c.channels)
 		first, _ := slices.BinarySearch(numbers, c.lastTurn+1)
@@ -246,20 +246,20 @@ func (c *conn) deliver() {
 // take a message after that for an error. It asks no queue for more, as that may still
 // have the consumer.
 func (c *conn) deliverAll() {
-	c.writeOutbox(true)
+	c.writeUnsent(true)
 	c.ready()
 }
 
-func (c *conn) writeOutbox(all bool) {
-	n, wasFull := 0, c.outbox.len() >= maxUnsent
-	for ; n < c.outbox.len() && (all || !c.crowded()); n++ {
-		d := &c.outbox.all()[n]
+func (c *conn) writeUnsent(all bool) {
+	n, wasFull := 0, c.unsent.len() >= maxUnsent
+	for ; n < c.unsent.len() && (all || !c.crowded()); n++ {
+		d := &c.unsent.all()[n]
 		c.deliverer = amqp.BasicDeliver{ConsumerTag: d.tag, DeliveryTag: d.number, Redelivered: d.again, Exchange: d.msg.exchange, RoutingKey: d.msg.key()}
 		c.sayMessage(d.channel.number, &c.deliverer, &d.msg.Message)
 		c.written(d)
 	}
 	if n > 0 {
-		c.outbox.drop(n)
+		c.unsent.drop(n)
 		c.relieved = c.relieved || wasFull
 	}
 }

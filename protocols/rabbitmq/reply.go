@@ -85,7 +85,7 @@ func (ch *channel) hearReply(n *notice) {
 	b := ch.conn.broker
 	b.used += n.msg.size()
 	ch.tag++
-	ch.conn.outbox.push(delivery{channel: ch, tag: ch.reply.tag, number: ch.tag, msg: n.msg, reply: true})
+	ch.conn.unsent.push(delivery{channel: ch, tag: ch.reply.tag, number: ch.tag, msg: n.msg, reply: true})
 	ch.conn.ready()
 	for _, kind := range [...]Kind{Delivered, Acknowledged} {
 		b.tell(Event{Kind: kind, VirtualHost: ch.conn.vhost.name, Queue: replyTo, Exchange: n.msg.exchange, Key: n.msg.key(), Body: n.msg.Body})
