@@ -92,7 +92,7 @@ func (ch *channel) send(now int64, q *queue, c *command) {
 // send gives a command to a queue, at whatever node it is.
 func (b *Broker) send(now int64, q *queue, c *command) {
 	switch {
-	case c.op == publish && c.origin == nil && b.needsOutbox(q):
+	case c.op == publish && !c.origin.posted() && b.needsOutbox(q):
 		b.post(now, q, c)
 	case q.leader == b.self && q.process.leading && !q.comesAgain(c, b.version):
 		b.carryOut(now, q, c)
@@ -100,7 +100,7 @@ func (b *Broker) send(now int64, q *queue, c *command) {
 	case b.reachesLeader(q):
 		b.wayTo(q.leader).passOn(q, c)
 	case q.isQuorum(): // its leader is gone: who leads next is told to all
-	case c.op == publish && (c.origin == nil || !b.present.has(q.leader)):
+	case c.op == publish && (!c.origin.posted() || !b.present.has(q.leader)):
 		if c.seq != 0 {
 			b.notify(c.from, &notice{kind: refused, queue: q, seq: c.seq})
 		}

@@ -37,7 +37,7 @@ type command struct {
 	from         ref
 	seq          uint64 // of publish: by which the channel is told of the message; 0: it need not
 	msg          *message
-	origin       *origin  // of publish, if it comes from an outbox
+	origin       origin   // of publish, if it comes from an outbox
 	again        bool     // of publish: it may have been delivered
 	ids          []uint64 // of consume: where to begin in a stream; to a classic queue, also of resume: the channel's limit
 	tag          string

@@ -48,12 +48,12 @@ type wirePublish struct {
 	Seq             uint64
 	Exchange, First string
 	Keys            amqp.Table
-	Origin          *origin // nil: it comes from no outbox, and the record ends here
+	Origin          origin // zero: it comes from no outbox, and the record ends here
 	Again           bool
 }
 
 func (m *wirePublish) ID() amqp.ID {
-	if m.Origin != nil {
+	if m.Origin.posted() {
 		return ownClass | 46
 	}
 	return ownClass | 41
@@ -70,7 +70,7 @@ func (m *wirePublish) Arguments(see func(string, any)) {
 	see("exchange", &m.Exchange)
 	see("key", &m.First)
 	see("keys", &m.Keys)
-	if m.Origin != nil {
+	if m.Origin.posted() {
 		m.Origin.arguments(see)
 		see("again", &m.Again)
 	}
@@ -230,7 +230,7 @@ func (m *wireCommand) command(from int) command {
 func (m *wirePublish) command(from int, content *amqp.Message) command {
 	msg, _ := readMessage(content, m.Exchange, m.First)
 	msg.addKeys(m.Keys)
-	return command{op: publish, from: ref{from, Conn(m.Conn), m.Channel, m.Life}, seq: m.Seq, msg: msg, origin: m.Origin.clone(), again: m.Again}
+	return command{op: publish, from: ref{from, Conn(m.Conn), m.Channel, m.Life}, seq: m.Seq, msg: msg, origin: m.Origin, again: m.Again}
 }
 
 // tellChannel sends a notice to a channel's node.

@@ -85,11 +85,11 @@ type entryStored struct {
 	Expires       uint64 // 0: never
 	Exchange, Key string
 	Keys          amqp.Table // further ones, without names
-	Origin        *origin    // nil: it has none, and the record is shorter
+	Origin        origin     // zero: it has none, and the record is shorter
 }
 
 func (m *entryStored) ID() amqp.ID {
-	if m.Origin != nil {
+	if m.Origin.posted() {
 		return ownClass | 28
 	}
 	return ownClass | 20
@@ -449,7 +449,7 @@ func (b *Broker) restore(now int64, m *entryStored, content *amqp.Message) *entr
 		e.expires = int64(m.Expires)
 	}
 	if !b.journal.isBeingRead() { // there what a mirror has thrown away looks as if it was consumed
-		e.origin = m.Origin.clone()
+		e.origin = m.Origin
 		q.process.received.add(e)
 	}
 	e.kept = b.keeps(q, msg)

@@ -120,7 +120,7 @@ func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Messa
 			e := b.restore(now, m, msg)
 			if e != nil && e.kept {
 				b.journal.copy(l.record, e)
-			} else if e == nil && m.Origin != nil {
+			} else if e == nil && m.Origin.posted() {
 				e = q.process.find(m.Number) // a new master may have it to confirm
 			}
 			if e != nil && e.kept {

@@ -13,28 +13,22 @@ import (
 // RabbitMQ's channels do so for quorum queues. For mirrored ones they send each message to all
 // mirrors at once, which comes to the same.
 
-// origin tells a message from all others in its queue.
+// origin tells a message from all others in its queue. It is zero for one that came from no outbox.
 type origin struct {
 	node   uint8
 	number uint64 // in that node's outbox; they go up, also over its lives
 	oldest uint64 // that was there when it was sent: none before it will come again
 }
 
-// arguments are an origin's part of a record; a nil one has none.
+func (o origin) posted() bool { return o.number != 0 }
+
+// arguments are an origin's part of a record; a zero one has none.
 func (o *origin) arguments(see func(string, any)) {
-	if o != nil {
+	if o.posted() {
 		see("origin-node", &o.node)
 		see("origin-number", &o.number)
 		see("origin-oldest", &o.oldest)
 	}
-}
-
-// clone takes an origin out of a record that is used again.
-func (o *origin) clone() *origin {
-	if o == nil {
-		return nil
-	}
-	return new(*o)
 }
 
 // outgoing is a message in an outbox.
@@ -68,7 +62,7 @@ func (b *Broker) post(now int64, q *queue, c *command) {
 
 func (b *Broker) sendOutgoing(now int64, q *queue, o outgoing, again bool) {
 	b.send(now, q, &command{op: publish, from: b.outboxRef(), seq: o.number, msg: o.msg, again: again,
-		origin: &origin{uint8(b.self), o.number, q.outbox.all()[0].number}})
+		origin: origin{uint8(b.self), o.number, q.outbox.all()[0].number}})
 }
 
 // sendOutbox sends all that a queue has not confirmed again, or drops it if the queue is no more.
@@ -143,7 +137,7 @@ func (b *Broker) Outbox(vhost, name string) (bodies [][]byte) {
 type received []line[*entry]
 
 // find returns the entries from an origin's node, and its place among them.
-func (a *received) find(o *origin) (from *line[*entry], at int, found bool) {
+func (a *received) find(o origin) (from *line[*entry], at int, found bool) {
 	for len(*a) <= int(o.node) {
 		*a = append(*a, line[*entry]{})
 	}
@@ -156,8 +150,8 @@ func (a *received) find(o *origin) (from *line[*entry], at int, found bool) {
 }
 
 // of is the entry that has come from an origin; nil: none has.
-func (a *received) of(o *origin) *entry {
-	if o != nil {
+func (a *received) of(o origin) *entry {
+	if o.posted() {
 		if from, at, found := a.find(o); found {
 			return from.all()[at]
 		}
@@ -167,7 +161,7 @@ func (a *received) of(o *origin) *entry {
 
 // add remembers an entry, and forgets those that its node has heard of.
 func (a *received) add(e *entry) {
-	if e.origin == nil {
+	if !e.origin.posted() {
 		return
 	}
 	from, at, found := a.find(e.origin)
@@ -183,7 +177,7 @@ func (a *received) add(e *entry) {
 
 // remove forgets that an entry has come.
 func (a *received) remove(e *entry) {
-	if e.origin != nil {
+	if e.origin.posted() {
 		if from, at, found := a.find(e.origin); found {
 			from.cut(at, at+1)
 		}

@@ -78,7 +78,7 @@ type host interface {
 type entry struct {
 	id        uint64 // its place in the queue
 	msg       *message
-	origin    *origin // nil: it came from no outbox
+	origin    origin // zero: it came from no outbox
 	priority  uint8
 	count     uint32    // how often it was delivered
 	kept      bool      // the journal has it

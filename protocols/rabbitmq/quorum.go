@@ -73,7 +73,7 @@ func (m *queueLed) apply(b *Broker, now int64) {
 // comesAgain says whether a command to a quorum queue's leader is from before its channel knew of
 // that one. The channel begins anew when it does, and must not have anything twice then, nor out of order.
 func (q *queue) comesAgain(c *command, version uint64) bool {
-	return q.quorum != nil && (c.op != publish || c.origin != nil) && version < q.quorum.known
+	return q.quorum != nil && (c.op != publish || c.origin.posted()) && version < q.quorum.known
 }
 
 // ledBy has channels turn to a quorum queue's new leader; across is the link to one that is apart.

@@ -26,9 +26,9 @@ var recordTypes = numbered(
 	of[quorumLeads]("quorum.leads"), of[quorumGone]("quorum.gone"),
 )
 
-// The records of a message that comes from an outbox.
-func posted() amqp.Method       { return &wirePublish{Origin: new(origin)} }
-func storedPosted() amqp.Method { return &entryStored{Origin: new(origin)} }
+// The records of a message that comes from an outbox. Any number makes them such; reading sets the real one.
+func posted() amqp.Method       { return &wirePublish{Origin: origin{number: 1}} }
+func storedPosted() amqp.Method { return &entryStored{Origin: origin{number: 1}} }
 
 type recordType struct {
 	name  string
