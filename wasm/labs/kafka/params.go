@@ -74,6 +74,14 @@ func keysParam(normal int64) lab.Param {
 		lab.Text{En: "How many different keys the records have. 0: they have none.", Zh: "记录一共有多少种键。0 表示没有键。"})
 }
 
+// scatteredKeysParam is for labs whose producers write to each partition in turn.
+func scatteredKeysParam() lab.Param {
+	p := keysParam(0)
+	p.Help.En += " Here keys do not choose the partition: records go to each in turn."
+	p.Help.Zh += "这里键不决定分区：记录轮流写入各个分区。"
+	return p
+}
+
 func workParam(normal sim.Time) lab.Param {
 	return lab.SpanParam("work", normal, 60*sim.Second, lab.Text{En: "Work", Zh: "处理用时"},
 		lab.Text{En: "How long a consumer works on each record.", Zh: "消费者处理每条记录要多久。"})

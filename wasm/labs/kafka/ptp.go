@@ -23,7 +23,7 @@ var PTP = lab.Lab{
 		Zh: "队列让生产者和消费者解耦。几个消费者竞争，每条消息只有一个消费者取走；在每个分区内，先进先出。"},
 	Params: append([]lab.Param{
 		partitionsParam(2, 8), consumersParam(2, 8), producersParam(1), recordsParam(14), everyParam(400 * sim.Millisecond),
-		workParam(700 * sim.Millisecond), commitParam(commitAfter), sizeParam(20), keysParam(0),
+		workParam(700 * sim.Millisecond), commitParam(commitAfter), sizeParam(20), scatteredKeysParam(),
 	}, lab.LinkParams(60*sim.Millisecond, 0, 0)...),
 	Moments: sharedOut(lab.Text{En: "The consumers have shared the work out: each message goes to one of them.", Zh: "消费者分好了工：每条消息只由其中一个处理。"}),
 	Presets: []lab.Preset{

@@ -37,7 +37,7 @@ var PubSub = lab.Lab{
 		workParam(100 * sim.Millisecond),
 		lab.SpanParam("slow", 800*sim.Millisecond, 60*sim.Second, lab.Text{En: "The slow one's work", Zh: "最慢者的处理用时"},
 			lab.Text{En: "How long the last subscriber works on each message.", Zh: "最后一个订阅者处理每条消息要多久。"}),
-		sizeParam(20), keysParam(0),
+		sizeParam(20), scatteredKeysParam(),
 	}, lab.LinkParams(60*sim.Millisecond, 0, 0)...),
 	Moments: sharedOut(lab.Text{En: "A subscriber is ready for its own copy of every record.", Zh: "一个订阅者已就位：每条记录它都会得到一份。"}),
 	Presets: []lab.Preset{

@@ -103,3 +103,27 @@ func TestWhatADeadBrokersDiskHasIsNotLost(t *testing.T) {
 		t.Errorf("while it is down: %s; when it is back: %s", down.Detail.En, back.Detail.En)
 	}
 }
+
+// Where the records of one key are scattered, the help of "Keys" says so.
+func TestTheHelpOfKeys(t *testing.T) {
+	for _, l := range []*lab.Lab{&PTP, &PubSub, &Groups, &Kafka, &Idempotence, &Replicas} {
+		p, faults, err := lab.Open(lab.Run{Lab: l, Seed: 1, Settings: lab.Settings("keys", "1", "partitions", "2", "records", "4"), Scripted: true})
+		if err != nil || len(faults) > 0 {
+			t.Fatal(err, faults)
+		}
+		partitions := map[int32]bool{}
+		p.World.Net.Journal.OnEvent = func(e *sim.Event) {
+			if e.Kind == sim.KindNote && e.Code == noteAcked {
+				_, partition, _ := unpack(e.Value)
+				partitions[partition] = true
+			}
+		}
+		for p.Advance(sim.Forever, 1<<20) != sim.Finished {
+		}
+		for _, param := range l.Params {
+			if param.Name == "keys" && strings.Contains(param.Help.En, "do not choose the partition") != (len(partitions) > 1) {
+				t.Errorf("%s: one key is in %d partitions, and the help says %q", l.ID, len(partitions), param.Help.En)
+			}
+		}
+	}
+}
