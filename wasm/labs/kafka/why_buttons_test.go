@@ -49,3 +49,9 @@ func TestWhyAResumedConsumerHasNoCommit(t *testing.T) {
 	past := pressed(t, &Groups, "cooperative", lab.Action{At: 3904 * sim.Millisecond, Do: "pause consumer/0"}, lab.Action{At: 8367 * sim.Millisecond, Do: "resume consumer/0"})
 	wantCause(t, past.WhyMessage(2), "consumer/0 is paused", "crashes")
 }
+
+// Its leader runs and has it, but without a controller nobody takes the followers out of the in-sync set.
+func TestWhyAWrittenRecordIsGivenUp(t *testing.T) {
+	past := midst(t, &Replicas, "", 300_000, lab.Action{At: 6 * sim.Second, Do: "crash broker/0-1"})
+	wantCause(t, past.WhyMessage(9), "broker/1 crashes", "a timer runs out")
+}

@@ -245,7 +245,14 @@ func (w *cluster) whyGivenUp(past *lab.Past, number int) lab.Causes {
 	if past.Last(nil, w.ofRecord(number, noteFailed)) == nil {
 		return lab.At(0, "its producer has forgotten #%d", "生产者忘掉了 #%d", number).OnlyBecause(past.Stopped(w.producerOf(number), m.Sent, m.Settled))
 	}
-	return lab.At(m.Settled, "#%d has not been acknowledged in time", "#%d 一直没有得到确认", number).OnlyBecause(w.hindered(past, number, m.Settled))
+	causes := w.hindered(past, number, m.Settled)
+	if writes := w.writesOf(number); causes == nil && writes != nil && w.plan.produce.Acks == client.AcksAll {
+		if at := writes[len(writes)-1]; w.holds(at) {
+			leader, state := w.leader(w.plan.topics[at.topic], at.partition)
+			causes = w.uncommitted(past, at, leader, &state)
+		}
+	}
+	return lab.At(m.Settled, "#%d has not been acknowledged in time", "#%d 一直没有得到确认", number).OnlyBecause(causes)
 }
 
 // hindered is what has kept a producer from having a record written until an instant.
