@@ -1,9 +1,12 @@
 package ownrpc
 
 import (
+	"fmt"
 	"math/rand"
+	"os"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -202,5 +205,30 @@ func TestIOCurvesForgetACrashedClient(t *testing.T) {
 	p.Advance(10*sim.Second, 1<<20)
 	if connected, waited := w.connected(0), w.recent(w.tallies[0]); connected != 0 || waited != 0 {
 		t.Errorf("%d connections, and somebody has waited for %v", connected, waited)
+	}
+}
+
+// No figure of the page shows the share of a core that the lessons name.
+func TestIOLoopIsAsBusyAsItsLessonsSay(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays 10,000 connections")
+	}
+	var settings []string
+	for _, s := range ioC10k("loop", "memory", "16384") {
+		settings = append(settings, s.Name, s.Value)
+	}
+	p, w := openIO(t, 1, settings...)
+	workedUntil := func(at sim.Time) float64 {
+		for p.Advance(at, 1<<20) == sim.Budget {
+		}
+		return float64(w.tallies[0].costs().worked)
+	}
+	before := workedUntil(w.plan.ramp)
+	busy := fmt.Sprintf("%.0f%%", 100*(workedUntil(w.plan.stop)-before)/float64(w.plan.stop-w.plan.ramp))
+	for _, language := range []string{"en", "zh"} {
+		lesson, err := os.ReadFile("../../../public/lessons/" + language + "/rpc-io.md")
+		if err != nil || !strings.Contains(string(lesson), busy) {
+			t.Errorf("%s: the lesson does not say that the loop is %s busy (%v)", language, busy, err)
+		}
 	}
 }
