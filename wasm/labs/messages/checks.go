@@ -64,7 +64,7 @@ func (h *History) CheckKeyOrder() lab.Check {
 // CheckOnce: no group works on a message twice.
 func (h *History) CheckOnce() lab.Check {
 	return h.none("once", lab.Always, "No {message} is worked on twice.", "没有{message}被处理两次。",
-		"{message}s worked on again: %d", "被再次处理的{message}：%d 条", func() int { return h.Again }).Naming(h.which(func(m *Message) bool { return m.Again }))
+		"{message}s worked on again: %d", "被再次处理的{message}：%d 条", func() int { return h.repeated }).Naming(h.which(func(m *Message) bool { return m.Again }))
 }
 
 // CheckAllRead: every group reads every message that was acknowledged; none is

@@ -30,6 +30,7 @@ type History struct {
 	Unread        int // acknowledged messages that a group has not read: each counts for each group
 	Reads         int // by all groups, repetitions included
 	Again         int // reads of what the group had read before
+	repeated      int // messages that were read so, however often
 	Copies        int // reads of a message that the group had read somewhere else
 	Disordered    int // reads of a producer's message after a later one in the same lane
 	Scattered     int // reads of a message after a later one with the same key
@@ -185,6 +186,9 @@ func (h *History) Read(now sim.Time, number, group, lane int, again bool) {
 	m.ReadBy[group] = min(before, 254) + 1
 	if again {
 		h.Again++
+		if !m.Again {
+			h.repeated++
+		}
 		m.Again = true
 		return
 	}
