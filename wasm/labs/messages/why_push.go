@@ -343,10 +343,12 @@ func (p *Push) Delivered(past *lab.Past, got *Step, sender sim.NodeID) lab.Cause
 		return again.Because(p.resent(past, keeps[len(keeps)-2], keeps[len(keeps)-1], sender))
 	}
 	broker, given := before.Peer, before.At
-	if give := p.Step(Gives, number, got.Queue, before.At); give != nil {
+	other := p.Step(Gives, number, got.Queue, got.At)
+	if give := p.Latest(before.At, func(s *Step) bool { // both may have been given out before either has arrived
+		return s.Is == Gives && s.Number == number && s.Queue == got.Queue && s != other
+	}); give != nil {
 		broker, given = give.Node, give.At
 	}
-	other := p.Step(Gives, number, got.Queue, got.At)
 	if other != nil && other.Node != broker && Crash(past, broker, given, got.At) == nil && p.shut(past, broker, other.At) == nil {
 		first, second := p.Net.Name(broker), p.Net.Name(other.Node)
 		both := lab.At(other.At, "both %s and %s give it out, each as the queue's master", "%s 和 %s 都以主队列的身份投递了它", first, second)

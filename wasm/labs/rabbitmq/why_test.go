@@ -167,6 +167,7 @@ func TestWhyTellsOfTwoMastersOnlyWhereThereAre(t *testing.T) {
 		{"queue=quorum", "4.9s pause broker/0; 9s resume broker/0", "once", "broker/0 is paused", "master"},
 		{"queue=mirrored", "4.8s crash broker/0", "once", "broker/0 crashes", "master"}, // while the delivery is under way
 		{"queue=mirrored", "4.9s cut broker/0 broker/1-2; 9s heal", "once", "each as the queue's master", ""},
+		{"brokers=2 from=10s", "2s pause broker/0; 5s resume broker/0", "once", "each as the queue's master / broker/0 is paused", "acknowledge"}, // both at one instant
 	} {
 		c.try(t, &Mirrors)
 	}
