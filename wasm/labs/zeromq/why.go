@@ -315,13 +315,19 @@ func (w *world) whyBlocked(past *lab.Past, e *sim.Event, until sim.Time) lab.Cau
 }
 
 // slower is what the queues for some peers fill behind: their work, once they have done any, and
-// before that the connection.
+// before that the connection. It adds the faults since the last message that they finished was sent.
 func (w *world) slower(past *lab.Past, e *sim.Event, peers []sim.NodeID) lab.Causes {
 	reads := lab.Noted(sim.Nobody, noteReads)
-	if w.plan.work > w.plan.every && past.Last(e, func(b *sim.Event) bool { return reads(b) && slices.Contains(peers, b.Node) }) != nil {
-		return lab.At(0, "messages come faster than they are worked on", "消息到达的速度超过了处理的速度").Because(past.Setting("every"), past.Setting("work"))
+	read := past.Last(e, func(b *sim.Event) bool { return reads(b) && slices.Contains(peers, b.Node) })
+	var since sim.Time
+	if read != nil {
+		since = w.All[read.Value].Sent
 	}
-	return lab.At(0, "messages come faster than the connection takes them", "消息来得太快，连接来不及发").Because(past.Setting("every"), past.Setting("size"))
+	faults := w.apart(past, e.Node, peers, since, e.At)
+	if read != nil && w.plan.work > w.plan.every {
+		return lab.At(0, "messages come faster than they are worked on", "消息到达的速度超过了处理的速度").Because(faults, past.Setting("every"), past.Setting("work"))
+	}
+	return lab.At(0, "messages come faster than the connection takes them", "消息来得太快，连接来不及发").Because(faults, past.Setting("every"), past.Setting("size"))
 }
 
 // nameless is why a ROUTER knows nobody of the name that a message is for.

@@ -133,3 +133,24 @@ func TestWhyASocketDropsAtTheMark(t *testing.T) {
 		}
 	}
 }
+
+// A queue may reach its mark only when the fault that has filled it is over.
+func TestWhyAQueueIsFullAfterAFault(t *testing.T) {
+	const read, exits = 0, 1
+	for _, c := range []struct {
+		pattern, fault, mend string
+		mended               sim.Time
+		check                int
+		want                 string
+	}{
+		{"pub-sub", "cut pub/0 sub/0", "heal", 2350 * sim.Millisecond, read, "is cut"},
+		{"router-dealer", "crash dealer/0", "restart dealer/0", 3350 * sim.Millisecond, exits, "dealer/0 crashes"},
+	} {
+		past := recalled(t, lab.Run{Lab: &ZeroMQ, Seed: 1,
+			Settings: lab.Settings("pattern", c.pattern, "mandatory", "true", "hwm", "3", "messages", "30", "work", "100ms", "size", "20000"),
+			Script:   []lab.Action{{At: 1350 * sim.Millisecond, Do: c.fault}, {At: c.mended, Do: c.mend}}})
+		if said := past.WhyCheck(c.check).Clauses(); !slices.ContainsFunc(said, func(clause lab.Clause) bool { return strings.HasSuffix(clause.Text.En, c.want) }) {
+			t.Errorf("%s: expected %q in %v", c.pattern, c.want, said)
+		}
+	}
+}
