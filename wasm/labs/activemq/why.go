@@ -404,8 +404,15 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 
 // whyFull is why the broker has no room for a message that waits, from one instant until another.
 func (w *world) whyFull(past *lab.Past, waits *sim.Event, from, until sim.Time) lab.Causes {
-	var away lab.Causes
-	w.readers(func(node sim.NodeID, _ *consumer) { away = lab.All(away, past.Between(node, w.broker(), from, until)) })
+	var away, behind lab.Causes // the faults of that time; those since a consumer's last finished message was sent
+	w.readers(func(node sim.NodeID, _ *consumer) {
+		var since sim.Time
+		if done := past.Last(waits, lab.Noted(node, noteDone)); done != nil && done.Value >= 0 {
+			since = w.All[done.Value].Sent
+		}
+		away = lab.All(away, past.Between(node, w.broker(), from, until))
+		behind = lab.All(behind, past.Between(node, w.broker(), since, from))
+	})
 	noted := func(code uint16) bool {
 		return past.Last(nil, lab.During(0, until, lab.Noted(sim.Nobody, code))) != nil
 	}
@@ -414,7 +421,7 @@ func (w *world) whyFull(past *lab.Past, waits *sim.Event, from, until sim.Time) 
 		lab.If(w.plan.refuse > 0 && noted(noteBuried), lab.At(0, "nobody takes the dead letters out of ActiveMQ.DLQ", "ActiveMQ.DLQ 里的死信没有人取走").Because(past.Setting("refuse"))))
 	pace := lab.If(stay == nil || w.plan.work*sim.Time(w.plan.producers) > w.plan.every, past.Setting("every"), past.Setting("work"))
 	return lab.All(lab.At(waits.At, "the messages that it has fill its %s", "已有的消息占满了它的%s", w.plan.space()).Because(past.Setting("memory"), stay),
-		lab.At(0, "they come faster than they are consumed", "消息到达的速度超过了消费的速度").OnlyBecause(lab.Or(away, pace)))
+		lab.At(0, "they come faster than they are consumed", "消息到达的速度超过了消费的速度").OnlyBecause(lab.Or(away, lab.All(behind, pace))))
 }
 
 // whyNode is why a node is in its state.

@@ -171,3 +171,12 @@ func TestWhyAMessageThatWaitedIsLost(t *testing.T) {
 		}
 	}
 }
+
+// The store may be full only when the cut is over, and the subscribers have yet to connect again.
+func TestWhyThereIsNoRoomAfterACut(t *testing.T) {
+	said := whyFails(t, "room", "to topic memory 8 size 1000 messages 30 every 500ms work 300ms",
+		lab.Action{At: 1350 * sim.Millisecond, Do: "cut subscriber"}, lab.Action{At: 3350 * sim.Millisecond, Do: "heal"})
+	if !strings.Contains(said, "is cut") {
+		t.Errorf("expected the cut in\n%s", said)
+	}
+}
