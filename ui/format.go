@@ -51,9 +51,9 @@ func formatMetric(m api.Metric, lang Lang) string {
 	case "cycles":
 		return say(lang, wCycles, fixed(m.Value, 2))
 	case "ratio":
-		return say(lang, wPercent, fixed(100*m.Value, 1))
+		return say(lang, wPercent, formatPercent(100*m.Value))
 	case "%":
-		return say(lang, wPercent, fixed(m.Value, 1))
+		return say(lang, wPercent, formatPercent(m.Value))
 	case "bytes":
 		return formatBytes(m.Value)
 	}
@@ -61,6 +61,19 @@ func formatMetric(m api.Metric, lang Lang) string {
 		return formatCount(uint64(m.Value))
 	}
 	return strings.TrimSuffix(strings.TrimRight(fixed(m.Value, 3), "0"), ".")
+}
+
+// formatPercent has one decimal place, and more where that would turn a few into none,
+// or most into all.
+func formatPercent(percent float64) string {
+	const mostPlaces = 4 // one node in a million
+	for places := 1; places <= mostPlaces; places++ {
+		text := fixed(percent, places)
+		if text != fixed(0, places) && text != fixed(100, places) {
+			return text
+		}
+	}
+	return fixed(percent, 1)
 }
 
 func formatBytes(n float64) string {
