@@ -121,7 +121,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	case returned:
 		return last(noteReturned)
 	case returning, unroutable:
-		return lab.Or(last(noteNowhere), w.unbound(past, number, past.Now()))
+		return lab.Or(last(noteNowhere), lab.All(w.unbound(past, number, past.Now()), w.unreturned(past, number)))
 	case rolledBack:
 		return lab.At(m.Settled, "its producer rolls the transaction of #%d back", "生产者回滚了 #%d 所在的事务", number).Because(past.Setting("rollbacks"))
 	case refused:
@@ -279,6 +279,14 @@ func (w *world) unbound(past *lab.Past, number int, at sim.Time) lab.Causes {
 		causes = lab.All(messages.Ordered(past, sent), causes)
 	}
 	return lab.At(0, "#%d fits no binding", "#%d 不符合任何绑定", number).Because(causes)
+}
+
+// unreturned is why a producer has not got a message back that it has asked for; nil if nothing stood in the way.
+func (w *world) unreturned(past *lab.Past, number int) lab.Causes {
+	sent := w.All[number].Sent
+	hindered := w.push.Hindered(past, w.producerOf(number), w.master(0, sent), sent, min(sent+w.push.AnswerTime(), past.Now()))
+	return lab.If(w.plan.mandatory && w.fate(number) == unroutable,
+		lab.At(sent, "#%d is sent back, and does not reach its producer", "#%d 被退回，却没能送到生产者", number).OnlyBecause(hindered))
 }
 
 // byOrder is the last order until an instant whose first word begins with one of these;

@@ -63,6 +63,9 @@ func TestWhyNamesTheRealCause(t *testing.T) {
 		// Another queue still has the message.
 		{"ack=false producers=2 vhosts=2", "3.6s cut consumer/1", "kept", "forgets #17 as soon as it has sent it", "waits at"},
 		{"confirms=false", "4.3s pause producer/0; 10.3s resume producer/0", "kept", "waits for no confirm", ""},
+		// The broker has sent the message back.
+		{"mandatory=true strays=3 confirms=false", "1s cut broker/0 to producer/0; 8s heal", "routed", "does not reach its producer / the link", ""},
+		{"mandatory=true strays=3 confirms=false", "1.3s crash producer/0", "routed", "does not reach its producer / producer/0 crashes", ""},
 		// They are gone for different reasons.
 		{"bad=5 length=2 persistent=false", "1.9s crash broker/0; 2.7s restart broker/0", "kept", "3 of 12 messages were confirmed and are gone: #3 #4 #5", "threw them away"},
 	} {
