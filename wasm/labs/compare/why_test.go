@@ -9,16 +9,18 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// Lost packets and a cut that heals cost ZeroMQ messages only because of its heartbeats; a crash does so anyhow.
+// Lost packets, a pause and a cut that heals cost ZeroMQ messages only because of its heartbeats; a crash does so anyhow.
 func TestWhyZeroMQGivesMessagesUp(t *testing.T) {
 	for _, c := range []struct {
 		settings []lab.Setting
 		script   []lab.Action
 		named    bool
+		fault    string
 	}{
-		{lab.Settings("loss", "10%", "delay", "200ms"), nil, true},
-		{nil, []lab.Action{{At: 4 * sim.Second, Do: "cut zeromq-pull/0"}, {At: 7 * sim.Second, Do: "heal"}}, true},
-		{nil, []lab.Action{{At: 4 * sim.Second, Do: "crash zeromq-pull/0"}}, false},
+		{lab.Settings("loss", "10%", "delay", "200ms"), nil, true, "the network loses"},
+		{nil, []lab.Action{{At: 4 * sim.Second, Do: "cut zeromq-pull/0"}, {At: 7 * sim.Second, Do: "heal"}}, true, "is cut"},
+		{nil, []lab.Action{{At: 3 * sim.Second, Do: "pause zeromq-push/0"}, {At: 6 * sim.Second, Do: "resume zeromq-push/0"}}, true, "zeromq-push/0 is paused"},
+		{nil, []lab.Action{{At: 4 * sim.Second, Do: "crash zeromq-pull/0"}}, false, "zeromq-pull/0 crashes"},
 	} {
 		p, _, err := lab.Open(lab.Run{Lab: &Compare, Seed: 1, Settings: c.settings, Scripted: true, Script: c.script})
 		if err != nil {
@@ -33,8 +35,8 @@ func TestWhyZeroMQGivesMessagesUp(t *testing.T) {
 		for _, clause := range past.WhyCheck(slices.IndexFunc(p.Checks(), func(s lab.Standing) bool { return s.Check.Name == "kept" })).Clauses() {
 			said += clause.Text.En + " / "
 		}
-		if !strings.Contains(said, "in ZeroMQ nobody") || strings.Contains(said, "“Settings” is set to “safe”") != c.named {
-			t.Errorf("%v, %v: %s\nexpected a loss by ZeroMQ; the settings among its causes: %v", c.settings, c.script, said, c.named)
+		if !strings.Contains(said, "in ZeroMQ nobody") || !strings.Contains(said, c.fault) || strings.Contains(said, "“Settings” is set to “safe”") != c.named {
+			t.Errorf("%v, %v: %s\nexpected a loss by ZeroMQ, and %q; the settings among its causes: %v", c.settings, c.script, said, c.fault, c.named)
 		}
 	}
 }
