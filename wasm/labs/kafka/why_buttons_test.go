@@ -55,3 +55,19 @@ func TestWhyAWrittenRecordIsGivenUp(t *testing.T) {
 	past := midst(t, &Replicas, "", 300_000, lab.Action{At: 6 * sim.Second, Do: "crash broker/0-1"})
 	wantCause(t, past.WhyMessage(9), "broker/1 crashes", "a timer runs out")
 }
+
+// The other group has read it in time.
+func TestWhyADeletedRecordNamesItsGroup(t *testing.T) {
+	run := lab.Run{Lab: &Kafka, Seed: 1, Settings: lab.Settings("groups", "2", "retention", "4s", "segment", "500"),
+		Scripted: true, Script: []lab.Action{{At: 6 * sim.Second, Do: "crash consumer/1"}, {At: 20 * sim.Second, Do: "restart consumer/1"}}}
+	p, _, err := lab.Open(run)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+	}
+	past := p.Recall(sim.Forever)
+	for !past.Advance(1 << 20) {
+	}
+	wantCause(t, past.WhyMessage(0), "no consumer of the group readers-1 has come so far", "no consumer has")
+}

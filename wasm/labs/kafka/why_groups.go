@@ -180,8 +180,12 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 		if slow == nil && past.Last(deleted, func(e *sim.Event) bool { return reads(e) && w.groupOf(e.Node) == group }) == nil {
 			slow = lab.At(0, "their group has not begun to read yet", "消费者组还没开始读")
 		}
+		behind := lab.At(0, "no consumer has come so far by then", "那时还没有消费者读到这里")
+		if len(w.history.Groups) > 1 {
+			behind = lab.At(0, "no consumer of the group %s has come so far by then", "那时消费者组 %s 里还没有人读到这里", w.history.Groups[group])
+		}
 		return lab.All(lab.At(deleted.At, "%s deletes #%d", "%s 删除了 #%d", w.net.Name(deleted.Node), at.number).Because(past.WhyEvent(deleted)),
-			lab.At(0, "no consumer has come so far by then", "那时还没有消费者读到这里").Because(lab.Or(slow, past.Setting("work"))))
+			behind.Because(lab.Or(slow, past.Setting("work"))))
 	case leader == nil:
 		return w.leaderless(past, at.where())
 	case state.HighWatermark <= at.offset:
