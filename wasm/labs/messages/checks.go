@@ -45,7 +45,7 @@ func first(number, count *int) func() string {
 // CheckCopies: no message is there twice, to be worked on as if it were two.
 func (h *History) CheckCopies() lab.Check {
 	return h.none("no-copies", lab.Always, "No {message} is written twice.", "没有{message}被写入两次。",
-		"{message}s read at a second offset: %d", "在另一个偏移量又读到的{message}：%d 条", func() int { return h.Copies }).Naming(first(&h.firstCopied, &h.Copies))
+		"{message}s read at a second offset: %d", "在另一个偏移量又读到的{message}：%d 条", func() int { return h.copied }).Naming(first(&h.firstCopied, &h.copied))
 }
 
 // CheckOrder: each group reads a producer's messages of a lane in the order in

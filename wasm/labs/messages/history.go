@@ -30,12 +30,12 @@ type History struct {
 	Unread        int // acknowledged messages that a group has not read: each counts for each group
 	Reads         int // by all groups, repetitions included
 	Again         int // reads of what the group had read before
-	repeated      int // messages that were read so, however often
 	Copies        int // reads of a message that the group had read somewhere else
-	Disordered    int // reads of a producer's message after a later one in the same lane
-	Scattered     int // reads of a message after a later one with the same key
+	Disordered    int // messages that were read after a later one of their producer's in the same lane
+	Scattered     int // messages that were read after a later one with the same key
 	Dirty         int // reads of messages whose transaction was taken back
 
+	repeated, copied                             int // the messages that Again and Copies are about
 	firstScattered, firstDisordered, firstCopied int // messages
 
 	last map[sequence]int32 // the highest message that was read there; only looked up
@@ -53,6 +53,8 @@ type Message struct {
 	Sent, Settled sim.Time         // by the producer
 	Done          sim.Time         // when somebody had worked on it first; 0: nobody has
 	ReadBy        [MaxGroups]uint8 // how often each group has; 255 stands for more as well
+
+	copied, disordered, scattered bool // the History has counted it so
 }
 
 // MaxGroups is how many groups (and consumers for themselves) a run may have.
@@ -186,10 +188,7 @@ func (h *History) Read(now sim.Time, number, group, lane int, again bool) {
 	m.ReadBy[group] = min(before, 254) + 1
 	if again {
 		h.Again++
-		if !m.Again {
-			h.repeated++
-		}
-		m.Again = true
+		countOnce(&h.repeated, &m.Again)
 		return
 	}
 	if before > 0 {
@@ -197,6 +196,7 @@ func (h *History) Read(now sim.Time, number, group, lane int, again bool) {
 			h.firstCopied = number
 		}
 		h.Copies++
+		countOnce(&h.copied, &m.copied)
 		return
 	}
 	if m.Done == 0 {
@@ -212,13 +212,21 @@ func (h *History) Read(now sim.Time, number, group, lane int, again bool) {
 		if h.Scattered == 0 {
 			h.firstScattered = number
 		}
-		h.Scattered++
+		countOnce(&h.Scattered, &m.scattered)
 	}
 	if h.overtaken(number, sequence{uint8(group), false, m.Producer, int32(lane)}) {
 		if h.Disordered == 0 {
 			h.firstDisordered = number
 		}
-		h.Disordered++
+		countOnce(&h.Disordered, &m.disordered)
+	}
+}
+
+// countOnce counts a message, however often and by however many groups it is read so.
+func countOnce(count *int, counted *bool) {
+	if !*counted {
+		*counted = true
+		*count++
 	}
 }
 

@@ -2,6 +2,7 @@ package messages
 
 import (
 	"math"
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -51,6 +52,21 @@ func TestNoAcknowledgementHasNoTime(t *testing.T) {
 	for _, m := range h.Waits() {
 		if !math.IsNaN(m.Value) {
 			t.Errorf("%s is %v", m.Name, m.Value)
+		}
+	}
+}
+
+func TestChecksCountMessagesAndNotReads(t *testing.T) {
+	h := New(1, lab.Text{En: "record"}, lab.Text{En: "partition"})
+	first, second := h.Begin(0, 0, 0, 0), h.Begin(0, 0, 0, 0)
+	for _, group := range []string{"a", "b"} {
+		for _, number := range []int{second, first, first, first} {
+			h.Read(1, number, h.Group(group), 0, false)
+		}
+	}
+	for _, c := range []lab.Check{h.CheckCopies(), h.CheckOrder(), h.CheckKeyOrder()} {
+		if found := c.Detail().En; !strings.HasSuffix(found, ": 1 (#0)") {
+			t.Errorf("%s finds %q, expected one record, #0", c.Name, found)
 		}
 	}
 }
