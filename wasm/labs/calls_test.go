@@ -46,6 +46,14 @@ func TestCallsThatAreUnderWayArrive(t *testing.T) {
 	})
 }
 
+// Where calls fail for want of attempts, more attempts help: the run waits for them.
+func TestManyAttemptsHaveTheirTime(t *testing.T) {
+	wantTold(t, [][2]string{
+		{"rpc/semantics attempts=20 loss=30% seed=2", "returned=24"},
+		{"rpc/semantics attempts=20 loss=0%\n100ms cut client server\n40s heal", "returned=24"},
+	})
+}
+
 func TestGRPCWithoutItsServer(t *testing.T) {
 	const crash = "\n400ms crash server/0"
 	wantTold(t, [][2]string{

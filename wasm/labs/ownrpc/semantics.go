@@ -14,12 +14,14 @@ import (
 // Semantics is the lab rpc/semantics: how often a call is executed when
 // messages get lost and servers die.
 var Semantics = lab.Lab{
-	ID: "rpc/semantics", Version: 3, SameSince: 1,
+	ID: "rpc/semantics", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		callsOutliveCallers,
 		{Version: 3, Touches: requestsOutlast},
 		// As hangsUpAfterTimeouts, and such runs have more time.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return transportOf(v) == rpc.OverHTTP1 }},
+		// The run's time was up while a client still had attempts to make.
+		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return lateAttempts(v) > 0 }},
 	},
 	Title: lab.Text{En: "How often is it executed?", Zh: "到底执行了几次？"},
 	Claim: lab.Text{
@@ -108,7 +110,7 @@ func buildSemantics(v lab.Values, seed uint64) (*lab.World, error) {
 	}
 	p := &w.plan
 	attempts := sim.Time(min(p.client.MaxAttempts, 8))
-	round := 2*(p.link.Delay+p.link.Jitter) + 4*p.stub + p.execute + p.think + attempts*v.Time("timeout")
+	round := 2*(p.link.Delay+p.link.Jitter) + 4*p.stub + p.execute + p.think + attempts*v.Time("timeout") + lateAttempts(v)
 	if p.transport == rpc.OverHTTP1 {
 		// Each attempt dials anew, and they fail until the timeout, which doubles, outlasts handshake and call.
 		round += 3 * (4*(p.link.Delay+p.link.Jitter) + 2*p.stub + p.execute)
@@ -117,6 +119,16 @@ func buildSemantics(v lab.Values, seed uint64) (*lab.World, error) {
 	world.Checks = []lab.Check{w.checkOnce(), w.checkReturns()}
 	w.net.Finished = func() bool { return w.over() && !w.executes() }
 	return world, nil
+}
+
+// lateAttempts is the time that a call needs for its attempts after the sixth: by doubling,
+// the wait for each may have reached its longest.
+func lateAttempts(v lab.Values) sim.Time {
+	const early, longestWait = 6, 8 * sim.Second
+	if v.Choice("semantics") == "maybe" {
+		return 0
+	}
+	return sim.Time(max(v.Int("attempts")-early, 0)) * max(v.Time("timeout"), longestWait)
 }
 
 // executes reports whether a request may still be executed, though nobody waits for it.
