@@ -3,6 +3,7 @@ package servers
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
@@ -52,6 +53,9 @@ func (g *grpcServer) connect(config grpc.Config) (*grpcLine, error) {
 func (l *grpcLine) begin(path string, o grpc.Options) (*grpc.Call, error) {
 	l.next()
 	call, err := l.machine.Call(noTime, path, o)
+	if errors.Is(err, http2.ErrTooManyStreams) {
+		return nil, l.fault("its SETTINGS_MAX_CONCURRENT_STREAMS is %d, expected 2 at least: each call takes a stream", l.machine.Calls())
+	}
 	if err == nil {
 		l.paths[call.Stream()] = path
 	}

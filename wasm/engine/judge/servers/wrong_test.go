@@ -327,6 +327,8 @@ func TestWrongGRPC(t *testing.T) {
 			}
 			return b
 		}}, words: []string{"The server acknowledges SETTINGS twice"}},
+		{name: "one stream", stage: "two-calls", relay: relay{says: replaced("\x00\x03\x00\x00\x03\xe8", "\x00\x03\x00\x00\x00\x01")},
+			words: []string{"Its SETTINGS_MAX_CONCURRENT_STREAMS is 1, expected 2 at least"}},
 		{name: "no such method", stage: "call", args: []string{"-method", "/shop.Tea/Brew"},
 			words: []string{"/shop.Tea/Brew ends with 12 (UNIMPLEMENTED)", "expected 0 (OK)", "grpc-status 12"}},
 		{name: "window", stage: "small-window", relay: relay{asks: func(b []byte) []byte {
