@@ -79,6 +79,18 @@ func TestSequenceOnAPhonesSide(t *testing.T) {
 	}
 }
 
+// TestCountKeepsItsDigits: where the bar has little room for its counts, that of the events is whole.
+func TestCountKeepsItsDigits(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#gossip/rumor?k=4&seed=4&t=99s", browser.View{Width: 1200, Height: 650})
+	tab.Wait(`document.querySelector(".counts b")?.textContent === "1,523"`)
+	if !browser.Eval[bool](tab, `(() => {
+		const [room, count] = [".counts", ".counts b"].map((part) => document.querySelector(part).getBoundingClientRect());
+		return count.width > 0 && count.left >= room.left && count.right <= room.right;
+	})()`) {
+		t.Error("not all digits of 1,523 events are seen")
+	}
+}
+
 // TestPictureBelowCurves: on a phone on its side the curves leave room for a row of nodes and their names.
 func TestPictureBelowCurves(t *testing.T) {
 	for _, view := range []browser.View{{Width: 740, Height: 360, Phone: true}, {Width: 667, Height: 375, Phone: true}} {
