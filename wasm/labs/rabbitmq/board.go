@@ -30,7 +30,7 @@ func (w *world) brokerCard(member int, b *rabbitmq.Broker, up bool) lab.Card {
 func (w *world) board(b *rabbitmq.Broker, up bool) *lab.Board {
 	board := &lab.Board{}
 	for _, vhost := range w.plan.vhosts {
-		d := drawing{w: w, b: b, vhost: vhost, board: board, exchanges: map[string]int{}, queues: map[string]int{}}
+		d := drawing{w: w, b: b, up: up, vhost: vhost, board: board, exchanges: map[string]int{}, queues: map[string]int{}}
 		d.draw(up && w.litHost == vhost)
 	}
 	return board
@@ -40,6 +40,7 @@ func (w *world) board(b *rabbitmq.Broker, up bool) *lab.Board {
 type drawing struct {
 	w                 *world
 	b                 *rabbitmq.Broker
+	up                bool
 	vhost             string
 	board             *lab.Board
 	exchanges, queues map[string]int // where their boxes are
@@ -62,6 +63,9 @@ func (d *drawing) addQueue(name, kind string) {
 	switch kind {
 	case "quorum":
 		box.Kind = lab.Text{En: "quorum queue", Zh: "仲裁队列"}
+		if !d.up {
+			box.Kind = onDisk
+		}
 	case "stream":
 		box.Kind = lab.Text{En: "stream", Zh: "Stream 队列"}
 	}

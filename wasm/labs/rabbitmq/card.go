@@ -74,11 +74,11 @@ func (w *world) brokerRows(member int, b *rabbitmq.Broker, up bool) (rows []lab.
 		}
 		q := &states[i]
 		row := lab.Row{Label: lab.Plain(q.Name), Form: lab.Strip, Room: messages.Shown, Sample: w.sample()}
-		if w.plan.brokers > 1 {
+		if w.plan.brokers > 1 || !up && q.Kind == "quorum" {
 			if row.Label = roleIn(q, member, up); up && !b.Serves() {
 				row.Label = lab.Text{En: "serves nobody", Zh: "不提供服务"} // and may not know yet what it has become
 			}
-			if len(states) > 1 {
+			if len(states) > 1 || w.plan.brokers == 1 {
 				row.Label = lab.Text{En: q.Name + ": " + row.Label.En, Zh: q.Name + "：" + row.Label.Zh}
 			}
 		}
@@ -115,14 +115,16 @@ func (w *world) place(queue string) int {
 // roleIn says what a node has of a queue.
 func roleIn(q *rabbitmq.QueueState, member int, up bool) lab.Text {
 	switch {
+	case q.Leader != member && !slices.Contains(q.Mirrors, member):
+		return lab.Text{En: "has no copy", Zh: "没有副本"}
+	case q.Kind == "quorum" && !up:
+		return onDisk
 	case q.Kind != "classic" && q.Leader == member && (q.Serves || !up): // else it has yet to be elected
 		return lab.Text{En: "leader", Zh: "主副本"}
 	case q.Kind != "classic":
 		return lab.Text{En: "follower", Zh: "次级副本"}
 	case q.Leader == member:
 		return lab.Text{En: "master", Zh: "主队列"}
-	case !slices.Contains(q.Mirrors, member):
-		return lab.Text{En: "has no copy", Zh: "没有副本"}
 	case slices.Contains(q.Synced, member):
 		return lab.Text{En: "mirror, synchronised", Zh: "镜像队列，已同步"}
 	}

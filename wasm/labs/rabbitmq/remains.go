@@ -27,6 +27,9 @@ func (w *world) holder(member int) *rabbitmq.Broker {
 	}
 }
 
+// onDisk stands for the messages of a quorum queue whose broker is down: its log is read only when it serves.
+var onDisk = lab.Text{En: "on disk, not shown", Zh: "在磁盘上，未显示"}
+
 // remains is the card of a node that is down.
 func (w *world) remains(node sim.NodeID) lab.Card {
 	if _, s, _ := w.split(node); s != nil && s.heir() != nil {
