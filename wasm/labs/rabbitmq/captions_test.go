@@ -19,6 +19,7 @@ func TestCaptionsSayWhatIsSo(t *testing.T) {
 		{&Exchanges, race + " length=3 overflow=reject-publish", "0s heal", "has an answer for all its messages", "safe"},
 		{&Exchanges, race + " rollbacks=2", "0s heal", "commits #0: only now do queues get it.", "them"},
 		{&Exchanges, "bad=4 dead=true", "1s send producer/0 delete-exchange dead", "throws #3 away: no queue takes it as a dead letter", "confirmed"},
+		{&Exchanges, "transactions=all strays=4", "0s heal", "finds no binding for #3: it is gone.", "confirmed"},
 		{&Mirrors, "", "2s pause broker; 9s resume broker", "#0 was worked on again", "came again"}, // two had it at once
 	} {
 		p := opened(t, c.lab, c.settings, c.script)
@@ -57,6 +58,20 @@ func TestNoMessageIsGivenUpTooEarly(t *testing.T) {
 			if m.Name == c.metric && m.Value != c.count {
 				t.Errorf("%s: %s is %v, expected %v", c.settings, m.Name, m.Value, c.count)
 			}
+		}
+	}
+}
+
+func TestAFateNamesWhoEndedTheMessage(t *testing.T) {
+	for settings, want := range map[string]string{
+		"bad=4":           "thrown away by its queue",
+		"bad=4 ack=false": "thrown away by a consumer that cannot work on it",
+		"exchange=default consumers=1 length=2 overflow=reject-publish every=100ms confirms=false": "gone: a full queue has refused it, and nobody was told",
+	} {
+		p := opened(t, &Exchanges, settings, "0s heal")
+		playTo(p, sim.Forever)
+		if got := p.World.Trace(3).Fate.En; got != want {
+			t.Errorf("%s: #3 is %q, expected %q", settings, got, want)
 		}
 	}
 }

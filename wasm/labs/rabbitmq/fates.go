@@ -41,6 +41,7 @@ type became struct {
 	dead       sim.Time // when it came among the dead letters; 0: never
 	stray      bool     // its routing key is one that no binding is meant for
 	returned   bool
+	metFull    bool // a queue was full, and did not take it
 	unroutable bool
 	loss       *sim.Event // the note that says that it is lost, or would; nil: it is not
 	buriedIn   string     // the exchange that it was last sent to as a dead letter
@@ -363,6 +364,8 @@ func (s *server) passed(h *sim.Host, e *rabbitmq.Event, number int) {
 		if !e.Again {
 			h.Note(noteNowhere, int64(number))
 		}
+	case rabbitmq.Refused:
+		b.metFull = true
 	case rabbitmq.DeadLettered:
 		b.buried |= 1 << s.w.queue(e.Queue)
 		b.buriedIn, b.buriedFor = e.Exchange, reasons[e.Reason]
@@ -442,9 +445,14 @@ func (w *world) trace(number int) lab.Trace {
 	if number < 0 || number >= len(w.All) {
 		return lab.Trace{}
 	}
-	f := w.fate(number)
-	if f == workedOn && slices.Max(w.All[number].ReadBy[:]) > 1 {
+	f, b := w.fate(number), &w.became[number]
+	switch {
+	case f == workedOn && slices.Max(w.All[number].ReadBy[:]) > 1:
 		return lab.Trace{Fate: lab.Text{En: "worked on more than once", Zh: "被处理了不止一次"}}
+	case f == dropped && !b.isDroppedUnread():
+		return lab.Trace{Fate: lab.Text{En: "thrown away by a consumer that cannot work on it", Zh: "消费者无法处理，把它丢掉了"}}
+	case f == vanished && b.metFull && b.queues == 0:
+		return lab.Trace{Fate: lab.Text{En: "gone: a full queue has refused it, and nobody was told", Zh: "没了：队列满了，拒绝了它，也没人知道"}}
 	}
 	return lab.Trace{Fate: fateNames[f]}
 }

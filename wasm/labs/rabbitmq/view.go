@@ -125,7 +125,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteCannot:
 		return text("cannot work on #%d", "无法处理 #%d")
 	case noteNowhere:
-		if !w.plan.confirms {
+		if !w.plan.confirms || w.plan.transacting > 0 {
 			return text("finds no binding for #%d: it is gone", "找不到适合 #%d 的绑定：消息没了")
 		}
 		return text("finds no binding for #%d: it is gone, and will be confirmed", "找不到适合 #%d 的绑定：消息没了，却照样会确认")
