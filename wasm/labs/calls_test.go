@@ -54,6 +54,15 @@ func TestManyAttemptsHaveTheirTime(t *testing.T) {
 	})
 }
 
+// Where many packets are lost, a few calls take long: the run waits for them.
+func TestLossesHaveTheirTime(t *testing.T) {
+	wantTold(t, [][2]string{
+		{"rpc/call transport=http1 loss=20% seed=13", "returned=10"},
+		{"rpc/call-id transport=http1 loss=20% seed=2", "returned=25"},
+		{"rpc/transport transport=datagram loss=30%", "returned=60"},
+	})
+}
+
 func TestGRPCWithoutItsServer(t *testing.T) {
 	const crash = "\n400ms crash server/0"
 	wantTold(t, [][2]string{

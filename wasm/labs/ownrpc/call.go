@@ -9,7 +9,10 @@ import (
 
 // Call is the lab rpc/call: one remote call, part by part.
 var Call = lab.Lab{
-	ID: "rpc/call", Version: 3, SameSince: 1, Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts},
+	ID: "rpc/call", Version: 4, SameSince: 1,
+	Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts, {Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
+		return v.Choice("wait") != "forever" && losesMany(v, script)
+	}}},
 	Title: lab.Text{En: "A remote call", Zh: "一次远程调用"},
 	Claim: lab.Text{
 		En: "A remote call looks like a local one: the caller is suspended, the arguments go out as bytes, and a result comes back.",
@@ -56,6 +59,8 @@ func buildCall(v lab.Values, seed uint64) (*lab.World, error) {
 	if v.Choice("wait") == "forever" {
 		p.client.TimeoutMicros = 2 * int64(end) // a little sooner or later, by luck
 		p.client.MaxTimeoutMicros = p.client.TimeoutMicros
+	} else {
+		end += timeForLosses(v)
 	}
 	world := w.build(seed, end)
 	world.Checks = []lab.Check{w.checkReturns(), w.checkLikeHome()}

@@ -10,8 +10,9 @@ import (
 // CallID is the lab rpc/call-id: the tables by which both ends agree on which
 // function is meant.
 var CallID = lab.Lab{
-	ID: "rpc/call-id", Version: 3, SameSince: 1, Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts},
-	Title: lab.Text{En: "Which function? Call IDs", Zh: "调用哪个函数？Call ID"},
+	ID: "rpc/call-id", Version: 4, SameSince: 1,
+	Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts, {Version: 4, Touches: losesMany}},
+	Title:       lab.Text{En: "Which function? Call IDs", Zh: "调用哪个函数？Call ID"},
 	Claim: lab.Text{
 		En: "A function pointer means nothing elsewhere. Each function has a Call ID, kept in a hash table at both ends; the tables may differ in size, but an entry they share must agree.",
 		Zh: "函数指针到了别的进程毫无意义。每个函数都有一个 Call ID，两端各有一张哈希表；两张表可以大小不同，但共有的项必须一致。"},
@@ -92,7 +93,7 @@ func buildCallID(v lab.Values, seed uint64) (*lab.World, error) {
 	p := &w.plan
 	round := 2*(p.link.Delay+p.link.Jitter) + 4*p.stub + p.execute
 	p.client.TimeoutMicros = int64(2 * round)
-	world := w.build(seed, sim.Time(p.each)*(round+p.think)*2+5*sim.Second)
+	world := w.build(seed, sim.Time(p.each)*(round+p.think)*2+5*sim.Second+timeForLosses(v))
 	world.Checks = []lab.Check{w.checkRightFunction(), w.checkReturns()}
 	return world, nil
 }

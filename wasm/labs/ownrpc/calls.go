@@ -41,6 +41,19 @@ var hangsUpAfterTimeouts = lab.Correction{Version: 3, Touches: func(v lab.Values
 	return transportOf(v) == rpc.OverHTTP1 && (len(script) > 0 || link.Loss > 0 || link.Reorder > 0)
 }}
 
+// timeForLosses is the time that a run gets on top where many packets are lost. Clients and
+// streams double their wait at each loss, so a few calls take far longer than all the others.
+func timeForLosses(v lab.Values) sim.Time {
+	const few = sim.Certain / 20
+	if lab.Physics(v).Loss <= few {
+		return 0
+	}
+	return sim.Time(v.Int("calls")) * 30 * sim.Second
+}
+
+// losesMany reports whether a run gets time for losses. Without it, a run could end while a client still asked.
+func losesMany(v lab.Values, _ []lab.Action) bool { return timeForLosses(v) > 0 }
+
 // plan is what one run of such a lab is made of.
 type plan struct {
 	transport        rpc.Kind

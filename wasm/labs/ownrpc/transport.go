@@ -9,9 +9,12 @@ import (
 
 // Transport is the lab rpc/transport: the same calls, carried four ways.
 var Transport = lab.Lab{
-	ID: "rpc/transport", Version: 4, SameSince: 1,
-	Corrections: []lab.Correction{callsOutliveCallers, {Version: 2, Touches: turnsOutlast}, hangsUpAfterTimeouts, {Version: 4, Touches: takesTurns}},
-	Title:       lab.Text{En: "By what transport?", Zh: "用什么传送？"},
+	ID: "rpc/transport", Version: 5, SameSince: 1,
+	Corrections: []lab.Correction{
+		callsOutliveCallers, {Version: 2, Touches: turnsOutlast}, hangsUpAfterTimeouts, {Version: 4, Touches: takesTurns},
+		{Version: 5, Touches: losesMany},
+	},
+	Title: lab.Text{En: "By what transport?", Zh: "用什么传送？"},
 	Claim: lab.Text{
 		En: "Call ID and arguments can travel in datagrams, a stream, HTTP/1.1 or HTTP/2; what is lost, doubled or slow then hurts different calls.",
 		Zh: "Call ID 和参数可以装进数据报、流、HTTP/1.1 或 HTTP/2；数据包丢失、重复或变慢时，受影响的调用各不相同。"},
@@ -65,7 +68,7 @@ func buildTransport(v lab.Values, seed uint64) (*lab.World, error) {
 	if p.transport != rpc.OverDatagram {
 		p.client.MaxTimeoutMicros = 4 * p.client.TimeoutMicros
 	}
-	world := w.build(seed, end)
+	world := w.build(seed, end+timeForLosses(v))
 	world.Checks = []lab.Check{w.checkFlowing(), w.checkOnce(), w.checkReturns()}
 	return world, nil
 }
