@@ -56,11 +56,10 @@ func TestWhyAWrittenRecordIsGivenUp(t *testing.T) {
 	wantCause(t, past.WhyMessage(9), "broker/1 crashes", "a timer runs out")
 }
 
-// The other group has read it in time.
-func TestWhyADeletedRecordNamesItsGroup(t *testing.T) {
-	run := lab.Run{Lab: &Kafka, Seed: 1, Settings: lab.Settings("groups", "2", "retention", "4s", "segment", "500"),
-		Scripted: true, Script: []lab.Action{{At: 6 * sim.Second, Do: "crash consumer/1"}, {At: 20 * sim.Second, Do: "restart consumer/1"}}}
-	p, _, err := lab.Open(run)
+// ofTwoGroups is a run of queue/kafka with two groups, to its end.
+func ofTwoGroups(t *testing.T, script []lab.Action, settings ...string) *lab.Past {
+	t.Helper()
+	p, _, err := lab.Open(lab.Run{Lab: &Kafka, Seed: 1, Settings: lab.Settings(append(settings, "groups", "2")...), Scripted: true, Script: script})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,5 +68,20 @@ func TestWhyADeletedRecordNamesItsGroup(t *testing.T) {
 	past := p.Recall(sim.Forever)
 	for !past.Advance(1 << 20) {
 	}
+	return past
+}
+
+// The other group has read it in time.
+func TestWhyADeletedRecordNamesItsGroup(t *testing.T) {
+	past := ofTwoGroups(t, []lab.Action{{At: 6 * sim.Second, Do: "crash consumer/1"}, {At: 20 * sim.Second, Do: "restart consumer/1"}}, "retention", "4s", "segment", "500")
 	wantCause(t, past.WhyMessage(0), "no consumer of the group readers-1 has come so far", "no consumer has")
+}
+
+// The other group has read the two in their order, and sooner.
+func TestWhyAKeysOrderIsLostInOneGroup(t *testing.T) {
+	past := ofTwoGroups(t, []lab.Action{{At: 7 * sim.Second, Do: "crash consumer/0"}}, "consumers", "3", "partitioner", "round-robin", "every", "1s", "records", "15")
+	check, _ := checkNamed(past, "key-order")
+	for _, want := range []string{"before anybody in its group is done with #3", "“Partitioner”"} {
+		wantCause(t, past.WhyCheck(check), want, "#3 is the next record")
+	}
 }

@@ -382,12 +382,23 @@ func (w *cluster) whyOverdue(past *lab.Past, producer sim.NodeID, from, until si
 // overtaken is why a record was read after a later one of its producer's: of the same key, or else
 // of the same partition.
 func (w *cluster) overtaken(past *lab.Past, number int, ofKey bool) lab.Causes {
-	m, read := &w.history.All[number], past.First(nil, w.ofRecord(number, noteRead))
+	for group := range w.history.Groups {
+		if causes := w.overtakenIn(past, group, number, ofKey); causes != nil {
+			return causes
+		}
+	}
+	return nil
+}
+
+// overtakenIn is that for one group; nil if it has read them in their order.
+func (w *cluster) overtakenIn(past *lab.Past, group, number int, ofKey bool) lab.Causes {
+	reads := w.noted(sim.Nobody, noteRead)
+	is := func(e *sim.Event) bool { return reads(e) && w.groupOf(e.Node) == group }
+	m, read := &w.history.All[number], past.First(nil, func(e *sim.Event) bool { return is(e) && int(e.Value>>32) == number })
 	if read == nil {
 		return nil
 	}
 	_, partition, _ := unpack(read.Value)
-	is := w.noted(sim.Nobody, noteRead)
 	later := past.First(nil, func(e *sim.Event) bool {
 		other, in, _ := unpack(e.Value)
 		return is(e) && e.ID < read.ID && other > number && w.history.All[other].Producer == m.Producer && (ofKey && w.history.All[other].Key == m.Key || !ofKey && in == partition)
@@ -396,7 +407,11 @@ func (w *cluster) overtaken(past *lab.Past, number int, ofKey bool) lab.Causes {
 		return nil
 	}
 	other, in, _ := unpack(later.Value)
-	effect := lab.At(later.At, "%s is done with #%d before anybody is done with #%d", "%s 处理完 #%d 时，#%d 还没处理完", w.net.Name(later.Node), other, number)
+	en, zh := "%s is done with #%d before anybody is done with #%d", "%s 处理完 #%d 时，#%d 还没处理完"
+	if len(w.history.Groups) > 1 {
+		en, zh = "%s is done with #%d before anybody in its group is done with #%d", "%s 处理完 #%d 时，它的消费者组还没处理完 #%d"
+	}
+	effect := lab.At(later.At, en, zh, w.net.Name(later.Node), other, number)
 	if in != partition {
 		return effect.Because(lab.At(0, "the two are in different partitions, %d and %d, and only a partition has an order", "两条记录在不同的分区（%d 和 %d），而顺序只在分区之内才有", in, partition).Because(past.Setting("partitioner")))
 	}
