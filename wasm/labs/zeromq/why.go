@@ -327,7 +327,12 @@ func (w *world) slower(past *lab.Past, e *sim.Event, peers []sim.NodeID) lab.Cau
 	if read != nil {
 		since = w.All[read.Value].Sent
 	}
-	faults := w.apart(past, e.Node, peers, since, e.At)
+	from := e.Node
+	if w.proxies != nil && from == w.proxyID() { // what was held up on its way here comes all at once
+		number := int(int32(e.Value))
+		from, since = w.senderOf(number), min(since, w.All[number].Sent)
+	}
+	faults := w.apart(past, from, peers, since, e.At)
 	if read != nil && w.plan.work > w.plan.every {
 		return lab.At(0, "messages come faster than they are worked on", "消息到达的速度超过了处理的速度").Because(faults, past.Setting("every"), past.Setting("work"))
 	}

@@ -154,3 +154,16 @@ func TestWhyAQueueIsFullAfterAFault(t *testing.T) {
 		}
 	}
 }
+
+// What a cut has held back before the proxy comes all at once, and overflows the queues behind it.
+func TestWhyAProxyDropsAfterACut(t *testing.T) {
+	const read = 0
+	for _, senders := range []string{"1", "2"} {
+		past := recalled(t, lab.Run{Lab: &ZeroMQ, Seed: 1,
+			Settings: lab.Settings("pattern", "proxy", "senders", senders, "hwm", "3", "messages", "20", "every", "300ms", "work", "100ms"),
+			Script:   []lab.Action{{At: 1300 * sim.Millisecond, Do: "cut pub/0"}, {At: 3300 * sim.Millisecond, Do: "heal"}}})
+		if said := past.WhyCheck(read).Clauses(); !slices.ContainsFunc(said, func(c lab.Clause) bool { return strings.HasSuffix(c.Text.En, "is cut") }) {
+			t.Errorf("%s senders: expected the cut in %v", senders, said)
+		}
+	}
+}
