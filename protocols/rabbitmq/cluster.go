@@ -22,6 +22,7 @@ type cluster struct {
 	self         int // this node
 	standing     standing
 	leaving      bool // Shutdown has begun
+	handedOver   bool // its leaving is among the changes that it has made
 	life         uint64
 	nodes        []peer
 	links        map[Conn]*link

@@ -77,3 +77,35 @@ func TestAutoDeleteExchangeAfterARestart(t *testing.T) {
 		}
 	}
 }
+
+// A senior node that has handed over gives out no number any more: its heir gives out the same ones.
+// Clients of all nodes declare at each step of its shutdown, the same queue or one each.
+func TestDeclareWhileTheSeniorNodeLeaves(t *testing.T) {
+	for _, names := range []string{"qqq", "abc"} {
+		for _, declare := range []amqp.QueueDeclare{{Durable: true}, *declareQuorum(false)} {
+			for step := range int64(8) {
+				w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000, Policy: Policy{Mirrors: -1}}, 3)
+				w.run(1_000_000)
+				clients := []*client{w.client(0), w.client(1), w.client(2)}
+				w.nodes[0].broker.Shutdown(w.agenda.Now)
+				w.drain(w.nodes[0])
+				w.run(step * delayMicros / 2)
+				for node, c := range clients {
+					declare.Queue = names[node:][:1]
+					c.say(1, &declare)
+				}
+				w.run(1_000_000)
+				clients[1].expect("queue.declare-ok")
+				clients[2].expect("queue.declare-ok")
+				for node := 1; node < 3; node++ {
+					queue, c, other := names[node:][:1], clients[node], clients[3-node]
+					c.publish(queue, "m")
+					w.run(1_000_000)
+					other.say(1, &amqp.BasicGet{Queue: queue, NoAck: true})
+					w.run(1_000_000)
+					other.expect("basic.get-ok")
+				}
+			}
+		}
+	}
+}

@@ -68,6 +68,12 @@ type agreed struct{ Token uint64 }
 func (*agreed) ID() amqp.ID                       { return ownClass | 63 }
 func (m *agreed) Arguments(see func(string, any)) { see("token", &m.Token) }
 
+// declined answers a proposal that came to a senior node after it had handed over.
+type declined struct{ Token uint64 }
+
+func (*declined) ID() amqp.ID                       { return ownClass | 67 }
+func (m *declined) Arguments(see func(string, any)) { see("token", &m.Token) }
+
 // join asks for all that is declared. The answer, a briefing, stands between teaching and taught.
 type (
 	join     struct{}
@@ -162,6 +168,12 @@ func (b *Broker) make(now int64, c change, version uint64) {
 func (b *Broker) order(now int64, from int, token uint64, c change) {
 	o := &ordered{from: from, token: token}
 	if m, ok := c.(*queueMade); ok {
+		if b.handedOver { // its heir gives out the same numbers. Its own clients are about to be left
+			if l := b.linkTo(from); l != nil {
+				l.say(&declined{token})
+			}
+			return
+		}
 		numbered := *m // the proposal stays without a number: with one, a second time would move the queue
 		if !m.Exclusive && !b.running.has(int(m.Leader)) {
 			numbered.Leader = uint8(b.self) // the node that was chosen is gone since
@@ -359,6 +371,10 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		}
 	case *agreed:
 		b.agreed(m.Token)
+	case *declined:
+		if _, waits := b.proposals[m.Token]; waits && b.senior != l.node {
+			b.proposeTo(now, m.Token)
+		}
 	case change: // of a briefing, or by makeApart
 		if b.briefing != nil && b.briefing.from == l {
 			b.briefing.changes = append(b.briefing.changes, m)

@@ -50,7 +50,7 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 		return
 	}
 	if node == b.self {
-		if !m.Orderly {
+		if b.handedOver = m.Orderly; !m.Orderly {
 			b.restart() // the others have gone on without this one
 		}
 		return // it keeps what it has: who knows whether the others have heard

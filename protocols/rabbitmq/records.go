@@ -22,6 +22,7 @@ var recordTypes = numbered(
 	of[hello]("node.hello"), of[join]("node.join"), of[teaching]("node.teaching"), of[taught]("node.taught"), of[side]("node.side"), of[giveUp]("node.give-up"),
 	of[clients]("node.clients"),
 	of[propose]("change.propose"), of[apply]("change.apply"), of[applied]("change.applied"), of[agreed]("change.agreed"),
+	of[declined]("change.declined"),
 	of[follow]("mirror.follow"), of[keep]("mirror.keep"), of[held]("mirror.held"), of[whole]("mirror.whole"), of[quorumHere]("quorum.here"), of[quorumSaid]("quorum.said"),
 	of[quorumLeads]("quorum.leads"), of[quorumGone]("quorum.gone"),
 )

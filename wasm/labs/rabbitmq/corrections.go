@@ -73,6 +73,15 @@ func declaresInTrouble(v lab.Values, script []lab.Action) bool {
 	return v.Int("brokers") > 2 && (byHand || script[0].At <= 25*v.Time("delay"))
 }
 
+// declaresAtShutdown says whether a broker may be shut down while a queue is made.
+func declaresAtShutdown(v lab.Values, script []lab.Action) bool {
+	if !lab.Mentions(" "+orderStop)(v, script) {
+		return false
+	}
+	byHand := lab.Mentions("-queue")(v, script) || lab.Mentions(orderImport)(v, script)
+	return byHand || script[0].At <= 25*v.Time("delay") || isUneven(v, script)
+}
+
 // meetsNewQueue says whether a client may declare a queue that its broker has only just heard of, or
 // in the midst of a fault.
 func meetsNewQueue(v lab.Values, script []lab.Action) bool {
