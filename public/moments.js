@@ -54,15 +54,19 @@ export function failure(checks, about) {
   return failed?.find((check) => about && check.name === about) ?? failed?.[0];
 }
 
+/** Said after a failure: what is missing in a run that was cut off may only have been late. @param {Status} status */
+const timeWasUp = ({ now, cut_off: cutOff }) => (cutOff ? ` ${fill(words.cutOff, seconds(now))}` : "");
+
 /** @param {Status} status @param {string} [about] @returns {[string, string]} */
-function verdict({ now, cut_off: cutOff, checks }, about) {
+function verdict(status, about) {
+  const { now, cut_off: cutOff, checks } = status;
   const failed = failure(checks, about);
   const check = failed ?? checks?.find((check) => about && check.name === about) ?? checks?.[0];
   const found = say(check?.detail) || say(check?.claim).slice(0, -1);
   const over = fill(cutOff ? words.cutOff : words.finished, seconds(now));
   if (!found || (cutOff && !failed)) return [over, ""];
   // A node's name, "n/0", stays as it is.
-  return [found.replace(/^\w(?!\S*\/)/, (first) => first.toUpperCase()) + say(words.stop), failed ? say(words.broken) + say(failed.claim) : over];
+  return [found.replace(/^\w(?!\S*\/)/, (first) => first.toUpperCase()) + say(words.stop), failed ? say(words.broken) + say(failed.claim) + timeWasUp(status) : over];
 }
 
 /**
@@ -83,6 +87,6 @@ export function remedy(status, opened, lab) {
     before: say(words.better),
     name: setting(lab, name, value).join(say(words.colon)),
     link: `${path}?${[found, ...kept].join("&")}`,
-    after: say(words.wouldHold) + say(failed.claim),
+    after: say(words.wouldHold) + say(failed.claim) + timeWasUp(status),
   };
 }

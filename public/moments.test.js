@@ -29,6 +29,7 @@ test("the verdict is what the first check that failed has found", () => {
   assert.deepEqual(end({ checks: [{ ...held, detail: text("") }] }), ["Records stay.", "Finished after 1.50 s."]);
   assert.deepEqual(end({ checks: null }), ["Finished after 1.50 s.", ""]);
   assert.deepEqual(end({ checks: [held], cut_off: true }), ["Stopped at 1.50 s: the run's time was up before all was done.", ""]);
+  assert.deepEqual(end({ checks: [failed], cut_off: true }), ["Two copies.", "What should have held: No copies. Stopped at 1.50 s: the run's time was up before all was done."]);
 });
 
 test("a preset's verdict is of the check that it is about, unless another has failed", () => {
@@ -50,6 +51,7 @@ test("a preset's broken claim leads to the setting that keeps it", () => {
     link: "queue/kafka?acks=all&seed=1&v=2",
     after: " this would hold: Kept.",
   });
+  assert.equal(remedy({ ...status, cut_off: true }, opened, lab)?.after, " this would hold: Kept. Stopped at 0.00 s: the run's time was up before all was done.");
   assert.equal(remedy(status, { ...opened, run: { ...run, seed: 2 } }, lab), null);
   assert.equal(remedy({ ...status, finished: false }, opened, lab), null);
 });

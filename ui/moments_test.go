@@ -87,6 +87,19 @@ func TestRemedyFollowsTheVerdict(t *testing.T) {
 	}
 }
 
+// What is missing at the end of a run that was cut off may only have been late.
+func TestFailureSaysThatTimeWasUp(t *testing.T) {
+	b := newBrowser(t)
+	failed := []api.Check{{State: "failed", Claim: api.Text{En: "All hear.", Zh: "人人听到。"}, Detail: api.Text{En: "3 never heard", Zh: "3 个没听到"}}}
+	b.status(api.Status{Now: 9_000_000, Finished: true, Checks: failed})
+	b.lacks("time was up")
+	b.status(api.Status{Now: 9_000_000, Finished: true, CutOff: true, Checks: failed})
+	b.shows("<strong>3 never heard.</strong>")
+	b.shows("What should have held: All hear. Stopped at 9.000 s: the run")
+	b.m.Lang = Chinese
+	b.shows("本应做到：人人听到。 运行在 9.000 s 停止：时间到了，但事情还没有做完。")
+}
+
 // The run that a remedy leads to tells of the claim that was promised, not of the lab's first.
 func TestVerdictAfterARemedyTellsOfThePromise(t *testing.T) {
 	b := newBrowser(t)

@@ -57,6 +57,9 @@ func viewVerdict(m *Model) *Node {
 		} else {
 			line.add(m.say(wBroken, m.say(*broken)))
 		}
+		if m.Status.CutOff { // what is missing may only have been late
+			line.add(" ", m.say(how, formatMicros(m.Status.Now)))
+		}
 		line.add(" ", button("number", AskOdds{}, m.say(wOdds)), " ", askAnswer(m))
 	case m.Present && m.canShowBoth(): // a presentation has no panels to compare in
 		label := wShowBoth
