@@ -73,7 +73,8 @@ func (w *world) customerRows(n *node, c *customer) []lab.Row {
 		call.Cells = []lab.Cell{{Text: lab.Plain(text), Color: lab.Orange, Look: lab.Hatched}}
 	}
 	told := lab.Row{Label: lab.Text{En: "receipts", Zh: "回执"}, Form: lab.Tail, Room: min(w.plan.orders, shownOrders), Sample: lab.Plain("#24")}
-	for _, number := range c.last {
+	told.More = max(0, len(c.ended)-shownOrders)
+	for _, number := range c.ended[told.More:] {
 		cell := orders.Cell(number, lab.Green, lab.Usual)
 		if w.book.All[number].Fate == orders.Failed {
 			cell.Color, cell.Look = cellFaulty.Color, cellFaulty.Look

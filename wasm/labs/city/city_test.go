@@ -303,3 +303,10 @@ func TestAWaitCountsThoughItsCustomerCrashes(t *testing.T) {
 		}
 	}
 }
+
+func TestCardCountsTheReceiptsThatItLeavesOut(t *testing.T) {
+	p := play(t, lab.Run{Seed: 1, Settings: lab.Settings("customers", "1", "orders", "11")})
+	if row := p.World.Card(0).Rows[2]; row.More != 3 || len(row.Cells) != 8 || row.Cells[0].Text.En != "#4" {
+		t.Errorf("%d more before %v, expected 3 before #4 to #11", row.More, row.Cells)
+	}
+}

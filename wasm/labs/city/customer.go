@@ -23,8 +23,8 @@ type customer struct {
 	order  int // the one under way; -1: none
 	asked  []sim.NodeID
 	turn   int
-	extra  int // orders that a visitor wants
-	last   []int
+	extra  int      // orders that a visitor wants
+	ended  []int    // the orders that it has finished in this life
 	since  sim.Time // when it began to look for a shop in vain; 0: it knows one
 	timer  driver.Timer
 }
@@ -233,7 +233,7 @@ func (c *customer) done(h *sim.Host, fate orders.Fate) {
 	}
 	h.Note(note, about(c.order, c.asked[len(c.asked)-1]))
 	c.w.book.End(h.Now(), c.order, fate)
-	c.last = orders.Latest(c.last, c.order, shownOrders)
+	c.ended = append(c.ended, c.order)
 	c.order = -1
 	h.After(c.w.plan.think, timerPlace)
 }
