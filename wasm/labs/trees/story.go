@@ -2,6 +2,7 @@ package trees
 
 import (
 	"slices"
+	"strings"
 
 	"grapevine/protocols/plumtree"
 	"grapevine/wasm/lab"
@@ -169,11 +170,18 @@ func (s *story) findWays() {
 }
 
 // named are messages, a bit each, by their names, which lead to their stories.
+// None is left out: an ellipsis would hide the gaps.
 func named(label lab.Text, bits uint64) []lab.Fact {
-	if bits>>1 == 0 {
+	var all []string
+	for number := 1; number <= maxMessages; number++ {
+		if bit := bits & (1 << number); bit != 0 {
+			all = append(all, names(bit))
+		}
+	}
+	if all == nil {
 		return nil
 	}
-	return []lab.Fact{{Label: label, Value: lab.Plain(names(bits))}}
+	return []lab.Fact{{Label: label, Value: lab.Plain(strings.Join(all, " "))}}
 }
 
 func names(bits uint64) string {

@@ -373,3 +373,12 @@ func TestACutOffPartExcusesOnlyItself(t *testing.T) {
 		t.Error("a link of version 4 that cuts off one node gets a notice")
 	}
 }
+
+// "#1 #2 … #7" would be read as all seven.
+func TestInspectShowsAGapInTheMessages(t *testing.T) {
+	g := open(t, 1, []lab.Action{{At: 14 * sim.Second, Do: "cut node/9"}, {At: 17 * sim.Second, Do: "heal"}}, "messages", "7")
+	g.run(35 * sim.Second)
+	if has := g.inspect(9)[3].Parts[0].Value.En; has != "#1 #2 #3 #5 #6 #7" {
+		t.Errorf("node/9 has %q, expected all but #4", has)
+	}
+}
