@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -61,6 +62,35 @@ func TestLossesHaveTheirTime(t *testing.T) {
 		{"rpc/call-id transport=http1 loss=20% seed=2", "returned=25"},
 		{"rpc/transport transport=datagram loss=30%", "returned=60"},
 	})
+}
+
+// A card counts what the journal has, after a restart and at the end of a stream too.
+func TestCardsOfCalls(t *testing.T) {
+	for _, c := range []struct {
+		run, at string
+		node    sim.NodeID
+		label   string
+		want    string
+	}{
+		{"rpc/semantics crash-at-most", "160ms", 1, "executions", "1"},
+		{"rpc/semantics crash-exactly", "end", 1, "executions", "12"},
+		{"rpc/grpc", "200ms", 0, "may send", ""}, // its only stream is over, and it still reads
+		{"rpc/grpc kind=server tasks=1 messages=20 window=100 read=200ms", "500ms", 1, "may send", "0 B 0/100"},
+		{"rpc/grpc kind=server tasks=1 messages=20 window=100 read=200ms", "500ms", 1, "calls", "Browse #1"},
+		{"rpc/grpc kind=bidi tasks=1 messages=20", "800ms", 0, "calls", "Haggle #1 15/40"},
+		{"rpc/grpc kind=bidi tasks=1 messages=20", "800ms", 1, "calls", "Haggle #1 8/20"},
+	} {
+		rows := playUntil(t, []string{c.run, c.at}).World.Card(c.node).Rows
+		var shown []string
+		for _, cell := range rows[slices.IndexFunc(rows, func(r lab.Row) bool { return r.Label.En == c.label })].Cells {
+			if shown = append(shown, cell.Text.En); cell.Max > 0 {
+				shown = append(shown, fmt.Sprint(cell.Value, "/", cell.Max))
+			}
+		}
+		if got := strings.Join(shown, " "); got != c.want {
+			t.Errorf("%s at %s: node %d shows %s: %q, expected %q", c.run, c.at, c.node, c.label, got, c.want)
+		}
+	}
 }
 
 func TestGRPCWithoutItsServer(t *testing.T) {

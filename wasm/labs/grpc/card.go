@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"grapevine/protocols/grpc"
+	"grapevine/protocols/http2"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -23,6 +24,7 @@ func (w *world) card(node sim.NodeID) lab.Card {
 // most need.
 type gauges struct {
 	calls  int
+	open   int // of their streams: a call that is still read may have none, and so no window
 	send   int // what the peer lets it send
 	queued int // what it would like to
 	unread int
@@ -30,24 +32,25 @@ type gauges struct {
 }
 
 func (g *gauges) take(call *grpc.Call, p *conn, now sim.Time) {
-	send := max(p.grpc.HTTP().SendWindow(call.Stream()), 0)
 	if call.Deadline < int64(sim.Forever) {
 		g.left = min(g.left, max(sim.Time(call.Deadline)-now, 0))
 	}
-	if g.calls == 0 {
-		g.send = send
+	if http := p.grpc.HTTP(); http.StreamState(call.Stream()) != http2.Done {
+		if send := max(http.SendWindow(call.Stream()), 0); g.open == 0 || send < g.send {
+			g.send = send
+		}
+		g.open++
 	}
 	g.calls++
-	g.send = min(g.send, send)
 	g.queued, g.unread = max(g.queued, call.Queued()), max(g.unread, call.Unread())
 }
 
 // rows are the bars that both ends have.
 func (g *gauges) rows(p *plan) []lab.Row {
 	window := int64(p.window)
-	bar := func(label lab.Text, value int, color string) lab.Row {
+	bar := func(label lab.Text, value, calls int, color string) lab.Row {
 		row := lab.Row{Label: label, Form: lab.Gauge}
-		if g.calls > 0 {
+		if calls > 0 {
 			row.Cells = []lab.Cell{{Text: lab.Plain(fmt.Sprintf("%d B", value)), Color: color, Value: min(int64(value), window), Max: window}}
 		}
 		return row
@@ -57,9 +60,9 @@ func (g *gauges) rows(p *plan) []lab.Row {
 		color = lab.Pink
 	}
 	return []lab.Row{
-		bar(lab.Text{En: "may send", Zh: "还能发送"}, g.send, color),
-		bar(lab.Text{En: "held back", Zh: "被挡住的"}, g.queued, lab.Pink),
-		bar(lab.Text{En: "unread", Zh: "未读"}, g.unread, lab.Orange),
+		bar(lab.Text{En: "may send", Zh: "还能发送"}, g.send, g.open, color),
+		bar(lab.Text{En: "held back", Zh: "被挡住的"}, g.queued, g.calls, lab.Pink),
+		bar(lab.Text{En: "unread", Zh: "未读"}, g.unread, g.calls, lab.Orange),
 	}
 }
 
@@ -76,11 +79,13 @@ func (w *world) clientRows(c *clientNode) []lab.Row {
 	}
 	calls := lab.Row{Label: lab.Text{En: "calls", Zh: "调用"}}
 	g := gauges{left: sim.Forever}
+	n := w.plan.messages
+	all := [...]int{unary: 0, serverStream: 1 + n, clientStream: n + 1, bothStream: 2 * n} // to and fro
 	for _, t := range c.tasks {
 		switch {
 		case t.step == taskCalling:
 			g.take(t.call, t.conn, now)
-			calls.Cells = append(calls.Cells, w.callCell(&w.history[t.place], t.received+t.sent, t.due[hasRead] != never, t.call))
+			calls.Cells = append(calls.Cells, w.callCell(&w.history[t.place], t.received+t.sent, all[t.kind], t.due[hasRead] != never, t.call))
 		case t.underWay():
 			g.left = min(g.left, max(w.deadline(t.place)-now, 0))
 			calls.Cells = append(calls.Cells, lab.Cell{Text: lab.Plain(w.history[t.place].name()), Look: lab.Faded})
@@ -101,8 +106,8 @@ func (w *world) clientRows(c *clientNode) []lab.Row {
 }
 
 // callCell shows a call: lit while a message is worked on, hatched while it
-// waits for the other end, and how many of its messages are through.
-func (w *world) callCell(c *callRecord, messages int, working bool, call *grpc.Call) lab.Cell {
+// waits for the other end, and how many of all its messages are through, if all is not 0.
+func (w *world) callCell(c *callRecord, through, all int, working bool, call *grpc.Call) lab.Cell {
 	cell := lab.Cell{Text: lab.Plain(c.name()), Color: kindColors[c.kind], Look: lab.Hatched}
 	if working {
 		cell.Look = lab.Lit
@@ -110,12 +115,7 @@ func (w *world) callCell(c *callRecord, messages int, working bool, call *grpc.C
 	if call.Queued() > 0 {
 		cell.Color = lab.Pink
 	}
-	if all := w.plan.messages + 1; c.kind != unary {
-		if c.kind == bothStream {
-			all = 2 * w.plan.messages
-		}
-		cell.Value, cell.Max = int64(min(messages, all)), int64(all)
-	}
+	cell.Value, cell.Max = int64(min(through, all)), int64(all)
 	return cell
 }
 
@@ -133,6 +133,7 @@ func (w *world) serverRows(k *serverNode) []lab.Row {
 	calls := lab.Row{Label: lab.Text{En: "calls", Zh: "调用"}}
 	streams := lab.Row{Label: lab.Text{En: "streams", Zh: "流"}, Form: lab.Table}
 	g := gauges{left: sim.Forever}
+	all := [...]int{clientStream: w.plan.messages, bothStream: w.plan.messages} // a server counts only what comes
 	for i := range k.jobs {
 		j := &k.jobs[i]
 		if j.call == nil {
@@ -149,7 +150,8 @@ func (w *world) serverRows(k *serverNode) []lab.Row {
 			calls.Cells = append(calls.Cells, lab.Cell{Text: lab.Text{En: "from outside", Zh: "来自外部"}, Color: lab.Grey})
 			continue
 		}
-		calls.Cells = append(calls.Cells, w.callCell(&w.history[j.place], j.received, j.working, j.call))
+		c := &w.history[j.place]
+		calls.Cells = append(calls.Cells, w.callCell(c, j.received, all[c.kind], j.working, j.call))
 	}
 	rows := []lab.Row{calls, streams, w.deadlineRow(&g)}
 	return append(rows, g.rows(&w.plan)...)

@@ -166,9 +166,9 @@ func (w *calls) calleeRows(c *callee) []lab.Row {
 	if w.plan.shows.tables {
 		rows = append(rows, tableRow(c.table, c.lookup))
 	}
-	if w.plan.shows.counter {
+	if w.plan.shows.counter { // of the only server; like the counter, its executions count over all its lives
 		rows = append(rows, lab.Row{Label: lab.Text{En: "counter", Zh: "计数器"}, Cells: []lab.Cell{{Text: lab.Plain(strconv.FormatInt(w.lives[c.member].counter, 10)), Color: lab.Orange}}},
-			lab.Row{Label: lab.Text{En: "executions", Zh: "执行次数"}, Cells: []lab.Cell{{Text: lab.Plain(strconv.FormatUint(c.machine.Executions(), 10))}}})
+			lab.Row{Label: lab.Text{En: "executions", Zh: "执行次数"}, Cells: []lab.Cell{{Text: lab.Plain(strconv.Itoa(w.tally.executed))}}})
 	}
 	if w.plan.shows.waits {
 		rows = append(rows, stuckRow(c.fullest()))

@@ -308,7 +308,7 @@ func (w *calls) inspectCallee(c *callee) []lab.Fact {
 	}
 	facts := []lab.Fact{
 		lab.NumberFact(lab.Text{En: "life", Zh: "第几次启动"}, int(w.lives[c.member].boots)),
-		lab.NumberFact(lab.Text{En: "executions", Zh: "执行次数"}, int(c.machine.Executions())),
+		lab.NumberFact(lab.Text{En: "executions in this life", Zh: "本次启动后的执行次数"}, int(c.machine.Executions())),
 		lab.NumberFact(lab.Text{En: "running now", Zh: "正在执行"}, c.machine.Running()),
 	}
 	if w.plan.shows.counter {
