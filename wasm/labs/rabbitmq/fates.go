@@ -36,12 +36,12 @@ type became struct {
 	read       uint64   // those of whose consumers one has worked on it
 	left       uint64   // those that have forgotten it as they delivered it
 	dropped    uint64   // those that have thrown it away
+	metFull    uint64   // those that were full, and did not take it
 	buried     uint64   // those that have sent it to a dead letter exchange
 	given      sim.Time // when it was last delivered; 0: never
 	dead       sim.Time // when it came among the dead letters; 0: never
 	stray      bool     // its routing key is one that no binding is meant for
 	returned   bool
-	metFull    bool // a queue was full, and did not take it
 	unroutable bool
 	loss       *sim.Event // the note that says that it is lost, or would; nil: it is not
 	buriedIn   string     // the exchange that it was last sent to as a dead letter
@@ -365,7 +365,7 @@ func (s *server) passed(h *sim.Host, e *rabbitmq.Event, number int) {
 			h.Note(noteNowhere, int64(number))
 		}
 	case rabbitmq.Refused:
-		b.metFull = true
+		b.metFull |= 1 << s.w.queue(e.Queue)
 	case rabbitmq.DeadLettered:
 		b.buried |= 1 << s.w.queue(e.Queue)
 		b.buriedIn, b.buriedFor = e.Exchange, reasons[e.Reason]
@@ -451,7 +451,7 @@ func (w *world) trace(number int) lab.Trace {
 		return lab.Trace{Fate: lab.Text{En: "worked on more than once", Zh: "被处理了不止一次"}}
 	case f == dropped && !b.isDroppedUnread():
 		return lab.Trace{Fate: lab.Text{En: "thrown away by a consumer that cannot work on it", Zh: "消费者无法处理，把它丢掉了"}}
-	case f == vanished && b.metFull && b.queues == 0:
+	case f == vanished && b.metFull != 0 && b.queues == 0:
 		return lab.Trace{Fate: lab.Text{En: "gone: a full queue has refused it, and nobody was told", Zh: "没了：队列满了，拒绝了它，也没人知道"}}
 	}
 	return lab.Trace{Fate: fateNames[f]}

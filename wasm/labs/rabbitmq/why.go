@@ -161,7 +161,7 @@ func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 		return lab.At(0, "its producer has to publish #%d again", "生产者得重新发布 #%d", number).Because(past.Event(refusal))
 	}
 	if w.fate(number) == vanished && w.argument("x-overflow") == "reject-publish" && !lab.Severed(w.net, producer, master, m.Sent, now) {
-		return lab.All(w.full(past, m.Sent), unconfirmed(past, m.Sent))
+		return lab.All(w.noRoom(past, number, m.Sent), unconfirmed(past, m.Sent))
 	}
 	if causes := w.withoutMajority(past, w.queues[0]); causes != nil && (w.plan.confirms || w.fate(number) != vanished) {
 		return causes
@@ -318,7 +318,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		return past.Setting("rollbacks")
 	case noteTrouble:
 		if strings.Contains(w.troubles[e.Value], "has refused a message") && w.argument("x-overflow") == "reject-publish" {
-			return w.full(past, e.At)
+			return w.noRoomForOrder(past, e)
 		}
 		if w.plan.brokers == 1 {
 			return byOrder(past, e.At)
@@ -349,7 +349,7 @@ func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Cau
 		return lab.All(w.unbound(past, number, e.At), past.Setting("mandatory"))
 	case noteRefused:
 		if w.argument("x-overflow") == "reject-publish" {
-			return w.full(past, e.At)
+			return w.noRoom(past, number, e.At)
 		}
 		return lab.Or(w.masterless(past, e.Node, e.At), byOrder(past, e.At, "delete-exchange"))
 	case noteBegins, noteDone:

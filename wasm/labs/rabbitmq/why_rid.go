@@ -20,6 +20,21 @@ func (w *world) full(past *lab.Past, at sim.Time) lab.Causes {
 	return lab.All(full.Because(past.Setting("length")), past.Setting("overflow"))
 }
 
+// noRoom is why queues have refused a message.
+func (w *world) noRoom(past *lab.Past, number int, at sim.Time) lab.Causes {
+	return lab.All(w.untaken(past, number, w.became[number].metFull, at), w.full(past, at))
+}
+
+// noRoomForOrder is why queues have refused a part of the transaction that has ended with a note.
+func (w *world) noRoomForOrder(past *lab.Past, e *sim.Event) lab.Causes {
+	for number := range w.All {
+		if w.became[number].metFull != 0 && w.All[number].Settled == e.At && w.producerOf(number) == e.Node {
+			return w.noRoom(past, number, e.At)
+		}
+	}
+	return w.full(past, e.At)
+}
+
 // importedWith is the latest import, if no queue has an argument by the lab's settings.
 func (w *world) importedWith(past *lab.Past, argument string) lab.Causes {
 	for _, q := range w.plan.topology.queues {
@@ -32,7 +47,7 @@ func (w *world) importedWith(past *lab.Past, argument string) lab.Causes {
 
 // whyRid is why a queue has got rid of a message, for one of the reasons of whyDropped.
 func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) lab.Causes {
-	cannot := past.Event(w.about(past, e, number, noteCannot))
+	cannot, droppers := past.Event(w.about(past, e, number, noteCannot)), w.became[number].dropped
 	switch reason {
 	case reasons[rabbitmq.Rejected]:
 		return lab.All(cannot, past.Setting("refusal"), lab.If(e.Code == noteDropped, past.Setting("dead")))
@@ -40,11 +55,11 @@ func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) l
 		ttl := lab.Or(w.importedWith(past, "x-message-ttl"), past.Setting("ttl"))
 		if back := w.about(past, e, number, noteBack); back != nil {
 			return lab.At(e.At, "the time to live of #%d does not begin anew when it is put back", "#%d 重新入队时，TTL 不会重新计算", number).
-				Because(past.Event(back), w.untaken(past, number, e.At), ttl)
+				Because(past.Event(back), w.untaken(past, number, droppers, e.At), ttl)
 		}
-		return lab.At(e.At, "no consumer has taken #%d within its time to live", "#%d 在 TTL 之内没有被消费者取走", number).Because(w.untaken(past, number, e.At), ttl)
+		return lab.At(e.At, "no consumer has taken #%d within its time to live", "#%d 在 TTL 之内没有被消费者取走", number).Because(w.untaken(past, number, droppers, e.At), ttl)
 	case reasons[rabbitmq.TooMany]:
-		return lab.All(w.untaken(past, number, e.At), w.full(past, e.At))
+		return lab.All(w.untaken(past, number, droppers, e.At), w.full(past, e.At))
 	case reasons[rabbitmq.DeliveryLimit]:
 		return lab.At(e.At, "#%d has come back more often than its queue allows", "#%d 重新入队的次数超过了队列的限制", number).Because(cannot, lab.Or(w.importedWith(past, "x-delivery-limit"), past.Setting("type")))
 	case noDeadQueue:
@@ -53,14 +68,17 @@ func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) l
 	return byOrder(past, e.At, "delete-")
 }
 
-// untaken says why consumers did not take a message until an instant at which their queue got
-// rid of it; nil if they only had too much to do.
-func (w *world) untaken(past *lab.Past, number int, until sim.Time) lab.Causes {
+// untaken says why consumers did not take a message until an instant at which these queues
+// (0: any) got rid of it or refused it; nil if they only had too much to do.
+func (w *world) untaken(past *lab.Past, number int, queues uint64, until sim.Time) lab.Causes {
 	b, sent := &w.became[number], w.All[number].Sent
 	var absent, held, crowded lab.Causes
 	for id, name := range w.queues {
 		kept := w.push.Step(messages.Keeps, number, id, until)
-		if kept == nil || name == deadQueue || b.dropped != 0 && b.dropped>>id&1 == 0 || b.read>>id&1 != 0 {
+		if (queues&b.metFull)>>id&1 != 0 {
+			kept = &messages.Step{At: sent, Node: w.master(id, until)} // where and when it would have been
+		}
+		if kept == nil || name == deadQueue || queues != 0 && queues>>id&1 == 0 || b.read>>id&1 != 0 {
 			continue
 		}
 		consumers := w.queueOf(number, id).Consumers

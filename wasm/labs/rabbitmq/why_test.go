@@ -40,9 +40,13 @@ func TestWhyNamesTheRealCause(t *testing.T) {
 		{"ttl=1s", "1.5s crash broker/0; 8s restart broker/0", "kept", "broker/0 crashes", ""},
 		{"ttl=2s", "1s crash broker/0; 4s restart broker/0", "kept", "broker/0 crashes", ""},
 		{"length=3", "1s cut producer/0; 4s heal", "kept", "is cut", ""},
+		{"length=2 overflow=reject-publish confirms=false", "1s pause consumer/0", "kept", "consumer/0 is paused", ""},
+		{"length=2 overflow=reject-publish together=3", "1s pause consumer/0", "whole", "consumer/0 is paused", ""},
+		{"length=2 overflow=reject-publish together=3 transactions=all", "1s pause consumer/0", "whole", "consumer/0 is paused", ""},
 		// Nor would one, if each queue had its consumer.
 		{"consumers=1 ttl=2s", "0s heal", "kept", "“Consumers” is set to “1”", ""},
 		{"late=5s length=3", "0s heal", "kept", "“One after another” is set to “5s”", ""},
+		{"consumers=1 length=3 overflow=reject-publish confirms=false", "0s heal", "kept", "“Consumers” is set to “1”", ""},
 		{"producers=2 ttl=1s", "0s heal", "kept", "Time to live", "consumer/"},
 		// More consumers would not help.
 		{"ttl=1s", "900ms send consumer/1 consume bar", "kept", "consumer/1 consume bar", "“Consumers”"},
