@@ -93,6 +93,21 @@ func TestCardsOfCalls(t *testing.T) {
 	}
 }
 
+// #13 is told "sold out", which was meant for #10: that is another call's answer too.
+func TestThriftCardMarksEveryWrongAnswer(t *testing.T) {
+	var marked []string
+	for _, row := range playUntil(t, []string{"rpc/thrift late", "end"}).World.Card(0).Rows {
+		for _, cell := range row.Cells {
+			if cell.Color == lab.Pink && cell.Look == lab.Lit {
+				marked = append(marked, cell.Text.En)
+			}
+		}
+	}
+	if want := []string{"#10 ← #7", "#13", "#16 ← #13", "#19 ← #16", "#22 ← #19"}; !slices.Equal(marked, want) {
+		t.Errorf("marked are %q, expected %q", marked, want)
+	}
+}
+
 func TestGRPCWithoutItsServer(t *testing.T) {
 	const crash = "\n400ms crash server/0"
 	wantTold(t, [][2]string{

@@ -72,13 +72,15 @@ func (w *world) function(n int) string {
 func (w *world) answerCell(n int) lab.Cell {
 	cell := orders.Cell(n, lab.Green, lab.Usual)
 	switch b := &w.became[n]; {
-	case w.book.All[n].Fate == orders.Refused:
-		cell.Color = lab.Yellow
 	case w.book.All[n].Fate == orders.Failed:
 		cell.Color, cell.Look = lab.Pink, lab.Crossed
-	case b.answer >= 0 && int(b.answer) != n:
+	case b.wrong:
 		cell.Color, cell.Look = lab.Pink, lab.Lit
-		cell.Text = lab.Plain(orders.Name(n) + " ← " + orders.Name(int(b.answer)))
+		if b.answer >= 0 { // only a receipt says whose it is
+			cell.Text = lab.Plain(orders.Name(n) + " ← " + orders.Name(int(b.answer)))
+		}
+	case w.book.All[n].Fate == orders.Refused:
+		cell.Color = lab.Yellow
 	}
 	return cell
 }

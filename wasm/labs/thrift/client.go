@@ -201,6 +201,7 @@ func (c *clientNode) returned(h *sim.Host, e thrift.Event) {
 		became.answer = int32(w.book.Find(receipt.Id))
 	}
 	if e.Bytes > 0 && e.Answer != e.Seq {
+		became.wrong = true
 		w.tally.wrong = append(w.tally.wrong, int(orders.Number(c.order)))
 		h.Note(noteWrong, int64(c.order))
 	}

@@ -52,6 +52,7 @@ type world struct {
 type became struct {
 	nth    int   // of its client's calls, from 1
 	failed bool  // a server could not do it
+	wrong  bool  // what came was the answer to another call
 	answer int32 // whose receipt came; -1: none
 	why    error // what the client was told, if it is no receipt
 }
