@@ -20,7 +20,8 @@ func replicaRows(w *cluster, b *brokerNode) (rows []lab.Row) {
 	for range w.copies() {
 		sample += " 0"
 	}
-	for _, part := range w.shownParts(b) {
+	own, others := b.placed(maxReplicas)
+	for _, part := range w.shownParts(own, len(others) > 0) {
 		line, log := lab.Row{Label: partName(part), Form: lab.Gauge}, lab.Row{Form: lab.Tail}
 		switch p, ok := b.broker.Partition(topic, part); {
 		case ok:
@@ -36,7 +37,7 @@ func replicaRows(w *cluster, b *brokerNode) (rows []lab.Row) {
 		line.Sample, log.Room, log.Sample = lab.Plain(sample), replicaCells+1, lab.Plain("00")
 		rows = append(rows, line, log)
 	}
-	return append(rows, w.officeRow(w.lives[b.member]), w.deviceLine(b))
+	return append(append(rows, w.otherRows(b, others)...), w.officeRow(w.lives[b.member]), w.deviceLine(b))
 }
 
 // copies is how many replicas a partition has.
@@ -48,10 +49,36 @@ func (w *cluster) copies() int {
 // than there are.
 func (w *cluster) minInsync() int { return min(int(w.plan.settings.MinInsync), w.copies()) }
 
-// shownParts are the partitions that a broker's card has room for: all of them
-// if they are few, else the first of those that it has. -1 keeps the place of
-// one that is still to come.
-func (w *cluster) shownParts(b *brokerNode) (parts []int32) {
+// placed splits a broker's partitions for a card with so many places: those that have
+// one each, and the others, which share the last.
+func (b *brokerNode) placed(places int) (own, others []broker.PartitionState) {
+	for _, p := range b.broker.Partitions() {
+		if !internal(p.Topic) {
+			own = append(own, p)
+		}
+	}
+	if len(own) <= places {
+		return own, nil
+	}
+	return own[:places-1], own[places-1:]
+}
+
+// otherRows name the partitions for whose logs a card has no room.
+func (w *cluster) otherRows(b *brokerNode, others []broker.PartitionState) []lab.Row {
+	if len(others) == 0 {
+		return nil
+	}
+	count := lab.Row{Label: lab.Text{En: "others", Zh: "其他分区"}, Form: lab.Gauge, Cells: []lab.Cell{{Text: lab.Plain(fmt.Sprint(len(others)))}}}
+	names := lab.Row{Form: lab.Tail, Sample: lab.Plain("★ P00")}
+	for i := range others {
+		names.Cells = append(names.Cells, lab.Cell{Text: w.partText(b, &others[i]), Color: lab.Grey})
+	}
+	return []lab.Row{count, names}
+}
+
+// shownParts are the partitions that have a place each on a broker's card: all of them
+// if they are few, else its own. -1 keeps the place of one that is still to come.
+func (w *cluster) shownParts(own []broker.PartitionState, full bool) (parts []int32) {
 	all := int(w.plan.settings.Partitions)
 	if all <= maxReplicas {
 		for part := range all {
@@ -59,12 +86,10 @@ func (w *cluster) shownParts(b *brokerNode) (parts []int32) {
 		}
 		return parts
 	}
-	for _, p := range b.broker.Partitions() {
-		if !internal(p.Topic) && len(parts) < maxReplicas {
-			parts = append(parts, p.Part)
-		}
+	for _, p := range own {
+		parts = append(parts, p.Part)
 	}
-	for len(parts) < min(maxReplicas, all*w.copies()/w.plan.brokers) {
+	for !full && len(parts) < min(maxReplicas, all*w.copies()/w.plan.brokers) {
 		parts = append(parts, -1)
 	}
 	return parts
@@ -109,14 +134,12 @@ func (w *cluster) partText(b *brokerNode, p *broker.PartitionState) lab.Text {
 // the files it lies in.
 func logRows(w *cluster, b *brokerNode) []lab.Row {
 	var rows []lab.Row
-	for _, p := range b.broker.Partitions() {
-		if internal(p.Topic) || len(rows)+2 > lab.MaxCardRows {
-			continue
-		}
+	own, others := b.placed(lab.MaxCardRows / 2)
+	for _, p := range own {
 		rows = append(rows, w.replicaRow(b, &p, stripCells, false), w.segmentRow(b.broker.Log(p.Topic, p.Part)))
 	}
 	// A place for each that is to come.
-	for most := (int(w.plan.settings.Partitions) + w.plan.brokers - 1) / w.plan.brokers; len(rows) < min(2*most, lab.MaxCardRows-1); {
+	for most := (int(w.plan.settings.Partitions) + w.plan.brokers - 1) / w.plan.brokers; len(others) == 0 && len(rows) < min(2*most, lab.MaxCardRows-1); {
 		rows = append(rows, lab.Row{Label: lab.Text{En: "no partition here", Zh: "这里没有分区"}, Form: lab.Tail}, lab.Row{Form: lab.Tail})
 	}
 	for i := range rows {
@@ -125,10 +148,10 @@ func logRows(w *cluster, b *brokerNode) []lab.Row {
 		}
 		rows[i].Sample = lab.Plain("00")
 	}
-	return rows
+	return append(rows, w.otherRows(b, others)...)
 }
 
-// maxReplicas is how many partitions the card of a replica's broker shows.
+// maxReplicas is how many places for partitions the card of a replica's broker has.
 const maxReplicas = 5
 
 // list is brokers by their numbers.

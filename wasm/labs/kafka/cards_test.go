@@ -3,6 +3,7 @@ package kafka
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"unicode/utf8"
 
@@ -240,6 +241,40 @@ func TestBatchCell(t *testing.T) {
 	} {
 		if got := batchCell(&b).Text.En; got != want {
 			t.Errorf("a batch of %v is shown as %s, want %s", b.IDs, got, want)
+		}
+	}
+}
+
+// A card has room for the logs of five or six partitions, and names the others.
+func TestCardsNameEveryPartition(t *testing.T) {
+	for _, c := range []struct {
+		lab      *lab.Lab
+		settings []string
+		node     string
+		want     []string
+	}{
+		{&Replicas, []string{"partitions", "5", "faults", "none"}, "broker/2", []string{"P0", "P1", "★ P2", "P3", "P4"}},
+		{&Replicas, []string{"partitions", "6", "faults", "none"}, "broker/2", []string{"P0", "P1", "★ P2", "P3", "P4", "★ P5"}},
+		{&Kafka, []string{"partitions", "7", "brokers", "1"}, "broker/0",
+			[]string{"partition 0 ★", "partition 1 ★", "partition 2 ★", "partition 3 ★", "partition 4 ★", "★ P5", "★ P6"}},
+	} {
+		p, faults, err := lab.Open(lab.Run{Lab: c.lab, Seed: 1, Settings: lab.Settings(c.settings...)})
+		if err != nil || len(faults) > 0 {
+			t.Fatal(err, faults)
+		}
+		p.Advance(8*sim.Second, 1<<20)
+		node, _ := p.World.Net.Named(c.node)
+		rows := p.World.Card(node).Rows
+		var got []string
+		for _, row := range rows {
+			got = append(got, row.Label.En)
+			for _, cell := range row.Cells {
+				got = append(got, cell.Text.En)
+			}
+		}
+		got = slices.DeleteFunc(got, func(s string) bool { return !strings.Contains(s, "P") && !strings.HasPrefix(s, "partition") })
+		if !slices.Equal(got, c.want) || len(rows) != lab.MaxCardRows {
+			t.Errorf("%s %v: %d rows name %q, expected %q", c.lab.ID, c.settings, len(rows), got, c.want)
 		}
 	}
 }
