@@ -1,6 +1,8 @@
 package zeromq
 
 import (
+	"unicode/utf8"
+
 	"grapevine/protocols/zeromq"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
@@ -70,6 +72,9 @@ func (w *world) queues(e *end, closed bool) lab.Row {
 		}
 		if p.Dropped > 0 {
 			lost := lab.Say("%d dropped", "丢了 %d 条", p.Dropped)
+			if utf8.RuneCountInString(cell.Text.En+", "+lost.En) > lab.MaxCardChars { // the count would be cut off
+				cell.Text = lab.Say("%d wait", "%d 条在等待", len(numbers))
+			}
 			cell.Text = lab.Text{En: cell.Text.En + ", " + lost.En, Zh: cell.Text.Zh + "，" + lost.Zh}
 			cell.Color, cell.Look = lab.Pink, lab.Lit
 		}

@@ -52,3 +52,18 @@ func TestCaptionNamesNobodyForAnAbsentPeer(t *testing.T) {
 		t.Errorf("%q, expected %q", got, want)
 	}
 }
+
+// The page cuts a long cell off at its end, where the count of dropped messages stands.
+func TestCardHasRoomForWhatWasDropped(t *testing.T) {
+	for _, c := range []struct{ hwm, want string }{{"1", "#194, 177 dropped"}, {"4", "4 wait, 173 dropped"}} {
+		p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1,
+			Settings: lab.Settings("pattern", "pub-sub", "hwm", c.hwm, "every", "5ms", "messages", "300", "work", "60ms", "size", "20000")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(1500*sim.Millisecond, 1<<20)
+		if got := p.World.Card(0).Rows[0].Cells[1].Text.En; got != c.want {
+			t.Errorf("with a mark of %s the PUB's card says %q, expected %q", c.hwm, got, c.want)
+		}
+	}
+}
