@@ -54,7 +54,7 @@ func (w *world) card(node sim.NodeID) lab.Card {
 // fates shows what became of each message.
 func (w *world) fates(l *messages.Lane) lab.Row {
 	row := lab.Row{Label: lab.Say("%d of %d done", "已处理 %d/%d", done(l), w.load.Messages), Form: lab.Tail, Room: min(w.load.Messages, maxSquares), More: max(0, len(l.All)-maxSquares)}
-	over := l.Over()
+	over := l.Over() || w.net.Now() >= w.end
 	for i := row.More; i < len(l.All); i++ {
 		cell := cellWaits
 		switch m := &l.All[i]; {

@@ -118,3 +118,24 @@ func TestSamePackets(t *testing.T) {
 		}
 	}
 }
+
+// A producer waits for a dead broker until the time is up. Its card then agrees with the verdict.
+func TestCardCrossesOutWhenTheTimeIsUp(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Compare, Seed: 1, Settings: lab.Settings("settings", "fast"),
+		Script: []lab.Action{{At: 4100 * sim.Millisecond, Do: "crash kafka-broker/0"}}, Scripted: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(sim.Forever, 1<<20) != sim.Finished {
+	}
+	const kafkaProducer = 0
+	crossed := 0
+	for _, cell := range p.World.Card(kafkaProducer).Rows[0].Cells {
+		if cell == cellLost {
+			crossed++
+		}
+	}
+	if said := p.World.Checks[0].Detail().En; crossed != 17 || !strings.Contains(said, "lost: 17 by Kafka") {
+		t.Errorf("%d messages are crossed out, expected 17; the check says %q", crossed, said)
+	}
+}

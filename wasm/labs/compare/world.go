@@ -32,6 +32,7 @@ var systems = [...]system{
 type world struct {
 	load  *messages.Load
 	net   *sim.Network
+	end   sim.Time // when the time is up
 	lanes [len(systems)]*messages.Lane
 	at    []spot         // by role
 	asked *messages.Lane // while a node's state is explained: its lane, of whose messages it speaks
@@ -46,6 +47,7 @@ func newWorld(load *messages.Load, seed uint64) *world {
 	w := &world{load: load, net: sim.New(seed)}
 	for i := range systems {
 		w.lanes[i] = systems[i].join(w.net, load)
+		w.end = max(w.end, w.lanes[i].World.End)
 		for place := range w.lanes[i].Roles {
 			w.at = append(w.at, spot{i, place})
 		}
@@ -63,7 +65,7 @@ func (w *world) lane(node sim.NodeID) (l *messages.Lane, place int) {
 
 func (w *world) world() *lab.World {
 	world := &lab.World{
-		Net: w.net, Card: w.card, Remains: w.card, Adds: w.adds, Metrics: w.metrics, Checks: w.checks(), Why: w.reasons(), CurveMax: int64(w.load.Messages),
+		Net: w.net, End: w.end, Card: w.card, Remains: w.card, Adds: w.adds, Metrics: w.metrics, Checks: w.checks(), Why: w.reasons(), CurveMax: int64(w.load.Messages),
 		State:   func(node sim.NodeID) uint8 { l, _ := w.lane(node); return l.World.State(node) },
 		Inspect: func(node sim.NodeID) []lab.Fact { l, _ := w.lane(node); return l.World.Inspect(node) },
 		Say:     func(e *sim.Event) lab.Text { l, _ := w.lane(e.Node); return l.World.Say(e) },
@@ -91,7 +93,6 @@ func (w *world) world() *lab.World {
 		},
 	}
 	for i, l := range w.lanes {
-		world.End = max(world.End, l.World.End)
 		world.Curves = append(world.Curves, lab.Curve{ID: systems[i].id, Label: lab.Say("worked on: %s", "已处理：%s", systems[i].name), Color: systems[i].color,
 			Measure: func() int64 { return int64(done(l)) }})
 	}
