@@ -131,7 +131,7 @@ func (w *world) brokerRows(b *activemq.Broker, readers []reader) (rows []lab.Row
 			add(lab.Say("kept for subscriber/%d", "留给 subscriber/%d 的", i), b.Subscriber(subscriberName(i), durableName))
 		}
 	}
-	if w.plan.answers != never {
+	if w.plan.answers != never && w.plan.consumers > 0 {
 		rows[0].Room = 4 // its answers need room as well
 		rows = append(rows, w.answerRows(b)...)
 	}

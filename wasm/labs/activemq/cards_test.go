@@ -171,3 +171,12 @@ func TestAnswersAfterACrash(t *testing.T) {
 		}
 	}
 }
+
+// Subscribers do not answer. With eight of them, rows for answers would push the store off the card.
+func TestATopicHasNoRowsForAnswers(t *testing.T) {
+	p := open(t, &ActiveMQ, "", lab.Settings("to", "topic", "consumers", "8", "refuse", "4", "answers", "transaction")...)
+	playTo(p, sim.Second)
+	if rows := card(p, "broker/0").Rows; len(rows) != 11 {
+		t.Errorf("%d rows, expected the topic, eight subscribers, the dead letters and the store", len(rows))
+	}
+}
