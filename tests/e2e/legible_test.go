@@ -79,6 +79,22 @@ func TestSequenceOnAPhonesSide(t *testing.T) {
 	}
 }
 
+// TestNarrowedPresentation: one that was begun with the phone on its side keeps its picture when that is upright, and can be ended.
+func TestNarrowedPresentation(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#gossip/rumor?t=1s", browser.View{Width: 375, Height: 667, Phone: true})
+	opened(tab, "gossip/rumor")
+	tab.Script(`document.querySelector("#present").click()`) // as before the phone was turned
+	tab.Wait(`"present" in document.documentElement.dataset`)
+	if width := browser.Eval[int](tab, `document.querySelector("#centre").offsetWidth`); width < 300 {
+		t.Errorf("the picture has %d pixels of 375, expected 300 or more", width)
+	}
+	if !browser.Eval[bool](tab, `((box) => box.width > 0 && box.right <= 375)(document.querySelector("#present").getBoundingClientRect())`) {
+		t.Fatal("the button that ends the presentation is not in view")
+	}
+	tab.Click("#present")
+	tab.Wait(`document.querySelector("#tabs").checkVisibility()`)
+}
+
 // TestCountKeepsItsDigits: where the bar has little room for its counts, that of the events is whole.
 func TestCountKeepsItsDigits(t *testing.T) {
 	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#gossip/rumor?k=4&seed=4&t=99s", browser.View{Width: 1200, Height: 650})
