@@ -12,7 +12,8 @@ func (w *world) trace(number int) lab.Trace {
 	if number < 0 || number >= len(w.All) {
 		return lab.Trace{}
 	}
-	holds := map[sim.NodeID]bool{} // it has come there, and is not worked on; only looked up
+	holds := map[sim.NodeID]bool{}                        // it has come there, and is not worked on; only looked up
+	came := map[sim.NodeID]bool{w.senderOf(number): true} // it was there before: another packet is a copy, or the answer
 	return lab.Trace{Fate: w.fate(number), Tell: func(e *sim.Event) lab.Text {
 		switch {
 		case !w.has(e.Node):
@@ -28,7 +29,8 @@ func (w *world) trace(number int) lab.Trace {
 		case e.Kind == sim.KindSend:
 			holds[e.Node] = false
 		case e.Kind == sim.KindDeliver:
-			holds[e.Node] = true
+			holds[e.Node] = holds[e.Node] || !came[e.Node]
+			came[e.Node] = true
 			return lab.Say("gets a packet with #%d from %s", "收到 %[2]s 发来的、带着 #%[1]d 的数据包", number, w.net.Name(e.Peer))
 		case e.Kind == sim.KindDrop:
 			return lab.Say("does not get the packet with #%d that %s has sent", "没有收到 %[2]s 发来的、带着 #%[1]d 的数据包", number, w.net.Name(e.Peer))
