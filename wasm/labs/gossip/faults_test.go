@@ -1,6 +1,7 @@
 package gossip
 
 import (
+	"slices"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -89,4 +90,33 @@ func benchmarkFaults(b *testing.B, n string) {
 	}
 	b.ReportMetric(float64(events)/float64(b.N), "events/op")
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(events), "ns/event")
+}
+
+// One who has told others may crash, and hear again from somebody else.
+func TestAStoryKeepsToTheWayThatTheNewsTook(t *testing.T) {
+	for _, c := range []struct {
+		name  string
+		run   lab.Run
+		way   []sim.NodeID
+		steps []int64
+	}{
+		{"the origin crashes", lab.Run{Lab: &Rumor, Seed: 1, Script: []lab.Action{{At: 6 * sim.Second, Do: "crash gossiper/0"}}},
+			[]sim.NodeID{0, 21, 33, 26, 30, 7}, []int64{0, 1, 2, 3, 4, 5}},
+		{"churn", lab.Run{Lab: &Faults, Seed: 1, Settings: lab.Settings("crash", "0%", "loss", "0%", "cut", "0s", "churn", "10%", "n", "200")},
+			[]sim.NodeID{14, 108, 13, 7}, []int64{6, 7, 8, 9}},
+	} {
+		p := open(t, c.run)
+		p.Reconfigure(func(n *sim.Network) { n.Journal.Keep(sim.All) })
+		end(p)
+		trace := p.World.TraceTo(1, 7)
+		var steps []int64
+		p.World.Net.Journal.WalkOn(0, func(e *sim.Event) {
+			if trace.Tell(e).En != "" && e.Kind == sim.KindNote && e.Code == noteHeard {
+				steps = append(steps, e.Value)
+			}
+		})
+		if way := trace.Way(); !slices.Equal(way, c.way) || !slices.Equal(steps, c.steps) {
+			t.Errorf("%s: by %v in the steps %v, expected by %v in %v", c.name, way, steps, c.way, c.steps)
+		}
+	}
 }

@@ -45,41 +45,45 @@ func (p *population) traceTo(number int, node sim.NodeID) lab.Trace {
 	if number != 1 {
 		return lab.Trace{}
 	}
-	way := p.way(node)
-	on := map[sim.NodeID]bool{} // only looked up
-	for _, n := range way {
-		on[n] = true
+	way, site := p.way(node), &p.sites[node]
+	hops := map[sim.NodeID]int64{} // only looked up; they tell this hearing from those of a node's other lives
+	for i, n := range way {
+		hops[n] = int64(site.Hops) - int64(len(way)-1-i)
 	}
 	t := lab.Trace{Way: func() []sim.NodeID { return p.way(node) }, Tell: func(e *sim.Event) lab.Text {
-		if e.Kind != sim.KindNote || !on[e.Node] || e.Code == noteRemoved && e.Node != node {
+		if h, on := hops[e.Node]; !on || e.Kind != sim.KindNote || e.Value != h || e.Code == noteRemoved && e.Node != node {
 			return lab.Text{}
 		}
 		return p.say(e)
 	}}
-	switch p.sites[node].State() {
+	place := "here since period " + strconv.Itoa(int(site.Heard))
+	switch site.State() {
 	case gossip.Susceptible:
 		t.Fate = lab.Text{En: "not heard here yet", Zh: "这里还没听说"}
 	case gossip.Infective:
-		t.Fate, t.Place = lab.Text{En: "heard here, and passed on", Zh: "这里听说了，正在传播"}, "here"
+		t.Fate, t.Place = lab.Text{En: "heard here, and passed on", Zh: "这里听说了，正在传播"}, place
 	default:
-		t.Fate, t.Place = lab.Text{En: "heard here, and passed on no more", Zh: "这里听说了，已不再传播"}, "here"
+		t.Fate, t.Place = lab.Text{En: "heard here, and passed on no more", Zh: "这里听说了，已不再传播"}, place
 	}
 	return t
 }
 
 // way is by whom a node heard the news, the first of them first; empty: it has not, or
-// has forgotten it in a crash.
-func (p *population) way(node sim.NodeID) (way []sim.NodeID) {
-	for !slices.Contains(way, node) { // who has crashed and hears again may hear from its own pupil
-		s := &p.sites[node]
-		if s.State() == gossip.Susceptible {
+// has forgotten it in a crash. It goes back no further than to one who has crashed since,
+// and so has forgotten who told it.
+func (p *population) way(node sim.NodeID) []sim.NodeID {
+	s := &p.sites[node]
+	if s.State() == gossip.Susceptible {
+		return nil
+	}
+	way := []sim.NodeID{node}
+	for s.Heard > 0 {
+		way = append(way, sim.NodeID(s.Source))
+		teller := &p.sites[s.Source]
+		if teller.Hops != s.Hops-1 || teller.Heard > s.Heard {
 			break
 		}
-		way = append(way, node)
-		if s.Heard == 0 {
-			break
-		}
-		node = sim.NodeID(s.Source)
+		s = teller
 	}
 	slices.Reverse(way)
 	return way
