@@ -75,13 +75,10 @@ func table(w *strings.Builder, rows []row) {
 	}
 	lines := [][]string{{"", "offset", "bytes", "field", "came", "expected"}}
 	left := shownRows
+	omitted := map[int]int{} // how many fields are left out after a line
 	for i, r := range rows {
 		if left == 0 || marked && !shown[i] {
-			if last := lines[len(lines)-1]; len(last) == 1 {
-				last[0] += "." // one for each field that is left out
-			} else {
-				lines = append(lines, []string{"."})
-			}
+			omitted[len(lines)-1]++
 			continue
 		}
 		left--
@@ -97,16 +94,10 @@ func table(w *strings.Builder, rows []row) {
 	var width [6]int
 	for _, line := range lines {
 		for i, cell := range line {
-			if len(line) > 1 {
-				width[i] = max(width[i], utf8.RuneCountInString(cell))
-			}
+			width[i] = max(width[i], utf8.RuneCountInString(cell))
 		}
 	}
-	for _, line := range lines {
-		if len(line) == 1 {
-			fmt.Fprintf(w, "       (%d more)\n", len(line[0]))
-			continue
-		}
+	for n, line := range lines {
 		text := fmt.Sprintf("     %1s %*s", line[0], width[1], line[1])
 		for i, cell := range line[2:] {
 			if i < 3 || compared {
@@ -114,6 +105,9 @@ func table(w *strings.Builder, rows []row) {
 			}
 		}
 		fmt.Fprintln(w, strings.TrimRight(text, " "))
+		if omitted[n] > 0 {
+			fmt.Fprintf(w, "       (%d more)\n", omitted[n])
+		}
 	}
 }
 
