@@ -32,12 +32,16 @@ type grpcLine struct {
 	fed     int // how much of what came the machine has
 	said    int // how many bytes it has sent
 	paths   map[uint32]string
+	begun   time.Time
 }
 
 const noTime = 0
 
+// mostWaits is how many times as long as an answer a message may take in all its steps.
+const mostWaits = 12
+
 func (g *grpcServer) connect(config grpc.Config) (*grpcLine, error) {
-	l := &grpcLine{machine: grpc.NewClient(config), paths: map[uint32]string{}}
+	l := &grpcLine{machine: grpc.NewClient(config), paths: map[uint32]string{}, begun: time.Now()}
 	var err error
 	l.talk, err = g.dial(func(came []byte) []field.Field {
 		return grpc.Dissector{Registry: healthRegistry, Method: func(stream uint32) string { return l.paths[stream] }}.Dissect(came, false)
@@ -75,6 +79,9 @@ func (l *grpcLine) flush() error {
 		l.said += len(b)
 		if dataBytes(b) > 0 { // a small window takes a long message in many steps: the answer's time counts from the last
 			l.until = time.Now().Add(l.talk.wait)
+			if most := mostWaits * max(l.talk.wait, usualWait); time.Since(l.begun) > most {
+				return &fault{text: fmt.Sprintf("credit comes in such small steps that the message is still on its way after %v. Give more at once, or allow more time by -wait", most)}
+			}
 		}
 	}
 }

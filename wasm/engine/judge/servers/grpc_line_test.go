@@ -3,6 +3,7 @@ package servers
 import (
 	"io"
 	"net"
+	"strings"
 	"testing"
 	"time"
 
@@ -10,12 +11,13 @@ import (
 	"grapevine/protocols/grpc/pb"
 )
 
-// A server with a small window takes a long message in many steps, and each has its time. PINGs gain none.
+// A server with a small window takes a long message in many steps, and each has its time. PINGs gain none,
+// and the steps do not go on for hours.
 func TestCreditRenewsTheTimeForAnAnswer(t *testing.T) {
 	ours, theirs := net.Pipe()
 	defer ours.Close()
 	go io.Copy(io.Discard, theirs)
-	l := &grpcLine{talk: &talk{conn: ours, wait: time.Hour}, machine: grpc.NewClient(grpc.Config{}), paths: map[uint32]string{}}
+	l := &grpcLine{talk: &talk{conn: ours, wait: time.Hour}, machine: grpc.NewClient(grpc.Config{}), paths: map[uint32]string{}, begun: time.Now()}
 	renews := func(frame []byte) bool {
 		l.until = time.Time{}
 		l.machine.Receive(noTime, frame)
@@ -42,5 +44,12 @@ func TestCreditRenewsTheTimeForAnAnswer(t *testing.T) {
 	credit[frameHead-1] = byte(call.Stream())
 	if !renews(credit) {
 		t.Error("credit does not renew the time")
+	}
+	l.begun = l.begun.Add(-13 * time.Hour)
+	l.machine.Receive(noTime, credit)
+	for _, ok := l.machine.Poll(); ok; _, ok = l.machine.Poll() {
+	}
+	if err := l.flush(); err == nil || !strings.Contains(err.Error(), "after 12h0m0s") {
+		t.Errorf("credit after 13 times the wait: %v", err)
 	}
 }
