@@ -20,6 +20,9 @@ type QueueState struct {
 	// DeadLetters is the exchange that gets what leaves the queue unwanted; "": none, or
 	// the default one.
 	DeadLetters string
+	// Unread says that a quorum queue's messages are still in the log with which this node has
+	// begun: they are not counted until a leader says what is decided.
+	Unread bool
 }
 
 // Queues returns the queues of a virtual host, by name.
@@ -31,6 +34,7 @@ func (b *Broker) Queues(vhost string) (all []QueueState) {
 	for _, name := range sorted(v.queues) {
 		q := v.queues[name]
 		s := QueueState{Name: name, Kind: q.settings.kind, Leader: q.leader, Mirrors: slices.Clone(q.mirrors), Serves: b.running.has(q.leader), DeadLetters: q.settings.deadExchange}
+		s.Unread = q.kept != nil && b.standing != stopped || q.quorum != nil && q.quorum.unread
 		q.synced.each(func(node int) { s.Synced = append(s.Synced, node) })
 		if p := q.process; p != nil && q.leader == b.self {
 			s.Serves = b.standing == running && p.leading

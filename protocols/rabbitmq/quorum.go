@@ -24,6 +24,7 @@ type quorum struct {
 	broker  *Broker
 	node    *raft.Node
 	leads   bool               // the process is that of the queue
+	unread  bool               // it has begun with a log, of which it has yet to hear what is decided
 	arrives map[uint64]arrival // what is not decided yet, by its place in the log
 	bytes   int64              // of the log
 	dirty   bool               // among Broker.proposed
@@ -166,7 +167,7 @@ func (b *Broker) joinQuorum(now int64, q *queue) {
 	if q.kept == nil {
 		q.kept = &raft.Saved{Vote: -1}
 	}
-	m := &quorum{queue: q, broker: b, arrives: map[uint64]arrival{}}
+	m := &quorum{queue: q, broker: b, unread: len(q.kept.Log) > 0, arrives: map[uint64]arrival{}}
 	q.quorum = m
 	m.node = raft.NewApart(now, b.self, members, *q.kept, b.config.DelayMicros)
 	q.kept = nil
@@ -212,8 +213,9 @@ func (m *quorum) settle(now int64) {
 			from = min(from, e.Index)
 		case raft.Restore:
 			m.restore(now, e.Data)
-			whole = true
+			whole, m.unread = true, false
 		case raft.Decided:
+			m.unread = false
 			m.decided(now, &e)
 		case raft.Changed:
 			if m.leads {

@@ -75,7 +75,7 @@ func (w *world) brokerRows(member int, b *rabbitmq.Broker, up bool) (rows []lab.
 		q := &states[i]
 		row := lab.Row{Label: lab.Plain(q.Name), Form: lab.Strip, Room: messages.Shown, Sample: w.sample()}
 		if w.plan.brokers > 1 || !up && q.Kind == "quorum" {
-			if row.Label = roleIn(q, member, up); up && !b.Serves() {
+			if row.Label = roleIn(q, member, up); up && !b.Serves() && !q.Unread {
 				row.Label = lab.Text{En: "serves nobody", Zh: "不提供服务"} // and may not know yet what it has become
 			}
 			if len(states) > 1 || w.plan.brokers == 1 {
@@ -117,7 +117,7 @@ func roleIn(q *rabbitmq.QueueState, member int, up bool) lab.Text {
 	switch {
 	case q.Leader != member && !slices.Contains(q.Mirrors, member):
 		return lab.Text{En: "has no copy", Zh: "没有副本"}
-	case q.Kind == "quorum" && !up:
+	case q.Kind == "quorum" && (!up || q.Unread):
 		return onDisk
 	case q.Kind != "classic" && q.Leader == member && (q.Serves || !up): // else it has yet to be elected
 		return lab.Text{En: "leader", Zh: "主副本"}
@@ -210,12 +210,7 @@ func (w *world) inspect(node sim.NodeID) (facts []lab.Fact) {
 		add("not confirmed yet", "尚未确认的消息", w.Waiting[p.member])
 	case s != nil && s.broker != nil:
 		w.eachQueue(s.broker, func(vhost string, q *rabbitmq.QueueState) {
-			has := lab.Say("%d ready, %d unacknowledged, consumers: %d", "%d 条就绪，%d 条未确认，消费者 %d 个", q.Ready, q.Unacked, q.Consumers)
-			if q.Leader != s.member { // only that one knows these figures
-				_, copies := s.broker.Front(vhost, q.Name, 0)
-				has = lab.Say("led by broker/%d; copies here: %d", "由 broker/%d 负责；这里存有 %d 条", q.Leader, copies)
-			}
-			facts = append(facts, lab.Fact{Label: w.in(vhost, lab.Plain(q.Name)), Value: has})
+			facts = append(facts, lab.Fact{Label: w.in(vhost, lab.Plain(q.Name)), Value: s.has(vhost, q)})
 		})
 		if kept := w.outboxOf(s.broker); len(kept) > 0 && w.net.Up(node) {
 			facts = append(facts, lab.Fact{Label: lab.Text{En: "kept until the queue confirms", Zh: "留着等队列确认的消息"}, Value: lab.Plain(lab.Numbers(kept))})
@@ -232,4 +227,18 @@ func (w *world) inspect(node sim.NodeID) (facts []lab.Fact) {
 		add("prefetched", "预取的消息", len(c.inbox))
 	}
 	return facts
+}
+
+// has says what a broker has of a queue. Only the one that serves it knows of its consumers.
+func (s *server) has(vhost string, q *rabbitmq.QueueState) lab.Text {
+	_, copies := s.broker.Front(vhost, q.Name, 0)
+	switch {
+	case q.Unread:
+		return onDisk
+	case q.Leader != s.member:
+		return lab.Say("led by broker/%d; copies here: %d", "由 broker/%d 负责；这里存有 %d 条", q.Leader, copies)
+	case !q.Serves:
+		return lab.Say("is not served; copies here: %d", "不提供服务；这里存有 %d 条", copies)
+	}
+	return lab.Say("%d ready, %d unacknowledged, consumers: %d", "%d 条就绪，%d 条未确认，消费者 %d 个", q.Ready, q.Unacked, q.Consumers)
 }

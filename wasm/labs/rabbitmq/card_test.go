@@ -44,3 +44,22 @@ func TestAQuorumQueueRemainsOnDisk(t *testing.T) {
 		}
 	}
 }
+
+// A broker that cannot serve its queue shows neither an empty one, nor consumers that it has left.
+func TestAQueueThatIsNotServed(t *testing.T) {
+	const alone = "3s crash broker/1; 3s crash broker/2; 7s crash broker/0; 8s restart broker/0"
+	for _, c := range []struct{ settings, script, label, fact string }{
+		{"queue=quorum from=20s", alone, "on disk, not shown", "on disk, not shown"},
+		{"queue=quorum from=20s", "3s crash broker; 4s restart broker/0", "on disk, not shown", "on disk, not shown"},
+		{"queue=quorum from=20s", alone + "; 9s restart broker/1", "follower", "led by broker/1; copies here: 8"},
+		{"from=1s work=2s", "3s send broker/0 stop", "serves nobody", "is not served; copies here: 8"},
+	} {
+		p := opened(t, &Mirrors, c.settings+" messages=8", c.script)
+		playTo(p, 15*sim.Second)
+		node, _ := p.World.Net.Named("broker/0")
+		label, fact := p.World.Card(node).Rows[0].Label.En, p.World.Inspect(node)[0].Value.En
+		if label != c.label || fact != c.fact {
+			t.Errorf("%s: shown as %q and %q, expected %q and %q", c.script, label, fact, c.label, c.fact)
+		}
+	}
+}

@@ -126,13 +126,18 @@ func TestFollowersShowWhatIsBack(t *testing.T) {
 	}
 }
 
-// Who led before its crash is no leader until it is elected again.
+// Who has made a queue, or led it before its crash, is no leader until it is elected.
 func TestALeaderIsElected(t *testing.T) {
 	p := opened(t, &Mirrors, "queue=quorum brokers=2", "1s crash broker/0; 1100ms crash broker/1; 2s restart broker/0; 2s restart broker/1")
-	playTo(p, 2100*sim.Millisecond)
 	node, _ := p.World.Net.Named("broker/0")
-	if label := p.World.Card(node).Rows[0].Label.En; label != "follower" {
-		t.Errorf("broker/0 is shown as %q before the election", label)
+	for _, c := range []struct {
+		at   sim.Time
+		want string
+	}{{400 * sim.Millisecond, "follower"}, {2100 * sim.Millisecond, "on disk, not shown"}} {
+		playTo(p, c.at)
+		if label := p.World.Card(node).Rows[0].Label.En; label != c.want {
+			t.Errorf("at %v, before the election, broker/0 is shown as %q, expected %q", c.at, label, c.want)
+		}
 	}
 }
 

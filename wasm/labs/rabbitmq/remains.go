@@ -27,7 +27,7 @@ func (w *world) holder(member int) *rabbitmq.Broker {
 	}
 }
 
-// onDisk stands for the messages of a quorum queue whose broker is down: its log is read only when it serves.
+// onDisk stands for the messages of a quorum queue whose log is not read yet: that takes a broker that is up, and a majority.
 var onDisk = lab.Text{En: "on disk, not shown", Zh: "在磁盘上，未显示"}
 
 // remains is the card of a node that is down.
