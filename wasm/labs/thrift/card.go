@@ -9,11 +9,13 @@ import (
 	"grapevine/wasm/sim"
 )
 
+var wrongAnswer = lab.Text{En: "got another call's answer", Zh: "拿到了别的调用的应答"}
+
 var signs = []lab.Sign{
 	{Cell: lab.Cell{Color: lab.Blue, Look: lab.Hatched}, Label: lab.Text{En: "waits for the answer", Zh: "在等应答"}},
 	{Cell: lab.Cell{Color: lab.Yellow}, Label: lab.Text{En: "sold out: an exception that the interface declares", Zh: "缺货：接口声明过的异常"}},
 	{Cell: lab.Cell{Color: lab.Pink, Look: lab.Crossed}, Label: lab.Text{En: "failed", Zh: "失败"}},
-	{Cell: lab.Cell{Color: lab.Pink, Look: lab.Lit}, Label: lab.Text{En: "got another call's answer", Zh: "拿到了别的调用的应答"}},
+	{Cell: lab.Cell{Color: lab.Pink, Look: lab.Lit}, Label: wrongAnswer},
 }
 
 func (w *world) card(node sim.NodeID) lab.Card {

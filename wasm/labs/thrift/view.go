@@ -234,7 +234,19 @@ func (w *world) inspectClient(c *clientNode) []lab.Fact {
 	}
 	answers := lab.NumberFact(lab.Text{En: "last calls", Zh: "最近的调用"}, len(c.last))
 	for _, n := range c.last {
-		answers.Parts = append(answers.Parts, lab.Fact{Label: lab.Plain(orders.Name(n)), Value: whyText(w.became[n].why)})
+		answers.Parts = append(answers.Parts, lab.Fact{Label: lab.Plain(orders.Name(n)), Value: w.outcome(n)})
 	}
 	return append(facts, answers)
+}
+
+// outcome is how a call has ended for its client.
+func (w *world) outcome(n int) lab.Text {
+	switch {
+	case w.book.All[n].Fate == orders.Failed:
+	case w.became[n].wrong:
+		return wrongAnswer
+	case w.plan.rate:
+		return lab.Text{En: "sent: no answer will come", Zh: "已发出，不会有应答"}
+	}
+	return whyText(w.became[n].why)
 }

@@ -52,6 +52,32 @@ func TestFatesWithoutAReceipt(t *testing.T) {
 	}
 }
 
+// Inspect calls nothing done, or sold out, of which the client has not heard that.
+func TestInspectTakesNoOtherAnswerForACallsOwn(t *testing.T) {
+	for _, c := range []struct {
+		settings []string
+		want     []string
+	}{
+		{[]string{"function", "rate", "bugs", "3", "calls", "3"}, slices.Repeat([]string{"sent: no answer will come"}, 3)},
+		{[]string{"slow", "1s", "timeout", "600ms", "after", "reuse", "match", "ignored", "calls", "5"},
+			[]string{"done", "done", "no answer in time", "got another call's answer", "got another call's answer"}},
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Settings: lab.Settings(append(c.settings, "clients", "1")...)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		facts := p.World.Inspect(0)
+		var got []string
+		for _, call := range facts[len(facts)-1].Parts {
+			got = append(got, call.Value.En)
+		}
+		if !slices.Equal(got, c.want) {
+			t.Errorf("%v: %q, expected %q", c.settings, got, c.want)
+		}
+	}
+}
+
 // Over HTTP a oneway call waits for the response to the one before, which no call asks for.
 func TestOnewayCallsOverHTTP(t *testing.T) {
 	for _, think := range []string{"0s", "300ms"} {
