@@ -1,9 +1,6 @@
 package kafka
 
 import (
-	"bytes"
-
-	"grapevine/protocols/kafka/table"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
@@ -17,6 +14,8 @@ type race struct {
 	first  [2]sim.Time // when each of the producers had its first acknowledgement; 0: not yet
 	before [2]int      // the records of that one: they were written before the clock began
 	setUp  [2]sim.Time // how long each side's disks had worked by then
+
+	want, found []byte // buffers for a row: the check looks at thousands
 }
 
 // acked is how many of a producer's records count as written.
@@ -74,8 +73,8 @@ func (r *race) world() *lab.World {
 	}
 	round := 2*w.plan.link.Delay + 100
 	world.CurveMax = int64(w.plan.window) * int64(r.length/round)
-	world.Metrics, world.State = r.metrics, r.state
-	world.Why.Check, world.Why.Node = r.whyCheck, r.whyNode
+	world.Metrics, world.State, world.Trace = r.metrics, r.state, r.trace
+	world.Why.Check, world.Why.Node, world.Why.Message = r.whyCheck, r.whyNode, r.whyRecord
 	return world
 }
 
@@ -145,26 +144,17 @@ func (r *race) lost() (inLog, inTable int) {
 	if t == nil || t.table == nil {
 		return inLog, 0
 	}
-	size := int64(w.plan.size)
-	latest := make([]int32, tableBytes/size) // number+1 of the record that should be in a row
+	latest := make([]int32, tableBytes/w.plan.size) // number+1 of the record that should be in a row
+	var value []byte
 	for i := range w.history.All {
-		if o := &w.history.All[i]; w.writesTable(int(o.Producer)) && o.Fate == messages.Acked {
-			row, _ := t.table.Row(w.history.Value(nil, i, w.plan.size))
+		if r.forTable(i) && w.history.All[i].Fate == messages.Acked {
+			value = w.history.Value(value[:0], i, w.plan.size)
+			row, _ := t.table.Row(value)
 			latest[row] = int32(i) + 1
 		}
 	}
-	found, want := make([]byte, size), []byte(nil)
-	for row, number := range latest {
-		if number == 0 {
-			continue
-		}
-		_, err := t.disk.Peek(table.File, found, int64(row)*size)
-		record := int(number) - 1
-		if later, ok := w.history.Number(found); ok {
-			record = max(record, later)
-		}
-		want = w.history.Value(want[:0], record, w.plan.size)
-		if err != nil || !bytes.Equal(found, want) {
+	for _, number := range latest {
+		if number > 0 && r.tableHasLost(int(number)-1) {
 			inTable++
 		}
 	}

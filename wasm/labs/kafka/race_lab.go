@@ -144,6 +144,6 @@ func buildDisk(v lab.Values, seed uint64) (*lab.World, error) {
 		settings:   settings, end: max(10*sim.Second, 3*tableBatch) + 4*length + 200*max(more, votersApart(v)),
 		link: link, disk: disk,
 	})
-	race := race{w: w, length: length, batch: v.Int("batch")}
+	race := race{w: w, length: length, batch: v.Int("batch"), found: make([]byte, size)}
 	return race.world(), nil
 }

@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
@@ -75,6 +76,24 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 			Because(past.Setting("delay"), lab.If(w.plan.link.Jitter > 0, past.Setting("jitter")), past.Setting("batch")))
 	}
 	return causes
+}
+
+// whyRecord is why a record waits for the table, or is lost there. Others are as in any cluster.
+func (r *race) whyRecord(past *lab.Past, number int) lab.Causes {
+	w := r.w
+	if !r.forTable(number) {
+		return w.whyRecord(past, number)
+	}
+	switch m := &w.history.All[number]; {
+	case m.Fate == messages.Waiting:
+		return lab.At(m.Sent, "#%d is on its way to the table, or waits for the disk there", "#%d 正在发往表的路上，或在那里等磁盘", number).
+			Because(w.hindered(past, number, past.Now()), past.SlowDisk(w.first, m.Sent, past.Now()))
+	case r.tableHasLost(number):
+		crashes := past.Crashes(w.first, m.Sent, past.Now())
+		return lab.All(lab.At(m.Settled, "#%d is acknowledged while it is only in the page cache", "#%d 还只在页缓存里就得到了确认", number).
+			Because(past.Setting("sync"), past.Setting("cache")), crashes[:min(len(crashes), 1)])
+	}
+	return w.whyRecord(past, number)
 }
 
 // fullSegments is how many of its segments the log has filled.

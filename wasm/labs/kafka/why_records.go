@@ -262,6 +262,8 @@ func (w *cluster) hindered(past *lab.Past, number int, until sim.Time) lab.Cause
 		return stopped
 	}
 	switch writes := w.writesOf(number); {
+	case w.writesTable(int(m.Producer)):
+		return past.Between(w.producerOf(number), w.first, m.Sent, until)
 	case writes != nil:
 		return w.hinderedAt(past, number, writes[0].partition, until)
 	case partitions == 1 || m.Key >= 0 && w.plan.produce.Partitioner != client.RoundRobin:
