@@ -1,30 +1,54 @@
 package lab
 
-import "grapevine/wasm/sim"
+import (
+	"slices"
+
+	"grapevine/wasm/sim"
+)
 
 // maxSamples bounds how often the curves are sampled in one run.
 const maxSamples = 2000
+
+// earlyStep lies between the first samples of a run that has much time.
+const earlyStep = 20 * sim.Millisecond
 
 // samples holds the measured curves: one row of values for each instant
 // sampled. Replaying finds them already there, and they would be the same.
 type samples struct {
 	step   sim.Time
-	taken  int // regular samples the clock has passed
+	early  bool // there are more samples at the beginning
+	taken  int  // regular samples the clock has passed
 	at     []sim.Time
 	values [][]int64 // [sample][curve]
 	last   bool      // the newest sample is that of the run's early end
 }
 
-// start chooses the instants: every cycle, or 300 a run.
+// start chooses the instants: every cycle, or 300 until the time is up. Many runs
+// are over after a few of those, so their beginning gets more.
 func (s *samples) start(w *World) {
 	s.step = max(w.End/300, 1)
+	s.early = s.step >= 2*earlyStep
 	if w.Cycle > 0 && w.End/w.Cycle <= maxSamples {
-		s.step = w.Cycle
+		s.step, s.early = w.Cycle, false
 	}
 }
 
+// after is the instant of the regular sample that follows the one at t.
+func (s *samples) after(t sim.Time) sim.Time {
+	next := (t/s.step + 1) * s.step
+	if s.early {
+		return min(next, t+max(t/20, earlyStep))
+	}
+	return next
+}
+
 // next is the instant of the next regular sample.
-func (s *samples) next() sim.Time { return sim.Time(s.taken) * s.step }
+func (s *samples) next() sim.Time {
+	if s.taken == 0 {
+		return 0
+	}
+	return s.after(s.at[s.taken-1])
+}
 
 // take samples the present, if it is the next instant to be sampled.
 func (s *samples) take(w *World, now sim.Time) {
@@ -61,9 +85,8 @@ func (s *samples) append(w *World, now sim.Time) {
 func (s *samples) moveTo(now sim.Time, begun bool) {
 	s.taken = 0
 	if begun {
-		s.taken = int(now/s.step) + 1
+		s.taken, _ = slices.BinarySearch(s.at, now+1)
 	}
-	s.taken = min(s.taken, len(s.at))
 	if s.last && s.taken == len(s.at) {
 		s.taken--
 	}
@@ -82,3 +105,6 @@ func (s *samples) forgetAfter(t sim.Time) {
 // Samples returns the instants sampled so far and the value of each of
 // World.Curves at each; theory curves have zeros. The caller must not change them.
 func (p *Play) Samples() (at []sim.Time, values [][]int64) { return p.curves.at, p.curves.values }
+
+// SampleAfter is the instant at which the curves are sampled next after the instant t.
+func (p *Play) SampleAfter(t sim.Time) sim.Time { return p.curves.after(t) }
