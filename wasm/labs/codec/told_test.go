@@ -139,3 +139,26 @@ func TestARestartAddsNoOrder(t *testing.T) {
 		t.Errorf("%s: %v, cut off: %v; expected 1, and an end", sent.Name, sent.Value, p.CutOff())
 	}
 }
+
+// Both travel between the same ports.
+func TestAReceiptIsNotDissectedAsAnOrder(t *testing.T) {
+	w := played(t, nil, sim.Forever).World
+	var sends []sim.Event
+	w.Net.Journal.Walk(func(e *sim.Event) bool {
+		if e.Kind == sim.KindSend {
+			sends = append(sends, *e)
+		}
+		return true
+	})
+	if len(sends) == 0 {
+		t.Fatal("nothing was sent")
+	}
+	for _, e := range sends {
+		kind := uint8(e.Code)
+		payload, _ := w.Net.Journal.Payload(e.ID)
+		want := [...]string{kindOrder: "Order", kindReceipt: "Receipt", kindRefusal: "Receipt"}[kind]
+		if got := w.DissectPacket(e, kind, payload).Children[1].Children[0].Name; got != want {
+			t.Fatalf("%s's packet is dissected as %s, want %s", w.Net.Name(e.Node), got, want)
+		}
+	}
+}

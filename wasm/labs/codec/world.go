@@ -157,6 +157,9 @@ func (w *world) talk(t lab.Talk) lab.Dissect {
 	if t.Port < firstPort || i >= len(w.plan.formats) {
 		return nil
 	}
+	if int(t.Client) >= len(w.pairs) { // a server: both ends have the same port, which cannot tell them apart
+		return nil
+	}
 	s := w.plan.schema(t.Port%2 == 1)
 	if !t.FromClient {
 		s = &codec.Receipt
