@@ -188,7 +188,9 @@ export function eventful({ x, curves, y_max }) {
     if (theory) while (i > 0 && !(Math.abs(y[i] - rest) > 0.005 * y_max)) i--;
     last = Math.max(last, i);
   }
-  return Math.min(x.length, Math.round((last + 1) * 1.1) + 1);
+  // A margin by time: the points are not evenly spaced.
+  const beyond = x.findIndex((t) => t > 1.1 * x[last + 1]);
+  return beyond < 0 ? x.length : beyond;
 }
 
 /**

@@ -219,6 +219,9 @@ test("a chart shows what was measured and leaves out the flat end of what is exp
   assert.equal(shown([curve(true, (i) => Math.min(10, i)), curve(false, (i) => (i < 50 ? 1 : NaN))]), 56);
   assert.equal(shown([curve(false, () => 1)]), 100);
   assert.equal(shown([]), 2);
+  // Early in a run each point is a twentieth later than the last. The margin is still a tenth of the time.
+  x.set(x.map((i) => 1.05 ** i));
+  assert.equal(shown([curve(false, (t) => (t <= x[49] ? 1 : NaN))]), 52);
 });
 
 test("in a tree around its root on a phone, no name lies on a node", () => {
