@@ -55,7 +55,7 @@ var states = orders.States(lab.Text{En: "works on a call", Zh: "正在处理调�
 func (w *world) world() *lab.World {
 	world := &lab.World{
 		Net: w.net, End: w.length(), Why: w.reasons(),
-		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Doing: doing, Say: w.say, Trace: w.trace, Metrics: w.metrics,
+		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Doing: w.doing, Say: w.say, Trace: w.trace, Metrics: w.metrics,
 		Checks: w.checks(),
 	}
 	colors := map[wire.Protocol]string{wire.Binary: lab.Orange, wire.Compact: lab.Blue, wire.JSON: lab.Green}
@@ -134,9 +134,12 @@ func (w *world) talk(t lab.Talk) lab.Dissect {
 }
 
 // doing says what a note means for the line of its node in the sequence view.
-func doing(e *sim.Event) lab.Doing {
+func (w *world) doing(e *sim.Event) lab.Doing {
 	switch e.Code {
 	case noteCalls:
+		if w.plan.rate {
+			return lab.Resting
+		}
 		return lab.Waiting
 	case noteReceipt, noteFailed, noteTimeout, noteToldSoldOut:
 		return lab.Resting

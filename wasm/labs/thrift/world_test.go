@@ -167,3 +167,15 @@ func TestTooLongAWaitHasNoFigure(t *testing.T) {
 		t.Errorf("%q, expected %q", got, want)
 	}
 }
+
+func TestAOnewayCallWaitsForNothing(t *testing.T) {
+	for function, want := range map[string]lab.Doing{"place": lab.Waiting, "rate": lab.Resting} {
+		p, faults, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Settings: lab.Settings("function", function)})
+		if err != nil || len(faults) > 0 {
+			t.Fatal(err, faults)
+		}
+		if got := p.World.Doing(&sim.Event{Kind: sim.KindNote, Code: noteCalls}); got != want {
+			t.Errorf("after a call of %s the sequence view shows %d, want %d", function, got, want)
+		}
+	}
+}
