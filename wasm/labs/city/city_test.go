@@ -310,3 +310,23 @@ func TestCardCountsTheReceiptsThatItLeavesOut(t *testing.T) {
 		t.Errorf("%d more before %v, expected 3 before #4 to #11", row.More, row.Cells)
 	}
 }
+
+// The sequence view shows a shop at work until the last of its orders is prepared.
+func TestAShopWorksOnItsOtherOrders(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Shop, Seed: 1, Scripted: true,
+		Settings: []lab.Setting{{Name: "customers", Value: "3"}, {Name: "shops", Value: "1"}, {Name: "orders", Value: "1"}, {Name: "work", Value: "600ms"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Reconfigure(func(n *sim.Network) { n.Journal.Keep(sim.All) })
+	p.Advance(sim.Forever, 1<<20)
+	var got []lab.Doing
+	p.World.Net.Journal.WalkOn(0, func(e *sim.Event) {
+		if e.Kind == sim.KindNote && (e.Code == noteTakes || e.Code == noteWrites) {
+			got = append(got, p.World.Doing(e))
+		}
+	})
+	if want := []lab.Doing{lab.Working, lab.Working, lab.Working, lab.Unsaid, lab.Unsaid, lab.Resting}; !slices.Equal(got, want) {
+		t.Errorf("three orders taken, then written: %v, expected %v", got, want)
+	}
+}

@@ -179,8 +179,16 @@ func (s *shop) stop(h *sim.Host, call *grpc.Call) {
 		s.jobs[i].call = nil
 		return
 	}
-	h.Note(noteStops, about(s.jobs[i].number, h.Self()))
+	s.noteDone(h, noteStops, s.jobs[i])
 	s.jobs = slices.Delete(s.jobs, i, i+1)
+}
+
+// noteDone says that the shop prepares an order no more.
+func (s *shop) noteDone(h *sim.Host, code uint16, j *job) {
+	h.Note(code, about(j.number, h.Self()))
+	if slices.ContainsFunc(s.jobs, func(other *job) bool { return other != j && !other.written }) {
+		s.w.busy = append(s.w.busy, sim.EventID(s.w.net.Journal.Total()))
+	}
 }
 
 // writeReady sends the queue the orders that are prepared. Without a connection they wait.
@@ -194,7 +202,7 @@ func (s *shop) writeReady(h *sim.Host) {
 
 func (s *shop) write(h *sim.Host, j *job) {
 	j.written = true
-	h.Note(noteWrites, about(j.number, h.Self()))
+	s.noteDone(h, noteWrites, j)
 	o := &j.order
 	body := fmt.Appendf(nil, `{"order":%d,"customer":%q,"item":%q,"count":%d}`, o.Id, printable(o.Customer), printable(o.Item), o.Count)
 	_ = s.Machine.Send(int64(h.Now()), queueName, body, stomp.Header{Name: "persistent", Value: "true"},

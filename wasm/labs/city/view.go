@@ -1,6 +1,8 @@
 package city
 
 import (
+	"slices"
+
 	"grapevine/protocols/field"
 	"grapevine/protocols/grpc"
 	"grapevine/protocols/grpc/pb"
@@ -68,7 +70,7 @@ var states = orders.States(lab.Text{En: "has orders in hand", Zh: "手上有订�
 
 func (w *world) world() *lab.World {
 	world := &lab.World{
-		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Talk: talk, Doing: doing, Say: w.say, Adds: w.adds, Trace: w.trace, Why: w.reasons(),
+		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Talk: talk, Doing: w.doing, Say: w.say, Adds: w.adds, Trace: w.trace, Why: w.reasons(),
 		Metrics: w.metrics, Checks: w.checks(), CurveMax: int64(w.plan.customers * w.plan.orders),
 		Curves: []lab.Curve{
 			{ID: "receipts", Label: lab.Text{En: "receipts", Zh: "回执"}, Color: lab.Green, Measure: func() int64 { return int64(w.book.Fates[orders.Placed]) }},
@@ -137,14 +139,16 @@ func talk(t lab.Talk) lab.Dissect {
 }
 
 // doing says what a note means for the line of its node in the sequence view.
-func doing(e *sim.Event) lab.Doing {
+func (w *world) doing(e *sim.Event) lab.Doing {
 	switch e.Code {
 	case notePlaces:
 		return lab.Waiting
 	case noteTakes, notePacks:
 		return lab.Working
 	case noteReceipt, noteFailed, noteStops, noteWrites, notePacked, noteTwice:
-		return lab.Resting
+		if _, busy := slices.BinarySearch(w.busy, e.ID); !busy {
+			return lab.Resting
+		}
 	}
 	return lab.Unsaid
 }
