@@ -75,3 +75,19 @@ func TestAFateNamesWhoEndedTheMessage(t *testing.T) {
 		}
 	}
 }
+
+func TestAProducerPromisesOnlyWhatItPublishesAgain(t *testing.T) {
+	// The queue's node is down, and no confirm comes for #4; #3 goes to an exchange that is missing.
+	p := opened(t, &Mirrors, "queue=single messages=6", "700ms send producer/0 publish nope orders; 850ms crash broker/0; 4s restart broker/0")
+	p.Reconfigure(func(n *sim.Network) { n.Journal.Keep(sim.All) })
+	playTo(p, sim.Forever)
+	promises := map[int64]bool{}
+	p.World.Net.Journal.WalkOn(0, func(e *sim.Event) {
+		if lab.Noted(sim.Nobody, noteRefused)(e) {
+			promises[e.Value] = strings.Contains(p.World.Say(e).En, "publish it again")
+		}
+	})
+	if promised, told := promises[3]; !told || promised || !promises[4] {
+		t.Errorf("promised to publish again: %v, expected #4 and not #3", promises)
+	}
+}

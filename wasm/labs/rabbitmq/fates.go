@@ -40,6 +40,7 @@ type became struct {
 	buried     uint64   // those that have sent it to a dead letter exchange
 	given      sim.Time // when it was last delivered; 0: never
 	dead       sim.Time // when it came among the dead letters; 0: never
+	givenUp    sim.Time // when its producer took a refusal for good; 0: never
 	stray      bool     // its routing key is one that no binding is meant for
 	returned   bool
 	unroutable bool

@@ -75,6 +75,7 @@ func (p *producer) settled(h *sim.Host, e amqp.Event) {
 			h.After(redialAfter, timerOwn)
 			return
 		}
+		p.w.became[number].givenUp = h.Now()
 		p.w.Settle(h.Now(), number, messages.Failed, 0, -1)
 	}
 }

@@ -114,7 +114,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteReturned:
 		return text("gets #%d back: no queue wants it", "收到退回的 #%d：没有队列要它")
 	case noteRefused:
-		if w.plan.insists {
+		if w.plan.insists && w.became[n].givenUp != e.At {
 			return text("gets no confirm for #%d, and is going to publish it again", "没有得到 #%d 的确认，准备重新发布")
 		}
 		return text("gets no confirm for #%d: it was refused, or the connection has ended", "没有得到 #%d 的确认：它被拒绝了，或者连接断了")
@@ -155,7 +155,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteCommits:
 		return lab.Say("commits %s: only now do queues get "+pronoun(w.told[n%len(w.told)]), "提交 %s：到这时队列才收到", w.told[n%len(w.told)])
 	case noteCommitted:
-		return lab.Say("knows that %s is committed", "得知 %s 已经提交", w.told[n%len(w.told)])
+		return lab.Say("knows that it has committed %s", "得知 %s 已经提交", w.told[n%len(w.told)])
 	case noteRollsBack:
 		return lab.Say("rolls %s back: no queue ever gets "+pronoun(w.told[n%len(w.told)]), "回滚 %s：不会进任何队列", w.told[n%len(w.told)])
 	case noteSafe:
