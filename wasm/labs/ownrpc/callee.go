@@ -196,7 +196,7 @@ func (c *callee) advance(h *sim.Host, i int) {
 	switch r.step {
 	case unpacking:
 		r.step = executing
-		h.Note(noteRuns, c.w.place(r.event.Call))
+		c.w.step(h, noteRuns, c.w.place(r.event.Call))
 		time := c.w.plan.execute
 		if slow, ok := c.w.plan.slow[r.event.Function]; ok {
 			time = slow
@@ -220,7 +220,7 @@ func (c *callee) advance(h *sim.Host, i int) {
 			c.send(h, a.to, a.frame)
 		}
 		r.step, r.frames = idle, nil
-		h.Note(noteReplies, c.w.replied(h.Now(), r.event.Call))
+		c.w.step(h, noteReplies, c.w.replied(h.Now(), r.event.Call))
 		c.drain(h)
 	}
 }

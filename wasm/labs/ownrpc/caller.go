@@ -202,7 +202,7 @@ func (c *caller) advance(h *sim.Host, i int) {
 		}
 		t.place = c.w.begin(h.Now(), c.member, i)
 		t.step = marshalling
-		h.Note(noteCalls, int64(t.place))
+		c.w.step(h, noteCalls, int64(t.place))
 		h.After(p.stub, again)
 	case marshalling:
 		t.step = suspended
@@ -216,7 +216,7 @@ func (c *caller) advance(h *sim.Host, i int) {
 		key := rpc.CallKey{Client: c.id, Number: number}
 		c.w.places[key], c.tasked[key] = t.place, i
 		c.w.asked(h.Now(), t.place)
-		h.Note(noteSuspended, int64(t.place))
+		c.w.step(h, noteSuspended, int64(t.place))
 		c.drain(h)
 	case unmarshalling:
 		c.finish(h, i, t.done)
@@ -227,12 +227,12 @@ func (c *caller) advance(h *sim.Host, i int) {
 func (c *caller) finish(h *sim.Host, i int, done outcomeOf) {
 	p, t := &c.w.plan, &c.tasks[i]
 	c.w.end(h.Now(), t.place, done)
-	if done.err != nil {
-		h.Note(noteFails, int64(t.place))
-	} else {
-		h.Note(noteReturns, int64(t.place))
-	}
 	t.step = resting
+	if done.err != nil {
+		c.w.step(h, noteFails, int64(t.place))
+	} else {
+		c.w.step(h, noteReturns, int64(t.place))
+	}
 	h.After(p.think, timerTask+sim.Timer(i))
 }
 

@@ -86,7 +86,7 @@ func (w *calls) world(end sim.Time) *lab.World {
 		Inspect: w.inspect,
 		Card:    w.card,
 		Talk:    w.talk,
-		Doing:   doing,
+		Doing:   w.doing,
 		Say:     w.say,
 		Trace:   w.trace,
 		Why:     w.reasons(),
@@ -146,18 +146,16 @@ func (w *calls) talk(t lab.Talk) lab.Dissect {
 	return func(said []byte) []field.Field { return rpc.DissectStream(w.plan.transport, said) }
 }
 
-// doing says what a note means for the line of its node in the sequence view.
-func doing(e *sim.Event) lab.Doing {
-	switch e.Code {
-	case noteCalls, noteRuns:
-		return lab.Working
-	case noteSuspended:
-		return lab.Waiting
-	case noteReturns, noteFails, noteReplies:
-		return lab.Resting
-	}
-	return lab.Unsaid
+// step notes that a thread has taken its next step with a call, and keeps what its node
+// does from then on: that depends on the other threads too.
+func (w *calls) step(h *sim.Host, note uint16, place int64) {
+	doings := [...]lab.Doing{stateIdle: lab.Resting, stateBusy: lab.Working, stateSuspended: lab.Waiting, stateFailed: lab.Resting}
+	w.doings.next(int(doings[w.state(h.Self())]))
+	h.Note(note, place)
 }
+
+// doing says what a note means for the line of its node in the sequence view.
+func (w *calls) doing(e *sim.Event) lab.Doing { return lab.Doing(w.doings.about(e)) }
 
 func (w *calls) say(e *sim.Event) lab.Text {
 	switch e.Code {

@@ -258,3 +258,32 @@ func TestARequestThatWaitedForItsTurnTravelsAsARequest(t *testing.T) {
 		t.Errorf("%d packets are requests, expected one for each of the 60 calls", requests)
 	}
 }
+
+// The sequence view shows no node at rest when one of its calls is over and others are not.
+func TestANodeRestsAfterItsLastCall(t *testing.T) {
+	p := played(t, &Transport, nil, 0)
+	w, last, overlaps := p.World, map[sim.NodeID]lab.Doing{}, 0
+	open := map[sim.NodeID]int{}
+	w.Net.Journal.Keep(sim.All)
+	w.Net.Journal.OnEvent = func(e *sim.Event) {
+		if e.Kind != sim.KindNote {
+			return
+		}
+		switch e.Code {
+		case noteCalls, noteRuns:
+			open[e.Node]++
+		case noteReturns, noteFails, noteReplies:
+			open[e.Node]--
+			overlaps += open[e.Node]
+		default:
+			return
+		}
+		if last[e.Node] = w.Doing(e); open[e.Node] > 0 && last[e.Node] == lab.Resting {
+			t.Fatalf("%v: %s rests with %d calls under way", e.At, w.Net.Name(e.Node), open[e.Node])
+		}
+	}
+	p.Advance(sim.Forever, 1<<22)
+	if overlaps == 0 || last[0] != lab.Resting || last[1] != lab.Resting {
+		t.Errorf("%d calls overlap; at the end the nodes do %v, want rest", overlaps, last)
+	}
+}
