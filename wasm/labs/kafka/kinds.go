@@ -21,7 +21,7 @@ const (
 
 var clusterKinds = []lab.Kind{
 	kindProduce:   {ID: "produce", Name: lab.Text{En: "Produce", Zh: "Produce"}, Label: lab.Text{En: "Produce: records to a leader", Zh: "Produce：把记录发给主副本"}, Mark: "P", Color: lab.Orange},
-	kindAck:       {ID: "ack", Name: lab.Text{En: "acknowledgement", Zh: "确认"}, Label: lab.Text{En: "acknowledgement: the records count as written", Zh: "确认：记录算是写好了"}, Mark: "A", Color: lab.Green},
+	kindAck:       {ID: "ack", Name: lab.Text{En: "answer to Produce", Zh: "Produce 的应答"}, Label: lab.Text{En: "answer to Produce: acknowledgement, or error", Zh: "Produce 的应答：确认，或者报错"}, Mark: "A", Color: lab.Green},
 	kindFetch:     {ID: "fetch", Name: lab.Text{En: "Fetch", Zh: "Fetch"}, Label: lab.Text{En: "Fetch: a consumer asks for more", Zh: "Fetch：消费者来拉取记录"}, Mark: "F", Color: lab.Blue},
 	kindRecords:   {ID: "records", Name: lab.Text{En: "answer to Fetch", Zh: "Fetch 的应答"}, Label: lab.Text{En: "answer to Fetch: records, or none yet", Zh: "Fetch 的应答：记录，或者暂时没有"}, Mark: "R", Color: lab.Yellow},
 	kindCopy:      {ID: "copy", Name: lab.Text{En: "copying", Zh: "复制"}, Label: lab.Text{En: "copying: a partition, or the metadata log", Zh: "复制：代理拉取分区或元数据日志"}, Mark: "C", Color: lab.Blue},
