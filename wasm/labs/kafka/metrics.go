@@ -48,7 +48,7 @@ func (w *cluster) world(checks ...lab.Check) *lab.World {
 	}
 	world := &lab.World{
 		Net: w.net, End: w.plan.end,
-		State: w.state, Inspect: w.inspect, Card: w.card, Remains: w.remains, Talk: w.talk, Doing: doing, Say: w.say, Adds: w.adds, Quiet: w.quiet, Trace: w.trace,
+		State: w.state, Inspect: w.inspect, Card: w.card, Remains: w.remains, Talk: w.talk, Doing: w.doing, Say: w.say, Adds: w.adds, Quiet: w.quiet, Trace: w.trace,
 		Why:     lab.Reasons{Begin: func() { w.asked = true }, Event: w.whyEvent, Node: w.whyNode, Message: w.whyRecord, Check: w.whyCheck},
 		Metrics: w.metrics, Checks: checks,
 		Curves:   w.history.Curves(),

@@ -136,7 +136,7 @@ func (s *producerNode) make(h *sim.Host) {
 	}
 	if err != nil {
 		l.Settle(h.Now(), number, messages.Failed, -1, -1)
-		h.Note(noteFailed, note(number, 0, 0))
+		s.noteEnd(h, noteFailed, note(number, 0, 0))
 	}
 }
 
@@ -169,14 +169,22 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 		if s.w.unconfirmed() {
 			l.Assumed++ // as by Assume, which would not keep the partition
 		}
-		h.Note(noteAcked, note(int(e.ID), e.Partition, e.Offset))
+		s.noteEnd(h, noteAcked, note(int(e.ID), e.Partition, e.Offset))
 	case client.Failed:
 		l.Settle(h.Now(), int(e.ID), messages.Failed, -1, -1)
-		h.Note(noteFailed, note(int(e.ID), 0, 0))
+		s.noteEnd(h, noteFailed, note(int(e.ID), 0, 0))
 	case client.Fatal:
 		s.why, s.txn.timedOut = e.Err, s.overdue(h.Now())
 	default:
 		s.transacted(h, e)
+	}
+}
+
+// noteEnd writes down how a record has ended, and whether the producer's waiting ends with it.
+func (s *producerNode) noteEnd(h *sim.Host, code uint16, value int64) {
+	h.Note(code, value)
+	if l := &s.w.history; l.Waiting[s.member] == 0 {
+		l.rests = lab.Append(l.rests, sim.EventID(s.w.net.Journal.Total()))
 	}
 }
 

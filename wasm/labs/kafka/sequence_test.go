@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -17,5 +18,31 @@ func TestARefusalIsNotCalledAnAcknowledgement(t *testing.T) {
 	kind := Replicas.Kinds[answer.Code]
 	if kind.Name.En != "answer to Produce" || !strings.Contains(kind.Label.En, "error") {
 		t.Errorf("the refusal is called %q, and explained as %q", kind.Name.En, kind.Label.En)
+	}
+}
+
+func TestAProducerWaitsUntilItsLastRecordIsAcknowledged(t *testing.T) {
+	w := midst(t, &Kafka, "singly", 30_000).World()
+	pending, rests := map[sim.NodeID]int{}, 0
+	w.Net.Journal.WalkOn(0, func(e *sim.Event) {
+		if e.Kind != sim.KindNote || t.Failed() {
+			return
+		}
+		switch e.Code {
+		case noteSent:
+			pending[e.Node]++
+		case noteAcked:
+			pending[e.Node]--
+			resting := w.Doing(e) == lab.Resting
+			if resting != (pending[e.Node] == 0) {
+				t.Errorf("at %v %s has %d records under way; drawn as resting: %t", e.At, w.Net.Name(e.Node), pending[e.Node], resting)
+			}
+			if resting {
+				rests++
+			}
+		}
+	})
+	if rests == 0 {
+		t.Error("no producer ever rests")
 	}
 }

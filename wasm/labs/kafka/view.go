@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"grapevine/protocols/kafka/broker"
@@ -71,12 +72,16 @@ func (w *cluster) state(node sim.NodeID) uint8 {
 }
 
 // doing says what a note means for the line of its node in the sequence view.
-func doing(e *sim.Event) lab.Doing {
+func (w *cluster) doing(e *sim.Event) lab.Doing {
 	switch e.Code {
 	case noteTaken:
 		return lab.Working
-	case noteRead, noteAcked, noteFailed:
+	case noteRead:
 		return lab.Resting
+	case noteAcked, noteFailed:
+		if _, last := slices.BinarySearch(w.history.rests, e.ID); last {
+			return lab.Resting
+		}
 	case noteSent:
 		return lab.Waiting
 	}
