@@ -134,6 +134,7 @@ func (p *parts) request() (name, value string) {
 
 // response names what is behind a response's size.
 func (p *parts) response(asked Asked) (name, value string) {
+	p.placed = true
 	correlation, ok := p.number("correlation_id", 4, nil)
 	name = "response"
 	if !ok {

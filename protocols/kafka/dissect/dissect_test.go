@@ -355,18 +355,7 @@ records_count=3`
 	if !reflect.DeepEqual(names, want2) {
 		t.Errorf("got %q", names)
 	}
-	var values []string
-	field.Field{Children: list}.Leaves(func(field.Field) {})
-	var visit func(f field.Field)
-	visit = func(f field.Field) {
-		if f.Name == "record" || f.Name == "batch" {
-			values = append(values, f.Value)
-		}
-		for _, c := range f.Children {
-			visit(c)
-		}
-	}
-	visit(list[2])
+	values := summaries(list[2])
 	want3 := []string{"3 records from offset 0, producer 9", "offset 0: apple=3 pieces", "offset 1: no key", "offset 2: pear=null",
 		"1 record from offset 0, producer 9", "offset 0: commit marker"}
 	if !reflect.DeepEqual(values, want3) {

@@ -17,6 +17,7 @@ type parts struct {
 	whole  bool   // the frame does not go on behind b
 	detail int    // what ends before is shown as one field
 	err    error  // why the walk ended early
+	placed bool   // the frame is a response, whose records come from a log: only there do they have offsets
 
 	stack []open
 	done  field.Field // what was closed last

@@ -49,7 +49,7 @@ func (p *parts) batch(end int) bool {
 	start, whole := p.at, p.at+size <= end
 	stop := min(start+size, end)
 	p.open("batch", nil, false)
-	p.stack[len(p.stack)-1].field.Value = describe(h)
+	p.stack[len(p.stack)-1].field.Value = p.describe(h)
 	if stop <= p.detail {
 		p.at = stop
 		p.close()
@@ -81,8 +81,11 @@ func (p *parts) batch(end int) bool {
 	return true
 }
 
-func describe(h batch.Header) string {
-	value := plural(int(h.Records), "record") + " from offset " + strconv.FormatInt(h.BaseOffset, 10)
+func (p *parts) describe(h batch.Header) string {
+	value := plural(int(h.Records), "record")
+	if p.placed {
+		value += " from offset " + strconv.FormatInt(h.BaseOffset, 10)
+	}
 	if h.ProducerID >= 0 {
 		value += ", producer " + strconv.FormatInt(h.ProducerID, 10)
 	}
@@ -206,7 +209,10 @@ func (p *parts) content(h batch.Header, stop int) {
 	if h.Control() {
 		text = control(key)
 	}
-	p.stack[len(p.stack)-1].field.Value = "offset " + strconv.FormatInt(h.BaseOffset+delta, 10) + ": " + text
+	if p.placed {
+		text = "offset " + strconv.FormatInt(h.BaseOffset+delta, 10) + ": " + text
+	}
+	p.stack[len(p.stack)-1].field.Value = text
 }
 
 // headers names a record's headers.
