@@ -139,3 +139,28 @@ func TestCardCrossesOutWhenTheTimeIsUp(t *testing.T) {
 		t.Errorf("%d messages are crossed out, expected 17; the check says %q", crossed, said)
 	}
 }
+
+// The bytes of a packet have names in either direction, in every lane.
+func TestAllPacketsHaveFields(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Compare, Seed: 1, Settings: lab.Settings("messages", "3")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	journal := &p.World.Net.Journal
+	journal.Keep(sim.All)
+	p.Advance(sim.Forever, 1<<20)
+	senders := map[sim.NodeID]bool{}
+	journal.WalkOn(0, func(e *sim.Event) {
+		if e.Kind != sim.KindSend || e.Size == sim.SegmentHeaderBytes {
+			return
+		}
+		senders[e.Node] = true
+		payload, _ := journal.Payload(e.ID)
+		if parts := p.World.DissectPacket(*e, uint8(e.Code), payload).Children; len(parts) != 2 || len(parts[1].Children) == 0 {
+			t.Fatalf("what %s sends at %v has no fields", p.World.Net.Name(e.Node), e.At)
+		}
+	})
+	if len(senders) != p.World.Net.Nodes() {
+		t.Errorf("%d of %d nodes have sent something", len(senders), p.World.Net.Nodes())
+	}
+}

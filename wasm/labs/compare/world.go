@@ -3,7 +3,6 @@ package compare
 import (
 	"slices"
 
-	"grapevine/protocols/field"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/activemq"
 	"grapevine/wasm/labs/kafka"
@@ -89,7 +88,7 @@ func (w *world) world() *lab.World {
 					return dissect
 				}
 			}
-			return func([]byte) []field.Field { return nil }
+			return nil
 		},
 	}
 	for i, l := range w.lanes {
