@@ -47,7 +47,7 @@ type passage struct {
 
 // routine reports whether a packet brought nothing new, as far as the journal tells.
 func (p *passage) routine() bool {
-	return p.fate == api.FateArrived && (p.idle || p.again && !p.noted)
+	return p.fate == api.FateArrived && (p.idle || p.again) && !p.noted
 }
 
 // way is where packets that may repeat each other follow one another.

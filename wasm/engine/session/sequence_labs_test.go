@@ -94,3 +94,20 @@ func TestPacketIsDissectedAfterRefill(t *testing.T) {
 		t.Errorf("the bytes have no names: %+v", data)
 	}
 }
+
+// The broker's refusals travel behind a heartbeat, which gives their packet its kind.
+func TestAHeartbeatWithNewsIsNoRoutine(t *testing.T) {
+	s, latest := visit(t, "queue/rabbitmq-mirrors?queue=single&do=2.4s+crash+broker/0")
+	s.Command(api.Command{Verb: api.Watch, Span: 200_000, At: 4_400_000})
+	q := s.Sequence()
+	kinds := latest["opened"].(api.Opened).Kinds
+	news := 0
+	for i, routine := range q.Routine {
+		if routine == 0 && q.Fate[i] == api.FateArrived && kinds[q.Kind[i]].ID == "beat" {
+			news++
+		}
+	}
+	if news != 1 {
+		t.Errorf("%d heartbeats are no routine, expected 1", news)
+	}
+}
