@@ -2,6 +2,7 @@ package session
 
 import (
 	"encoding/binary"
+	"slices"
 	"sort"
 
 	"grapevine/wasm/api"
@@ -249,8 +250,9 @@ func repeats(a, b []byte) bool {
 		last--
 	}
 	for at := max(last-3, 0); at <= first && at+4 <= len(a); at++ {
-		// Letters and figures have no 0 before them.
-		if a[at] == 0 && b[at] == 0 && binary.BigEndian.Uint32(a[at:]) < binary.BigEndian.Uint32(b[at:]) {
+		// A count begins with 0. So may a length, with a message's number behind it: "#7".
+		counts := a[at] == 0 && b[at] == 0 && !slices.Contains(a[at:first], '#')
+		if counts && binary.BigEndian.Uint32(a[at:]) < binary.BigEndian.Uint32(b[at:]) {
 			return true
 		}
 	}

@@ -14,6 +14,7 @@ func TestRepeats(t *testing.T) {
 		{"\x00\x00\x00\x07from\x00\x00\x00\x01", "\x00\x00\x00\x08from\x00\x00\x00\x02", false}, // it asks for something else
 		{"message #7", "message #8", false},
 		{"message #7", "message #10", false},
+		{"\x00\x04#7..", "\x00\x04#8..", false}, // in a frame of ZeroMQ
 		{"", "", false},
 	} {
 		if got := repeats([]byte(c.a), []byte(c.b)); got != c.want {
