@@ -1,5 +1,11 @@
 package lab
 
+import (
+	"slices"
+
+	"grapevine/wasm/sim"
+)
+
 // Doing is what a node does from one of its notes on, as far as the sequence
 // view shows it: World.Doing reads it from the note. A crash and a start end it.
 type Doing uint8
@@ -11,3 +17,24 @@ const (
 	Working              // it computes: a bar
 	Waiting              // it is suspended until somebody answers: a hatched bar
 )
+
+// Doings is for nodes whose jobs overlap. That one job is over does not tell whether its node
+// rests, and a note that told it would change the run's digest.
+type Doings struct {
+	notes []sim.EventID // in their order
+	what  []Doing
+}
+
+// Next keeps what a node does from the note on that it writes next: before it, because who
+// watches the journal hears it at once.
+func (d *Doings) Next(net *sim.Network, what Doing) {
+	d.notes, d.what = Append(d.notes, sim.EventID(net.Journal.Total())+1), Append(d.what, what)
+}
+
+// Of is what was kept for a note; Unsaid: nothing.
+func (d *Doings) Of(e *sim.Event) Doing {
+	if i, found := slices.BinarySearch(d.notes, e.ID); found {
+		return d.what[i]
+	}
+	return Unsaid
+}

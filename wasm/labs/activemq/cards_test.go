@@ -180,3 +180,29 @@ func TestATopicHasNoRowsForAnswers(t *testing.T) {
 		t.Errorf("%d rows, expected the topic, eight subscribers, the dead letters and the store", len(rows))
 	}
 }
+
+// A consumer with several workers rests when the last of them is done.
+func TestAConsumerWorksUntilItsLastJobIsDone(t *testing.T) {
+	p := open(t, &ActiveMQ, "fifth")
+	p.World.Net.Journal.Keep(sim.All)
+	playTo(p, sim.Forever)
+	jobs, overlaps := 0, 0
+	p.World.Net.Journal.WalkOn(0, func(e *sim.Event) {
+		switch {
+		case e.Kind == sim.KindCrash:
+			jobs = 0
+		case e.Kind == sim.KindNote && e.Code == noteBegins:
+			jobs++
+		case e.Kind == sim.KindNote && e.Code == noteDone:
+			if jobs--; jobs > 0 {
+				overlaps++
+			}
+			if rests := p.World.Doing(e) == lab.Resting; rests != (jobs == 0) {
+				t.Errorf("at %v %d jobs are left; drawn as resting: %t", e.At, jobs, rests)
+			}
+		}
+	})
+	if overlaps == 0 {
+		t.Error("no jobs overlap")
+	}
+}

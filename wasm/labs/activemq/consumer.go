@@ -105,6 +105,7 @@ func (c *consumer) begin(h *sim.Host) {
 		}
 		work = max(work, sim.Microsecond)
 		c.jobs = append(c.jobs, job{Work: messages.Work{Number: d.number, Since: h.Now(), Until: h.Now() + work}, Delivery: d})
+		c.w.doings.Next(c.w.net, lab.Working)
 		h.Note(noteBegins, int64(d.number))
 		if c.owes(&d) {
 			h.After(work/2, timerOwn)
@@ -130,13 +131,21 @@ func (c *consumer) finish(h *sim.Host) {
 	c.begin(h)
 }
 
+// noteEnd writes down how a job has ended, and whether the consumer's work ends with it.
+func (c *consumer) noteEnd(h *sim.Host, code uint16, j *delivery) {
+	if len(c.jobs) == 0 {
+		c.w.doings.Next(c.w.net, lab.Resting)
+	}
+	h.Note(code, int64(j.number))
+}
+
 // answer acknowledges a message, or says that it cannot be worked on.
 func (c *consumer) answer(h *sim.Host, j *delivery) {
 	w, now := c.w, int64(h.Now())
 	answers := w.plan.ack != stomp.AckAuto && c.IsOpen()
 	if refuse := w.plan.refuse; refuse > 0 && j.number >= 0 && j.number%refuse == refuse-1 {
 		w.became[j.number].bad = true
-		h.Note(noteCannot, int64(j.number))
+		c.noteEnd(h, noteCannot, j)
 		c.takeBack(h, j)
 		if answers {
 			c.Machine.Nack(now, &j.frame)
@@ -153,7 +162,7 @@ func (c *consumer) answer(h *sim.Host, j *delivery) {
 		w.Read(h.Now(), j.number, group, 0, again)
 		w.push.Add(messages.Finishes, h.Self(), w.broker(), j.number, c.queue())
 	}
-	h.Note(noteDone, int64(j.number))
+	c.noteEnd(h, noteDone, j)
 	if c.IsOpen() {
 		c.acknowledge(h, j)
 	}

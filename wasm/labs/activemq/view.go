@@ -198,7 +198,7 @@ func talk(t lab.Talk) lab.Dissect {
 
 func (w *world) world(checks ...lab.Check) *lab.World {
 	all := &lab.World{
-		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Remains: w.remains, Talk: talk, Doing: messages.Doing(noteBegins, noteDone, noteCannot), Say: w.say, Trace: w.trace, Adds: w.adds, Why: w.reasons(),
+		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Remains: w.remains, Talk: talk, Doing: w.doings.Of, Say: w.say, Trace: w.trace, Adds: w.adds, Why: w.reasons(),
 		Metrics: w.metrics, Checks: checks, CurveMax: int64(w.plan.messages * w.plan.producers * len(w.Groups)), Kinds: w.kinds(),
 		Curves:    w.Curves(),
 		Listeners: []lab.Listener{{Node: w.broker(), Port: stompclient.Port, Name: "STOMP", Web: true}},

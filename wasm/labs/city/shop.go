@@ -14,6 +14,7 @@ import (
 	"grapevine/protocols/machine"
 	"grapevine/protocols/stomp"
 	"grapevine/wasm/driver"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/labs/stompclient"
 	"grapevine/wasm/sim"
@@ -185,10 +186,10 @@ func (s *shop) stop(h *sim.Host, call *grpc.Call) {
 
 // noteDone says that the shop prepares an order no more.
 func (s *shop) noteDone(h *sim.Host, code uint16, j *job) {
-	h.Note(code, about(j.number, h.Self()))
-	if slices.ContainsFunc(s.jobs, func(other *job) bool { return other != j && !other.written }) {
-		s.w.busy = append(s.w.busy, sim.EventID(s.w.net.Journal.Total()))
+	if !slices.ContainsFunc(s.jobs, func(other *job) bool { return other != j && !other.written }) {
+		s.w.doings.Next(s.w.net, lab.Resting)
 	}
+	h.Note(code, about(j.number, h.Self()))
 }
 
 // writeReady sends the queue the orders that are prepared. Without a connection they wait.

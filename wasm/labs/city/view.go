@@ -1,8 +1,6 @@
 package city
 
 import (
-	"slices"
-
 	"grapevine/protocols/field"
 	"grapevine/protocols/grpc"
 	"grapevine/protocols/grpc/pb"
@@ -145,12 +143,10 @@ func (w *world) doing(e *sim.Event) lab.Doing {
 		return lab.Waiting
 	case noteTakes, notePacks:
 		return lab.Working
-	case noteReceipt, noteFailed, noteStops, noteWrites, notePacked, noteTwice:
-		if _, busy := slices.BinarySearch(w.busy, e.ID); !busy {
-			return lab.Resting
-		}
+	case noteReceipt, noteFailed, notePacked, noteTwice:
+		return lab.Resting
 	}
-	return lab.Unsaid
+	return w.doings.Of(e)
 }
 
 func (w *world) say(e *sim.Event) lab.Text {

@@ -47,10 +47,10 @@ type world struct {
 	hosts  [roles]*sim.Hosts[*node]
 	first  [roles + 1]sim.NodeID
 	disks  *sim.Disks
-	book   orders.Book   // executed: packed
-	made   []int         // by customer: orders of those that were planned
-	struck [][]crash     // by order
-	busy   []sim.EventID // the notes that a shop is done with an order while it has others to prepare
+	book   orders.Book // executed: packed
+	made   []int       // by customer: orders of those that were planned
+	struck [][]crash   // by order
+	doings lab.Doings
 	tally  tally
 	push   messages.Push
 	tell   *lab.World // this one, for the Tell that a bridge sets

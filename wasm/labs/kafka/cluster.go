@@ -25,6 +25,7 @@ type cluster struct {
 	net     *sim.Network
 	first   sim.NodeID
 	history history
+	doings  lab.Doings
 
 	producers  *sim.Hosts[*producerNode] // the first nodes
 	brokers    *sim.Hosts[*brokerNode]

@@ -11,8 +11,6 @@ import (
 type history struct {
 	messages.History
 
-	rests []sim.EventID // the notes with which a producer had no record under way any more, in their order
-
 	acks        []int      // that each producer has had
 	lastAck     []sim.Time // and when
 	beyond      int        // reads at or above the high watermark

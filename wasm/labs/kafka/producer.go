@@ -182,10 +182,10 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 
 // noteEnd writes down how a record has ended, and whether the producer's waiting ends with it.
 func (s *producerNode) noteEnd(h *sim.Host, code uint16, value int64) {
-	h.Note(code, value)
-	if l := &s.w.history; l.Waiting[s.member] == 0 {
-		l.rests = lab.Append(l.rests, sim.EventID(s.w.net.Journal.Total()))
+	if s.w.history.Waiting[s.member] == 0 {
+		s.w.doings.Next(s.w.net, lab.Resting)
 	}
+	h.Note(code, value)
 }
 
 // unconfirmed says that producers ask for no acknowledgement: a record counts as written when it is sent.

@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 
 	"grapevine/protocols/kafka/broker"
@@ -79,9 +78,7 @@ func (w *cluster) doing(e *sim.Event) lab.Doing {
 	case noteRead:
 		return lab.Resting
 	case noteAcked, noteFailed:
-		if _, last := slices.BinarySearch(w.history.rests, e.ID); last {
-			return lab.Resting
-		}
+		return w.doings.Of(e)
 	case noteSent:
 		return lab.Waiting
 	}

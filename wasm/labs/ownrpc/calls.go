@@ -28,8 +28,7 @@ type calls struct {
 	tally tally
 	// refusals have, as their numbers, the codes of the notes in which servers refuse.
 	refusals sayings
-	// doings have, as their numbers, what nodes do after the steps of their threads.
-	doings sayings
+	doings   lab.Doings
 }
 
 // callsOutliveCallers is version 2 of these labs. Version 1 took the calls of a client's
@@ -161,7 +160,7 @@ type tally struct {
 func (w *calls) build(seed uint64, end sim.Time) *lab.World {
 	p := &w.plan
 	w.net = sim.New(seed)
-	w.refusals.net, w.doings.net = w.net, w.net
+	w.refusals.net = w.net
 	w.places = map[rpc.CallKey]int{}
 	w.lives = make([]life, p.callees)
 	w.progress = make([]progress, p.callers)

@@ -86,7 +86,7 @@ func (w *calls) world(end sim.Time) *lab.World {
 		Inspect: w.inspect,
 		Card:    w.card,
 		Talk:    w.talk,
-		Doing:   w.doing,
+		Doing:   w.doings.Of,
 		Say:     w.say,
 		Trace:   w.trace,
 		Why:     w.reasons(),
@@ -150,12 +150,9 @@ func (w *calls) talk(t lab.Talk) lab.Dissect {
 // does from then on: that depends on the other threads too.
 func (w *calls) step(h *sim.Host, note uint16, place int64) {
 	doings := [...]lab.Doing{stateIdle: lab.Resting, stateBusy: lab.Working, stateSuspended: lab.Waiting, stateFailed: lab.Resting}
-	w.doings.next(int(doings[w.state(h.Self())]))
+	w.doings.Next(w.net, doings[w.state(h.Self())])
 	h.Note(note, place)
 }
-
-// doing says what a note means for the line of its node in the sequence view.
-func (w *calls) doing(e *sim.Event) lab.Doing { return lab.Doing(w.doings.about(e)) }
 
 func (w *calls) say(e *sim.Event) lab.Text {
 	switch e.Code {
