@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -89,5 +90,16 @@ func TestAProducerPromisesOnlyWhatItPublishesAgain(t *testing.T) {
 	})
 	if promised, told := promises[3]; !told || promised || !promises[4] {
 		t.Errorf("promised to publish again: %v, expected #4 and not #3", promises)
+	}
+}
+
+func TestTheWaitForAConfirmIsNotCalledAnAcknowledgement(t *testing.T) {
+	// A confirm takes two delays of 40 ms; a consumer acknowledges after 600 ms of work.
+	p := opened(t, &Exchanges, "messages=1", "1s heal")
+	playTo(p, sim.Forever)
+	all := p.World.Metrics()
+	m := all[slices.IndexFunc(all, func(m lab.Metric) bool { return m.Name == "t_ack" })]
+	if m.Label.En != "a confirm takes, on average" || int(m.Value)/1000 != 80 {
+		t.Errorf("%s: %v µs, expected a confirm and 80 ms", m.Label.En, m.Value)
 	}
 }

@@ -25,5 +25,7 @@ func (w *world) metrics() []lab.Metric {
 	if w.plan.transacting > 0 {
 		all = append(all, number("rolled_back", "rolled back", "被回滚的消息", rolledBack))
 	}
-	return append(all, w.Waits()...)
+	waits := w.Waits()
+	waits[0].Label = lab.Text{En: "a confirm takes, on average", Zh: "生产者确认平均用时"} // "acknowledgements" are the consumers'
+	return append(all, waits...)
 }
