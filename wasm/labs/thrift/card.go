@@ -45,7 +45,7 @@ func (w *world) clientRows(c *clientNode) []lab.Row {
 	switch {
 	case c.order >= 0:
 		call.Cells = []lab.Cell{{Text: lab.Plain(w.function(c.order)), Color: lab.Blue, Look: lab.Hatched}}
-	case !c.open:
+	case !c.connected():
 		call.Cells = []lab.Cell{{Text: lab.Text{En: "no connection", Zh: "没有连接"}, Color: lab.Pink}}
 	}
 	answers := lab.Row{Label: lab.Text{En: "result", Zh: "结果"}, Form: lab.Tail, Room: min(p.calls, shownAnswers), Sample: lab.Plain("#24")}

@@ -62,6 +62,9 @@ func (c *clientNode) dial(h *sim.Host) {
 	c.open = false
 }
 
+// connected is false as soon as the server has closed, a round trip before the stream is over.
+func (c *clientNode) connected() bool { return c.open && !c.conn.Stream.EOF() }
+
 // mark counts what the program sends now, and says what it is: it sends one thing at a time.
 func (c *clientNode) mark(b []byte) (uint8, int) {
 	p := &c.w.plan

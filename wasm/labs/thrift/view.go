@@ -105,7 +105,7 @@ func (w *world) state(node sim.NodeID) uint8 {
 	switch {
 	case client != nil && client.order >= 0:
 		return orders.Waits
-	case client != nil && !client.open:
+	case client != nil && !client.connected():
 		return orders.Apart
 	case server != nil && server.working() > 0:
 		return orders.Works

@@ -179,3 +179,17 @@ func TestAOnewayCallWaitsForNothing(t *testing.T) {
 		}
 	}
 }
+
+// A client has no connection from when it finds it closed, not only once its own FIN is acknowledged.
+func TestClosedIsNotConnected(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Settings: lab.Settings("bugs", "3", "undeclared", "close")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p.Advance(1700*sim.Millisecond, 1<<20) == sim.Budget { // client/0 has found it closed at 1.68 s
+	}
+	state, call := states[p.World.State(0)].ID, p.World.Card(0).Rows[1].Cells
+	if state != "apart" || len(call) != 1 || call[0].Text.En != "no connection" {
+		t.Errorf("client/0 is %s and its card has %v, expected apart and no connection", state, call)
+	}
+}
