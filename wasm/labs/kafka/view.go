@@ -50,10 +50,11 @@ func (w *cluster) state(node sim.NodeID) uint8 {
 		}
 		state := stateIdle
 		for _, p := range b.broker.Partitions() {
-			if p.Leads && !internal(p.Topic) {
+			switch {
+			case internal(p.Topic):
+			case p.Leads:
 				return stateLeads
-			}
-			if w.plan.brokers > 1 {
+			case w.plan.brokers > 1:
 				state = stateFollows
 			}
 		}

@@ -339,6 +339,8 @@ func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab
 		}
 	case state == stateFollows:
 		return past.Event(past.Last(nil, lab.Noted(node, noteFollows)))
+	case role == 'b' && state == stateIdle:
+		return lab.At(0, "it neither leads nor copies a partition that the lab's programs use", "实验里的程序用到的分区，它既不做主副本，也不复制")
 	case role == 'b' && state == stateApart:
 		return lab.At(since.At, "it is fenced until the controller has its registration and its heartbeats", "控制器收到它的注册和心跳之前，它是被隔离的").Because(w.unheard(past, node, since.At, past.Now()))
 	case role == 'p' && state == stateApart:

@@ -62,6 +62,7 @@ func TestWhyOfNodesInMidRun(t *testing.T) {
 		{&Groups, "idle", 14000, nil, "consumer/4", "none is left", "“Assignor”"},
 		{&Kafka, "", 1000, nil, "consumer/0", "until all brokers have joined", "come after"},
 		{&Kafka, "expired", 5000, nil, "consumer/0", "come after", "all brokers"},
+		{&Kafka, "compacted", 8000, nil, "broker/2", "neither leads nor copies", "timer"},
 		{&Idempotence, "", 5000, nil, "producer/0", "is cut", "consumer/0"},
 		{&PubSub, "", 7000, []lab.Action{{At: 5 * sim.Second, Do: "send consumer/0 close"}}, "consumer/0", "consumer/0 close", "timer"},
 	} {
