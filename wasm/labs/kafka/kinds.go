@@ -25,7 +25,7 @@ var clusterKinds = []lab.Kind{
 	kindFetch:     {ID: "fetch", Name: lab.Text{En: "Fetch", Zh: "Fetch"}, Label: lab.Text{En: "Fetch: a consumer asks for more", Zh: "Fetch：消费者来拉取记录"}, Mark: "F", Color: lab.Blue},
 	kindRecords:   {ID: "records", Name: lab.Text{En: "answer to Fetch", Zh: "Fetch 的应答"}, Label: lab.Text{En: "answer to Fetch: records, or none yet", Zh: "Fetch 的应答：记录，或者暂时没有"}, Mark: "R", Color: lab.Yellow},
 	kindCopy:      {ID: "copy", Name: lab.Text{En: "copying", Zh: "复制"}, Label: lab.Text{En: "copying: a partition, or the metadata log", Zh: "复制：代理拉取分区或元数据日志"}, Mark: "C", Color: lab.Blue},
-	kindGroup:     {ID: "group", Name: lab.Text{En: "group", Zh: "消费者组"}, Label: lab.Text{En: "group: join, sync, heartbeat, commit", Zh: "消费者组：加入、同步、心跳、提交"}, Mark: "G", Color: lab.Pink},
+	kindGroup:     {ID: "group", Name: lab.Text{En: "group", Zh: "消费者组"}, Label: lab.Text{En: "finding a coordinator; group: join, sync, heartbeat, commit", Zh: "查找协调者；消费者组：加入、同步、心跳、提交"}, Mark: "G", Color: lab.Pink},
 	kindControl:   {ID: "control", Name: lab.Text{En: "controllers", Zh: "控制器"}, Label: lab.Text{En: "controllers: votes, registration, heartbeats", Zh: "控制器：投票、注册、心跳"}, Mark: "V", Color: lab.Orange},
 	kindTxn:       {ID: "txn", Name: lab.Text{En: "transaction", Zh: "事务"}, Label: lab.Text{En: "a producer's ID; its transactions", Zh: "生产者 ID、事务"}, Mark: "X", Color: lab.Blue},
 	kindOther:     {ID: "other", Name: lab.Text{En: "question", Zh: "询问"}, Label: lab.Text{En: "questions: who leads what, which versions", Zh: "询问：主副本在哪里、支持哪些版本"}, Mark: "M", Color: lab.Grey},
@@ -56,7 +56,7 @@ func (w *cluster) shownKinds() (kinds []uint8) {
 	}
 	for k := range uint8(len(clusterKinds)) {
 		switch {
-		case w.plan.brokers == 1 && (k == kindCopy || k == kindControl), !grouped && k == kindGroup,
+		case w.plan.brokers == 1 && (k == kindCopy || k == kindControl), !grouped && w.plan.txn == 0 && k == kindGroup,
 			w.plan.consumers == 0 && (k == kindFetch || k == kindRecords), !w.plan.produce.Idempotent && w.plan.txn == 0 && k == kindTxn:
 		default:
 			kinds = append(kinds, k)
