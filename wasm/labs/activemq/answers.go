@@ -58,6 +58,7 @@ func (c *consumer) reply(h *sim.Host, d *delivery) {
 		_ = c.Machine.Begin(int64(h.Now()), d.transaction())
 		f.Add("transaction", d.transaction())
 	}
+	c.w.doings.Next(c.w.net, lab.Working) // still: a crash now belongs to the story of this message
 	h.Note(noteAnswers, int64(d.number))
 	_ = c.Machine.Do(int64(h.Now()), &f) // without a connection the message comes again, and is answered then
 }
