@@ -54,6 +54,13 @@ type partitionPast struct {
 	disputed  int64                     // the offset behind what deposed leaders have written
 	lost      []int                     // that were found missing then
 	inSync    []inSync
+	followed  []followed
+}
+
+// followed is whom a follower was told to follow: its note has the partition alone.
+type followed struct {
+	note   sim.EventID
+	leader int // -1: nobody
 }
 
 // finding is a record that a group has found at an offset.

@@ -73,6 +73,8 @@ func (w *cluster) told(h *sim.Host, member int, e *broker.Event) {
 		say(noteLeads, e.From)
 	case broker.Follows:
 		say(noteFollows, 0)
+		p := w.history.partition(topic, e.Part)
+		p.followed = append(p.followed, followed{sim.EventID(w.net.Journal.Total()), int(e.Node)})
 	case broker.Appended:
 		say(noteAppended, e.To)
 		if e.Leading {

@@ -27,7 +27,9 @@ func (w *cluster) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		return w.whyGroupNote(past, e)
 	case noteLeads:
 		return w.whyLeads(past, e, at)
-	case noteFollows, noteTruncated:
+	case noteFollows:
+		return w.whyFollows(past, e, at)
+	case noteTruncated:
 		return past.Event(past.Last(e, w.ofPartition(at, sim.Nobody, noteLeads)))
 	case noteInSync:
 		return w.whyInSync(past, e, at)
@@ -116,6 +118,28 @@ func (w *cluster) whyLeads(past *lab.Past, e *sim.Event, at partitionID) lab.Cau
 		return lab.All(causes, lab.At(e.At, "%s may lead though it is not in sync", "%s 虽然不同步，也可以当选", w.net.Name(e.Node)).Because(past.Setting("unclean")))
 	}
 	return causes
+}
+
+// whyFollows is why a broker follows. It may hear of an election before the new leader does.
+func (w *cluster) whyFollows(past *lab.Past, e *sim.Event, at partitionID) lab.Causes {
+	last := past.Last(e, w.ofPartition(at, sim.Nobody, noteLeads))
+	all := w.history.partition(int(at.topic), at.partition).followed
+	i := slices.IndexFunc(all, func(f followed) bool { return f.note == e.ID })
+	var causes lab.Causes
+	switch {
+	case i < 0:
+		return nil
+	case all[i].leader < 0:
+		causes = lab.At(e.At, "it hears from the controller that the partition has no leader", "它从控制器得知，这个分区没有主副本")
+	case last != nil && last.Node == w.brokerID(all[i].leader):
+		return past.Event(last)
+	default:
+		causes = lab.At(e.At, "it hears that the controller has made %s the leader", "它得知控制器选了 %s 做主副本", w.net.Name(w.brokerID(all[i].leader)))
+	}
+	if last == nil {
+		return causes
+	}
+	return causes.Because(w.unheard(past, last.Node, last.At, e.At))
 }
 
 // syncBefore are a partition's in-sync sets until an event, or until now if that is nil.

@@ -80,3 +80,19 @@ func TestALoneReaderHasNoCommitToLose(t *testing.T) {
 	past := midst(t, &Idempotence, "", 9000, lab.Action{At: 5 * sim.Second, Do: "crash consumer/0"}, lab.Action{At: 6 * sim.Second, Do: "restart consumer/0"})
 	wantCause(t, past.WhyMessage(0), "keeps no offset", "no commit")
 }
+
+// A follower may hear of an election before the new leader does, and of a partition that has no leader.
+func TestNobodyFollowsBecauseOfAFormerLeader(t *testing.T) {
+	clean := midst(t, &Replicas, "clean", 18000)
+	wantCause(t, clean.Event(clean.Last(nil, lab.Noted(nodeNamed(clean, "broker/1"), noteFollows))), "has no leader\nbroker/0 crashes", "broker/0 leads")
+
+	p, _, err := lab.Open(lab.Run{Lab: &Replicas, Seed: 3})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(10*sim.Second, 1<<20)
+	past := p.Recall(p.Now())
+	for !past.Advance(1 << 20) {
+	}
+	wantCause(t, past.Event(past.Last(nil, lab.Noted(nodeNamed(past, "broker/2"), noteFollows))), "has made broker/1 the leader\nbroker/0 crashes", "broker/0 leads")
+}
