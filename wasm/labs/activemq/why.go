@@ -420,6 +420,9 @@ func (w *world) whyFull(past *lab.Past, waits *sim.Event, from, until sim.Time) 
 		lab.If(w.plan.answers != never && noted(noteAnswers), lab.At(0, "nobody takes the answers out of %s", "%s 里的应答没有人取走", answersName).Because(past.Setting("answers"))),
 		lab.If(w.plan.refuse > 0 && noted(noteBuried), lab.At(0, "nobody takes the dead letters out of ActiveMQ.DLQ", "ActiveMQ.DLQ 里的死信没有人取走").Because(past.Setting("refuse"))))
 	pace := lab.If(stay == nil || w.plan.work*sim.Time(w.plan.producers) > w.plan.every, past.Setting("every"), past.Setting("work"))
+	if w.plan.work*sim.Time(w.plan.producers) > w.plan.every*sim.Time(max(w.plan.consumers, 1)*w.plan.workers) { // they fall behind without a fault, too
+		away = lab.If(away != nil, away, pace)
+	}
 	return lab.All(lab.At(waits.At, "the messages that it has fill its %s", "已有的消息占满了它的%s", w.plan.space()).Because(past.Setting("memory"), stay),
 		lab.At(0, "they come faster than they are consumed", "消息到达的速度超过了消费的速度").OnlyBecause(lab.Or(away, lab.All(behind, pace))))
 }

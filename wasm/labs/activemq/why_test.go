@@ -180,3 +180,13 @@ func TestWhyThereIsNoRoomAfterACut(t *testing.T) {
 		t.Errorf("expected the cut in\n%s", said)
 	}
 }
+
+// A fault does not stand in for a pace that the consumers could not keep up with anyhow.
+func TestWhyThereIsNoRoomDuringAFault(t *testing.T) {
+	for settings, tooFast := range map[string]bool{"every 50ms work 2s": true, "every 300ms work 500ms": false} {
+		said := whyFails(t, "room", "memory 8 size 1000 messages 30 "+settings, lab.Action{At: 600 * sim.Millisecond, Do: "pause consumer"})
+		if !strings.Contains(said, "is paused") || strings.Contains(said, "“Work”") != tooFast {
+			t.Errorf("%s: expected the pause, and the work: %t, in\n%s", settings, tooFast, said)
+		}
+	}
+}
