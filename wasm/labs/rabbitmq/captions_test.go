@@ -103,3 +103,13 @@ func TestTheWaitForAConfirmIsNotCalledAnAcknowledgement(t *testing.T) {
 		t.Errorf("%s: %v µs, expected a confirm and 80 ms", m.Label.En, m.Value)
 	}
 }
+
+func TestTheBrokerIsNotBlamedForWhatConsumersThrowAway(t *testing.T) {
+	p := opened(t, &Exchanges, "bad=4 ack=false", "0s heal")
+	playTo(p, sim.Forever)
+	all := p.World.Metrics()
+	m := all[slices.IndexFunc(all, func(m lab.Metric) bool { return m.Name == "dropped" })]
+	if m.Label.En != "thrown away" || m.Value != 3 {
+		t.Errorf("%s: %v, expected 3 that are thrown away", m.Label.En, m.Value)
+	}
+}

@@ -16,7 +16,7 @@ func (w *world) metrics() []lab.Metric {
 	}
 	all := slices.Concat(w.Sending(), w.Reading(), []lab.Metric{
 		number("dead", "among the dead letters", "死信队列里的消息", dead),
-		number("dropped", "thrown away by the broker", "被代理丢掉的消息", dropped),
+		number("dropped", "thrown away", "被丢掉的消息", dropped), // by queues, or by consumers that send no acknowledgements
 		number("lost", "lost", "丢失的消息", lost, vanished),
 	})
 	if w.plan.brokers == 1 {
