@@ -63,3 +63,17 @@ func TestAQueueThatIsNotServed(t *testing.T) {
 		}
 	}
 }
+
+// A broker that has only copies holds messages too, until consumers are done with them.
+func TestCopiesCountAsMessagesHeld(t *testing.T) {
+	for queue, want := range map[string]uint8{"mirrored": stateBusy, "quorum": stateBusy, "single": stateIdle} {
+		p := opened(t, &Mirrors, "from=10s messages=4 queue="+queue, "0s heal")
+		node, _ := p.World.Net.Named("broker/1")
+		playTo(p, 5*sim.Second)
+		before := p.World.State(node)
+		playTo(p, sim.Forever)
+		if after := p.World.State(node); before != want || after != stateIdle {
+			t.Errorf("%s: broker/1 is %s, then %s, expected %s, then idle", queue, nodeStates[before].ID, nodeStates[after].ID, nodeStates[want].ID)
+		}
+	}
+}

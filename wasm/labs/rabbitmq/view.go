@@ -240,7 +240,8 @@ func (w *world) state(node sim.NodeID) uint8 {
 		}
 		busy := len(s.broker.Gathered()) > 0
 		w.eachQueue(s.broker, func(vhost string, q *rabbitmq.QueueState) {
-			busy = busy || q.Ready+q.Unacked > 0 || len(s.broker.Outbox(vhost, q.Name)) > 0
+			_, held := s.broker.Front(vhost, q.Name, 0) // a mirror's copies too
+			busy = busy || held > 0 || len(s.broker.Outbox(vhost, q.Name)) > 0
 		})
 		if busy {
 			return stateBusy
