@@ -1,12 +1,16 @@
 package ownrpc
 
-import "grapevine/wasm/sim"
+import (
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
 
 // ioBook is what the stories of requests are told from. It is nil, and every method of
 // it does nothing, where there are too many to be told of.
 type ioBook struct {
 	requests numbered[ioRequest]
 	said     sayings
+	doings   lab.Doings
 	open     map[ioEnd]int // the request on each connection; only looked up
 }
 

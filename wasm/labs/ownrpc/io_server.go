@@ -24,6 +24,7 @@ type ioServer struct {
 	queue    fifo[*ioConn]   // pool: accepted, waiting for a thread
 	conns    map[int]*ioConn // that were accepted, by number; only looked up
 	numbered int             // connections so far
+	serving  int             // requests that are read, and neither answered nor lost
 	memory   int64
 	armed    sim.Time // for when the processor's next timer is set
 }

@@ -232,3 +232,27 @@ func TestIOLoopIsAsBusyAsItsLessonsSay(t *testing.T) {
 		}
 	}
 }
+
+// The sequence view shows a server at rest after its last answer, not after the first of several.
+func TestAServerRestsAfterItsLastAnswer(t *testing.T) {
+	p, w := openIO(t, 1, "n", "10", "think", "100ms")
+	open, overlaps := map[sim.NodeID]int{}, 0
+	w.net.Journal.Keep(sim.All)
+	w.net.Journal.OnEvent = func(e *sim.Event) {
+		switch {
+		case e.Kind != sim.KindNote:
+		case e.Code == noteIOTakes:
+			open[e.Node]++
+		case e.Code == noteIOAnswers:
+			open[e.Node]--
+			overlaps += open[e.Node]
+			if rests := p.World.Doing(e) == lab.Resting; rests != (open[e.Node] == 0) {
+				t.Fatalf("%v: %s has %d requests under way; it rests: %v", e.At, w.net.Name(e.Node), open[e.Node], rests)
+			}
+		}
+	}
+	p.Advance(sim.Forever, 1<<22)
+	if overlaps == 0 {
+		t.Error("no requests overlap")
+	}
+}

@@ -1,6 +1,9 @@
 package ownrpc
 
-import "grapevine/wasm/sim"
+import (
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
 
 // need is how much CPU time a thread's task takes.
 func (s *ioServer) need(t int) sim.Time {
@@ -100,6 +103,7 @@ func (s *ioServer) done(h *sim.Host, t int) {
 		}
 	case taskRender:
 		c.reply()
+		s.serving--
 		s.say(h, noteIOAnswers, c, ioStep{what: ioReplied, thread: int16(t)})
 		s.tally.book.of(c.request).reaches(ioIsReplied)
 		c.request = 0
@@ -117,6 +121,7 @@ func (s *ioServer) query(h *sim.Host, t int, c *ioConn) {
 		r.read = h.Now()
 		r.reaches(ioIsRead)
 	}
+	s.serving++
 	s.say(h, noteIOTakes, c, ioStep{what: ioRead, thread: int16(t)})
 	if s.plan.wait == 0 {
 		c.phase = ioRendering
@@ -190,6 +195,9 @@ func (s *ioServer) outOfMemory() bool {
 
 // forget is the end of a connection.
 func (s *ioServer) forget(c *ioConn) {
+	if c.phase == ioQuerying || c.phase == ioRendering {
+		s.serving--
+	}
 	c.gone = true
 	delete(s.conns, c.number)
 	s.memory -= ioConnBytes
@@ -207,6 +215,20 @@ func (s *ioServer) say(h *sim.Host, code uint16, c *ioConn, step ioStep) {
 	if s.plan.tells {
 		step.event = s.tally.book.said.next(c.request)
 		s.tally.book.step(h, c.request, step)
+		s.tally.book.doings.Next(s.tally.book.said.net, s.doing(code))
 		h.Note(code, int64(c.number))
 	}
+}
+
+// doing is what a note means for the server's line in the sequence view.
+func (s *ioServer) doing(code uint16) lab.Doing {
+	switch {
+	case code == noteIOTakes:
+		return lab.Working
+	case code == noteIOStalls:
+		return lab.Waiting
+	case code == noteIOAnswers && s.serving == 0:
+		return lab.Resting
+	}
+	return lab.Unsaid
 }

@@ -99,7 +99,6 @@ func (w *ioWorld) world() *lab.World {
 		Inspect:  w.inspect,
 		Card:     w.card,
 		Talk:     talkIO,
-		Doing:    doingIO,
 		Say:      w.say,
 		Quiet:    w.quiet,
 		Why:      w.reasons(),
@@ -109,7 +108,7 @@ func (w *ioWorld) world() *lab.World {
 		Checks:   []lab.Check{w.checkAnswered(), w.checkAccepted()},
 	}
 	if w.plan.tells {
-		world.Trace = w.trace
+		world.Trace, world.Doing = w.trace, w.book.doings.Of
 	}
 	return world
 }
@@ -209,18 +208,6 @@ func talkIO(t lab.Talk) lab.Dissect {
 		return nil
 	}
 	return func(said []byte) []field.Field { return rpc.DissectStream(rpc.OverStream, said) }
-}
-
-func doingIO(e *sim.Event) lab.Doing {
-	switch e.Code {
-	case noteIOTakes:
-		return lab.Working
-	case noteIOStalls:
-		return lab.Waiting
-	case noteIOAnswers:
-		return lab.Resting
-	}
-	return lab.Unsaid
 }
 
 // quiet is for the packets that come where no connection waits for a thread of the pool.
