@@ -50,7 +50,7 @@ var kinds = []lab.Kind{
 	kindResponse:  {ID: "response", Name: lab.Text{En: "response", Zh: "应答"}, Label: lab.Text{En: "a response: the receipt", Zh: "应答：回执"}, Mark: "R", Color: lab.Green},
 	kindRefusal:   {ID: "refusal", Name: lab.Text{En: "refusal", Zh: "拒绝"}, Label: lab.Text{En: "a response that refuses: no thread is free", Zh: "拒绝的应答：没有空闲线程"}, Mark: "X", Color: lab.Pink},
 	kindHeartbeat: {ID: "control", Name: lab.Text{En: "control", Zh: "控制"}, Label: lab.Text{En: "heartbeats, and Triple's control frames", Zh: "心跳，以及 Triple 的控制帧"}, Mark: "H", Color: lab.Blue},
-	kindRegistry:  {ID: "registry", Name: lab.Text{En: "registration", Zh: "注册"}, Label: lab.Text{En: "to and from the registry: I am here; who is there?", Zh: "与注册中心往来：我在；有谁在？"}, Mark: "N", Color: lab.Grey},
+	kindRegistry:  {ID: "registry", Name: lab.Text{En: "registry message", Zh: "注册中心消息"}, Label: lab.Text{En: "to and from the registry: I am here; who is there?", Zh: "与注册中心往来：我在；有谁在？"}, Mark: "N", Color: lab.Grey},
 	kindList:      {ID: "list", Name: lab.Text{En: "list", Zh: "列表"}, Label: lab.Text{En: "the registry's list, or a change of it", Zh: "注册中心的列表，或它的变化"}, Mark: "L", Color: lab.Yellow},
 	kindTransport: lab.TransportKind,
 }

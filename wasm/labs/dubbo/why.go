@@ -216,8 +216,23 @@ func (w *world) stray(past *lab.Past, e *sim.Event, provider int) lab.Causes {
 		causes = lab.All(causes, past.Setting("protect"))
 	} else if !w.plan.watch {
 		causes = lab.All(causes, lab.At(0, "it learns of changes only when it asks", "它只有去查询时才得知变化").Because(past.Setting("follow"), past.Setting("refresh")))
+	} else if causes == nil {
+		causes = overtaken(past, off, e.Node)
 	}
 	return lab.All(past.Told(off).Because(past.Told(left)), lab.At(0, "%s still goes by its old list", "%s 用的还是旧列表", w.net.Name(e.Node)).Because(causes))
+}
+
+// overtaken is why a subscriber has passed over a change that the registry sent it; nil if it
+// had a list by then.
+func overtaken(past *lab.Past, change *sim.Event, consumer sim.NodeID) lab.Causes {
+	came := past.First(change, func(e *sim.Event) bool {
+		return e.Kind == sim.KindDeliver && e.Node == consumer && past.Step(e).Cause == change.Cause
+	})
+	if came == nil || past.LastInLife(came, consumer, noteKnows) != nil {
+		return nil
+	}
+	return lab.All(lab.At(came.At, "the change arrives before its first list, which is older, and is passed over", "变更通知比第一份列表先到，被忽略了，而那份列表是变更之前的"),
+		lab.At(0, "it finds out when it renews its subscription", "要等到续订时它才会发现").Because(past.Setting("refresh")))
 }
 
 func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {

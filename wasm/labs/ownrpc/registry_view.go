@@ -36,7 +36,7 @@ const (
 )
 
 var registryKinds = append(append([]lab.Kind{}, callKinds...),
-	lab.Kind{ID: "register", Name: lab.Text{En: "registration", Zh: "注册"}, Label: lab.Text{En: "list me; or take me off", Zh: "把我加入列表，或移出列表"}, Mark: "N", Color: lab.Orange},
+	lab.Kind{ID: "register", Name: lab.Text{En: "(de)registration", Zh: "注册或注销"}, Label: lab.Text{En: "list me; or take me off", Zh: "把我加入列表，或移出列表"}, Mark: "N", Color: lab.Orange},
 	lab.Kind{ID: "heartbeat", Name: lab.Text{En: "heartbeat", Zh: "心跳"}, Label: lab.Text{En: "a heartbeat: I am alive", Zh: "心跳：我还在运行"}, Mark: "H", Color: lab.Orange},
 	lab.Kind{ID: "granted", Name: lab.Text{En: "answer", Zh: "应答"}, Label: lab.Text{En: "the registry's answer: a lease, or I do not know you", Zh: "注册中心的应答：准予租约，或者不认识你"}, Mark: "G", Color: lab.Green},
 	lab.Kind{ID: "ask", Name: lab.Text{En: "lookup", Zh: "查询"}, Label: lab.Text{En: "who is there? I have this version", Zh: "现在有谁？我手里是这一版"}, Mark: "W", Color: lab.Blue},
