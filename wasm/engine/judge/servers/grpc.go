@@ -21,6 +21,8 @@ const grpcAbout = `The judge calls this service, which most libraries for gRPC b
     ServingStatus status = 1;
   }
 
+Any ServingStatus will do: the stages try how a server speaks gRPC, not what it says.
+
 -method /package.Service/Method calls a unary method of your own instead. It gets an
 empty message, and once a long one whose only field, number 15, it has to pass over.`
 
