@@ -127,7 +127,8 @@ func (r *replicas) antiEntropyCurves() []lab.Curve {
 	curves := []lab.Curve{{ID: "current", Label: lab.Text{En: "have all that is newest", Zh: "全是最新的节点"}, Color: lab.Orange,
 		Measure: func() int64 { return int64(r.current) }}}
 	if c.together && c.joiner < 0 && len(c.writes) == 1 && c.fanout == 1 {
-		curves = append(curves, lab.Curve{ID: "theory", Label: lab.Text{En: "theory", Zh: "理论值"}, Color: lab.Orange,
+		// In the measured curve's colour, the chart would only call it "theory".
+		curves = append(curves, lab.Curve{ID: "theory", Label: lab.Text{En: "theory, without loss or faults", Zh: "理论值（无丢包、无故障）"}, Color: lab.Grey,
 			Theory: expectCurrent(c.nodes, c.flow&gossip.Give != 0, c.flow&gossip.Take != 0, c.period)})
 	}
 	if c.joiner >= 0 {

@@ -257,6 +257,15 @@ func TestTheory(t *testing.T) {
 	}
 }
 
+// The recurrences know no loss. The chart shows their label only in a colour that no measured curve has.
+func TestTheorySaysWhatItLeavesOut(t *testing.T) {
+	curves := playOut(t, &AntiEntropy, 1, nil, "clock=cycles", "keys=10", "updates=1", "join=0s", "loss=30%").World.Curves
+	measured, theory := curves[0], curves[1]
+	if !strings.Contains(theory.Label.En, "without loss") || !strings.Contains(theory.Label.Zh, "无丢包") || theory.Color == measured.Color {
+		t.Errorf("theory is called %v, in colour %v beside %v", theory.Label, theory.Color, measured.Color)
+	}
+}
+
 // A run that ends at 27 s may show a time of 9 s: its label has to say from when it counts.
 func TestTimesSayThatTheyCountFromTheLastChange(t *testing.T) {
 	for _, l := range []*lab.Lab{&Exchange, &AntiEntropy, &Backup} {
