@@ -91,6 +91,9 @@ func (r *clients) Wake(ctx *sim.Ctx, t sim.Timer) {
 		ctx.After(starts, t)
 	case t == timerAsk:
 		if len(r.w.ops) < r.w.plan.ops {
+			if c.now != nil && r.w.waitsInVain(c.now) {
+				r.end(ctx, c, unknown)
+			}
 			if c.now == nil {
 				r.ask(ctx, c)
 			}
@@ -273,6 +276,13 @@ func (w *world) excused(o *op) bool {
 // Maelstrom asks for no answer then, and one copy cannot give any.
 func (w *world) mayWait(o *op) bool {
 	return w.plan.programs != nil && w.plan.oneCopy && w.disturbed(o.ended)
+}
+
+// waitsInVain reports whether a program outside has been restarted since it was asked. Its clients
+// would wait so long that the others use the requests up, and the new process would never be tried.
+func (w *world) waitsInVain(o *op) bool {
+	life := w.lifeOf(o.node)
+	return w.plan.programs != nil && life >= 0 && life != o.life
 }
 
 // disturbed reports whether anything may have been lost or stood still until an instant.

@@ -41,11 +41,11 @@ func failedOutside(t *testing.T, l *taskLab, share *sim.PPM, answer func(n int, 
 }
 
 // playOutside plays a run whose nodes answer requests so. It returns the names of the checks that fail.
-func playOutside(t *testing.T, l *taskLab, share *sim.PPM, settings []lab.Setting, answer func(now sim.Time, node int, kind string) string) string {
+func playOutside(t *testing.T, l *taskLab, share *sim.PPM, settings []lab.Setting, answer func(now sim.Time, node int, kind string) string, script ...lab.Action) string {
 	var got inbox
 	outside := NewOutside(&l.Lab, &got)
 	outside.Availability = share
-	p, _, err := lab.Open(lab.Run{Lab: outside.Lab, Seed: 1, Once: true, Settings: settings})
+	p, _, err := lab.Open(lab.Run{Lab: outside.Lab, Seed: 1, Once: true, Settings: settings, Script: script})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -96,6 +96,25 @@ func TestAvailability(t *testing.T) {
 		})
 		if got != c.fails {
 			t.Errorf("%+v: %q failed", c, got)
+		}
+	}
+}
+
+// A node that is back after a short crash is asked again, before the other nodes have got all requests.
+func TestRestartedProgramIsAsked(t *testing.T) {
+	const crash, restart = sim.Second, 2 * sim.Second
+	for forgets, want := range map[bool]string{true: "unique", false: ""} {
+		counts := map[[2]int]int{} // by node and life
+		got := playOutside(t, idsLab, nil, lab.Settings("ops", "100", "every", "30ms"), func(now sim.Time, node int, _ string) string {
+			counter := [2]int{node, 0}
+			if forgets && node == 0 && now > restart {
+				counter[1] = 1
+			}
+			counts[counter]++
+			return fmt.Sprintf(`{"type":"generate_ok","id":"%d-%d"}`, node, counts[counter])
+		}, lab.Action{At: crash, Do: "crash n/0"}, lab.Action{At: restart, Do: "restart n/0"})
+		if got != want {
+			t.Errorf("forgets its counter: %v; %q failed, expected %q", forgets, got, want)
 		}
 	}
 }
