@@ -55,3 +55,12 @@ func TestADiskIsNotBusyForLongerThanItRuns(t *testing.T) {
 		}
 	}
 }
+
+// The curve of confirmations counts all 30.
+func TestAFigureSaysThatItLeavesAbortedRecordsOut(t *testing.T) {
+	figures := midst(t, &Idempotence, "committed", 300_000).World().Metrics()
+	acked := figures[slices.IndexFunc(figures, func(m lab.Metric) bool { return m.Name == "acked" })]
+	if acked.Value != 18 || acked.Label.En != "confirmed, and not taken back" {
+		t.Errorf("%s: %v", acked.Label.En, acked.Value)
+	}
+}

@@ -9,6 +9,9 @@ import (
 func (w *cluster) metrics() []lab.Metric {
 	l := &w.history
 	metrics := l.Sending()
+	if l.Withdrawn > 0 { // the curve of confirmations counts those too
+		metrics[1].Label = lab.Text{En: "confirmed, and not taken back", Zh: "已确认且未被中止"}
+	}
 	if w.plan.losses {
 		label := lab.Text{En: "acknowledged, then lost", Zh: "确认之后又丢了"}
 		if w.unconfirmed() {
