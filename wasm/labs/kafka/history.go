@@ -168,6 +168,17 @@ func (h *history) partition(topic int, partition int32) *partitionPast {
 	return h.partitions[at]
 }
 
+// followedAt is whom a note's broker was told to follow; -1: nobody.
+func (h *history) followedAt(e *sim.Event) (leader int, known bool) {
+	topic, partition, _ := unpack(e.Value)
+	for _, f := range h.partition(topic, partition).followed {
+		if f.note == e.ID {
+			return f.leader, true
+		}
+	}
+	return 0, false
+}
+
 // leads writes down a leader of a partition.
 func (h *history) leads(topic int, partition, epoch int32, broker int) {
 	p := h.partition(topic, partition)

@@ -182,6 +182,9 @@ func (w *cluster) say(e *sim.Event) lab.Text {
 	case noteLeads:
 		return lab.Say("leads partition %s, whose log ends at %d", "成为分区 %s 的主副本，日志末端在 %d", where(), offset)
 	case noteFollows:
+		if leader, known := w.history.followedAt(e); known && leader < 0 {
+			return lab.Say("has nobody to follow in partition %s", "在分区 %s 里没有主副本可跟随", where())
+		}
 		return lab.Say("follows in partition %s", "成为分区 %s 的次级副本", where())
 	case noteAppended:
 		return lab.Say("appends to partition %s, up to offset %d", "向分区 %s 追加，直到偏移量 %d", where(), offset)

@@ -123,18 +123,17 @@ func (w *cluster) whyLeads(past *lab.Past, e *sim.Event, at partitionID) lab.Cau
 // whyFollows is why a broker follows. It may hear of an election before the new leader does.
 func (w *cluster) whyFollows(past *lab.Past, e *sim.Event, at partitionID) lab.Causes {
 	last := past.Last(e, w.ofPartition(at, sim.Nobody, noteLeads))
-	all := w.history.partition(int(at.topic), at.partition).followed
-	i := slices.IndexFunc(all, func(f followed) bool { return f.note == e.ID })
+	leader, known := w.history.followedAt(e)
 	var causes lab.Causes
 	switch {
-	case i < 0:
+	case !known:
 		return nil
-	case all[i].leader < 0:
+	case leader < 0:
 		causes = lab.At(e.At, "it hears from the controller that the partition has no leader", "它从控制器得知，这个分区没有主副本")
-	case last != nil && last.Node == w.brokerID(all[i].leader):
+	case last != nil && last.Node == w.brokerID(leader):
 		return past.Event(last)
 	default:
-		causes = lab.At(e.At, "it hears that the controller has made %s the leader", "它得知控制器选了 %s 做主副本", w.net.Name(w.brokerID(all[i].leader)))
+		causes = lab.At(e.At, "it hears that the controller has made %s the leader", "它得知控制器选了 %s 做主副本", w.net.Name(w.brokerID(leader)))
 	}
 	if last == nil {
 		return causes

@@ -73,15 +73,38 @@ func (w *cluster) whyNoShare(past *lab.Past, e *sim.Event) lab.Causes {
 
 // whyIdle is why a consumer that takes part works on nothing.
 func (w *cluster) whyIdle(past *lab.Past, node sim.NodeID, r *consumerNode) lab.Causes {
-	apart := w.apart(past, node, past.Now(), past.Now())
+	positions, hindered := r.consumer.Positions(), w.apart(past, node, past.Now(), past.Now())
 	last := past.LastInLife(nil, node, noteIdle, noteAssigned, noteRevoked, noteLost)
 	switch {
-	case len(r.consumer.Positions()) == 0 && (r.joining() || r.consumer.Membership() == "preparing"):
-		return lab.At(0, "it has no partitions to read until its group has shared them out", "消费者组分好分区之前，它没有分区可读").Because(past.Event(last), apart)
+	case len(positions) == 0 && (r.joining() || r.consumer.Membership() == "preparing"):
+		return lab.At(0, "it has no partitions to read until its group has shared them out", "消费者组分好分区之前，它没有分区可读").Because(past.Event(last), hindered)
 	case last != nil && last.Code == noteIdle:
 		return past.Event(last)
+	case len(positions) > 0:
+		hindered = nil // other brokers do not concern it
+		for _, p := range positions {
+			hindered = lab.All(hindered, w.withheld(past, node, w.topic(p.Topic), p.Partition))
+		}
 	}
-	return lab.At(0, "it has worked on all that it has fetched, and waits for more", "拉到的记录都处理完了，它在等新的").Because(apart)
+	return lab.At(0, "it has worked on all that it has fetched, and waits for more", "拉到的记录都处理完了，它在等新的").Because(hindered)
+}
+
+// withheld is what keeps a partition's records from a consumer now.
+func (w *cluster) withheld(past *lab.Past, node sim.NodeID, topic int, partition int32) (causes lab.Causes) {
+	leader, state := w.leader(w.plan.topics[topic], partition)
+	if leader == nil {
+		return w.leaderless(past, partitionID{uint8(topic), partition})
+	}
+	from, now := w.brokerID(leader.member), past.Now()
+	for _, f := range state.Followers {
+		if f.End < state.End && slices.Contains(state.InSync, f.ID) {
+			causes = lab.All(causes, past.Between(w.brokerID(int(f.ID)), from, now, now))
+		}
+	}
+	return lab.Or(past.Between(node, from, now, now),
+		lab.At(0, "consumers get only what is committed", "消费者只能读到已提交的记录").OnlyBecause(causes),
+		lab.If(w.plan.consume.ReadCommitted && state.LastStable < state.HighWatermark,
+			lab.At(0, "a transaction is still open, and consumers wait for its end", "还有没结束的事务，消费者要等它结束").Because(past.Setting("isolation"))))
 }
 
 // readBefore is when the group of a note's consumer has last worked on its record; nil if never.

@@ -96,3 +96,32 @@ func TestNobodyFollowsBecauseOfAFormerLeader(t *testing.T) {
 	}
 	wantCause(t, past.Event(past.Last(nil, lab.Noted(nodeNamed(past, "broker/2"), noteFollows))), "has made broker/1 the leader\nbroker/0 crashes", "broker/0 leads")
 }
+
+func TestNobodyFollowsWhereNobodyLeads(t *testing.T) {
+	past := midst(t, &Replicas, "clean", 18000)
+	node := nodeNamed(past, "broker/1")
+	wantCause(t, past.Told(past.First(nil, lab.Noted(node, noteFollows))), "follows in partition 0", "nobody")
+	wantCause(t, past.Told(past.Last(nil, lab.Noted(node, noteFollows))), "has nobody to follow in partition 0", "follows")
+}
+
+func TestWhatAnIdleConsumerWaitsFor(t *testing.T) {
+	at := func(ms sim.Time, do string) lab.Action { return lab.Action{At: ms * sim.Millisecond, Do: do} }
+	for _, c := range []struct {
+		past      *lab.Past
+		want, not string
+	}{
+		{midst(t, &Replicas, "", 12000, at(5000, "crash broker/2")), "waits for more", "crashes"},
+		{midst(t, &Replicas, "clean", 6200, at(5000, "crash broker/1")), "only what is committed\nbroker/1 crashes", "no leader"},
+		{midst(t, &Replicas, "", 5500, at(5000, "crash broker/0")), "broker/0 crashes", "transaction"},
+		{midst(t, &Replicas, "", 6000, at(5000, "cut consumer/0 broker/0")), "is cut", "transaction"},
+		{midst(t, &Idempotence, "committed", 6000, at(4000, "crash producer/0")), "a transaction is still open", "broker"},
+		{midst(t, &Idempotence, "dirty", 6000, at(4000, "crash producer/0")), "waits for more", "transaction"},
+	} {
+		wantCause(t, c.past.WhyNode(nodeNamed(c.past, "consumer/0")), c.want, c.not)
+	}
+}
+
+func TestUsingADiskIsNotItsOwnCause(t *testing.T) {
+	past := midst(t, &Disk, "batches", 600)
+	wantCause(t, past.WhyNode(nodeNamed(past, "table/0")), "has yet to finish", "uses its disk")
+}

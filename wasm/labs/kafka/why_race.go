@@ -117,5 +117,5 @@ func (r *race) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes
 	case r.state(node) == stateIdle:
 		return lab.At(0, "its disk has done all that it was given", "交给磁盘的事都做完了")
 	}
-	return past.Event(past.Last(nil, lab.OfKind(node, sim.KindDevice)))
+	return lab.At(0, "its disk has yet to finish what it was given", "交给磁盘的事还没做完").Because(past.SlowDisk(node, past.Now(), past.Now()))
 }
