@@ -41,6 +41,9 @@ func TestStory(t *testing.T) {
 	if !strings.Contains(b.html(), "room back to 4.000 s") || strings.Contains(b.html(), "nobody speaks of") {
 		t.Error("a story that the journal has forgotten counts as one that never was")
 	}
+	b.lacks("The story goes on")
+	b.send(api.Inspection{Message: &api.MessageReport{Number: 32, More: true, Events: []api.EventReport{event(1, "gets it"), event(2, "gives it back")}}})
+	b.shows("The story goes on: only its first 2 events are shown.")
 	b.send(TypeNode{" #7 "}, PickText{})
 	if b.m.Message != 7 || b.m.NodeLost {
 		t.Error("a message cannot be asked for by its number")

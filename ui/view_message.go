@@ -46,6 +46,9 @@ func viewMessage(m *Model) *Node {
 			when(!ahead && e.ID != m.Packet, []*Node{askWhy(m, api.Question{About: api.AboutEvent, Number: e.ID, At: e.At}, wWhy), viewWhy(m, api.AboutEvent, e.ID)})))
 	}
 	section.add(oneStop(list))
+	if story.More {
+		section.add(el("p.quiet", Attr{"key", "more"}, m.say(wStoryMore, len(story.Events))))
+	}
 	return section
 }
 

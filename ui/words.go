@@ -207,6 +207,7 @@ var (
 	wAhead        = api.Text{En: "Still to come:", Zh: "之后才发生的："}
 	wWhatBecameAt = api.Text{En: "#%d at %s", Zh: "#%d 在 %s 的经历"}
 	wStorySince   = api.Text{En: "The journal has room back to %s. For what came before, go back in time.", Zh: "事件记录只存得下 %s 以后的事。要看更早的，请把时间拖回去。"}
+	wStoryMore    = api.Text{En: "The story goes on: only its first %d events are shown.", Zh: "后面还有：这里只列出最早的 %d 个事件。"}
 	wNoStory      = api.Text{En: "Until now nobody speaks of #%d.", Zh: "到这一刻为止，还没有 #%d 的记录。"}
 	wVisit        = api.Text{En: "Go to this instant", Zh: "跳到这一刻"}
 	wTrace        = api.Text{En: "What became of it", Zh: "看它的经历"}

@@ -246,6 +246,7 @@ type MessageReport struct {
 	Events []EventReport `cbor:"events"`
 	// Since, if not 0, is the instant before which events may be missing: the journal is full.
 	Since int64 `cbor:"since,omitempty"`
+	More  bool  `cbor:"more,omitempty"` // the story goes on after the last of Events
 }
 
 // Odds tell how likely it was, from some instants of the run on, that a check would

@@ -41,7 +41,7 @@ func (t *story) report(s *Session) *api.MessageReport {
 	}
 	w.Net.Journal.WalkOn(t.seen, func(e *sim.Event) {
 		t.seen = e.ID
-		if len(t.told) == maxTold {
+		if len(t.told) > maxTold { // one more shows that it goes on
 			return
 		}
 		if t.trace.Tell == nil {
@@ -60,7 +60,7 @@ func (t *story) report(s *Session) *api.MessageReport {
 			t.told = append(t.told, r)
 		}
 	})
-	r.Events = t.told
+	r.Events, r.More = t.told[:min(len(t.told), maxTold)], len(t.told) > maxTold
 	if after, at := w.Net.Journal.Begins(); w.Net.Journal.Full() && (len(t.told) == 0 || sim.EventID(t.told[0].ID) > after) {
 		r.Since = int64(at)
 	}

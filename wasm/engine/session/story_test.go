@@ -336,3 +336,15 @@ func TestStoryOfAMessageThatWasCutOff(t *testing.T) {
 		t.Errorf("%q is not told, but %+v", want, events)
 	}
 }
+
+// A message that is given back again and again has a longer story than is told.
+func TestStorySaysThatThereIsMore(t *testing.T) {
+	s, latest := visit(t, "queue/rabbitmq?exchange=default&messages=2&bad=2&refusal=requeue&work=10ms&delay=1ms&seed=1&do=")
+	for number, want := range map[int]bool{0: false, 1: true} {
+		s.Command(api.Command{Verb: api.Trace, Message: number})
+		story := latest["inspection"].(api.Inspection).Message
+		if story.More != want || want && len(story.Events) != 200 {
+			t.Errorf("#%d has %d events, and more: %v; expected %v", number, len(story.Events), story.More, want)
+		}
+	}
+}
