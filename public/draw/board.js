@@ -41,9 +41,9 @@ export function measureBoard(c, theme, board, cells) {
 
 /**
  * @param {CanvasRenderingContext2D} c @param {Theme} theme @param {Board} board @param {number[]} cells as measureBoard left them
- * @param {number} x @param {number} y @param {number} w @param {number} h
+ * @param {number} x @param {number} y @param {number} w @param {number} h @param {boolean} down its node has crashed
  */
-export function drawBoard(c, theme, board, cells, x, y, w, h) {
+export function drawBoard(c, theme, board, cells, x, y, w, h, down) {
   const s = theme.scale;
   c.save();
   c.beginPath();
@@ -59,7 +59,7 @@ export function drawBoard(c, theme, board, cells, x, y, w, h) {
     for (const line of lines) drawLine(c, theme, line);
     for (const line of lines) drawLabel(c, theme, line);
   }
-  for (const placed of plan.boxes) drawBox(c, theme, placed, cells[placed.box.column] ?? 0);
+  for (const placed of plan.boxes) drawBox(c, theme, placed, cells[placed.box.column] ?? 0, down);
   c.restore();
 }
 
@@ -96,8 +96,8 @@ function drawLabel(c, theme, { line, label }) {
   write(c, text, label.x, label.y, width);
 }
 
-/** @param {CanvasRenderingContext2D} c @param {Theme} theme @param {PlacedBox} placed @param {number} cell */
-function drawBox(c, theme, { box, column, x, y, w, h }, cell) {
+/** @param {CanvasRenderingContext2D} c @param {Theme} theme @param {PlacedBox} placed @param {number} cell @param {boolean} down */
+function drawBox(c, theme, { box, column, x, y, w, h }, cell, down) {
   const wide = box.lit ? heavy : 1;
   c.fillStyle = theme.paper;
   c.strokeStyle = box.lit ? theme.ink : theme.edge;
@@ -117,13 +117,16 @@ function drawBox(c, theme, { box, column, x, y, w, h }, cell) {
   }
   writeIn(c, box.name, x + pad, middle, column.name);
   let at = x + pad + column.name + pad;
-  if (column.kind > 0) {
-    c.fillStyle = theme.muted;
-    writeIn(c, say(box.kind), at, middle, column.kind);
-    at += column.kind + pad;
-  }
   const { row } = box;
-  if (!row || row.cells.length + (row.more ?? 0) === 0) return;
+  const held = row ? row.cells.length + (row.more ?? 0) : 0;
+  // After a crash the kind may tell why no cells are shown: without a column of its own it takes theirs.
+  const kind = column.kind || (down && held === 0 ? column.cells : 0);
+  if (kind > 0) {
+    c.fillStyle = theme.muted;
+    writeIn(c, say(box.kind), at, middle, kind);
+    at += kind + pad;
+  }
+  if (!row || held === 0) return;
   const room = x + w - pad - at;
   if (column.cells > count) {
     const z = { ...sizesAt(1), cell: Math.max(14, Math.min(18, h - 8)), square: Math.min(13, h - 7) }; // clear of a heavy border
@@ -132,7 +135,7 @@ function drawBox(c, theme, { box, column, x, y, w, h }, cell) {
   } else if (column.cells === count) {
     c.fillStyle = theme.ink;
     c.textAlign = "right";
-    write(c, String(row.cells.length + (row.more ?? 0)), x + w - pad, middle);
+    write(c, String(held), x + w - pad, middle);
   }
 }
 

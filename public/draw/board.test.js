@@ -4,6 +4,7 @@ import { describeBoard } from "./board.js";
 import { labelOf } from "./boardlines.js";
 import { boardSize, nameOf, planBoard } from "./boardplan.js";
 import { Cards } from "./cards.js";
+import { DOWN } from "./frames.js";
 
 /** @typedef {import("./boardplan.js").Board} Board */
 /** @typedef {import("./boardplan.js").BoardPlan} BoardPlan */
@@ -136,5 +137,17 @@ test("a card makes room for its board, says it in words, and draws it with whate
       if (w === 700) for (const { name } of board.boxes) assert.ok(written.includes(name), `${name} is not there`);
       assert.equal(cards.describe(0).includes("exchange0 (topic) → "), board.boxes.length > 0);
     }
+  }
+
+  // A narrow card has no column for the kinds of queues. That of a crashed broker's may tell why it shows no messages.
+  const board = boardOf(1, 1, ["0 > 0"]);
+  Object.assign(board.boxes[1], { kind: { en: "on disk, not shown", zh: "" }, row: { form: "strip", label: { en: "", zh: "" }, cells: [], room: 8 } });
+  const cards = new Cards();
+  cards.take({ frame: "cards", cards: [{ node: 0, rows: [], board }] }, scene, theme);
+  for (const [w, state, times] of [[390, DOWN, 1], [390, 0, 0], [700, DOWN, 1]]) {
+    const plan = cards.arrange(scene, theme, w, 300);
+    written = [];
+    cards.draw(c, /** @type {any} */ ({ plan, theme, scene, picture: { states: [state] } }), 0);
+    assert.equal(written.filter((text) => text.startsWith("on disk")).length, times, `${w} wide, state ${state}: ${written}`);
   }
 });

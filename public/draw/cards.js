@@ -235,7 +235,7 @@ export class Cards {
       // It gives way until each row below it has a line.
       const least = rows.reduce((sum, row) => sum + bareHeightOfRow(row, s) + leastGap * s, 0);
       const room = Math.min(form.board.h, Math.max(form.board.bare, bottom - at - least));
-      boardScript.drawBoard(c, theme, board, form.board.cells, side, at, w - 2 * side, Math.min(room, bottom - at) - rowGap * s);
+      boardScript.drawBoard(c, theme, board, form.board.cells, side, at, w - 2 * side, Math.min(room, bottom - at) - rowGap * s, Boolean(bits & DOWN));
       at += room;
     }
     useFont(c, `${sizesAt(s).font}px ${theme.font}`);
