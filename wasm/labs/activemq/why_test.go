@@ -190,3 +190,17 @@ func TestWhyThereIsNoRoomDuringAFault(t *testing.T) {
 		}
 	}
 }
+
+// What has piled up at one consumer while the other was away outlasts that one's return.
+func TestWhyAConsumerHasNotGotItsShare(t *testing.T) {
+	for _, c := range []struct{ do, undo, want string }{
+		{"cut consumer/0", "heal", "is cut"},
+		{"pause consumer/0", "resume consumer/0", "consumer/0 is paused"},
+		{"crash consumer/0", "restart consumer/0", "consumer/0 crashes"},
+	} {
+		said := whyFails(t, "shared", "prefetch 1000", lab.Action{At: 600 * sim.Millisecond, Do: c.do}, lab.Action{At: 3100 * sim.Millisecond, Do: c.undo})
+		if !strings.Contains(said, "“Prefetch”") || !strings.Contains(said, c.want) {
+			t.Errorf("%s: expected the prefetch and %q in\n%s", c.do, c.want, said)
+		}
+	}
+}

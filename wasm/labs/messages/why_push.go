@@ -413,9 +413,24 @@ func (p *Push) Hoarded(past *lab.Past, full, idle sim.NodeID, at sim.Time) lab.C
 	}
 	causes := lab.At(got.At, "the broker pushes messages to %s before it can work on them, and does not take them back for another", "代理不等 %s 有空就把消息推给它，也不会收回来给别人", p.Net.Name(full)).
 		Because(lab.Or(lab.If(p.AutoAck, Setting(past, "ack")), Setting(past, "prefetch")))
-	if opened := p.Connection(idle, at); opened != nil && opened.At > got.At {
+	switch opened := p.Connection(idle, at); {
+	case opened == nil:
+	case opened.At > got.At:
 		causes = lab.All(causes, lab.At(opened.At, "%s connects only after that", "%s 在那之后才连上", p.Net.Name(idle)).
-			Because(lab.Or(lab.If(p.Client(idle).Comes > got.At, past.Setting("late")), past.Between(idle, opened.Peer, got.At, opened.At))))
+			Because(lab.Or(lab.If(p.Client(idle).Comes > got.At, past.Setting("late")), past.Between(idle, opened.Peer, got.At, opened.At), p.away(past, opened))))
+	default:
+		causes = lab.All(causes, lab.At(opened.At, "%s was away, and gets messages again only now", "%s 离开过一阵，这时才又能分到消息", p.Net.Name(idle)).OnlyBecause(p.away(past, opened)))
 	}
 	return lab.All(causes, past.Stopped(full, at, at))
+}
+
+// away is why a client has had to connect anew; nil if this is its first connection.
+func (p *Push) away(past *lab.Past, opened *Step) lab.Causes {
+	switch before := p.Connection(opened.Node, opened.At-1); {
+	case before == nil:
+		return nil
+	case before.Is == Closes:
+		return p.Closed(past, before)
+	}
+	return past.LastCrash(opened.Node, opened.At)
 }
