@@ -119,10 +119,13 @@ func (w *world) whyOvertaken(past *lab.Past, system, number int) lab.Causes {
 	}
 	_, consumers := w.net.Role(l.Roles[len(l.Roles)-1])
 	_, source := w.net.Role(l.Roles[len(l.Roles)-2])
-	var held lab.Causes
-	for i := range w.load.Consumers {
-		held = lab.All(held, past.Between(consumers.First+sim.NodeID(i), source.First, m.Sent, m.Done))
+	faults := func(from sim.Time) (causes lab.Causes) {
+		for i := range w.load.Consumers {
+			causes = lab.All(causes, past.Between(consumers.First+sim.NodeID(i), source.First, from, m.Done))
+		}
+		return causes
 	}
+	held := faults(m.Sent)
 	finished := past.Last(nil, func(e *sim.Event) bool {
 		return e.At == m.Done && e.Kind == sim.KindNote && slices.Contains(l.Roles, w.net.RoleOf(e.Node)) && lab.Names(l.World.Say(e).En, number)
 	})
@@ -130,6 +133,18 @@ func (w *world) whyOvertaken(past *lab.Past, system, number int) lab.Causes {
 		held = lab.All(held, past.Setting("slow"))
 	}
 	return lab.At(l.All[later].Done, "in %s #%d is done before #%d, which has the same key", "在 %s 里，#%d 比同一个键的 #%d 先处理完", systems[system].name, later, number).Because(
-		lab.At(m.Done, "%[2]s is late with #%[1]d", "#%d 在 %s 里被耽误了", number, systems[system].name).OnlyBecause(held),
+		lab.At(m.Done, "%[2]s is late with #%[1]d", "#%d 在 %s 里被耽误了", number, systems[system].name).OnlyBecause(lab.Or(held, faults(busySince(l, number)))),
 		lab.If(systems[system].id != "kafka" && w.load.Consumers > 1, lab.At(0, "%s knows no keys: any consumer may get any message", "%s 不看键：哪条消息都可能交给任何一个消费者", systems[system].name)))
+}
+
+// busySince is since when a system had had work without a break when a message was sent:
+// what a fault has piled up outlasts the fault.
+func busySince(l *messages.Lane, number int) sim.Time {
+	since := l.All[number].Sent
+	for i := range slices.Backward(l.All[:number]) {
+		if m := &l.All[i]; m.Done > since {
+			since = m.Sent
+		}
+	}
+	return since
 }
