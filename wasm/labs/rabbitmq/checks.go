@@ -73,7 +73,7 @@ func (w *world) isPutAside(number int) bool {
 // ended says what became of the messages of a run that has lost none.
 func (w *world) ended() lab.Text {
 	done := w.count(workedOn)
-	text := lab.Say("%d of %d messages "+byCount(done, "was", "were")+" worked on", "%[2]d 条消息处理了 %[1]d 条", done, len(w.All))
+	text := lab.Say("%d of %d messages "+byCount(done, "was", "were")+" worked on%s", "%[2]d 条消息处理了 %[1]d 条%[3]s", done, len(w.All), w.fromEveryQueue(done))
 	failed := lab.Text{En: "refused", Zh: "被拒绝"}
 	for i := range w.plan.producers {
 		if lab.CrashedSince(w.net, w.first+sim.NodeID(i), 0) {
@@ -102,6 +102,15 @@ func (w *world) ended() lab.Text {
 		text = lab.Text{En: text.En + ": " + why.En, Zh: text.Zh + "：" + why.Zh}
 	}
 	return text
+}
+
+// fromEveryQueue follows the count of messages that were worked on, where it leaves out some that
+// were worked on from one queue and not from another.
+func (w *world) fromEveryQueue(done int) lab.Text {
+	if !slices.ContainsFunc(w.became, func(b became) bool { return b.read != 0 && b.queues&^b.read != 0 }) {
+		return lab.Text{}
+	}
+	return lab.Text{En: " from every queue that got " + byCount(done, "it", "them"), Zh: "（每个队列里的那一份都处理了才算）"}
 }
 
 // checkRouted: a confirm means that somebody has the message.

@@ -242,3 +242,15 @@ func TestOneMessageIsSingular(t *testing.T) {
 		c.try(t, &Exchanges)
 	}
 }
+
+// With one consumer, nobody takes the kitchen's copies of what the bar has worked on.
+func TestWhatOneQueueHasDoneIsNotCalledUntouched(t *testing.T) {
+	for _, c := range []asked{
+		{"exchange=fanout consumers=1", "0s heal", "kept", "0 of 12 messages were worked on from every queue that got them, 12 lie in a queue", ""},
+		{"exchange=fanout consumers=1 together=4", "0s heal", "whole", "0 messages were worked on from every queue that got them, 12 were not", ""},
+		{"exchange=direct consumers=1", "0s heal", "kept", "6 of 12 messages were worked on, 6 lie in a queue", ""},
+		{"exchange=fanout", "0s heal", "kept", "12 of 12 messages were worked on", "every queue"},
+	} {
+		c.try(t, &Exchanges)
+	}
+}
