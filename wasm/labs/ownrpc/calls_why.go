@@ -142,7 +142,7 @@ func (w *calls) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteRepeats, noteIgnores:
 		return lab.All(past.Journalled(e), lab.At(0, "its duplicate table has %s", "它的去重表里有 %s", orders.Name(place)).Because(past.Setting("semantics")))
 	case noteTells:
-		return lab.At(0, "the request does not name the server's present life, so it might have been executed in another", "请求里没有写明服务器现在是第几次启动，说不定重启前已经执行过").Because(past.Setting("semantics"))
+		return lifeUnnamed(past)
 	case noteRefuses:
 		return w.whyRefuses(past, e, place)
 	}
@@ -192,6 +192,9 @@ func (w *calls) whyRefuses(past *lab.Past, e *sim.Event, place int) lab.Causes {
 	case rpc.Disagree:
 		return lab.All(w.tables(past, e, o), lab.At(0, "the server notices that by the signature", "服务器从函数签名看出了这一点").Because(past.Setting("check")))
 	case rpc.Restarted:
+		if past.LastCrash(e.Node, e.At) == nil { // a later attempt of a client that has not been told yet
+			return lifeUnnamed(past)
+		}
 		return lab.At(e.At, "it has started again without its duplicate table, and cannot know whether it has run %s", "它重启后没有了去重表，无从知道 %s 执行过没有", orders.Name(place)).
 			OnlyBecause(past.LastCrash(e.Node, e.At)).Because(past.Setting("semantics"))
 	case rpc.Busy:
@@ -200,6 +203,11 @@ func (w *calls) whyRefuses(past *lab.Past, e *sim.Event, place int) lab.Causes {
 		}
 	}
 	return nil
+}
+
+// lifeUnnamed is why a server that executes at most once turns a client's first requests down.
+func lifeUnnamed(past *lab.Past) lab.Causes {
+	return lab.At(0, "the request does not name the server's present life, so it might have been executed in another", "请求里没有写明服务器现在是第几次启动，说不定重启前已经执行过").Because(past.Setting("semantics"))
 }
 
 // tables is why a call's Call ID leads to another function at a server's event.
