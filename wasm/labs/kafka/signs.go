@@ -7,10 +7,7 @@ import (
 
 // What the cells on the cards mean.
 
-var (
-	signLeads = lab.Sign{Cell: lab.Cell{Text: lab.Plain("★")}, Label: lab.Text{En: "leads the partition", Zh: "分区的主副本"}}
-	signNever = lab.Sign{Cell: lab.Cell{Color: lab.Pink, Look: lab.Crossed}, Label: lab.Text{En: "committed, never done", Zh: "提交了却没处理"}}
-)
+var signNever = lab.Sign{Cell: lab.Cell{Color: lab.Pink, Look: lab.Crossed}, Label: lab.Text{En: "committed, never done", Zh: "提交了却没处理"}}
 
 // signKey has an offset in it: a sign without a text is read out with the cells of its colour, here those of one key.
 // The signs for the looks of a log's records have no colour, and so are read out whatever the key.
@@ -29,7 +26,8 @@ var topicSigns = []lab.Sign{
 }
 
 var logSigns = []lab.Sign{
-	signLeads, signKey,
+	{Cell: lab.Cell{Text: lab.Plain("★")}, Label: lab.Text{En: "leads the partition; at a consumer: shares out the partitions", Zh: "分区的主副本；在消费者上：组长，负责分配分区"}},
+	signKey,
 	{Cell: lab.Cell{Look: lab.Faded}, Label: lab.Text{En: "all have read it", Zh: "都读过了"}},
 }
 
@@ -40,7 +38,7 @@ var groupSigns = []lab.Sign{
 }
 
 var replicaSigns = []lab.Sign{
-	signLeads,
+	{Cell: lab.Cell{Text: lab.Plain("★")}, Label: lab.Text{En: "leads the partition", Zh: "分区的主副本"}},
 	{Cell: lab.Cell{Text: lab.Plain("ISR")}, Label: lab.Text{En: "the brokers whose replicas are in sync", Zh: "有同步副本的代理"}},
 	{Cell: lab.Cell{Text: lab.Plain("HW")}, Label: lab.Text{En: "high watermark: read is what lies before it", Zh: "高水位：只能读到它之前的记录"}},
 	signKey,

@@ -86,3 +86,10 @@ func TestSignOfARecordThatIsHeldBack(t *testing.T) {
 		t.Errorf("%s, which is committed, is read out as %q, expected %q", last.Text.En, said, want)
 	}
 }
+
+func TestBothStarsOfTheLogLabAreExplained(t *testing.T) {
+	star := Kafka.Signs[slices.IndexFunc(Kafka.Signs, func(s lab.Sign) bool { return s.Cell.Text.En == "★" })]
+	if want := "leads the partition; at a consumer: shares out the partitions"; star.Label.En != want {
+		t.Errorf("★ is called %q, expected %q", star.Label.En, want)
+	}
+}
