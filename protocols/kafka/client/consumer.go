@@ -336,6 +336,15 @@ func (k *Consumer) Positions() []Position {
 	return positions
 }
 
+// Leader returns the broker that the consumer takes for a partition's leader; -1: none,
+// or the partition is not read.
+func (k *Consumer) Leader(topic string, partition int32) int32 {
+	if s := k.source(topic, partition); s != nil {
+		return s.topic.leads(partition).node
+	}
+	return -1
+}
+
 // Group returns the membership, for Producer.SendOffsets.
 func (k *Consumer) Group() GroupMetadata {
 	return GroupMetadata{Group: k.config.Group, Member: k.member.id, InstanceID: k.config.InstanceID, Generation: k.member.generation}

@@ -84,3 +84,18 @@ func inTheLogs(past *lab.Past, number int) (story []string) {
 	})
 	return story
 }
+
+// A leader that is cut off from the other brokers still answers its consumer, who so never asks for another.
+func TestWhyAConsumerStaysWithADeposedLeader(t *testing.T) {
+	const stays = "consumer/0 still takes broker/0 for the leader of partition 0\n"
+	at := func(s sim.Time, do string) lab.Action { return lab.Action{At: s * sim.Second, Do: do} }
+	idle := func(past *lab.Past) lab.Causes { return past.WhyNode(nodeNamed(past, "consumer/0")) }
+
+	cut := midst(t, &Replicas, "clean", 14000, at(5, "cut broker/0 broker/1-2"))
+	wantCause(t, idle(cut), stays+"the link between broker/0 and broker/1-2 is cut", "committed")
+	wantCause(t, cut.WhyMessage(15), stays+"the link between broker/0 and broker/1-2 is cut", "committed")
+
+	pause := at(5, "pause broker/0")
+	wantCause(t, idle(midst(t, &Replicas, "clean", 9500, pause)), stays+"broker/0 is paused", "committed")
+	wantCause(t, idle(midst(t, &Replicas, "clean", 12000, pause)), "waits for more", "broker/0")
+}

@@ -101,10 +101,26 @@ func (w *cluster) withheld(past *lab.Past, node sim.NodeID, topic int, partition
 			causes = lab.All(causes, past.Between(w.brokerID(int(f.ID)), from, now, now))
 		}
 	}
-	return lab.Or(past.Between(node, from, now, now),
+	return lab.Or(w.astray(past, node, topic, partition, from), past.Between(node, from, now, now),
 		lab.At(0, "consumers get only what is committed", "消费者只能读到已提交的记录").OnlyBecause(causes),
 		lab.If(w.plan.consume.ReadCommitted && state.LastStable < state.HighWatermark,
 			lab.At(0, "a transaction is still open, and consumers wait for its end", "还有没结束的事务，消费者要等它结束").Because(past.Setting("isolation"))))
+}
+
+// astray says that a consumer still turns to a partition's former leader; nil if it does not.
+func (w *cluster) astray(past *lab.Past, node sim.NodeID, topic int, partition int32, leader sim.NodeID) lab.Causes {
+	_, member := w.split(node)
+	r := w.consumers.Member(member)
+	if r == nil || r.consumer == nil {
+		return nil
+	}
+	believed := int(r.consumer.Leader(w.plan.topics[topic], partition))
+	if believed < 0 || w.brokerID(believed) == leader {
+		return nil
+	}
+	former, now := w.brokerID(believed), past.Now()
+	return lab.At(0, "%s still takes %s for the leader of partition %s", "%s 还以为 %s 是分区 %s 的主副本", w.net.Name(node), w.net.Name(former), w.where(topic, partition)).
+		Because(lab.Or(past.Between(node, former, now, now), w.unheard(past, former, now, now)))
 }
 
 // readBefore is when the group of a note's consumer has last worked on its record; nil if never.
@@ -327,5 +343,6 @@ func (w *cluster) whyBehind(past *lab.Past, at write, group int, leader sim.Node
 	if dropped := w.dropped(past, owner, w.rollsOf(group, nil)); dropped != nil {
 		return lab.At(0, "%s, which had partition %s, is no longer in the group", "原来负责分区 %[2]s 的 %[1]s 已经不在组里了", name, where).Because(dropped)
 	}
-	return lab.At(0, "%s, which reads partition %s, has not fetched it yet", "负责分区 %[2]s 的 %[1]s 还没有拉取到它", name, where).Because(past.Between(owner, leader, w.instant(past, at), now), w.shortSession(past))
+	return lab.At(0, "%s, which reads partition %s, has not fetched it yet", "负责分区 %[2]s 的 %[1]s 还没有拉取到它", name, where).
+		Because(w.astray(past, owner, at.topic, at.partition, leader), past.Between(owner, leader, w.instant(past, at), now), w.shortSession(past))
 }
