@@ -3,6 +3,7 @@
 // speed of the one is to do it to both. Fetched when somebody wants to see both.
 
 import { encodeCommand } from "./draw/commands.js";
+import { namesake } from "./draw/names.js";
 import { addStyle, button, entitle, make } from "./element.js";
 
 // Beside each other, on a phone one below the other. The legend is that of a narrow page, and for both.
@@ -55,8 +56,7 @@ export class Beside {
     page.stage.host.before(this.now);
     page.stage.host.after(section);
     this.stage = new /** @type {typeof import("./draw/stage.js").Stage} */ (page.stage.constructor)(host, {
-      // Packets are numbered otherwise in each run.
-      onpick: (kind, id) => kind !== "packet" && page.onpick(kind, id),
+      onpick: (kind, id) => this.#pick(kind, id),
       onfirst() {},
       onpainted: () => {
         this.engine?.post(encodeCommand({ verb: "painted" }));
@@ -97,10 +97,21 @@ export class Beside {
   /** The page's clock stands at an instant. @param {number} at */
   follow(at) {
     if (!this.link) return;
-    const { node, message } = this.page.stage.selection;
+    const { scene, selection } = this.page.stage;
+    const { message } = selection;
+    const node = namesake(scene, selection.node, this.stage.scene);
     if (node !== this.stage.selection.node || message !== this.stage.selection.message) this.stage.select({ node, message });
     this.wanted = at;
     if (!this.busy) this.#go();
+  }
+
+  /** What is picked here is picked in the page's run, if that has it. @param {string} kind @param {number} id */
+  #pick(kind, id) {
+    if (kind === "packet") return; // they are numbered otherwise in each run
+    if (kind !== "node") return this.page.onpick(kind, id);
+    const node = namesake(this.stage.scene, id, this.page.stage.scene);
+    if (node < 0) this.page.onpick("none", 0);
+    else this.page.onpick(kind, node);
   }
 
   #go() {

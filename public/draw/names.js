@@ -30,6 +30,17 @@ export function nodeName(scene, node) {
 }
 
 /**
+ * The node of the same name in another run, -1 if that has none. One more node in a role gives all behind it other numbers.
+ * @param {Scene | null} scene @param {number} node @param {Scene | null} other
+ */
+export function namesake(scene, node, other) {
+  if (!scene || node < 0) return -1;
+  const { name, first } = roleOf(scene, node);
+  const role = other?.roles.find((r) => r.name === name);
+  return role && node - first < role.count ? role.first + node - first : -1;
+}
+
+/**
  * The least of a role's name that tells it from the others: "p" for "producer", "kb" for
  * "kafka-broker", "pul" beside "push". The only role needs none.
  * @param {Scene} scene @param {string} name

@@ -55,3 +55,24 @@ func TestBothRuns(t *testing.T) {
 	tab.Click("#beside button")
 	tab.Wait(`!document.querySelector("#beside").offsetWidth && grapevine.both.beside.engine === null`)
 }
+
+// With more producers, all nodes behind them have other numbers than in the run before.
+func TestBothRunsPickNodesByName(t *testing.T) {
+	t.Parallel()
+	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#queue/ptp?seed=1")
+	run := live.Attach(t, tab)
+	run.Finish()
+	run.Open("queue/ptp?producers=3&seed=1")
+	run.Finish()
+	tab.Click("#tab-measures")
+	tab.ClickOn(`[...document.querySelectorAll("#panel button")].find((b) => b.textContent === "Show both")`)
+	run.Send(api.Command{Verb: api.Seek, At: 2_000_000})
+	tab.Wait("grapevine.both.beside?.stage.picture?.now === 2_000_000")
+
+	const there = "grapevine.both.beside.stage"
+	tab.Script(there + ".hand.focus = 3, " + there + ".pickFocus(), true") // consumer/1
+	tab.Wait("grapevine.stage.selection.node >= 0 && " + there + ".selection.node >= 0")
+	if got := tab.Script("grapevine.stage.selection.node + ' ' + " + there + ".selection.node"); got != "5 3" {
+		t.Errorf("the stages mark the nodes %s, want 5 3", got)
+	}
+}
