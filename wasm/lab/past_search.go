@@ -95,6 +95,18 @@ func OfKind(node sim.NodeID, kinds ...sim.Kind) func(*sim.Event) bool {
 	return func(e *sim.Event) bool { return e.Node == node && slices.Contains(kinds, e.Kind) }
 }
 
+// OrderTo is the test for the script's orders to a node. The event of an order to several
+// nodes names only the first.
+func (p *Past) OrderTo(node sim.NodeID) func(*sim.Event) bool {
+	return func(e *sim.Event) bool {
+		if e.Kind != sim.KindOrder {
+			return false
+		}
+		a := p.Action(e)
+		return a != nil && a.Concerns(node)
+	}
+}
+
 // During narrows a test to the instants from one until another, both included.
 func During(from, until sim.Time, is func(*sim.Event) bool) func(*sim.Event) bool {
 	return func(e *sim.Event) bool { return e.At >= from && e.At <= until && is(e) }

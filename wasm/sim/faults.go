@@ -12,6 +12,9 @@ func (a *Action) Verb() string { return a.kind.Verb }
 // not change them.
 func (a *Action) Args() []string { return a.args }
 
+// Concerns says whether a node is among those that an action is done to; of a rule, never.
+func (a *Action) Concerns(node NodeID) bool { return a.nodes.Has(node) }
+
 // FaultsOf returns the crashes, pauses and slow disks that a node suffered from at any
 // instant from one until another, in their order.
 func (n *Network) FaultsOf(node NodeID, from, until Time) []Action {

@@ -160,13 +160,13 @@ func (w *cluster) order(past *lab.Past, node sim.NodeID, from, until sim.Time, o
 
 // isOrder is the test for a node's orders of these kinds.
 func isOrder(past *lab.Past, node sim.NodeID, orders ...string) func(*sim.Event) bool {
-	is := lab.OfKind(node, sim.KindOrder)
+	is := past.OrderTo(node)
 	return func(e *sim.Event) bool {
 		if !is(e) {
 			return false
 		}
-		a := past.Action(e)
-		return a != nil && slices.Contains(orders, a.Args()[len(a.Args())-1])
+		args := past.Action(e).Args()
+		return slices.Contains(orders, args[len(args)-1])
 	}
 }
 

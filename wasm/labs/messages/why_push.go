@@ -147,7 +147,7 @@ func (p *Push) Closed(past *lab.Past, s *Step) lab.Causes {
 
 // left is an order that has made a client say good-bye.
 func left(past *lab.Past, client sim.NodeID, from, until sim.Time) lab.Causes {
-	return past.Told(past.Last(nil, lab.During(from, until, lab.OfKind(client, sim.KindOrder))))
+	return past.Told(past.Last(nil, lab.During(from, until, past.OrderTo(client))))
 }
 
 // Apart is why a client has no connection now; nil if it has one.
