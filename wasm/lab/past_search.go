@@ -95,15 +95,18 @@ func OfKind(node sim.NodeID, kinds ...sim.Kind) func(*sim.Event) bool {
 	return func(e *sim.Event) bool { return e.Node == node && slices.Contains(kinds, e.Kind) }
 }
 
-// OrderTo is the test for the script's orders to a node. The event of an order to several
-// nodes names only the first.
+// OrderTo is the test for the script's orders that reached a node: one that is down or paused
+// gets none. The event of an order to several nodes names only the first.
 func (p *Past) OrderTo(node sim.NodeID) func(*sim.Event) bool {
 	return func(e *sim.Event) bool {
 		if e.Kind != sim.KindOrder {
 			return false
 		}
-		a := p.Action(e)
-		return a != nil && a.Concerns(node)
+		if a := p.Action(e); a == nil || !a.Concerns(node) {
+			return false
+		}
+		last := p.Last(e, OfKind(node, sim.KindStart, sim.KindCrash, sim.KindPause, sim.KindResume))
+		return last == nil || last.Kind == sim.KindStart || last.Kind == sim.KindResume
 	}
 }
 

@@ -199,14 +199,10 @@ func (w *world) shrunk(past *lab.Past, e *sim.Event) lab.Causes {
 
 // stray is why a consumer calls a provider that has left.
 func (w *world) stray(past *lab.Past, e *sim.Event, provider int) lab.Causes {
-	// An order to several nodes is journalled for the first alone, so it is found by what it has caused.
-	obeys := past.Last(e, func(f *sim.Event) bool {
-		return f.Node == w.provider(provider) && past.Step(f).Kind == sim.KindOrder
-	})
-	if obeys == nil {
+	left := past.Last(e, past.OrderTo(w.provider(provider)))
+	if left == nil {
 		return nil
 	}
-	left := past.Step(obeys)
 	off := past.Last(e, orders.About(sim.Nobody, provider, noteUnlisted))
 	if off == nil || off.ID < left.ID {
 		return lab.All(past.Told(left), lab.At(0, "the registry has not heard of it", "注册中心还不知道这件事").OnlyBecause(past.Between(w.provider(provider), w.registryID(), left.At, e.At)))
@@ -270,7 +266,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 	case state == orders.Apart && c != nil:
 		return w.alone(past, node, nil, now)
 	case state == orders.Apart && w.left[p.member] >= 0:
-		return past.Told(past.Last(nil, lab.OfKind(node, sim.KindOrder)))
+		return past.Told(past.Last(nil, past.OrderTo(node)))
 	case state == orders.Apart:
 		return lab.At(0, "the registry has not confirmed its registration", "注册中心还没有确认它的注册").Because(past.Silence(node, w.registryID(), now))
 	case c != nil:

@@ -180,12 +180,10 @@ func (g *group) fromList(past *lab.Past, e *sim.Event) lab.Causes {
 // joins is the order or the restart with which a node last set out to join, before an event
 // or now; nil for one that has been a member from the beginning.
 func joins(past *lab.Past, node sim.NodeID, before *sim.Event) *sim.Event {
+	isOrder := past.OrderTo(node)
 	return past.Last(before, func(e *sim.Event) bool {
-		if e.Node != node || e.Kind != sim.KindOrder {
-			return e.Node == node && e.Kind == sim.KindStart && e.Value > 0
-		}
-		a := past.Action(e)
-		return a != nil && slices.Contains(a.Args(), "join")
+		restarts := e.Node == node && e.Kind == sim.KindStart && e.Value > 0
+		return restarts || isOrder(e) && slices.Contains(past.Action(e).Args(), "join")
 	})
 }
 
