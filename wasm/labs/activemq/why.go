@@ -445,10 +445,24 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 	case state == stateIdle:
 		return lab.At(0, "it has no message that waits for anybody", "它那里没有等着谁来取的消息")
 	}
-	if held := w.holds(s.broker); len(held) > 0 && w.Missing(&w.All[held[0]]) > 0 {
-		return lab.At(0, "it still has #%d", "它还留着 #%d", held[0]).Because(w.whyMessage(past, held[0]))
+	var kept lab.Causes
+	if held := w.holds(s.broker); len(held) > 0 {
+		kept = lab.At(0, "it still has #%d", "它还留着 #%d", held[0]).OnlyBecause(w.whyKept(past, held[0]))
 	}
-	return lab.At(0, "it keeps each message until that is consumed", "每条消息它都要留到被消费为止")
+	return lab.Or(kept, lab.At(0, "it keeps each message until that is consumed", "每条消息它都要留到被消费为止"))
+}
+
+// whyKept is why the broker has a message; nil if all for whom it has kept it have worked on it.
+func (w *world) whyKept(past *lab.Past, number int) (causes lab.Causes) {
+	if w.became[number].buried > 0 {
+		return past.Event(w.about(past, nil, number, noteBuried))
+	}
+	w.readers(func(_ sim.NodeID, c *consumer) {
+		if causes == nil && w.All[number].ReadBy[c.group()] == 0 && w.push.Step(messages.Keeps, number, c.queue(), past.Now()) != nil {
+			causes = w.whyUnworked(past, number, c.queue())
+		}
+	})
+	return causes
 }
 
 // whyCheck is for the checks that are not about the fate of one message.

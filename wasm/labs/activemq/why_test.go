@@ -204,3 +204,29 @@ func TestWhyAConsumerHasNotGotItsShare(t *testing.T) {
 		}
 	}
 }
+
+// whyIs is what "Why?" says of a node of queue/patterns at an instant.
+func whyIs(t *testing.T, name string, at sim.Time, script ...lab.Action) (said string) {
+	t.Helper()
+	p := play(t, &Patterns, "", script...)
+	playTo(p, at)
+	past := p.Recall(at)
+	past.Advance(1 << 20)
+	node, _ := p.World.Net.Named(name)
+	for _, clause := range past.WhyNode(node).Clauses() {
+		said += clause.Text.En + "\n"
+	}
+	return said
+}
+
+// The broker has a message for its queue: what a subscriber has missed is no cause of that.
+func TestWhyTheBrokerStillHasAMessage(t *testing.T) {
+	for _, at := range []sim.Time{4100 * sim.Millisecond, 4800 * sim.Millisecond} { // an ACK is under way
+		if said := whyIs(t, "broker/0", at, Patterns.Presets[0].Script...); strings.Contains(said, "subscriber") {
+			t.Errorf("at %v: expected no subscriber in\n%s", at, said)
+		}
+	}
+	if said := whyIs(t, "broker/0", 1200*sim.Millisecond); !strings.Contains(said, "consumer/1 is still at work on #1") {
+		t.Errorf("expected the consumer's work in\n%s", said)
+	}
+}
