@@ -431,6 +431,9 @@ func (w *world) whyFull(past *lab.Past, waits *sim.Event, from, until sim.Time) 
 func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
 	p, s, c := w.split(node)
 	switch state := w.state(node); {
+	case c != nil && c.Conn != nil && c.Machine.State() == stomp.Leaving:
+		return lab.At(0, "it has sent DISCONNECT, and waits for the receipt", "它发出了 DISCONNECT，正在等回执").
+			Because(past.Told(past.Last(nil, past.OrderTo(node))), past.Between(node, w.broker(), past.Now(), past.Now()))
 	case c != nil:
 		begins, works := lab.Noted(node, noteBegins), w.client(node).Works
 		return w.push.Consumer(past, node, w.broker(), past.Last(nil, func(e *sim.Event) bool { return begins(e) && slices.Contains(works, int(e.Value)) }))

@@ -230,3 +230,10 @@ func TestWhyTheBrokerStillHasAMessage(t *testing.T) {
 		t.Errorf("expected the consumer's work in\n%s", said)
 	}
 }
+
+func TestWhyAConsumerIsLeaving(t *testing.T) {
+	said := whyIs(t, "consumer/1", 2050*sim.Millisecond, lab.Action{At: 2 * sim.Second, Do: "cut consumer/1"}, lab.Action{At: 2 * sim.Second, Do: "send consumer leave"})
+	if !strings.Contains(said, "DISCONNECT") || !strings.Contains(said, "send consumer leave") || !strings.Contains(said, "is cut") {
+		t.Errorf("expected the DISCONNECT, the order and the cut in\n%s", said)
+	}
+}
