@@ -1,6 +1,9 @@
 package dubbo
 
 import (
+	"slices"
+	"strings"
+
 	"grapevine/protocols/dubbo/cluster"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/orders"
@@ -15,7 +18,7 @@ const (
 
 // Dubbo is the lab rpc/dubbo.
 var Dubbo = lab.Lab{
-	ID: "rpc/dubbo", Version: 5, SameSince: 1,
+	ID: "rpc/dubbo", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A subscription ended after a provider's lease, before it was renewed.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("follow") == "watch" }},
@@ -38,6 +41,7 @@ var Dubbo = lab.Lab{
 		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("protocol") == "tri" && (v.Int("calls")+len(script))*(1+max(v.Int("retries"), 3)) > 500
 		}},
+		{Version: 6, Touches: mayLeaveTwice},
 	},
 	Title: lab.Text{En: "Dubbo: what happens when a provider fails", Zh: "Dubbo：服务提供者失败时会怎样"},
 	Claim: lab.Text{
@@ -131,6 +135,21 @@ var Dubbo = lab.Lab{
 func forksMayMeet(v lab.Values, script []lab.Action) bool {
 	link, providers := lab.Physics(v), v.Int("providers")
 	return v.Choice("cluster") == "forking" && providers > 1 && (providers == 2 || len(script) > 0 || link.Loss > 0 || link.Reorder > 0)
+}
+
+// mayLeaveTwice reports whether a script may deregister one provider twice. Version 5 counted
+// the time since it had left from the second order.
+func mayLeaveTwice(_ lab.Values, script []lab.Action) bool {
+	var places []string
+	for _, a := range script {
+		if words := strings.Fields(a.Do); len(words) == 3 && words[2] == orderLeave {
+			if slices.Contains(places, words[1]) {
+				return true
+			}
+			places = append(places, words[1])
+		}
+	}
+	return len(places) > 1 && slices.ContainsFunc(places, func(p string) bool { return p == "provider" || strings.Contains(p, "-") })
 }
 
 var moments = []lab.Moment{{Note: noteExecutes}, {Note: noteElsewhere, Every: true}, {Note: noteTwice}, {Note: noteRefuses}, {Note: noteFailed}, {Note: noteIgnored}, {Note: noteNobody}, {Note: noteStray}}

@@ -276,7 +276,9 @@ func (s *provider) Accepts(args []string) error {
 func (s *provider) Order(h *sim.Host, args []string) {
 	if args[0] == orderLeave {
 		s.listing.Close(int64(h.Now()))
-		s.w.left[s.member] = h.Now()
+		if s.w.left[s.member] < 0 {
+			s.w.left[s.member] = h.Now()
+		}
 	} else {
 		s.listing.Open(int64(h.Now()))
 		s.w.left[s.member] = -1

@@ -102,3 +102,22 @@ func TestTimeoutsEndNoConnection(t *testing.T) {
 		}
 	}
 }
+
+// Who sees a provider still called may deregister it once more. It has left no later for that.
+func TestSecondLeaveChangesNoVerdict(t *testing.T) {
+	script := []lab.Action{{At: 2 * sim.Second, Do: "send provider/1 leave"}, {At: 3500 * sim.Millisecond, Do: "send provider/1 leave"}}
+	const want = "calls to providers that had left: 1, that of #16 as late as 2.41 s after that"
+	for _, c := range played(t, script, "follow", "ask").Checks {
+		if c.Name == "gone" && (c.Holds() || c.Detail().En != want) {
+			t.Errorf("gone holds: %v, with %q; expected it to fail with %q", c.Holds(), c.Detail().En, want)
+		}
+	}
+}
+
+func TestOnlyLinksThatLeaveTwiceAreCorrected(t *testing.T) {
+	for second, want := range map[string]bool{"provider/1 leave": true, "provider/0-1 leave": true, "provider leave": true, "provider/2 leave": false, "provider/1 join": false} {
+		if got := mayLeaveTwice(Dubbo.Defaults(), []lab.Action{{Do: "send provider/1 leave"}, {Do: "send " + second}}); got != want {
+			t.Errorf("then %q: corrected: %v, expected %v", second, got, want)
+		}
+	}
+}
