@@ -77,6 +77,18 @@ func TestWhyADeletedRecordNamesItsGroup(t *testing.T) {
 	wantCause(t, past.WhyMessage(0), "no consumer of the group readers-1 has come so far", "no consumer has")
 }
 
+// The consumers keep up: the record is past its retention when it reaches the log.
+func TestWhyARecordThatCameLateIsDeletedUnread(t *testing.T) {
+	for _, c := range []struct{ fault, mend, want string }{
+		{"pause broker/0", "resume broker/0", "broker/0 is paused"},
+		{"cut producer", "heal", "the link between producer and all others is cut"},
+	} {
+		past := ofTwoGroups(t, []lab.Action{{At: 7 * sim.Second, Do: c.fault}, {At: 14 * sim.Second, Do: c.mend}}, "retention", "4s", "segment", "500")
+		check, _ := checkNamed(past, "read-in-time")
+		wantCause(t, past.WhyCheck(check), c.want, "“Work”")
+	}
+}
+
 // The other group has read the two in their order, and sooner.
 func TestWhyAKeysOrderIsLostInOneGroup(t *testing.T) {
 	past := ofTwoGroups(t, []lab.Action{{At: 7 * sim.Second, Do: "crash consumer/0"}}, "consumers", "3", "partitioner", "round-robin", "every", "1s", "records", "15")

@@ -219,6 +219,7 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 		if slow == nil && past.Last(deleted, func(e *sim.Event) bool { return reads(e) && w.groupOf(e.Node) == group }) == nil {
 			slow = lab.At(0, "their group has not begun to read yet", "消费者组还没开始读")
 		}
+		slow = lab.All(slow, w.cameLate(past, at, deleted.At))
 		behind := lab.At(0, "no consumer has come so far by then", "那时还没有消费者读到这里")
 		if len(w.history.Groups) > 1 {
 			behind = lab.At(0, "no consumer of the group %s has come so far by then", "那时消费者组 %s 里还没有人读到这里", w.history.Groups[group])
@@ -241,6 +242,16 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 		return never
 	}
 	return w.whyBehind(past, at, group, w.brokerID(leader.member))
+}
+
+// cameLate says that a record had spent most of its life outside the log when it was deleted; nil if not.
+func (w *cluster) cameLate(past *lab.Past, at write, deleted sim.Time) lab.Causes {
+	written := w.instant(past, at)
+	if written-w.history.All[at.number].Sent <= deleted-written {
+		return nil
+	}
+	return lab.At(written, "#%d comes into the log late, and its age counts from when its producer made it", "#%d 很晚才写进日志，而保留时间从生产者生成它时算起", at.number).
+		Because(w.hindered(past, at.number, written))
 }
 
 // whyNever is why a group will not work on a record that is in its log; nil if it may yet.
