@@ -112,12 +112,15 @@ export function shareHeight(rows, shapes, scale, room) {
     left -= least + tight;
     return least;
   });
-  rows.forEach((row, i) => {
-    const label = row.form !== "gauge" && say(row.label) ? z.label : 0;
-    if (heights[i] === 0 || label > Math.min(left, shapes[i].h - heights[i])) return;
-    heights[i] += label;
-    left -= label;
-  });
+  const lacking = rows.map((row, i) => (row.form !== "gauge" && heights[i] > 0 && z.label <= shapes[i].h - heights[i] ? say(row.label) : ""));
+  while (z.label <= left && lacking.some(Boolean)) {
+    let i = lacking.findIndex(Boolean);
+    // Of numbered rows the last is labelled first: under "partition 0" alone, the next row would seem to be partition 0's.
+    while (lacking[i + 1] && lacking[i + 1].split(/\d/)[0] === lacking[i].split(/\d/)[0]) i++;
+    lacking[i] = "";
+    heights[i] += z.label;
+    left -= z.label;
+  }
   rows.forEach((row, i) => {
     if (heights[i] === 0) return;
     const [next, wanted] = [linesOf(row, z)[1], shapes[i].h - heights[i]];

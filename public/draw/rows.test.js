@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { cardsPlan } from "./cardplan.js";
 import { Cards } from "./cards.js";
-import { drawRow } from "./rows.js";
+import { drawRow, shareHeight } from "./rows.js";
 
 test("a card's foot gives way before its only row does", () => {
   /** @type {string[]} */
@@ -38,4 +38,13 @@ test("on a low card an empty row gives its line to its label", () => {
   const row = { label: { en: "orders: master", zh: "" }, form: "strip", cells: [], sample: { en: "#12", zh: "" } };
   drawRow(c, /** @type {any} */ ({ scale: 1 }), row, { h: 37, cell: 30, value: 0 }, 0, 0, 160, 20);
   assert.ok(written.includes("orders: master"), `written: ${written}`);
+});
+
+test("on a low card no partition stands under the label of another", () => {
+  Object.assign(globalThis, { document: { documentElement: { lang: "en" } } });
+  const sample = { en: "#12", zh: "" };
+  const rows = ["partition 0 ★", "partition 1", "committed, never done"].map((en) => ({ label: { en, zh: "" }, form: "strip", cells: [], sample }));
+  const shapes = rows.map(() => ({ h: 37, cell: 30, value: 0 }));
+  const heights = [62, 79, 96, 113].map((room) => shareHeight(rows, shapes, 1, room).heights);
+  assert.deepEqual(heights, [[20, 20, 20], [20, 37, 20], [37, 37, 20], [37, 37, 37]]);
 });
