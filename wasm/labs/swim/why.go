@@ -144,7 +144,7 @@ func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteAllKnow:
 		return past.Event(past.Last(e, about(sim.Nobody, node, noteDeclares)))
 	case noteRefutes:
-		if back := joins(past, e.Node, e); back != nil && !g.accused(e.Node, e.At) {
+		if back := g.joins(past, e.Node, e); back != nil && !g.accused(e.Node, e.At) {
 			return lab.At(0, "the others' lists still tell of the time before it came back", "其他成员的列表里，记的还是它回来之前的情况").Because(past.Told(back))
 		}
 		return past.Event(past.Last(e, about(sim.Nobody, e.Node, noteSuspects, noteDeclares)))
@@ -153,7 +153,7 @@ func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	case noteGone:
 		return past.Event(past.Last(e, lab.Noted(e.Node, noteLeaves)))
 	case noteJoined:
-		if set := joins(past, e.Node, e); set != nil && (g.config.ExchangeMicros+g.config.ReconnectMicros == 0 ||
+		if set := g.joins(past, e.Node, e); set != nil && (g.config.ExchangeMicros+g.config.ReconnectMicros == 0 ||
 			e.At <= past.First(set, lab.Noted(e.Node, noteJoined)).At+g.link.Delay+3*g.link.Jitter) { // several may answer
 			return lab.At(0, "it has asked the first members for their lists", "它向最早的几个成员要了成员列表").Because(past.Told(set))
 		}
@@ -179,12 +179,22 @@ func (g *group) fromList(past *lab.Past, e *sim.Event) lab.Causes {
 
 // joins is the order or the restart with which a node last set out to join, before an event
 // or now; nil for one that has been a member from the beginning.
-func joins(past *lab.Past, node sim.NodeID, before *sim.Event) *sim.Event {
+func (g *group) joins(past *lab.Past, node sim.NodeID, before *sim.Event) *sim.Event {
 	isOrder := past.OrderTo(node)
 	return past.Last(before, func(e *sim.Event) bool {
 		restarts := e.Node == node && e.Kind == sim.KindStart && e.Value > 0
-		return restarts || isOrder(e) && slices.Contains(past.Action(e).Args(), "join")
+		return restarts || isOrder(e) && slices.Contains(past.Action(e).Args(), "join") && !g.isIn(past, node, e)
 	})
+}
+
+// isIn says whether a node is a member at an event, and has not said goodbye. It then ignores the order to join.
+func (g *group) isIn(past *lab.Past, node sim.NodeID, e *sim.Event) bool {
+	noted, starts := lab.Noted(node, noteJoined, noteLeaves, noteGone), lab.OfKind(node, sim.KindStart)
+	last := past.Last(e, func(f *sim.Event) bool { return noted(f) || starts(f) })
+	if last == nil || starts(last) {
+		return int(node) < g.n
+	}
+	return last.Code == noteJoined
 }
 
 // nameTaken is why a node's name is not given to it.
@@ -307,7 +317,7 @@ func (g *group) probedLate(past *lab.Past, node sim.NodeID) lab.Causes {
 		return nil
 	}
 	walk := sim.Time(g.n) * sim.Time(g.config.PeriodMicros)
-	if set := joins(past, node, nil); set == nil || past.Now() > set.At+walk+longestSuspicion(&g.config, g.n) {
+	if set := g.joins(past, node, nil); set == nil || past.Now() > set.At+walk+longestSuspicion(&g.config, g.n) {
 		return nil
 	}
 	return lab.At(0, "members probe a newcomer only after they have been through their old lists, which takes up to %d periods",
@@ -344,7 +354,7 @@ func (g *group) whyListed(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 		return lab.At(sim.Time(e.Since), "%s takes %s for faulty, and has heard no objection since", "%s 认为 %s 已故障，此后没有听到反驳", who, whom).
 			Because(g.whyThinks(past, member, node, e), never, apart)
 	}
-	if set := joins(past, member, nil); set != nil && past.First(set, lab.Noted(member, noteJoined)) == nil {
+	if set := g.joins(past, member, nil); set != nil && past.First(set, lab.Noted(member, noteJoined)) == nil {
 		return lab.At(0, "%s has asked the first members for their lists, and has got none yet", "%s 向最早的几个成员要了成员列表，还没有收到", who).
 			Because(past.Told(set), between(past, member, 0, set.At, now))
 	}
@@ -352,7 +362,7 @@ func (g *group) whyListed(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 	if g.config.ExchangeMicros == 0 {
 		never = lab.At(0, "members do not exchange whole lists", "成员之间不交换完整的列表").Because(past.Setting("exchange"))
 	}
-	if set := joins(past, node, nil); set != nil {
+	if set := g.joins(past, node, nil); set != nil {
 		apart = between(past, member, node, set.At, now)
 	}
 	return lab.At(0, "%s has not heard that %s is there", "%s 不知道 %s 在场", who, whom).Because(
