@@ -407,21 +407,28 @@ func (p *Push) Consumer(past *lab.Past, node, broker sim.NodeID, begun *sim.Even
 
 // Hoarded is why messages have waited at a consumer at an instant, while another had none.
 func (p *Push) Hoarded(past *lab.Past, full, idle sim.NodeID, at sim.Time) lab.Causes {
-	got := p.Latest(at, func(s *Step) bool { return s.Is == Gets && s.Node == full })
+	gets := func(s *Step) bool { return s.Is == Gets && s.Node == full }
+	got := p.Latest(at, gets)
 	if got == nil {
 		return nil
 	}
 	causes := lab.At(got.At, "the broker pushes messages to %s before it can work on them, and does not take them back for another", "代理不等 %s 有空就把消息推给它，也不会收回来给别人", p.Net.Name(full)).
 		Because(lab.Or(lab.If(p.AutoAck, Setting(past, "ack")), Setting(past, "prefetch")))
-	switch opened := p.Connection(idle, at); {
+	opened := p.Connection(idle, at)
+	switch {
 	case opened == nil:
+		return lab.All(causes, past.Stopped(full, at, at))
 	case opened.At > got.At:
 		causes = lab.All(causes, lab.At(opened.At, "%s connects only after that", "%s 在那之后才连上", p.Net.Name(idle)).
 			Because(lab.Or(lab.If(p.Client(idle).Comes > got.At, past.Setting("late")), past.Between(idle, opened.Peer, got.At, opened.At), p.away(past, opened))))
+	case p.Connection(idle, opened.At-1) == nil && p.Latest(opened.At, gets) != nil:
+		causes = lab.All(causes, lab.At(opened.At, "%s connects only now", "%s 这时才连上", p.Net.Name(idle)).
+			OnlyBecause(lab.If(p.Client(idle).Comes > p.Client(full).Comes, past.Setting("late")), past.Stopped(idle, 0, opened.At)))
 	default:
 		causes = lab.All(causes, lab.At(opened.At, "%s was away, and gets messages again only now", "%s 离开过一阵，这时才又能分到消息", p.Net.Name(idle)).OnlyBecause(p.away(past, opened)))
 	}
-	return lab.All(causes, past.Stopped(full, at, at))
+	unreached := lab.At(at, "nothing reaches %s in time", "消息不能及时送到 %s", p.Net.Name(idle)).OnlyBecause(past.Between(idle, opened.Peer, at, at))
+	return lab.All(causes, unreached, past.Stopped(full, at, at))
 }
 
 // away is why a client has had to connect anew; nil if this is its first connection.

@@ -198,3 +198,17 @@ func TestADeadLetterMovesToAnotherQueue(t *testing.T) {
 	}
 	asked{"from=0s", delayed("orders") + "; 7s crash broker/0", "kept", "17 of 17 messages were worked on", ""}.try(t, &Mirrors)
 }
+
+// Without the fault or the delay, both consumers get the same share.
+func TestWhyAConsumerStandsIdle(t *testing.T) {
+	const settings = "exchange=default prefetch=100 every=100ms messages=30"
+	for _, c := range []asked{
+		{settings, "0s heal", "shared", "no consumer stood idle", ""},
+		{settings, "500ms pause consumer/1", "shared", "nothing reaches consumer/1 in time / consumer/1 is paused", "connects"},
+		{settings + " late=1ms", "500ms cut consumer/1 broker", "shared", "nothing reaches consumer/1 in time / the link", "connects"},
+		{settings, "100ms crash consumer/1; 1.5s restart consumer/1", "shared", "consumer/1 connects only now / consumer/1 crashes", "reaches"},
+		{settings + " late=1500ms", "0s heal", "shared", "consumer/1 connects only now / “", "reaches"},
+	} {
+		c.try(t, &Exchanges)
+	}
+}
