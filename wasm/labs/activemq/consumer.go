@@ -207,6 +207,7 @@ func (*consumer) Accepts(args []string) error {
 
 func (c *consumer) Order(h *sim.Host, _ []string) {
 	if c.IsOpen() {
+		c.w.push.Add(messages.Leaves, h.Self(), c.w.broker(), 0, 0)
 		c.Machine.Disconnect(int64(h.Now()))
 		c.Flush(h)
 	}

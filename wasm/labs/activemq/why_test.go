@@ -237,3 +237,23 @@ func TestWhyAConsumerIsLeaving(t *testing.T) {
 		t.Errorf("expected the DISCONNECT, the order and the cut in\n%s", said)
 	}
 }
+
+// Neither a harmless fault nor a second order, which does nothing, takes the place of the order to leave.
+func TestWhyNamesTheOrderToLeave(t *testing.T) {
+	for _, node := range []string{"subscriber/0", "consumer/0"} {
+		p := play(t, &Patterns, "", lab.Action{At: sim.Second, Do: "slow " + node + " 50ms"},
+			lab.Action{At: 2 * sim.Second, Do: "send " + node + " leave"}, lab.Action{At: 2010 * sim.Millisecond, Do: "send " + node + " leave"})
+		playTo(p, 20*sim.Second)
+		past := p.Recall(p.Now())
+		past.Advance(1 << 20)
+		said := ""
+		for i := range p.Checks() {
+			for _, clause := range past.WhyCheck(i).Clauses() {
+				said += clause.At.String() + " " + clause.Text.En + "\n"
+			}
+		}
+		if !strings.Contains(said, "\n2s the script says") || strings.Contains(said, "slowed") {
+			t.Errorf("%s: expected the first order, and no slow link, in\n%s", node, said)
+		}
+	}
+}

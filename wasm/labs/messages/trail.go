@@ -37,6 +37,7 @@ const (
 	Gets                 // a consumer has it from Peer
 	Finishes             // and has worked on it
 	HangsUp              // a broker ends a connection to Peer; Number is its port there
+	Leaves               // a client says good-bye to Peer, as it was told to
 )
 
 // Begin is for lab.Reasons.

@@ -142,7 +142,20 @@ func (p *Push) Closed(past *lab.Past, s *Step) lab.Causes {
 		from = max(from, opened.At)
 	}
 	return lab.At(s.At, "the connection of %s to %s ends", "%s 与 %s 的连接断开", p.Net.Name(s.Node), p.Net.Name(s.Peer)).
-		Because(lab.Or(p.shut(past, s.Peer, s.At), past.Between(s.Node, s.Peer, from, s.At), left(past, s.Node, from, s.At)))
+		Because(lab.Or(p.shut(past, s.Peer, s.At), p.orGoodbye(past, past.Between(s.Node, s.Peer, from, s.At), s.Node, s.At, s.At), left(past, s.Node, from, s.At)))
+}
+
+// orGoodbye is the order on which a client has left the connection that it had just before an instant,
+// until another; if it has not left, the faults. Those that may have broken the connection stay beside the order.
+func (p *Push) orGoodbye(past *lab.Past, faults lab.Causes, client sim.NodeID, at, until sim.Time) lab.Causes {
+	opened := p.Connection(client, at-1)
+	leaves := p.Latest(until, func(s *Step) bool {
+		return s.Is == Leaves && s.Node == client && p.Connection(client, s.At-1) == opened
+	})
+	if leaves == nil {
+		return faults
+	}
+	return lab.All(left(past, client, leaves.At, leaves.At), lab.If(lab.Severed(p.Net, client, leaves.Peer, p.Unnoticed(at), until), faults))
 }
 
 // left is an order that has made a client say good-bye.
@@ -299,6 +312,8 @@ func (p *Push) unacknowledged(past *lab.Past, got *Step, broker sim.NodeID, unti
 	causes := p.unanswered(past, got.Node, broker, got.At, until)
 	if closed := p.Latest(until, func(s *Step) bool { return s.Is == Closes && s.Node == got.Node && s.At >= got.At }); closed != nil && (causes == nil || done == nil) {
 		causes = p.Closed(past, closed)
+	} else {
+		causes = p.orGoodbye(past, causes, got.Node, got.At, until)
 	}
 	switch {
 	case done != nil:
