@@ -34,13 +34,22 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		if past.Last(e, lab.Noted(e.Node, noteWrites)) == nil {
 			return orders.Next(past, e)
 		}
-		return past.Event(past.Last(e, lab.Noted(e.Node, noteUpdated)))
+		return past.Event(update(past, e.Node, e))
 	case noteReads:
 		return w.reading(past, past.Step(e))
 	case noteUnanswered:
 		if c := w.call(past, int(e.Node), w.about(e), e.At); c != nil {
 			return c.TimedOut("")
 		}
+	}
+	return nil
+}
+
+// update is the note with which a node got the new structure before an event; nil if it had the
+// old one. A further update changes nothing, not even after a restart.
+func update(past *lab.Past, node sim.NodeID, before *sim.Event) *sim.Event {
+	if first := past.First(nil, lab.Noted(node, noteUpdated)); first != nil && first.ID < before.ID {
+		return first
 	}
 	return nil
 }
@@ -67,7 +76,7 @@ func (w *world) arrival(past *lab.Past, came *sim.Event) *arrival {
 		return nil
 	}
 	return &arrival{came: came, pair: int(came.Node) % len(w.pairs), message: d.Data, newWriter: d.DestinationPort%2 == 1,
-		updated: past.Last(came, lab.Noted(came.Node, noteUpdated))}
+		updated: update(past, came.Node, came)}
 }
 
 // read is what the server makes of it, or would make if it took no numbers for doubles.
@@ -103,7 +112,7 @@ func (w *world) byVersions(past *lab.Past, a *arrival) lab.Causes {
 		return lab.At(came.At, "%s and %s go by the same structure", "%s 和 %s 用的结构定义相同", writer, reader)
 	case newWriter:
 		versions = lab.At(came.At, "%s writes by the new structure, and %s reads by the old one", "%s 按新版结构定义写，%s 却按旧版读", writer, reader)
-		updated = past.Last(came, lab.Noted(came.Peer, noteUpdated))
+		updated = update(past, came.Peer, came)
 	default:
 		versions = lab.At(came.At, "%s writes by the old structure, and %s reads by the new one", "%s 按旧版结构定义写，%s 却按新版读", writer, reader)
 	}

@@ -199,7 +199,7 @@ func (w *world) shrunk(past *lab.Past, e *sim.Event) lab.Causes {
 
 // stray is why a consumer calls a provider that has left.
 func (w *world) stray(past *lab.Past, e *sim.Event, provider int) lab.Causes {
-	left := leaves(past, w.provider(provider), e)
+	left := orders.Left(past, w.provider(provider), e)
 	if left == nil {
 		return nil
 	}
@@ -216,16 +216,6 @@ func (w *world) stray(past *lab.Past, e *sim.Event, provider int) lab.Causes {
 		causes = overtaken(past, off, e.Node)
 	}
 	return lab.All(past.Told(off).Because(past.Told(left)), lab.At(0, "%s still goes by its old list", "%s 用的还是旧列表", w.net.Name(e.Node)).Because(causes))
-}
-
-// leaves is the order that took a provider off the list before an event, or before now: the
-// first since it last registered, for a further one changes nothing.
-func leaves(past *lab.Past, provider sim.NodeID, at *sim.Event) *sim.Event {
-	isOrder, starts := past.OrderTo(provider), lab.OfKind(provider, sim.KindStart)
-	registered := past.Last(at, func(e *sim.Event) bool {
-		return starts(e) || isOrder(e) && slices.Contains(past.Action(e).Args(), orderJoin)
-	})
-	return past.First(registered, isOrder)
 }
 
 // overtaken is why a subscriber has passed over a change that the registry sent it; nil if it
@@ -276,7 +266,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 	case state == orders.Apart && c != nil:
 		return w.alone(past, node, nil, now)
 	case state == orders.Apart && w.left[p.member] >= 0:
-		return past.Told(leaves(past, node, nil))
+		return past.Told(orders.Left(past, node, nil))
 	case state == orders.Apart:
 		return lab.At(0, "the registry has not confirmed its registration", "注册中心还没有确认它的注册").Because(past.Silence(node, w.registryID(), now))
 	case c != nil:

@@ -1,6 +1,8 @@
 package orders
 
 import (
+	"slices"
+
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -73,6 +75,16 @@ func Awaits(order int, since sim.Time, causes lab.Causes) lab.Causes {
 // Twice is why an order is executed once more, of a server that does not look for duplicates.
 func Twice(again lab.Causes) lab.Causes {
 	return lab.All(again, lab.At(0, "a server executes every request that it gets: it keeps no table of duplicates", "服务器收到请求就执行：它没有去重表"))
+}
+
+// Left is the order "leave" with which a server has deregistered, before an event or now: the
+// first since its start or its last "join", for a further one changes nothing.
+func Left(past *lab.Past, server sim.NodeID, before *sim.Event) *sim.Event {
+	isOrder, starts := past.OrderTo(server), lab.OfKind(server, sim.KindStart)
+	registered := past.Last(before, func(e *sim.Event) bool {
+		return starts(e) || isOrder(e) && slices.Contains(past.Action(e).Args(), "join")
+	})
+	return past.First(registered, isOrder)
 }
 
 // Forgot is the crash by which a registry has lost its list, if it was started again after

@@ -225,7 +225,7 @@ func (w *registryWorld) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) l
 		if standing := s.listing.Standing(); standing != registry.Leaving && standing != registry.Gone {
 			return lab.At(0, "the registry has not confirmed that it is listed", "注册中心还没有确认它在列表上").Because(past.Silence(node, keeper, now))
 		}
-		return past.Told(past.Last(nil, past.OrderTo(node)))
+		return past.Told(orders.Left(past, node, nil))
 	case state == registryBusy && c != nil:
 		return orders.Awaits(c.open[0].errand-1, c.open[0].begun, w.whyMessage(past, c.open[0].errand))
 	case state == registryBusy:
