@@ -74,6 +74,7 @@ func (r *consumerNode) join(h *sim.Host) {
 		panic("kafka: " + err.Error()) // the plan contradicts itself
 	}
 	r.consumer = k
+	r.w.cameBack(h.Self())
 	r.settle(h)
 }
 
@@ -268,7 +269,7 @@ func (r *consumerNode) leave(h *sim.Host) {
 		return
 	}
 	r.leaving = true
-	r.w.history.leaves = append(r.w.history.leaves, leave{h.Self(), h.Now(), r.joining()})
+	r.w.history.leaves = append(r.w.history.leaves, leave{node: h.Self(), at: h.Now(), rejoining: r.joining()})
 	for _, p := range r.consumer.Positions() {
 		r.giveUp(h, noteRevoked, p.Topic, p.Partition)
 	}

@@ -284,8 +284,8 @@ func (w *cluster) whyMissed(past *lab.Past, at write, subscriber sim.NodeID) lab
 	if note == nil || w.plan.fresh == nil || !w.plan.fresh(int(subscriber-w.consumerID(0))) {
 		return nil
 	}
-	name, starts, joins := w.net.Name(subscriber), lab.OfKind(subscriber, sim.KindStart), isOrder(past, subscriber, orderJoin)
-	back := past.First(note, func(e *sim.Event) bool { return starts(e) || joins(e) })
+	name, returns := w.net.Name(subscriber), w.isReturn(past, subscriber)
+	back := past.First(note, returns)
 	reads := lab.Noted(subscriber, noteTaken, noteRead)
 	beyond := past.First(note, func(e *sim.Event) bool {
 		_, partition, offset := unpack(e.Value)
@@ -294,7 +294,7 @@ func (w *cluster) whyMissed(past *lab.Past, at write, subscriber sim.NodeID) lab
 	passed := w.missed(w.consumers.Member(int(subscriber-w.consumerID(0))), &w.history.All[at.number])
 	if beyond != nil && (back == nil || beyond.ID < back.ID) || back == nil && passed && past.Last(nil, func(e *sim.Event) bool { return reads(e) && int(e.Value>>32) == at.number }) == nil {
 		began := sim.Time(0)
-		if last := past.Last(note, func(e *sim.Event) bool { return starts(e) || joins(e) }); last != nil {
+		if last := past.Last(note, returns); last != nil {
 			began = last.At
 		}
 		return lab.All(
@@ -309,7 +309,7 @@ func (w *cluster) whyMissed(past *lab.Past, at write, subscriber sim.NodeID) lab
 		away = lab.At(0, "%s goes away before it has worked on #%d", "%s 还没处理完 #%d 就离开了", name, at.number)
 	}
 	return lab.All(
-		away.Because(past.Stopped(subscriber, note.At, back.At), past.Told(w.order(past, subscriber, 0, back.At, orderClose, orderLeave))),
+		away.Because(past.Stopped(subscriber, note.At, back.At), w.left(past, subscriber, back.At)),
 		lab.At(back.At, "%s keeps no offset, and begins anew with what comes from now on", "%s 不保存偏移量，回来后只读新来的记录", name).Because(past.Setting("durable")))
 }
 

@@ -29,7 +29,17 @@ type groupMember struct {
 type leave struct {
 	node      sim.NodeID
 	at        sim.Time
-	rejoining bool // it had asked for its group's next generation
+	rejoining bool     // it had asked for its group's next generation
+	back      sim.Time // when it began to read anew; 0 if it has not
+}
+
+// cameBack writes down that a consumer begins to read anew, if it had left.
+func (w *cluster) cameBack(node sim.NodeID) {
+	for i, l := range w.history.leaves {
+		if l.node == node && l.back == 0 {
+			w.history.leaves[i].back = w.net.Now()
+		}
+	}
 }
 
 // callRoll writes down who is in the generation that a broker has just made a note of.
@@ -134,7 +144,8 @@ func (w *cluster) left(past *lab.Past, node sim.NodeID, until sim.Time) lab.Caus
 		if l.node != node || l.at > until {
 			continue
 		}
-		if past.Last(nil, lab.During(l.at, until, lab.Noted(node, noteJoined))) != nil {
+		alone := w.plan.group(int(node-w.consumerID(0))) == ""
+		if alone && 0 < l.back && l.back < until || past.Last(nil, lab.During(l.at, until, lab.Noted(node, noteJoined))) != nil {
 			return nil
 		}
 		return lab.At(l.at, "%s leaves", "%s 离开", w.net.Name(node)).Because(past.Told(w.order(past, node, 0, l.at, orderClose, orderLeave)))
@@ -167,6 +178,14 @@ func isOrder(past *lab.Past, node sim.NodeID, orders ...string) func(*sim.Event)
 		}
 		args := past.Action(e).Args()
 		return slices.Contains(orders, args[len(args)-1])
+	}
+}
+
+// isReturn is the test for what makes a consumer begin anew: a start, or the order to join after it has left.
+func (w *cluster) isReturn(past *lab.Past, node sim.NodeID) func(*sim.Event) bool {
+	starts, joins := lab.OfKind(node, sim.KindStart), isOrder(past, node, orderJoin)
+	return func(e *sim.Event) bool {
+		return starts(e) || joins(e) && slices.ContainsFunc(w.history.leaves, func(l leave) bool { return l.node == node && l.at <= e.At && e.At <= l.back })
 	}
 }
 
