@@ -50,3 +50,12 @@ func TestCopiesWhatIsShown(t *testing.T) {
 		t.Errorf("the panel gives %s, expected the frame before the element", got)
 	}
 }
+
+func TestAFileThatWasNotMadeSaysWhy(t *testing.T) {
+	b := newBrowser(t)
+	b.send(ShowPanel{Sharing}, SaveAs{"svg"}, Saved{"svg", false})
+	b.shows("Save a PNG instead.")
+	b.lacks(wNotSaved.En)
+	b.send(SaveAs{"webm"}, Saved{"webm", false})
+	b.shows(wNotSaved.En)
+}

@@ -100,7 +100,7 @@ func TestTypingGoesOn(t *testing.T) {
 
 func TestAnotherLabBeginsAfresh(t *testing.T) {
 	b := newBrowser(t)
-	b.send(ShowPanel{Inspect}, TypeNode{"nobody"}, PickText{}, Fill{"queue", "mine"}, Zoom{-9}, Saved{"svg", false}, AddressChanged{"gossip/spread"})
+	b.send(ShowPanel{Inspect}, TypeNode{"nobody"}, PickText{}, Fill{"queue", "mine"}, Zoom{-9}, Saved{"webm", false}, AddressChanged{"gossip/spread"})
 	b.lacks(`aria-invalid="true"`)
 	if got := b.m.filled(api.Field{Name: "queue", Example: "orders"}); got != "orders" {
 		t.Errorf("a button's field has %q, expected this lab's example", got)

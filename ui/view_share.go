@@ -44,6 +44,8 @@ func viewFiles(m *Model) *Node {
 	switch {
 	case m.Saving == "webm":
 		said = m.say(wFilming)
+	case m.NotSaved == "svg":
+		said = m.say(wNoSVG)
 	case m.NotSaved != "":
 		said = m.say(wNotSaved)
 	}

@@ -296,6 +296,7 @@ var (
 	wFileJournal  = api.Text{En: "Journal (ShiViz)", Zh: "事件记录（ShiViz）"}
 	wFilming      = api.Text{En: "Filming for ten seconds…", Zh: "正在录制，共十秒……"}
 	wNotSaved     = api.Text{En: "This browser cannot make such a file of this lab.", Zh: "这个浏览器无法把本实验存成这种文件。"}
+	wNoSVG        = api.Text{En: "So many nodes are drawn as pixels, which make no SVG. Save a PNG instead.", Zh: "节点太多，是按像素画的，无法存成 SVG。请改存 PNG。"}
 
 	// Help.
 	wHelpTitle   = api.Text{En: "How to use this page", Zh: "使用方法"}
