@@ -131,9 +131,15 @@ func (p *Past) chance(verb string, sender, receiver sim.NodeID, from, until sim.
 }
 
 // Rules are the script's actions of these verbs that had their say on a sender's packets.
+// A cut of what was cut already had none.
 func (p *Past) Rules(sender, receiver sim.NodeID, from, until sim.Time, verbs ...string) (causes Causes) {
-	for _, a := range p.play.World.Net.FaultsBetween(sender, receiver, from, until) {
-		if slices.Contains(verbs, a.Verb()) {
+	net := p.play.World.Net
+	cutAgain := func(a *sim.Action) bool {
+		return strings.HasPrefix(a.Verb(), "cut") &&
+			slices.ContainsFunc(net.FaultsBetween(sender, receiver, a.At, a.At), func(b sim.Action) bool { return b.Verb() == a.Verb() && b.At < a.At })
+	}
+	for _, a := range net.FaultsBetween(sender, receiver, from, until) {
+		if slices.Contains(verbs, a.Verb()) && !cutAgain(&a) {
 			causes = All(causes, p.done(&a, ""))
 		}
 	}

@@ -36,3 +36,24 @@ func TestPastTellsEachAction(t *testing.T) {
 		t.Errorf("the actions are told as\n%q, expected\n%q", got, want)
 	}
 }
+
+func TestACutOfWhatIsCutIsNoCause(t *testing.T) {
+	var script []Action
+	for i, do := range []string{"cut node/1", "cut node/1", "cut node/1 node/2", "heal", "cut node/1", "cut node/1"} {
+		script = append(script, Action{At: sim.Time(i + 1), Do: do})
+	}
+	p, faults, err := Open(Run{Lab: &crowded, Settings: Settings("n", "12"), Seed: 1, Script: script, Scripted: true})
+	if err != nil || len(faults) > 0 {
+		t.Fatal(err, faults)
+	}
+	past := advance(p, sim.Millisecond).Recall(sim.Forever)
+	for !past.Advance(1 << 20) {
+	}
+	var got []sim.Time
+	for _, cause := range past.Between(1, 2, 0, past.Now()) {
+		got = append(got, cause.At)
+	}
+	if want := []sim.Time{1, 5}; !slices.Equal(got, want) {
+		t.Errorf("the causes are the cuts at %v, expected those at %v", got, want)
+	}
+}
