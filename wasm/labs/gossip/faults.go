@@ -13,7 +13,7 @@ import (
 // them. The faults are the run's script, so a visitor sees each of them in the
 // timeline and can change them.
 var Faults = lab.Lab{
-	ID: "gossip/faults", Version: 1,
+	ID: "gossip/faults", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: healsNothingLast}},
 	Title: lab.Text{En: "Faults", Zh: "故障与容错"},
 	Claim: lab.Text{
 		En: "Nodes crash and come back empty, packets get lost, the network falls in two: nobody repairs anything, and still all hear in O(log N) rounds.",

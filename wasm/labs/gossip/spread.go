@@ -11,7 +11,7 @@ import (
 // Spread is the gossip of the textbook: the SI model by push, each node sending
 // once to each of those it knows, without any acknowledgement.
 var Spread = lab.Lab{
-	ID: "gossip/spread", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: slowLinks}},
+	ID: "gossip/spread", Version: 3, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: slowLinks}, {Version: 3, Touches: healsNothingLast}},
 	Title: lab.Text{En: "Spread", Zh: "消息扩散"},
 	Claim: lab.Text{
 		En: "Each node that has heard tells a few random others every period, never the same one twice, and soon all have heard. This is the SI model, a simple epidemic.",
@@ -201,14 +201,15 @@ func (p *population) deaf() string {
 
 // logarithmic is the check that the time to everyone grows with log N: twice
 // what push to one partner takes (Pittel 1987: log2 n + ln n + O(1)), and ten
-// rounds, after the last action of the script. ln n is 0.7 log2 n.
+// rounds, after the script's last fault. ln n is 0.7 log2 n.
 func logarithmic(p *population) lab.Check {
 	most := int64(2*bits.Len(uint(len(p.sites)))*17/10 + 10)
 	took := func() int64 {
-		start := int64(0)
-		if script := p.net.Script(); len(script) > 0 {
-			start = p.round(script[len(script)-1].At) - 1
+		var script []lab.Action
+		for _, a := range p.net.Script() {
+			script = append(script, lab.Action{At: a.At, Do: a.Text})
 		}
+		start := p.round(lastFaultOf(script)) - 1
 		return max(p.rounds()-start, 0)
 	}
 	return lab.Check{Name: "log", Kind: lab.Finally,

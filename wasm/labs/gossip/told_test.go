@@ -83,6 +83,33 @@ func TestClaimNamesItsBound(t *testing.T) {
 	}
 }
 
+// With so much loss the last one hears in round 35, and no heal lifts that loss.
+func TestHealingNothingExcusesNoRounds(t *testing.T) {
+	heal := func(seconds sim.Time, places string) lab.Action {
+		return lab.Action{At: seconds * sim.Second, Do: "heal" + places}
+	}
+	cut := lab.Action{Do: "cut gossiper/3"}
+	for _, c := range []struct {
+		script  []lab.Action
+		rounds  string
+		repeats bool
+	}{
+		{[]lab.Action{heal(30, "")}, "35", false},
+		{[]lab.Action{heal(30, " gossiper/3")}, "35", false},
+		{[]lab.Action{{Do: "restart gossiper/3"}, heal(30, "")}, "35", false},
+		{[]lab.Action{cut, heal(1, "")}, "34", true},
+		{[]lab.Action{cut, heal(1, " gossiper/4"), heal(2, " gossiper/3")}, "33", true},
+		{[]lab.Action{heal(30, " gossiper/3"), cut, heal(1, "")}, "34", false},
+		{[]lab.Action{cut, heal(1, " gossiper/3"), heal(30, " gossiper/3")}, "34", false},
+	} {
+		run := lab.Run{Lab: &Spread, Version: 2, Seed: 1, Settings: lab.Settings("fanout", "1", "loss", "80%"), Script: c.script}
+		p, at := ended(t, run, "log")
+		if s := p.Checks()[at]; s.Detail.En != "rounds: "+c.rounds+", at most 30 allowed" || run.Repeats() != c.repeats {
+			t.Errorf("%v: %s; repeats: %v", c.script, s.Detail.En, run.Repeats())
+		}
+	}
+}
+
 func TestVersionThatWentWithItsWriter(t *testing.T) {
 	write, crash := lab.Action{At: 8 * sim.Second, Do: "send gossiper/7 write"}, lab.Action{At: 8*sim.Second + 1, Do: "crash gossiper/7"}
 	p := open(t, lab.Run{Lab: &Exchange, Seed: 1, Script: []lab.Action{write, crash}})
