@@ -224,11 +224,11 @@ func (l *link) sayEntries(q *queue, entries []*entry) {
 }
 
 // Synchronise sends all mirrors of a queue what they lack, as rabbitmqctl
-// sync_queue does. It returns false if the queue's master is not here, and for a
-// quorum queue, which has no mirrors.
+// sync_queue does. It returns false if the queue's master is not here or has stopped,
+// and for a quorum queue, which has no mirrors.
 func (b *Broker) Synchronise(now int64, vhost, name string) bool {
 	v := b.vhosts[vhost]
-	if v == nil || v.queues[name] == nil || v.queues[name].leader != b.self || v.queues[name].isQuorum() {
+	if b.standing == stopped || v == nil || v.queues[name] == nil || v.queues[name].leader != b.self || v.queues[name].isQuorum() {
 		return false
 	}
 	q := v.queues[name]

@@ -82,6 +82,13 @@ func declaresAtShutdown(v lab.Values, script []lab.Action) bool {
 	return byHand || script[0].At <= 25*v.Time("delay") || isUneven(v, script)
 }
 
+// syncsAfterShutdown says whether a broker that has been shut down may be told to synchronise mirrors.
+func syncsAfterShutdown(v lab.Values, script []lab.Action) bool {
+	stop := slices.IndexFunc(script, func(a lab.Action) bool { return strings.HasSuffix(a.Do, " "+orderStop) })
+	mirrored := v.Choice("queue") == "mirrored" || lab.Mentions("ha-mode")(v, script)
+	return mirrored && stop >= 0 && lab.Mentions(" "+orderSync)(v, script[stop:])
+}
+
 // meetsNewQueue says whether a client may declare a queue that its broker has only just heard of, or
 // in the midst of a fault.
 func meetsNewQueue(v lab.Values, script []lab.Action) bool {

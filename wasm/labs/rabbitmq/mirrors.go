@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 17, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 18, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -88,6 +88,8 @@ var Mirrors = lab.Lab{
 		{Version: 16, Touches: floodsLink},
 		// The senior node and its heir both made a new queue, which then served nobody.
 		{Version: 17, Touches: declaresAtShutdown},
+		// A master that had been shut down still synchronised its mirrors.
+		{Version: 18, Touches: syncsAfterShutdown},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

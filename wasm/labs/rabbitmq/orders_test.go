@@ -72,3 +72,22 @@ func TestAConsumerSubscribesOnce(t *testing.T) {
 		}
 	}
 }
+
+// The mirror lacks messages, and a master that has been shut down cannot send them any more.
+func TestABrokerThatIsShutDownSynchronisesNothing(t *testing.T) {
+	const late = "500ms crash broker/1; 3s restart broker/1; "
+	for script, want := range map[string]bool{"7s send broker/0 sync": true, "5.5s send broker/0 stop; 7s send broker/0 sync": false} {
+		p := opened(t, &Mirrors, "brokers=2 from=10s", late+script)
+		playTo(p, 9*sim.Second)
+		past := p.Recall(p.Now())
+		for !past.Advance(1 << 20) {
+		}
+		if synced := past.Last(nil, lab.During(7*sim.Second, p.Now(), lab.Noted(sim.Nobody, noteSynced))) != nil; synced != want {
+			t.Errorf("%s: synchronised: %v, expected %v", script, synced, want)
+		}
+		actions, _ := p.Script()
+		if older := (lab.Run{Lab: &Mirrors, Version: 17, Script: actions}); older.Repeats() != want {
+			t.Errorf("%s: a link of version 17 repeats: %v, expected %v", script, !want, want)
+		}
+	}
+}
