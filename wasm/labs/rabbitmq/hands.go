@@ -136,8 +136,12 @@ func named(args []string) (names [3]string) {
 // declare carries an order out.
 func (c *client) declare(h *sim.Host, args []string) {
 	if c.isOpen() {
+		method := handedBy(args).method(named(args[1:]))
+		if c.w.push.On() && c.removes(method) {
+			c.w.removed = append(c.w.removed, removal{h.Now(), args})
+		}
 		// What it says is wrong is heard from the broker.
-		_ = c.amqp.Do(int64(h.Now()), handedBy(args).method(named(args[1:])))
+		_ = c.amqp.Do(int64(h.Now()), method)
 		c.flush(h)
 	}
 }

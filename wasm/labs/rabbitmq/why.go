@@ -13,7 +13,8 @@ import (
 )
 
 // Why messages have their fates, and clients do what they do. What brokers do among
-// themselves is in why_cluster.go, why queues get rid of messages in why_rid.go.
+// themselves is in why_cluster.go, why queues get rid of messages in why_rid.go, and which
+// order is to blame in why_orders.go.
 
 func (w *world) reasons() lab.Reasons {
 	return lab.Reasons{Begin: w.push.Begin, Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
@@ -274,7 +275,7 @@ func (w *world) unbound(past *lab.Past, number int, at sim.Time) lab.Causes {
 	if w.became[number].stray {
 		return lab.At(w.All[number].Sent, "#%d has the routing key “%s”, and fits no binding", "#%d 的路由键是“%s”，不符合任何绑定", number, w.plan.topology.lost).Because(past.Setting("strays"))
 	}
-	causes := byOrder(past, at, "unbind", "delete-")
+	causes := w.removals(past, at)
 	if sent := w.about(past, nil, number, noteSent, noteUrgent, noteGathers); sent != nil {
 		causes = lab.All(messages.Ordered(past, sent), causes)
 	}
@@ -287,18 +288,6 @@ func (w *world) unreturned(past *lab.Past, number int) lab.Causes {
 	hindered := w.push.Hindered(past, w.producerOf(number), w.master(0, sent), sent, min(sent+w.push.AnswerTime(), past.Now()))
 	return lab.If(w.plan.mandatory && w.fate(number) == unroutable,
 		lab.At(sent, "#%d is sent back, and does not reach its producer", "#%d 被退回，却没能送到生产者", number).OnlyBecause(hindered))
-}
-
-// byOrder is the last order until an instant whose first word begins with one of these;
-// the last of all if there are none.
-func byOrder(past *lab.Past, until sim.Time, verbs ...string) lab.Causes {
-	return past.Told(past.Last(nil, func(e *sim.Event) bool {
-		if e.Kind != sim.KindOrder || e.At > until {
-			return false
-		}
-		a := past.Action(e)
-		return a != nil && (verbs == nil || slices.ContainsFunc(verbs, func(verb string) bool { return strings.HasPrefix(a.Args()[0], verb) }))
-	}))
 }
 
 // whyEvent knows the causes of the notes that do not simply follow from the packet before them.
@@ -320,11 +309,11 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		if strings.Contains(w.troubles[e.Value], "has refused a message") && w.argument("x-overflow") == "reject-publish" {
 			return w.noRoomForOrder(past, e)
 		}
+		missing := byOrder(past, e.At, w.misses(w.troubles[e.Value]))
 		if w.plan.brokers == 1 {
-			return byOrder(past, e.At)
+			return lab.Or(missing, byOrder(past, e.At, func(*sim.Action) bool { return true }))
 		}
-		missing := strings.HasPrefix(w.troubles[e.Value], "NOT_FOUND - no ")
-		return lab.Or(lab.If(missing, byOrder(past, e.At, orderConsume, orderPublish, "bind", "delete-")), w.masterless(past, e.Node, e.At))
+		return lab.Or(missing, w.masterless(past, e.Node, e.At))
 	}
 	if number := int(int32(e.Value)); number >= 0 && number < len(w.All) {
 		return w.whyMessageNote(past, e, number)
@@ -351,7 +340,7 @@ func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Cau
 		if w.argument("x-overflow") == "reject-publish" {
 			return w.noRoom(past, number, e.At)
 		}
-		return lab.Or(w.masterless(past, e.Node, e.At), byOrder(past, e.At, "delete-exchange"))
+		return lab.Or(w.masterless(past, e.Node, e.At), w.removal(past, e.At, "delete-exchange"))
 	case noteBegins, noteDone:
 		if back := w.about(past, e, number, noteBack); back != nil && w.became[number].rounds > 0 {
 			return past.Event(back)

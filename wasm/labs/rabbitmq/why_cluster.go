@@ -45,9 +45,10 @@ func (w *world) away(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes 
 }
 
 // stops is why a broker is shutting down at an instant, as it was told to; nil if it is not.
+// To be told again changes nothing.
 func (w *world) stops(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes {
 	born := started(past, broker, at)
-	return past.Event(past.Last(nil, lab.During(born, at, lab.Noted(broker, noteStops))))
+	return past.Event(past.First(nil, lab.During(born, at, lab.Noted(broker, noteStops))))
 }
 
 // shutdown is the last that any broker has begun from one instant until another, by order or as a minority; nil if none has.
@@ -152,6 +153,8 @@ func (w *world) shut(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes 
 	case last == nil && w.plan.brokers > 1:
 		return lab.At(born, "%s has started, and has not joined the cluster yet", "%s 已经启动，但还没有加入集群", w.net.Name(broker)).
 			Because(lab.Or(lab.If(w.brokersGiveUp(), lab.At(0, "%s", "%s", givenUp).Because(past.Setting("delay"), past.Setting("tick"))), w.alone(past, broker, at)))
+	case last != nil && last.Code == noteStops:
+		return w.stops(past, broker, at)
 	case last != nil && last.Code != noteRuns:
 		return past.Event(last)
 	}

@@ -63,9 +63,9 @@ func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) l
 	case reasons[rabbitmq.DeliveryLimit]:
 		return lab.At(e.At, "#%d has come back more often than its queue allows", "#%d 重新入队的次数超过了队列的限制", number).Because(cannot, lab.Or(w.importedWith(past, "x-delivery-limit"), past.Setting("type")))
 	case noDeadQueue:
-		return lab.All(past.Event(w.about(past, e, number, noteBuried)), byOrder(past, e.At, "unbind", "delete-"))
+		return lab.All(past.Event(w.about(past, e, number, noteBuried)), w.removals(past, e.At))
 	}
-	return byOrder(past, e.At, "delete-")
+	return w.removal(past, e.At, "delete-queue")
 }
 
 // untaken says why consumers did not take a message until an instant at which these queues
@@ -83,7 +83,7 @@ func (w *world) untaken(past *lab.Past, number int, queues uint64, until sim.Tim
 		}
 		consumers := w.queueOf(number, id).Consumers
 		if len(consumers) == 0 {
-			absent = lab.All(absent, w.unconsumed(past, name, until))
+			absent = lab.All(absent, w.unconsumed(past, w.vhostOf(int(w.All[number].Producer)), name, until))
 		}
 		for _, consumer := range consumers {
 			if comes := w.client(consumer).Comes; comes > kept.At {
@@ -97,13 +97,4 @@ func (w *world) untaken(past *lab.Past, number int, queues uint64, until sim.Tim
 	}
 	return lab.All(absent, lab.Or(lab.At(0, "consumers of its queue are held up", "这个队列的消费者被耽误了").OnlyBecause(held),
 		lab.At(0, "messages are held up on their way to the queue, and then come all at once", "消息在去队列的路上被耽误，随后一齐涌到").OnlyBecause(crowded)))
-}
-
-// unconsumed is why a queue that has no consumer now had none at an instant; nil if it may have had one.
-func (w *world) unconsumed(past *lab.Past, name string, at sim.Time) lab.Causes {
-	none := lab.At(0, "the queue %s has no consumer", "队列 %s 没有消费者", name)
-	if byOrder(past, past.Now(), orderConsume) != nil {
-		return none.OnlyBecause(byOrder(past, at, orderConsume))
-	}
-	return none.Because(past.Setting("consumers"))
 }

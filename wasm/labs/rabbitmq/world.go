@@ -61,9 +61,10 @@ type world struct {
 
 	messages.History
 	push      messages.Push
-	became    []became // of each message, beside what the History says
-	queues    []string // all that there ever were, by their numbers
-	troubles  []string // why brokers have closed channels, each reason once
+	became    []became  // of each message, beside what the History says
+	queues    []string  // all that there ever were, by their numbers
+	troubles  []string  // why brokers have closed channels, each reason once
+	removed   []removal // written only for "Why?", as the trail is
 	lit       []rabbitmq.Step
 	litHost   string // where those are
 	hurries   []hurry

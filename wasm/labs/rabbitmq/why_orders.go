@@ -1,0 +1,111 @@
+package rabbitmq
+
+import (
+	"slices"
+	"strings"
+
+	"grapevine/protocols/amqp"
+	"grapevine/protocols/rabbitmq"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/sim"
+)
+
+// Which of a visitor's orders is to blame. It is not always the last: a button may be pressed
+// where it changes nothing, or for another queue.
+
+// removal is an order that has taken a binding, a queue or an exchange away.
+type removal struct {
+	at   sim.Time
+	args []string
+}
+
+// removes says whether a method takes something away that the client's broker has, or is about to have.
+func (c *client) removes(method amqp.Method) bool {
+	var queues []rabbitmq.QueueState
+	var exchanges []rabbitmq.ExchangeState
+	if b := c.w.servers.Member(c.at).broker; b != nil {
+		queues, exchanges = b.Queues(c.vhost), b.Exchanges(c.vhost)
+	}
+	switch m := method.(type) {
+	case *amqp.QueueDelete:
+		return !c.declared || slices.ContainsFunc(queues, func(q rabbitmq.QueueState) bool { return q.Name == m.Queue })
+	case *amqp.ExchangeDelete:
+		return !c.declared || slices.ContainsFunc(exchanges, func(x rabbitmq.ExchangeState) bool { return x.Name == m.Exchange })
+	case *amqp.QueueUnbind:
+		return !c.declared || slices.ContainsFunc(exchanges, func(x rabbitmq.ExchangeState) bool {
+			return x.Name == m.Exchange && slices.Contains(x.Bindings, rabbitmq.BindingState{To: m.Queue, Key: m.RoutingKey})
+		})
+	}
+	return false
+}
+
+func (r removal) is(a *sim.Action) bool { return a.At == r.at && slices.Equal(a.Args(), r.args) }
+
+// removals are all until an instant.
+func (w *world) removals(past *lab.Past, until sim.Time) (causes lab.Causes) {
+	for _, r := range w.removed {
+		causes = lab.All(causes, byOrder(past, until, r.is))
+	}
+	return causes
+}
+
+// removal is the last until an instant whose order begins with this word.
+func (w *world) removal(past *lab.Past, until sim.Time, word string) lab.Causes {
+	for _, r := range slices.Backward(w.removed) {
+		if r.at <= until && r.args[0] == word {
+			return byOrder(past, until, r.is)
+		}
+	}
+	return nil
+}
+
+// byOrder is the last order until an instant that passes a test.
+func byOrder(past *lab.Past, until sim.Time, is func(*sim.Action) bool) lab.Causes {
+	return past.Told(past.Last(nil, func(e *sim.Event) bool {
+		if e.Kind != sim.KindOrder || e.At > until {
+			return false
+		}
+		a := past.Action(e)
+		return a != nil && is(a)
+	}))
+}
+
+// misses is the test for orders that need or delete the queue or exchange that a broker's complaint misses.
+func (w *world) misses(complaint string) func(*sim.Action) bool {
+	return func(a *sim.Action) bool {
+		args := a.Args()
+		needs := args[0] == orderConsume || args[0] == orderPublish || args[0] == "bind"
+		deletes := args[0] != "unbind" && slices.ContainsFunc(w.removed, func(r removal) bool { return r.is(a) })
+		if !needs && !deletes {
+			return false
+		}
+		names := named(args[1:])
+		return strings.HasPrefix(complaint, "NOT_FOUND - no ") &&
+			slices.ContainsFunc(names[:], func(name string) bool { return strings.Contains(complaint, "'"+name+"' in vhost") })
+	}
+}
+
+// unconsumed is why a queue had no consumer at an instant; nil if it had one.
+func (w *world) unconsumed(past *lab.Past, vhost, name string, at sim.Time) lab.Causes {
+	var turned lab.Causes
+	for i := range w.plan.consumers {
+		if w.vhostOf(i) != vhost {
+			continue
+		}
+		node, queue := w.consumerID(i), w.queueFor(i)
+		isOrder := lab.During(messages.Started(past, node, at), at, past.OrderTo(node))
+		var left *sim.Event
+		for e := past.First(nil, isOrder); e != nil; e = past.First(e, isOrder) {
+			if queue == name {
+				left = e
+			}
+			queue = named(past.Action(e).Args()[1:])[0]
+		}
+		if queue == name {
+			return nil
+		}
+		turned = lab.All(turned, past.Told(left))
+	}
+	return lab.At(0, "the queue %s has no consumer", "队列 %s 没有消费者", name).Because(lab.Or(turned, past.Setting("consumers")))
+}
