@@ -167,3 +167,20 @@ func TestWhyAProxyDropsAfterACut(t *testing.T) {
 		}
 	}
 }
+
+// A fault does not take the place of work that outlasts the patience by itself.
+func TestWhyAnAnswerIsLateWithOrWithoutAFault(t *testing.T) {
+	const ownAnswer = 1
+	for work, named := range map[string]bool{"500ms": true, "300ms": false} {
+		past := recalled(t, lab.Run{Lab: &ZeroMQ, Seed: 1,
+			Settings: lab.Settings("pattern", "req-rep", "receivers", "1", "relaxed", "true", "work", work, "patience", "400ms"),
+			Script:   []lab.Action{{At: 770 * sim.Millisecond, Do: "slow rep/0 500ms"}}})
+		var said string
+		for _, clause := range past.WhyCheck(ownAnswer).Clauses() {
+			said += clause.Text.En + "\n"
+		}
+		if !strings.Contains(said, "is slowed") || strings.Contains(said, "“Work”") != named {
+			t.Errorf("work=%s: expected the slow link, and the work only if it is too long, in\n%s", work, said)
+		}
+	}
+}
