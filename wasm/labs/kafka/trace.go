@@ -3,7 +3,6 @@ package kafka
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
@@ -46,7 +45,7 @@ func (w *cluster) trace(number int) lab.Trace {
 	}
 	if lost {
 		t.Place += "lost" // what kept the others from copying it belongs to the story now
-		copies[0].behind = w.behind(&w.history.All[number])
+		copies[0].behind = w.behind(copies[0].write)
 	}
 	telling := copies[0]
 	t.Has = func(e *sim.Event) (has bool) {
@@ -99,22 +98,21 @@ func (w *cluster) skipped(m *messages.Message) lab.Text {
 	return lab.Say("missed for good by %s", "%s 错过了它，再也收不到", lab.Some(names))
 }
 
-// behind is the latest of the script's actions that made it hard for brokers to copy a
-// record from one another while it was fresh.
-func (w *cluster) behind(m *messages.Message) (found lab.Action) {
-	for _, a := range w.net.Script() {
-		words := strings.Fields(a.Text)
-		switch {
-		case a.At > m.Settled:
-			return found
-		case words[0] == "heal":
-			found = lab.Action{}
-		case words[0] == "slow" || words[0] == "cut" || words[0] == "lose":
-			others := func(word string) bool {
-				return word != "to" && !strings.HasPrefix(word, "broker") && (word[0] < '0' || word[0] > '9')
+// behind is the latest of the script's actions that stood between a record's writer and another
+// replica when it was acknowledged. Where the writer or the replicas are not known, any broker may be one.
+func (w *cluster) behind(at write) (found lab.Action) {
+	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
+	acked := w.history.All[at.number].Settled
+	for writer := range w.plan.brokers {
+		for other := range w.plan.brokers {
+			if other == writer || at.note != 0 && writer != at.writer || leader != nil && !slices.Contains(state.Replicas, int32(other)) {
+				continue
 			}
-			if !slices.ContainsFunc(words[1:], others) {
-				found = lab.Action{At: a.At, Do: a.Text}
+			from, to := w.brokerID(writer), w.brokerID(other)
+			for _, a := range slices.Concat(w.net.FaultsBetween(from, to, acked, acked), w.net.FaultsBetween(to, from, acked, acked)) {
+				if a.At >= found.At && slices.Contains([]string{"slow", "cut", "lose"}, a.Verb()) {
+					found = lab.Action{At: a.At, Do: a.Text}
+				}
 			}
 		}
 	}

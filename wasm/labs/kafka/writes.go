@@ -12,6 +12,7 @@ import (
 type write struct {
 	number    int
 	note      sim.EventID // the leader's; 0: not known
+	writer    int         // that broker, if the note is known
 	topic     int
 	partition int32
 	offset    int64
@@ -41,7 +42,7 @@ func (w *cluster) written(member, topic int, e *broker.Event) {
 	l.looked += int(e.To - e.From + 1)
 	w.brokers.Member(member).look(&broker.PartitionState{Topic: e.Topic, Part: e.Part}, e.From, e.To+1, func(r logRecord) {
 		if r.number >= 0 {
-			l.writes = append(l.writes, write{r.number, sim.EventID(w.net.Journal.Total()), topic, e.Part, r.offset, e.Kind == broker.Repeated, deposed})
+			l.writes = append(l.writes, write{r.number, sim.EventID(w.net.Journal.Total()), member, topic, e.Part, r.offset, e.Kind == broker.Repeated, deposed})
 		}
 	})
 }
