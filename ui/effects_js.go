@@ -42,7 +42,9 @@ func (p *page) do(e Effect) {
 	case ChooseFile:
 		p.chooseFile()
 	case SavePicture:
-		await(p.glue.Call("savePicture", e.Kind, e.Title), func(done js.Value, ok bool) { p.send(Saved{e.Kind, ok && done.Bool()}) })
+		await(p.glue.Call("savePicture", e.Kind, e.Title), func(done js.Value, ok bool) {
+			p.send(Saved{What: e.Kind, OK: ok && done.Bool(), Away: !ok})
+		})
 	case SaveFile:
 		p.glue.Call("saveFile", e.File.Name, toArray(e.File.Bytes))
 	case SelectOnStage:

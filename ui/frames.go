@@ -132,7 +132,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 		m.Status.Link, m.Before, m.Latest, m.Compared, m.Both = "", "", "", nil, false
 		m.Node, m.Second, m.Message = -1, -1, -1
 		m.NodeText, m.NodeLost, m.Filling, m.Filled = "", false, "", nil
-		m.Hidden, m.Span, m.NotSaved = 0, 0, ""
+		m.Hidden, m.Span, m.NotSaved = 0, 0, api.Text{}
 	}
 	node, second := m.nodeName(m.Node), m.nodeName(m.Second) // their numbers change with the size of each role
 	found := m.Hunt

@@ -69,6 +69,7 @@ type (
 	Saved     struct {
 		What string
 		OK   bool
+		Away bool // the script that makes pictures could not be fetched
 	}
 	AskCompare struct{} // with the run before
 	// ToggleBoth: that one beside this one, or no more. Answer: this one with a right

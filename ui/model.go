@@ -116,9 +116,9 @@ type Model struct {
 	Marks     Marks
 	Answers   Answers // to the open lab's lesson
 
-	Saving   string // the picture that is being made
-	NotSaved string // the one that could not be
-	Copied   Share  // what was just copied, for a word of confirmation
+	Saving   string   // the picture that is being made
+	NotSaved api.Text // why the last one could not be
+	Copied   Share    // what was just copied, for a word of confirmation
 	// Narration is read out by screen readers; Narrated is the virtual time
 	// it last spoke of.
 	Narration string

@@ -140,7 +140,7 @@ func saveAs(m Model, what string) (Model, []Effect) {
 	if what == m.Saving {
 		return m, nil
 	}
-	m.NotSaved = ""
+	m.NotSaved = api.Text{}
 	picture := []Effect{SavePicture{what, strings.ReplaceAll(m.Opened.Lab, "/", "-")}}
 	if what == saveSequence {
 		return m, picture
@@ -158,4 +158,14 @@ func saveAs(m Model, what string) (Model, []Effect) {
 		}
 	}
 	return m, []Effect{command(api.Command{Verb: api.Save, Do: what})}
+}
+
+func whyNotSaved(s Saved) api.Text {
+	switch {
+	case s.Away:
+		return wNoPictures
+	case s.What == "svg":
+		return wNoSVG
+	}
+	return wNotSaved
 }

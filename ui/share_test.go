@@ -53,9 +53,13 @@ func TestCopiesWhatIsShown(t *testing.T) {
 
 func TestAFileThatWasNotMadeSaysWhy(t *testing.T) {
 	b := newBrowser(t)
-	b.send(ShowPanel{Sharing}, SaveAs{"svg"}, Saved{"svg", false})
+	b.send(ShowPanel{Sharing}, SaveAs{"svg"}, Saved{What: "svg"})
 	b.shows("Save a PNG instead.")
 	b.lacks(wNotSaved.En)
-	b.send(SaveAs{"webm"}, Saved{"webm", false})
+	b.send(SaveAs{"webm"}, Saved{What: "webm"})
 	b.shows(wNotSaved.En)
+	for _, what := range []string{"svg", "png"} {
+		b.send(SaveAs{what}, Saved{What: what, Away: true})
+		b.shows("could not be fetched")
+	}
 }

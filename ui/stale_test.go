@@ -100,7 +100,7 @@ func TestTypingGoesOn(t *testing.T) {
 
 func TestAnotherLabBeginsAfresh(t *testing.T) {
 	b := newBrowser(t)
-	b.send(ShowPanel{Inspect}, TypeNode{"nobody"}, PickText{}, Fill{"queue", "mine"}, Zoom{-9}, Saved{"webm", false}, AddressChanged{"gossip/spread"})
+	b.send(ShowPanel{Inspect}, TypeNode{"nobody"}, PickText{}, Fill{"queue", "mine"}, Zoom{-9}, Saved{What: "webm"}, AddressChanged{"gossip/spread"})
 	b.lacks(`aria-invalid="true"`)
 	if got := b.m.filled(api.Field{Name: "queue", Example: "orders"}); got != "orders" {
 		t.Errorf("a button's field has %q, expected this lab's example", got)
@@ -160,7 +160,7 @@ func TestAnswersOutlastTheSameLesson(t *testing.T) {
 func TestOneFilmAtATime(t *testing.T) {
 	b := newBrowser(t)
 	b.m.Panel = Sharing
-	b.send(SaveAs{"webm"}, SaveAs{"png"}, Saved{"png", true}, SaveAs{"webm"})
+	b.send(SaveAs{"webm"}, SaveAs{"png"}, Saved{What: "png", OK: true}, SaveAs{"webm"})
 	b.shows(wFilming.En)
 	if len(b.other) != 2 {
 		t.Errorf("asked for %v, expected a film and a picture", b.other)

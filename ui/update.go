@@ -161,7 +161,7 @@ func update(m Model, msg Msg) (Model, []Effect) {
 			m.Saving = ""
 		}
 		if !msg.OK {
-			m.NotSaved = msg.What
+			m.NotSaved = whyNotSaved(msg)
 		}
 	case CopyFaded:
 		m.Copied = ""

@@ -40,14 +40,9 @@ func viewFiles(m *Model) *Node {
 	for _, s := range saves {
 		buttons.add(button("", SaveAs{s.what}, attr("key", s.what), when(m.Saving == s.what, Attr{"aria-disabled", "true"}), m.say(s.name)))
 	}
-	said := ""
-	switch {
-	case m.Saving == "webm":
+	said := m.say(m.NotSaved)
+	if m.Saving == "webm" {
 		said = m.say(wFilming)
-	case m.NotSaved == "svg":
-		said = m.say(wNoSVG)
-	case m.NotSaved != "":
-		said = m.say(wNotSaved)
 	}
 	return el("section.share", Attr{"key", "files"}, el("h3", m.say(wFiles)), el("p.quiet", m.say(wFilesIs)), buttons, el("p", Attr{"role", "status"}, said))
 }

@@ -297,6 +297,7 @@ var (
 	wFilming      = api.Text{En: "Filming for ten seconds…", Zh: "正在录制，共十秒……"}
 	wNotSaved     = api.Text{En: "This browser cannot make such a file of this lab.", Zh: "这个浏览器无法把本实验存成这种文件。"}
 	wNoSVG        = api.Text{En: "So many nodes are drawn as pixels, which make no SVG. Save a PNG instead.", Zh: "节点太多，是按像素画的，无法存成 SVG。请改存 PNG。"}
+	wNoPictures   = api.Text{En: "The part of the page that saves pictures could not be fetched. Check the connection, and reload.", Zh: "页面中用来保存图片的部分无法下载。请检查网络连接，然后重新载入。"}
 
 	// Help.
 	wHelpTitle   = api.Text{En: "How to use this page", Zh: "使用方法"}
