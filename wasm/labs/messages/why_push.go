@@ -306,7 +306,7 @@ func (p *Push) Undone(past *lab.Past, give *Step, consumers []sim.NodeID, until 
 func (p *Push) unacknowledged(past *lab.Past, got *Step, broker sim.NodeID, until sim.Time) lab.Causes {
 	name, number := p.Net.Name(got.Node), got.Number
 	done := p.Latest(until, func(s *Step) bool {
-		return s.Is == Finishes && s.Node == got.Node && s.Number == number && s.At >= got.At
+		return s.Is == Finishes && s.Node == got.Node && s.Number == number && s.Queue == got.Queue && s.At >= got.At
 	})
 	crash := Crash(past, got.Node, got.At, until)
 	causes := p.unanswered(past, got.Node, broker, got.At, until)

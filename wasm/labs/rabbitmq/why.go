@@ -358,7 +358,8 @@ func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Cau
 		}
 		for id := range w.queues { // it may be in several: the one whose consumer has gone
 			if freed := w.push.Step(messages.Frees, number, id, e.At); freed == nil || w.plan.brokers > 1 {
-				if causes := w.push.Returned(past, number, id, w.queueOf(number, id).Consumers, e.At); causes.Explained() {
+				consumers := append(w.queueOf(number, id).Consumers, w.turnedFrom(past, number, id)...)
+				if causes := w.push.Returned(past, number, id, consumers, e.At); causes.Explained() {
 					return causes
 				}
 			}

@@ -38,3 +38,17 @@ func TestWhyAChannelIsClosedAfterOtherOrders(t *testing.T) {
 		t.Errorf("%s\nexpected the order to consume", said)
 	}
 }
+
+// What counts is the queue that a consumer had then, not the one that it has now.
+func TestWhyAfterAConsumerHasChangedQueues(t *testing.T) {
+	const turns, crashes = " send consumer/0 consume kitchen", "2.4s crash consumer/0; 4s restart consumer/0"
+	for _, c := range []asked{
+		{"ttl=1s consumers=1", "2s" + turns, "kept", "the queue kitchen has no consumer / “Consumers” is set to “1”", ""},
+		{"ttl=1s", "1s" + turns + "; " + crashes, "kept", "the queue bar has no consumer / the script says “send consumer/0 consume kitchen”", ""},
+		{"ttl=1s", crashes + "; 5s" + turns, "kept", "consumer/0 gets #3, and does not finish it / consumer/0 crashes", "heartbeat"},
+		// It is done with the bar's copy, and at work on the kitchen's.
+		{"ttl=1s", "1.5s" + turns + "; " + crashes, "kept", "consumer/0 gets #2, and does not finish it / consumer/0 crashes", "is done with"},
+	} {
+		c.try(t, &Exchanges)
+	}
+}
