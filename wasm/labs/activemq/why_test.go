@@ -257,3 +257,19 @@ func TestWhyNamesTheOrderToLeave(t *testing.T) {
 		}
 	}
 }
+
+// consumer/1 leaves amid #1 and finishes it; consumer/0 gets it and crashes; consumer/1 works on it again.
+func TestWhyTwiceNamesWhatLostTheFirstAcknowledgement(t *testing.T) {
+	const oneTaker = 0
+	p := play(t, &Patterns, "", lab.Action{At: 1330 * sim.Millisecond, Do: "send consumer/1 leave"}, lab.Action{At: 2 * sim.Second, Do: "crash consumer/0"})
+	playTo(p, 20*sim.Second)
+	past := p.Recall(p.Now())
+	past.Advance(1 << 20)
+	said := ""
+	for _, clause := range past.WhyCheck(oneTaker).Clauses() {
+		said += clause.Text.En + "\n"
+	}
+	if !strings.Contains(said, "send consumer/1 leave") || !strings.Contains(said, "consumer/0 crashes") {
+		t.Errorf("expected the order and the crash in\n%s", said)
+	}
+}

@@ -389,7 +389,15 @@ func (p *Push) Delivered(past *lab.Past, got *Step, sender sim.NodeID) lab.Cause
 func (p *Push) Twice(past *lab.Past, number, queues int, sender sim.NodeID) lab.Causes {
 	for queue := range queues {
 		if done := p.Steps(Finishes, number, queue, past.Now()); len(done) > 1 {
-			return p.Delivered(past, p.Step(Gets, number, queue, done[1].At), sender)
+			gets := p.Steps(Gets, number, queue, done[1].At)
+			// Others may have had it in between: then the first of them tells why the first work did not count.
+			var between lab.Causes
+			for i := range len(gets) - 1 {
+				if gets[i].Node == done[0].Node && gets[i].At <= done[0].At {
+					between = lab.If(i+2 < len(gets), p.Delivered(past, gets[i+1], sender))
+				}
+			}
+			return lab.All(between, p.Delivered(past, p.Step(Gets, number, queue, done[1].At), sender))
 		}
 	}
 	return nil
