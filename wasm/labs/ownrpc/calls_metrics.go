@@ -70,6 +70,9 @@ func (w *calls) checkReturns() lab.Check {
 			}
 			if missing := w.which((*outcome).lacks); missing != "" {
 				said := lab.Say("%d of %d calls returned, but not %s", "%[2]d 次调用中有 %[1]d 次返回了结果，%[3]s 没有", w.tally.returned, w.tally.begun, missing)
+				if w.tally.returned == 0 {
+					said = lab.Say("0 of %d calls returned; no result for %s", "%d 次调用都没有返回结果：%s", w.tally.begun, missing)
+				}
 				if refused := w.which(func(o *outcome) bool { return o.lacks() && o.noRoom }); refused != "" {
 					return lab.Say("%s; refused by a full duplicate table: %s", "%s；因去重表已满而被拒绝过的：%s", said, refused)
 				}

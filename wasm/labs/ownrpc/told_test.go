@@ -287,3 +287,8 @@ func TestANodeRestsAfterItsLastCall(t *testing.T) {
 		t.Errorf("%d calls overlap; at the end the nodes do %v, want rest", overlaps, last)
 	}
 }
+
+func TestNoCallHasReturned(t *testing.T) {
+	p := played(t, &Call, lab.Settings(), sim.Forever, lab.Action{Do: "cut server"})
+	expectCheck(t, p, "returns", lab.Failed, "0 of 2 calls returned; no result for #1 #2")
+}
