@@ -23,7 +23,8 @@ var Call = lab.Lab{
 			lab.Text{En: "How many servers there are; the clients are shared out among them.", Zh: "有多少台服务器；客户端平均分给它们。"}),
 		eachParam(10, 10_000), transportParam(rpc.OverDatagram),
 		{Name: "wait", Kind: lab.Choice, Label: lab.Text{En: "Without a reply", Zh: "没有应答时"},
-			Help: lab.Text{En: "What the client's network service does when no reply comes.", Zh: "收不到应答时，客户端的网络服务怎么办。"},
+			Help: lab.Text{En: "What the client's network service does when no reply comes. If a connection breaks, it asks again on a new one, also with “wait for ever”.",
+				Zh: "收不到应答时，客户端的网络服务怎么办。如果连接断了，即使选“一直等下去”，它也会在新连接上重发请求。"},
 			Choices: []lab.Option{
 				{Value: "retry", Label: lab.Text{En: "ask again, then give up", Zh: "重试几次后放弃"}},
 				{Value: "forever", Label: lab.Text{En: "wait for ever", Zh: "一直等下去"}},
