@@ -78,6 +78,8 @@ func (g *group) trace(number int) lab.Trace {
 		t.Fate = lab.Text{En: "nobody suspects it any more", Zh: "已经没有成员怀疑它"}
 	case s.declared:
 		t.Fate = lab.Say("declared faulty; so many know: %d", "已确认故障：%d 个成员得知", g.seen[s.node].faulty)
+	case s.objected:
+		t.Fate = lab.Say("it has objected; so many still suspect it: %d", "它反驳了，还有 %d 个成员怀疑它", g.seen[s.node].suspect)
 	default:
 		t.Fate = lab.Say("suspected by so many: %d; it may still object", "有 %d 个成员怀疑它，它还可以反驳", g.seen[s.node].suspect)
 	}

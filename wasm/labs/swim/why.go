@@ -232,7 +232,18 @@ func (g *group) whySuspicion(past *lab.Past, number int) lab.Causes {
 	if suspects == nil {
 		return g.accusedBefore(past, number)
 	}
-	return lab.All(past.Event(suspects), g.unrefuted(past, number, suspects.Node, past.Now()))
+	return lab.All(past.Event(suspects), g.unrefuted(past, number, g.doubter(suspects), past.Now()))
+}
+
+// doubter is a member that suspects a node now, if possible the one whose note began the suspicion.
+func (g *group) doubter(suspects *sim.Event) sim.NodeID {
+	for i := range len(g.joined) {
+		member := sim.NodeID((int(suspects.Node) + i) % len(g.joined))
+		if g.joined[member] && g.member(member).swim.Of(g.names[suspects.Value]).State == swim.Suspect {
+			return member
+		}
+	}
+	return suspects.Node
 }
 
 // accusedBefore is for a suspicion that nobody began: old word of an earlier one has come late.
