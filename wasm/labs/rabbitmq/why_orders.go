@@ -86,14 +86,18 @@ func (w *world) misses(complaint string) func(*sim.Action) bool {
 	}
 }
 
-// unconsumed is why a queue had no consumer at an instant; nil if it had one.
-func (w *world) unconsumed(past *lab.Past, vhost, name string, at sim.Time) lab.Causes {
+// consumersAt are those that a queue had at an instant, and why it had none, or fewer than at first.
+func (w *world) consumersAt(past *lab.Past, vhost, name string, at sim.Time) (nodes []sim.NodeID, few lab.Causes) {
 	var turned lab.Causes
+	atFirst := 0
 	for i := range w.plan.consumers {
 		if w.vhostOf(i) != vhost {
 			continue
 		}
 		node, queue := w.consumerID(i), w.queueFor(i)
+		if queue == name {
+			atFirst++
+		}
 		isOrder := lab.During(messages.Started(past, node, at), at, past.OrderTo(node))
 		var left *sim.Event
 		for e := past.First(nil, isOrder); e != nil; e = past.First(e, isOrder) {
@@ -103,9 +107,13 @@ func (w *world) unconsumed(past *lab.Past, vhost, name string, at sim.Time) lab.
 			queue = named(past.Action(e).Args()[1:])[0]
 		}
 		if queue == name {
-			return nil
+			nodes = append(nodes, node)
+		} else {
+			turned = lab.All(turned, past.Told(left))
 		}
-		turned = lab.All(turned, past.Told(left))
 	}
-	return lab.At(0, "the queue %s has no consumer", "队列 %s 没有消费者", name).Because(lab.Or(turned, past.Setting("consumers")))
+	if nodes == nil {
+		return nil, lab.At(0, "the queue %s has no consumer", "队列 %s 没有消费者", name).Because(lab.Or(turned, past.Setting("consumers")))
+	}
+	return nodes, lab.If(len(nodes) < atFirst, lab.At(0, "the queue %s has fewer consumers than at first", "队列 %s 的消费者比起初少了", name).Because(turned))
 }

@@ -48,6 +48,10 @@ func TestWhyAfterAConsumerHasChangedQueues(t *testing.T) {
 		{"ttl=1s", crashes + "; 5s" + turns, "kept", "consumer/0 gets #3, and does not finish it / consumer/0 crashes", "heartbeat"},
 		// It is done with the bar's copy, and at work on the kitchen's.
 		{"ttl=1s", "1.5s" + turns + "; " + crashes, "kept", "consumer/0 gets #2, and does not finish it / consumer/0 crashes", "is done with"},
+		{"length=1", crashes + "; 6s" + turns, "kept", "consumers of its queue are held up / consumer/0 crashes", ""},
+		{"ttl=1s", "2s pause consumer/0; 5s resume consumer/0; 5.5s" + turns, "kept", "consumer/0 is paused", "consume kitchen"},
+		// The consumer that stays at the bar cannot do the work of two.
+		{"ttl=1s consumers=4 work=1s", "1s" + turns, "kept", "the queue bar has fewer consumers than at first / the script says “send consumer/0 consume kitchen”", ""},
 	} {
 		c.try(t, &Exchanges)
 	}

@@ -81,8 +81,9 @@ func (w *world) untaken(past *lab.Past, number int, queues uint64, until sim.Tim
 		if kept == nil || name == deadQueue || queues != 0 && queues>>id&1 == 0 || b.read>>id&1 != 0 {
 			continue
 		}
-		absent = lab.All(absent, w.unconsumed(past, w.vhostOf(int(w.All[number].Producer)), name, until))
-		for _, consumer := range w.queueOf(number, id).Consumers {
+		consumers, few := w.consumersAt(past, w.vhostOf(int(w.All[number].Producer)), name, until)
+		absent = lab.All(absent, few)
+		for _, consumer := range consumers {
 			if comes := w.client(consumer).Comes; comes > kept.At {
 				absent = lab.All(absent, lab.At(0, "%s comes only after %v", "%s 过了 %v 才到来", w.net.Name(consumer), comes).Because(past.Setting("late")))
 			}
