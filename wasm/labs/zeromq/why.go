@@ -298,7 +298,7 @@ func (w *world) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		}
 		return lab.All(past.Event(asked), lab.At(0, "its questions have no numbers by which to tell their answers", "问题没有编号，分不清应答属于哪一个").Because(past.Setting("correlate")))
 	case noteExits:
-		return lab.Or(w.unlingered(past, e), lab.At(e.At, "it has sent all its messages, and its socket has none left", "它的消息都发完了，套接字里也没有剩下的"))
+		return lab.Or(w.unlingered(past, e), lab.At(e.At, "it has no more messages to send, and its socket has none left", "它没有消息要发了，套接字里也没有剩下的"))
 	}
 	return nil
 }

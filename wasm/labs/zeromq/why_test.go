@@ -184,3 +184,22 @@ func TestWhyAnAnswerIsLateWithOrWithoutAFault(t *testing.T) {
 		}
 	}
 }
+
+// A program exits after its last message, also if its socket has refused some.
+func TestWhyAProgramExitsWhoseMessagesWereRefused(t *testing.T) {
+	const want = "it has no more messages to send, and its socket has none left"
+	for sender, settings := range map[string][]string{
+		"req/0":    {"pattern", "req-rep", "work", "2s"},
+		"router/0": {"pattern", "router-dealer", "strays", "4", "mandatory", "true"},
+	} {
+		run := lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings(settings...)}
+		p, _, err := lab.Open(run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		id, _ := p.World.Net.Named(sender)
+		if said := recalled(t, run).WhyNode(id).Clauses(); !slices.ContainsFunc(said, func(c lab.Clause) bool { return c.Text.En == want }) {
+			t.Errorf("%s: expected %q in %v", sender, want, said)
+		}
+	}
+}
