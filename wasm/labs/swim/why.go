@@ -100,9 +100,9 @@ func (g *group) unanswered(past *lab.Past, e *sim.Event) lab.Causes {
 // unrefuted is why a member that suspects a node has had no objection until an instant.
 func (g *group) unrefuted(past *lab.Past, number int, member sim.NodeID, until sim.Time) lab.Causes {
 	s := &g.suspicions[number-1]
-	hindered := between(past, member, s.node, s.from, until)
 	if objects := g.noteIn(past, number, noteRefutes); objects != nil && objects.At <= until {
-		return lab.At(objects.At, "%s objects, but %s has not heard that", "%s 反驳了，%s 却还没听到", g.net.Name(s.node), g.net.Name(member)).Because(hindered)
+		return lab.At(objects.At, "%s objects, but %s has not heard that", "%s 反驳了，%s 却还没听到", g.net.Name(s.node), g.net.Name(member)).
+			Because(between(past, member, s.node, objects.At, until))
 	}
 	if s.objected && !past.Whole() {
 		return nil // the journal has forgotten when
@@ -110,7 +110,8 @@ func (g *group) unrefuted(past *lab.Past, number int, member sim.NodeID, until s
 	if stopped := past.Stopped(s.node, until, until); stopped != nil {
 		return lab.At(0, "%s cannot object", "%s 无法反驳", g.net.Name(s.node)).Because(stopped)
 	}
-	return lab.At(0, "%s has not heard that it is suspected, so it does not object", "%s 不知道自己被怀疑，也就没有反驳", g.net.Name(s.node)).Because(hindered)
+	return lab.At(0, "%s has not heard that it is suspected, so it does not object", "%s 不知道自己被怀疑，也就没有反驳", g.net.Name(s.node)).
+		Because(between(past, member, s.node, s.from, until))
 }
 
 func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
