@@ -37,13 +37,14 @@ export class Caption {
     const about = presetOf(opened, lab)?.about;
     const happens = urgent ? [urgent, ""] : headline(status, moments, opened?.start_speed, about);
     const [first, verdict] = happens ?? ["", ""];
-    // What could not be read stays: whoever wrote the page has to see it, and the first moment comes at once.
-    const more = verdict || notices || (happens ? "" : say(lab?.claim));
+    const more = happens || notices ? verdict : say(lab?.claim);
     const better = urgent ? null : remedy(status, opened, lab);
-    const text = [first, more, better?.name].join(" ");
+    const text = [first, more, better?.name, notices].join(" ");
     if (text === this.told) return; // a screen reader would say it again
     this.told = text;
-    this.host.replaceChildren(make("strong", "", ...(status.finished ? this.linked(first, moments) : [first])), " ", ...(urgent ? [] : this.why(status, about)), ...(better ? [`${better.before} `, this.locked ? better.name : way(better), better.after] : [more]));
+    // What could not be read stays to the end: whoever wrote the page has to see it, and the verdict may be owed to it.
+    const stays = notices ? [more && " ", notices] : [];
+    this.host.replaceChildren(make("strong", "", ...(status.finished ? this.linked(first, moments) : [first])), " ", ...(urgent ? [] : this.why(status, about)), ...(better ? [`${better.before} `, this.locked ? better.name : way(better), better.after] : [more]), ...stays);
   }
 
   /** The question that a verdict leaves. @param {import("./moments.js").Status} status @param {string} [about] */

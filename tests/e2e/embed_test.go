@@ -181,8 +181,9 @@ func TestEmbedSaysWhatThePageSays(t *testing.T) {
 	site := browser.Serve(t)
 	const run = "queue/kafka-replicas?partitions=1&acks=1&records=80&every=100ms&seed=1&v=2&" +
 		"do=5s+slow+broker/0+to+broker/1-2+500ms;6s+crash+broker/0;8s+heal;12s+restart+broker/0"
-	// But for the question that only the page can answer.
-	const said = `(() => { const caption = document.getElementById("caption").cloneNode(true); caption.querySelector("p > .number:not(.why)")?.remove(); return caption.textContent.trim(); })()`
+	// But for the question that only the page can answer. Notices, which have a box there, follow the verdict.
+	const said = `(() => { const caption = document.getElementById("caption").cloneNode(true); caption.querySelector("p > .number:not(.why)")?.remove();
+		return [caption, ...document.querySelectorAll("#notices p")].map((part) => part.textContent.trim()).join(" "); })()`
 	const packets = `[...document.querySelectorAll("#legend .packets li")].map((li) => li.textContent).join()`
 	for _, at := range []struct{ lang, time, says string }{{"en", "&t=10m", "#32"}, {"zh", "&t=6.1s", "broker/0 "}} {
 		page := chromium(t).Open(site + "?lang=" + at.lang + "#" + run + at.time)
