@@ -161,6 +161,12 @@ func (w *world) shut(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes 
 	return nil
 }
 
+// shutDuring is the shutdown for which a broker served nobody at some time from one instant until another; nil if there was none.
+func (w *world) shutDuring(past *lab.Past, broker sim.NodeID, from, until sim.Time) lab.Causes {
+	last := past.Last(nil, lab.During(0, until, lab.Noted(broker, noteStops)))
+	return lab.If(last != nil && (last.At >= from || w.shut(past, broker, from) != nil), past.Event(last))
+}
+
 // masterless says that a client's broker could not use the queue's master; nil if nothing shows that.
 func (w *world) masterless(past *lab.Past, client sim.NodeID, at sim.Time) lab.Causes {
 	via := w.push.Connection(client, at)

@@ -56,3 +56,17 @@ func TestWhyAfterAConsumerHasChangedQueues(t *testing.T) {
 		c.try(t, &Exchanges)
 	}
 }
+
+func TestWhyNamesTheShutdownThatMadeAQueueDropMessages(t *testing.T) {
+	const early, late = "2s send broker/0 stop; 6s send broker/0 start", "5.3s send broker/0 stop; 9s send broker/0 start"
+	const order = " / broker/0 is to stop, and hands over what it can / the script says “send broker/0 stop”"
+	for _, c := range []asked{
+		{"ttl=3s", early, "kept", "and then come all at once" + order, ""},
+		{"length=3", early, "kept", "and then come all at once" + order, ""},
+		{"ttl=2s", late, "kept", "consumers of its queue are held up" + order, ""},
+		// These are dropped before it.
+		{"length=3 every=20ms", late, "kept", "the queue is full", "stop"},
+	} {
+		c.try(t, &Exchanges)
+	}
+}

@@ -87,10 +87,11 @@ func (w *world) untaken(past *lab.Past, number int, queues uint64, until sim.Tim
 			if comes := w.client(consumer).Comes; comes > kept.At {
 				absent = lab.All(absent, lab.At(0, "%s comes only after %v", "%s 过了 %v 才到来", w.net.Name(consumer), comes).Because(past.Setting("late")))
 			}
-			held = lab.All(held, past.Between(consumer, kept.Node, kept.At, until))
+			held = lab.All(held, lab.Or(past.Between(consumer, kept.Node, kept.At, until), w.shutDuring(past, kept.Node, kept.At, until)))
 		}
 		if kept.At-sent > w.plan.every { // the next one has caught up with it
-			crowded = lab.All(crowded, w.push.Hindered(past, w.producerOf(number), kept.Node, sent, kept.At))
+			shut := lab.If(kept.At-sent > w.push.AnswerTime(), w.shutDuring(past, kept.Node, w.push.Unnoticed(sent), kept.At))
+			crowded = lab.All(crowded, lab.Or(w.push.Hindered(past, w.producerOf(number), kept.Node, sent, kept.At), shut))
 		}
 	}
 	return lab.All(absent, lab.Or(lab.At(0, "consumers of its queue are held up", "这个队列的消费者被耽误了").OnlyBecause(held),
