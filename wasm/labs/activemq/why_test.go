@@ -273,3 +273,15 @@ func TestWhyTwiceNamesWhatLostTheFirstAcknowledgement(t *testing.T) {
 		t.Errorf("expected the order and the crash in\n%s", said)
 	}
 }
+
+// With ack=auto a consumer sends no ACK, so none can be missing.
+func TestWhyAMessageComesAgainThatNeededNoAck(t *testing.T) {
+	const want = "broker/0 counts #5 as consumed when it sends it, but only in its memory"
+	p := play(t, &ActiveMQ, "ack auto", lab.Action{At: 2 * sim.Second, Do: "crash broker/0"}, lab.Action{At: 3 * sim.Second, Do: "restart broker/0"})
+	playTo(p, sim.Forever)
+	past := p.Recall(sim.Forever)
+	past.Advance(1 << 20)
+	if said := past.WhyMessage(5).Clauses(); !slices.ContainsFunc(said, func(c lab.Clause) bool { return c.Text.En == want }) {
+		t.Errorf("expected %q in %v", want, said)
+	}
+}

@@ -378,6 +378,10 @@ func (p *Push) Delivered(past *lab.Past, got *Step, sender sim.NodeID) lab.Cause
 		return again.Because(lab.At(own.At, "%s sends #%d to %s, and gives it to %s as well before it has arrived", "%s 把 #%d 发给 %s，还没送到，又把它交给了 %s",
 			p.Net.Name(own.Node), number, name, p.Net.Name(before.Node)).Because(p.Hindered(past, got.Node, own.Node, own.At, got.At)))
 	}
+	if crash := Crash(past, broker, given, got.At); p.AutoAck && crash != nil {
+		return again.Because(lab.At(given, "%s counts #%d as consumed when it sends it, but only in its memory", "%s 一发出 #%d 就算它已消费，但只记在内存里", p.Net.Name(broker), number).
+			Because(past.Told(crash)))
+	}
 	if freed := p.Step(Frees, number, got.Queue, got.At); freed != nil && freed.At >= before.At && Crash(past, freed.Node, freed.At, got.At) != nil {
 		return again.Because(lab.At(freed.At, "%s has the acknowledgement of #%d, but only in its memory", "%s 收到了 #%d 的确认，但只记在内存里", p.Net.Name(freed.Node), number).
 			Because(past.Told(Crash(past, freed.Node, freed.At, got.At))))
