@@ -20,10 +20,10 @@ func noHealing(net *sim.Network, e *sim.Event) bool {
 	return e.Kind == sim.KindRule && (int(e.Size) != len("heal") || !slices.ContainsFunc(net.Rules(), cuts))
 }
 
-// lastFaultOf is when a sorted script last does harm or ends some. That is its last action,
-// but for a "heal" before any link was harmed, or one that has been done since.
+// lastFaultOf is the instant of a sorted script's last action. A "heal" does not count if no link
+// has been harmed since the beginning, since all were healed, or since the same "heal".
 func lastFaultOf(script []lab.Action) (at sim.Time) {
-	healed := []string{"heal"}
+	healed := []string{"heal"} // the heals since the last harm; at first, all links are whole
 	for _, a := range script {
 		switch verb, _, _ := strings.Cut(a.Do, " "); verb {
 		case "heal":
@@ -40,8 +40,8 @@ func lastFaultOf(script []lab.Action) (at sim.Time) {
 	return at
 }
 
-// healsNothingLast reports whether a script ends with such a "heal". Older versions counted
-// the rounds of the check "log" from it.
+// healsNothingLast reports whether a script ends with a "heal" that does not count. Older versions
+// counted the rounds of the check "log" from it.
 func healsNothingLast(_ lab.Values, script []lab.Action) bool {
 	sorted := slices.SortedStableFunc(slices.Values(script), func(a, b lab.Action) int { return cmp.Compare(a.At, b.At) })
 	return len(sorted) > 0 && lastFaultOf(sorted) < sorted[len(sorted)-1].At
