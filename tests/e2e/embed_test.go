@@ -160,6 +160,19 @@ func TestNarrow(t *testing.T) {
 	}
 }
 
+// TestLongCaption: in the element's least box, a verdict and its notices leave
+// room for the picture and the bar, and begin where they can be read.
+func TestLongCaption(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"embed.html#queue/kafka?partitons=2&consumres=3&t=10m", browser.View{Width: 360, Height: 360})
+	tab.Wait(`/partitons/.test(document.getElementById("claim").textContent) && document.querySelector("#claim strong").textContent`)
+	box := func(id, side string) float64 {
+		return browser.Eval[float64](tab, fmt.Sprintf(`document.getElementById(%q).getBoundingClientRect().%s`, id, side))
+	}
+	if top, stage, bottom := box("claim", "top"), box("stage", "height"), box("bar", "bottom"); top < 0 || stage < 60 || bottom > 360.5 {
+		t.Errorf("the caption begins at %v, the stage is %v high, the bar ends at %v", top, stage, bottom)
+	}
+}
+
 // lessMotion is a visitor who asked the system for it.
 const lessMotion = `{
 	const match = matchMedia;
