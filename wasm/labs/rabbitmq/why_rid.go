@@ -59,7 +59,9 @@ func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) l
 		}
 		return lab.At(e.At, "no consumer has taken #%d within its time to live", "#%d 在 TTL 之内没有被消费者取走", number).Because(w.untaken(past, number, droppers, e.At), ttl)
 	case reasons[rabbitmq.TooMany]:
-		return lab.All(w.untaken(past, number, droppers, e.At), w.full(past, e.At))
+		front := lab.At(e.At, "a queue drops the message at its front, and with priorities that is not always the oldest", "队列丢掉的是排在最前面的消息；有了优先级，它不一定是最旧的").
+			OnlyBecause(past.Event(w.about(past, e, number, noteOvertakes)))
+		return lab.All(w.untaken(past, number, droppers, e.At), w.full(past, e.At), front)
 	case reasons[rabbitmq.DeliveryLimit]:
 		return lab.At(e.At, "#%d has come back more often than its queue allows", "#%d 重新入队的次数超过了队列的限制", number).Because(cannot, lab.Or(w.importedWith(past, "x-delivery-limit"), past.Setting("type")))
 	case noDeadQueue:

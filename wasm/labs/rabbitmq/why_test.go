@@ -212,3 +212,18 @@ func TestWhyAConsumerStandsIdle(t *testing.T) {
 		c.try(t, &Exchanges)
 	}
 }
+
+func TestWhyAFullQueueDropsAnUrgentMessage(t *testing.T) {
+	p := opened(t, &Exchanges, "exchange=default consumers=1 urgent=6 length=3 every=150ms work=500ms", "0s heal")
+	playTo(p, sim.Forever)
+	past := p.Recall(p.Now())
+	for !past.Advance(1 << 20) {
+	}
+	// #5 is dropped as it comes; #2 is dropped as the oldest.
+	for number, want := range map[int]bool{5: true, 2: false} {
+		said := past.WhyMessage(number).Clauses()
+		if got := slices.ContainsFunc(said, func(c lab.Clause) bool { return strings.Contains(c.Text.En, "not always the oldest") }); got != want {
+			t.Errorf("#%d: the priority is named: %v, expected %v, in %v", number, got, want, said)
+		}
+	}
+}
