@@ -172,12 +172,20 @@ func (w *world) whyGone(past *lab.Past, number int, readers []sim.NodeID) lab.Ca
 	if crash := messages.Crash(past, from, m.Sent, now); crash != nil && !w.isPassed(number, readers[0], crash.At) {
 		return lab.At(m.Sent, "#%d is only in the memory of %s", "#%d 只在 %s 的内存里", number, w.net.Name(from)).Because(past.Told(crash))
 	}
-	if born := messages.Started(past, readers[0], m.Sent); receives[w.plan.pattern] == zeromq.Sub && past.Last(nil, func(e *sim.Event) bool {
-		return e.Kind == sim.KindSend && e.Peer == readers[0] && uint8(e.Code) == kindMessage && e.At >= born && e.At <= m.Sent
-	}) == nil {
+	if receives[w.plan.pattern] == zeromq.Sub && !isServed(past, from, readers[0], m.Sent) {
 		return lab.At(m.Sent, "#%d is published before the subscription of %s has arrived", "发布 #%d 时，%s 的订阅还没有送到", number, w.net.Name(readers[0])).Because(w.unsubscribed(past, from, readers, m.Sent))
 	}
 	return lab.At(m.Sent, "%s has given #%d to a connection, which has not sent it", "%s 把 #%d 交给了连接，连接还没有把它发出去", w.net.Name(from), number).Because(w.apart(past, from, readers, m.Sent, now))
+}
+
+// isServed says whether a message has left for a SUB until an instant, in the present lives of both ends.
+// One that left before the SUB's last step of the handshake has gone by an old connection, and does not count.
+func isServed(past *lab.Past, from, sub sim.NodeID, at sim.Time) bool {
+	since := max(messages.Started(past, from, at), messages.Started(past, sub, at))
+	last := past.Last(nil, lab.During(since, at, func(e *sim.Event) bool {
+		return e.Kind == sim.KindSend && (e.Peer == sub && uint8(e.Code) == kindMessage || e.Node == sub && uint8(e.Code) == kindControl)
+	}))
+	return last != nil && last.Peer == sub
 }
 
 // isPassed says whether a SUB has read a later message of the same PUB, published before an

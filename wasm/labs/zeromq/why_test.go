@@ -203,3 +203,26 @@ func TestWhyAProgramExitsWhoseMessagesWereRefused(t *testing.T) {
 		}
 	}
 }
+
+// #10 still goes by the connection of the SUB's former life, which does not show that it has subscribed again.
+func TestWhyASubThatIsBackMissesAMessage(t *testing.T) {
+	const want = "#11 is published before the subscription of sub/0 has arrived"
+	for _, pattern := range []string{"pub-sub", "proxy"} {
+		past := recalled(t, lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("pattern", pattern),
+			Script: []lab.Action{{At: 1300 * sim.Millisecond, Do: "crash sub/0"}, {At: 2500 * sim.Millisecond, Do: "restart sub/0"}}})
+		if said := past.WhyMessage(11).Clauses(); len(said) != 2 || said[0].Text.En != want || said[1].Text.En != "sub/0 crashes" {
+			t.Errorf("%s: expected %q and the crash in %v", pattern, want, said)
+		}
+	}
+}
+
+// Only sub/0 finds the PUB again, by a restart of its own.
+func TestWhyOneSubMissesWhatARestartedPubSends(t *testing.T) {
+	const want = "sub/1 still listens to its old connection to pub/0, and does not connect again"
+	past := recalled(t, lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("pattern", "pub-sub"), Script: []lab.Action{
+		{At: 1500 * sim.Millisecond, Do: "crash pub/0"}, {At: 2 * sim.Second, Do: "restart pub/0"},
+		{At: 2100 * sim.Millisecond, Do: "crash sub/0"}, {At: 2200 * sim.Millisecond, Do: "restart sub/0"}}})
+	if said := past.WhyMessage(10).Clauses(); !slices.ContainsFunc(said, func(c lab.Clause) bool { return c.Text.En == want }) {
+		t.Errorf("expected %q in %v", want, said)
+	}
+}
