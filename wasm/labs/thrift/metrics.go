@@ -33,7 +33,7 @@ func (w *world) metrics() []lab.Metric {
 func (w *world) checks() []lab.Check {
 	t := &w.tally
 	return []lab.Check{
-		lab.None("own-answer", lab.Finally, lab.Text{En: "Every call gets its own answer, and no other's.", Zh: "每次调用得到的都是自己的应答。"},
+		lab.None("own-answer", lab.Finally, lab.Text{En: "No call gets the answer to another call.", Zh: "任何调用都不会得到别的调用的应答。"},
 			"answers to another question: %d", "答非所问的应答：%d 个", func() int { return len(t.wrong) }).
 			Naming(func() string { return lab.Numbers(t.wrong) }),
 		orders.CheckAnswered(w.net.Now, orders.Only, &w.book),
