@@ -188,7 +188,8 @@ func (w *world) whyRequest(past *lab.Past, o *op) lab.Causes {
 		if service := w.nodeID(w.plan.nodes); troubles == nil && w.services != nil {
 			troubles = past.Stopped(service, o.began, until)
 		}
-		hasty := lab.If(until-o.began < 2*w.plan.link.Delay, past.Setting("delay")) // no other node could have answered yet
+		trip := 2 * (clientDelay(w.plan.link) + w.plan.link.Delay)
+		hasty := lab.If(until-o.began <= trip, past.Setting("delay")) // no other node could have answered before the timer
 		return lab.All(w.ledTo(past, answer), lab.Or(troubles, lab.If(timed, lab.Or(hasty, w.hindrance(past, o.began, until)))))
 	}
 	if last == nil {
