@@ -158,6 +158,7 @@ func (g *group) opinion(h *sim.Host, e *swim.Event, own bool) {
 			break
 		}
 		g.current(node).declared, g.current(node).judge = true, h.Self()
+		g.current(node).incarnations[h.Now()] = e.Incarnation
 		if well := g.well(node); well && g.current(node).cut {
 			t.excused = append(t.excused, g.latest[node])
 		} else if well {

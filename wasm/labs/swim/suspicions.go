@@ -16,6 +16,8 @@ type suspicion struct {
 	objected   bool
 	cut        bool       // one who has suspected it or declared it faulty was cut off from it
 	judge      sim.NodeID // who declared it faulty first, or else who suspected it first
+
+	incarnations map[sim.Time]uint32 // by the instant of each noteDeclares: which was declared faulty; only looked up
 }
 
 // lasts reports whether it is not over yet at an instant after its beginning.
@@ -23,7 +25,7 @@ func (s *suspicion) lasts(at sim.Time) bool { return s.over == 0 || s.over > at 
 
 // accuse begins a suspicion.
 func (g *group) accuse(node sim.NodeID) {
-	g.suspicions = append(g.suspicions, suspicion{node: node, from: g.net.Now(), before: g.latest[node]})
+	g.suspicions = append(g.suspicions, suspicion{node: node, from: g.net.Now(), before: g.latest[node], incarnations: map[sim.Time]uint32{}})
 	g.latest[node] = len(g.suspicions)
 }
 

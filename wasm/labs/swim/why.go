@@ -97,21 +97,28 @@ func (g *group) unanswered(past *lab.Past, e *sim.Event) lab.Causes {
 	return causes
 }
 
-// unrefuted is why a member that suspects a node has had no objection until an instant.
-func (g *group) unrefuted(past *lab.Past, number int, member sim.NodeID, until sim.Time) lab.Causes {
+// unrefuted is why a member that suspects an incarnation of a node has had no objection until an instant.
+// Only an objection with a higher incarnation answers that.
+func (g *group) unrefuted(past *lab.Past, number int, member sim.NodeID, incarnation uint32, until sim.Time) lab.Causes {
 	s := &g.suspicions[number-1]
-	if objects := g.noteIn(past, number, noteRefutes); objects != nil && objects.At <= until {
+	objection := lab.During(s.from, until, lab.Noted(s.node, noteRefutes))
+	if objects := past.First(nil, func(e *sim.Event) bool { return objection(e) && e.Value > int64(incarnation) }); objects != nil {
 		return lab.At(objects.At, "%s objects, but %s has not heard that", "%s 反驳了，%s 却还没听到", g.net.Name(s.node), g.net.Name(member)).
 			Because(between(past, member, s.node, objects.At, until))
 	}
 	if s.objected && !past.Whole() {
 		return nil // the journal has forgotten when
 	}
-	if stopped := past.Stopped(s.node, until, until); stopped != nil {
-		return lab.At(0, "%s cannot object", "%s 无法反驳", g.net.Name(s.node)).Because(stopped)
+	var anew lab.Causes
+	since := s.from
+	if objects := past.Last(nil, objection); objects != nil {
+		anew, since = lab.At(objects.At, "%s objects, but is suspected anew after that", "%s 反驳了，之后却再次被怀疑", g.net.Name(s.node)), objects.At
 	}
-	return lab.At(0, "%s has not heard that it is suspected, so it does not object", "%s 不知道自己被怀疑，也就没有反驳", g.net.Name(s.node)).
-		Because(between(past, member, s.node, s.from, until))
+	if stopped := past.Stopped(s.node, until, until); stopped != nil {
+		return lab.All(anew, lab.At(0, "%s cannot object", "%s 无法反驳", g.net.Name(s.node)).Because(stopped))
+	}
+	return lab.All(anew, lab.At(0, "%s has not heard that it is suspected, so it does not object", "%s 不知道自己被怀疑，也就没有反驳", g.net.Name(s.node)).
+		Because(between(past, member, s.node, since, until)))
 }
 
 func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
@@ -140,7 +147,7 @@ func (g *group) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 			return lab.All(g.unanswered(past, e), lab.At(0, "a suspect gets no time to object", "疑似故障的成员没有时间反驳").Because(past.Setting("suspicion")))
 		}
 		number := g.suspicionAt(node, e.At)
-		return lab.All(past.Event(g.noteIn(past, number, noteSuspects)), g.unrefuted(past, number, e.Node, e.At),
+		return lab.All(past.Event(g.noteIn(past, number, noteSuspects)), g.unrefuted(past, number, e.Node, g.suspicions[number-1].incarnations[e.At], e.At),
 			lab.At(e.At, "the time to object is over", "反驳的时限到了").Because(past.Setting("suspicion")))
 	case noteAllKnow:
 		return past.Event(past.Last(e, about(sim.Nobody, node, noteDeclares)))
@@ -233,18 +240,23 @@ func (g *group) whySuspicion(past *lab.Past, number int) lab.Causes {
 	if suspects == nil {
 		return g.accusedBefore(past, number)
 	}
-	return lab.All(past.Event(suspects), g.unrefuted(past, number, g.doubter(suspects), past.Now()))
+	doubter, incarnation := g.doubter(suspects)
+	return lab.All(past.Event(suspects), g.unrefuted(past, number, doubter, incarnation, past.Now()))
 }
 
-// doubter is a member that suspects a node now, if possible the one whose note began the suspicion.
-func (g *group) doubter(suspects *sim.Event) sim.NodeID {
+// doubter is a member that suspects a node now, if possible the one whose note began the suspicion,
+// and the incarnation that it suspects.
+func (g *group) doubter(suspects *sim.Event) (sim.NodeID, uint32) {
 	for i := range len(g.joined) {
 		member := sim.NodeID((int(suspects.Node) + i) % len(g.joined))
-		if g.joined[member] && g.member(member).swim.Of(g.names[suspects.Value]).State == swim.Suspect {
-			return member
+		if !g.joined[member] {
+			continue
+		}
+		if e := g.member(member).swim.Of(g.names[suspects.Value]); e.State == swim.Suspect {
+			return member, e.Incarnation
 		}
 	}
-	return suspects.Node
+	return suspects.Node, 0
 }
 
 // accusedBefore is for a suspicion that nobody began: old word of an earlier one has come late.
@@ -299,7 +311,7 @@ func (g *group) whyThinks(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 		return lab.At(since, "a packet from %s brings it the word", "%s 发来的数据包捎来了这个消息", g.net.Name(step.Peer)).Because(past.Event(g.noteIn(past, number, codes...)))
 	case step != nil && number > 0 && e.State == swim.Faulty && overloaded(past, member, since, since) == nil:
 		// Only the first to declare it says so.
-		return lab.At(since, "its own wait for an objection from %s is over", "它自己等 %s 反驳的时限到了", g.net.Name(node)).Because(g.unrefuted(past, number, member, since))
+		return lab.At(since, "its own wait for an objection from %s is over", "它自己等 %s 反驳的时限到了", g.net.Name(node)).Because(g.unrefuted(past, number, member, e.Incarnation, since))
 	}
 	return past.Event(g.noteIn(past, number, codes...))
 }
