@@ -52,3 +52,12 @@ func TestARecordForTheTableWaitsForNoLeader(t *testing.T) {
 		}
 	}
 }
+
+// Consumers read the log only, so a row that is written waits for none of them.
+func TestARecordInTheTableWaitsForNoConsumer(t *testing.T) {
+	past := midst(t, &Disk, "reader", 550)
+	number, _, _ := unpack(past.Last(nil, lab.Noted(nodeNamed(past, "producer/1"), noteAcked)).Value)
+	if why := causesOf(past, number); !strings.HasPrefix(why, fmt.Sprintf("producer/1 has the acknowledgement of record #%d", number)) {
+		t.Errorf("#%d is in the table because %s", number, why)
+	}
+}

@@ -92,6 +92,8 @@ func (r *race) whyRecord(past *lab.Past, number int) lab.Causes {
 		crashes := past.Crashes(w.first, m.Sent, past.Now())
 		return lab.All(lab.At(m.Settled, "#%d is acknowledged while it is only in the page cache", "#%d 还只在页缓存里就得到了确认", number).
 			Because(past.Setting("sync"), past.Setting("cache")), crashes[:min(len(crashes), 1)])
+	case m.Fate == messages.Acked:
+		return nil // nobody reads the table: the acknowledgement is the last that happens to it
 	}
 	return w.whyRecord(past, number)
 }
