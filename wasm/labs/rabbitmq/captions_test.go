@@ -20,6 +20,8 @@ func TestCaptionsSayWhatIsSo(t *testing.T) {
 		// #3 was lost with its consumer, before the broker crashed.
 		{&Exchanges, "ack=false", "2s crash consumer/0; 3s restart consumer/0; 5s crash broker/0; 6s restart broker/0", "#3, which it had sent and forgotten before", "is lost"},
 		{&Exchanges, "ack=false persistent=false late=9s", "2s crash broker/0; 3s restart broker/0", "#1 is lost", "forgotten before"},
+		// The bar's copy of #0 was worked on; the kitchen's, never sent, goes with the broker's memory.
+		{&Exchanges, "ack=false persistent=false exchange=fanout consumers=1", "2s crash broker/0; 3s restart broker/0", "#0 is lost", "forgotten before"},
 		{&Exchanges, race + " length=3 overflow=reject-publish", "0s heal", "has an answer for all its messages", "safe"},
 		{&Exchanges, race + " rollbacks=2", "0s heal", "commits #0: only now do queues get it.", "them"},
 		{&Exchanges, "bad=4 dead=true", "1s send producer/0 delete-exchange dead", "throws #3 away: no queue takes it as a dead letter", "confirmed"},
