@@ -40,7 +40,7 @@ func (w *world) checks() []lab.Check {
 		lab.None("understood", lab.Finally, lab.Text{En: "A server can read every message that it gets.", Zh: "服务器收到的每条消息都能解析。"},
 			"messages that a server could not read: %d", "服务器无法解析的消息：%d 条", func() int { return t.rejected }).
 			Naming(func() string { return lab.Some(t.misread) }),
-		lab.None("known", lab.Finally, lab.Text{En: "When a call fails or is lost, its client knows.", Zh: "调用失败或丢失时，客户端会知道。"},
+		lab.None("known", lab.Finally, lab.Text{En: "No client takes a failed or lost call for a success.", Zh: "客户端不会把失败或丢失的调用当作成功。"},
 			"failures of which the client does not know: %d", "客户端不知道的失败：%d 次", func() int { return len(w.silent()) }).
 			Naming(func() string { return lab.Numbers(w.silent()) }),
 		lab.None("connected", lab.Finally, lab.Text{En: "No server closes the connection of a client that needs it.", Zh: "客户端还要用的连接，服务器不会关闭。"},
