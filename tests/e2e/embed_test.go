@@ -173,6 +173,23 @@ func TestLongCaption(t *testing.T) {
 	}
 }
 
+// TestRoomForWhy: an answer takes no more room than it needs, and in a low frame leaves the bar in view.
+func TestRoomForWhy(t *testing.T) {
+	for _, view := range []browser.View{{Width: 320, Height: 240}, {Width: 960, Height: 720}} {
+		tab := chromium(t).OpenView(browser.Serve(t)+"embed.html#own/log?t=10m", view)
+		tab.Wait(`document.querySelector("#claim .why")`)
+		tab.Click("#claim .why")
+		tab.Wait(`document.querySelector("#why li")`)
+		bottom := func(selector string) float64 {
+			return browser.Eval[float64](tab, fmt.Sprintf(`document.querySelector(%q).getBoundingClientRect().bottom`, selector))
+		}
+		if empty, out := bottom("#why")-bottom("#why ol"), bottom("#bar")-bottom("main"); empty > 20 || out > 0.5 {
+			t.Errorf("at a height of %v: %v pixels are empty below the answer, %v of the bar lie outside", view.Height, empty, out)
+		}
+		tab.Close()
+	}
+}
+
 // lessMotion is a visitor who asked the system for it.
 const lessMotion = `{
 	const match = matchMedia;
