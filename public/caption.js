@@ -42,6 +42,7 @@ export class Caption {
     const text = [first, more, better?.name, notices].join(" ");
     if (text === this.told) return; // a screen reader would say it again
     this.told = text;
+    if (this.host.parentElement) this.host.parentElement.scrollTop = 0; // or a verdict would begin out of view
     // What could not be read stays to the end: whoever wrote the page has to see it, and the verdict may be owed to it.
     const stays = notices ? [more && " ", notices] : [];
     this.host.replaceChildren(make("strong", "", ...(status.finished ? this.linked(first, moments) : [first])), " ", ...(urgent ? [] : this.why(status, about)), ...(better ? [`${better.before} `, this.locked ? better.name : way(better), better.after] : [more]), ...stays);

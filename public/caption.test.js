@@ -37,3 +37,15 @@ test("what was left out of a run is still said beside its verdict", () => {
   assert.equal(said(true, "failed", []), "3 are there. Why? What should have held: Records stay. “x=1” was left out.");
   assert.equal(said(true, "failed"), "3 are there. Why? With acks: all this would hold: Records stay. “x=1” was left out.");
 });
+
+test("a caption that was scrolled shows a new text from its beginning", () => {
+  const box = { scrollTop: 0 };
+  const caption = new Caption(/** @type {any} */ (Object.assign(new Words(), { parentElement: box })), true, nothing, nothing);
+  const tell = (/** @type {boolean} */ finished) => caption.tell({ urgent: "", status: { now: 1e6, speed: 1, finished }, moments: [], opened: null, lab: { claim: text("Copies help.") } });
+  tell(false);
+  box.scrollTop = 50;
+  tell(false);
+  assert.equal(box.scrollTop, 50);
+  tell(true);
+  assert.equal(box.scrollTop, 0);
+});
