@@ -43,17 +43,22 @@ func (b *backed) wayOf(past *lab.Past, note *sim.Event) lab.Causes {
 // had it ever since.
 func (b *backed) whyOld(past *lab.Past, node sim.NodeID, before *sim.Event) lab.Causes {
 	var way []hop
+	var note *sim.Event
 	until := past.Now()
 	for {
 		if before != nil {
 			until = before.At
 		}
-		note := lastChange(past, node, before)
+		note = lastChange(past, node, before)
 		h, sent := hopOf(past, note)
 		if sent == nil || note.Code != noteReturns {
 			break
 		}
 		way, node, before = append(way, h), h.from, sent
+	}
+	name := past.World().Net.Name(node)
+	if way != nil && note != nil && past.First(note, lab.During(note.At, until, lab.Noted(sim.Nobody, noteDeletes, noteRemoves))) == nil {
+		return passedOn(past, theKey, way, lab.At(until, "%s sends its copy before the deletion", "%s 在删除之前就发出了这份数据", name))
 	}
 	var missed lab.Causes
 	if deletion := past.Last(before, lab.Noted(sim.Nobody, noteDeletes)); deletion != nil {
@@ -62,7 +67,7 @@ func (b *backed) whyOld(past *lab.Past, node sim.NodeID, before *sim.Event) lab.
 		}
 		missed = lab.All(past.Stopped(node, deletion.At, until), past.Between(deletion.Node, node, deletion.At, deletion.At))
 	}
-	return passedOn(past, theKey, way, lab.At(0, "%s has kept its copy: the deletion has not reached it", "%s 还留着旧数据：删除没有传到它", past.World().Net.Name(node)).Because(missed))
+	return passedOn(past, theKey, way, lab.At(0, "%s has kept its copy: the deletion has not reached it", "%s 还留着旧数据：删除没有传到它", name).Because(missed))
 }
 
 // unopposed is why no certificate stands against the deleted value at a node, at an event or now;
@@ -163,7 +168,8 @@ func (b *backed) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Caus
 	case !b.deleted:
 		return b.whyLacks(past, node)
 	case note == nil:
-		return past.Event(past.Last(nil, lab.Noted(sim.Nobody, noteDeletes, noteRemoves)))
+		return lab.All(lab.If(past.Whole(), lab.At(0, "the value has never come to it", "数据从来没有传到过它")),
+			past.Event(past.Last(nil, lab.Noted(sim.Nobody, noteDeletes, noteRemoves))))
 	case note.Code == noteSleeps:
 		return lab.At(0, "it has forgotten its dormant certificate", "它忘掉了休眠的死亡证书").Because(past.Setting("tau2"))
 	case isCertificate(note):
