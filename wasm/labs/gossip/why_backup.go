@@ -159,6 +159,8 @@ func (b *backed) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 func (b *backed) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
 	note := lastChange(past, node, nil)
 	switch state := b.nodesNow[node].state; {
+	case state == stateBack && !b.deleted && b.states[stateCertificate]+b.states[stateDormant] == 0:
+		return lab.All(b.whyOld(past, node, nil), lab.At(b.ordered, "a new value is written, which it lacks", "后来写入了新数据，它还没有").Because(b.whyLacks(past, node)))
 	case state == stateBack:
 		return lab.All(b.whyOld(past, node, nil), b.unopposed(past, node, nil))
 	case state != stateLacks:
