@@ -27,6 +27,12 @@ func (w *world) checkKept() lab.Check {
 	if unconfirmed {
 		claim = lab.Text{En: "Every message that was published is worked on, or lies in a queue.", Zh: "发布的每条消息，要么被处理了，要么还在队列里。"}
 	}
+	if w.plan.unroutable > 0 {
+		claim = lab.Say("%s Those that fit no binding do not count.", "%s不符合任何绑定的消息不算在内。", claim)
+	}
+	if w.plan.bad > 0 {
+		claim = lab.Say("%s Those that are thrown away as bad ones do not count.", "%s作为坏消息丢弃的不算在内。", claim)
+	}
 	return lab.Check{Name: "kept", Kind: lab.Finally, Claim: claim,
 		Holds: func() bool { numbers, _ := gone(); return len(numbers) == 0 },
 		Detail: func() lab.Text {

@@ -254,3 +254,18 @@ func TestWhatOneQueueHasDoneIsNotCalledUntouched(t *testing.T) {
 		c.try(t, &Exchanges)
 	}
 }
+
+// TestKeptSaysWhatItLeavesOut: it holds though strays and bad messages are confirmed and gone.
+func TestKeptSaysWhatItLeavesOut(t *testing.T) {
+	for settings, want := range map[string]string{
+		"strays 0":       "or lies in a queue.",
+		"strays 4":       "or lies in a queue. Those that fit no binding do not count.",
+		"bad 4":          "or lies in a queue. Those that are thrown away as bad ones do not count.",
+		"strays 3 bad 4": "no binding do not count. Those that are thrown away as bad ones do not count.",
+	} {
+		c := checked(t, "kept", sim.Forever, nil, strings.Fields(settings)...)
+		if c.State != lab.Held || !strings.HasSuffix(c.Check.Claim.En, want) {
+			t.Errorf("%s: %v: %s, expected to hold: %s", settings, c.State, c.Check.Claim.En, want)
+		}
+	}
+}
