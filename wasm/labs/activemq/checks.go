@@ -161,7 +161,7 @@ func (w *world) checkWorked() lab.Check {
 // checkOnce: competing consumers share the messages out among them.
 func (w *world) checkOnce() lab.Check {
 	return lab.Check{Name: "one-taker", Kind: lab.Always,
-		Claim: lab.Text{En: "Of the queue's consumers, one works on each message.", Zh: "队列里的每条消息，只由一个消费者处理。"},
+		Claim: lab.Text{En: "No message of the queue is worked on twice.", Zh: "队列里的消息不会被处理两次。"},
 		Holds: func() bool { return w.twice < 0 },
 		Detail: func() lab.Text {
 			switch {
@@ -174,9 +174,9 @@ func (w *world) checkOnce() lab.Check {
 		}}
 }
 
-// checkCopies: every subscriber gets everything.
+// checkCopies: every subscriber gets all that the broker has confirmed.
 func (w *world) checkCopies() lab.Check {
-	return w.checkLost("a-copy-each", lab.Text{En: "Every subscriber of the topic gets every message.", Zh: "主题的每个订阅者都收到每条消息。"}, w.uncopied)
+	return w.checkLost("a-copy-each", lab.Text{En: "Every subscriber of the topic gets every message that got a receipt.", Zh: "收到回执的每条消息，主题的每个订阅者都能收到。"}, w.uncopied)
 }
 
 // checkKnown: who sends hears what became of it.

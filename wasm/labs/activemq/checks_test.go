@@ -245,3 +245,20 @@ func TestOneMessageIsRefused(t *testing.T) {
 		t.Errorf("%q, expected %q", got, want)
 	}
 }
+
+// These checks hold although messages stay undone, so their claims must not promise that all are done.
+func TestClaimsPromiseOnlyWhatIsCounted(t *testing.T) {
+	for check, c := range []struct{ fault, claim, detail string }{
+		{"crash consumer", "No message of the queue is worked on twice.", "no message of the queue was worked on twice; the queue still has 8 for a consumer"},
+		{"cut producer/0", "Every subscriber of the topic gets every message that got a receipt.", "4 of 6 messages were worked on, 2 got no receipt"},
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &Patterns, Seed: 1, Script: []lab.Action{{At: 2 * sim.Second, Do: c.fault}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		playTo(p, sim.Forever)
+		if s := p.Checks()[check]; s.State != lab.Held || s.Check.Claim.En != c.claim || s.Detail.En != c.detail {
+			t.Errorf("%s: %v: %q, %q", c.fault, s.State, s.Check.Claim.En, s.Detail.En)
+		}
+	}
+}
