@@ -129,7 +129,7 @@ func (w *calls) checkOnce() lab.Check {
 func (w *calls) checkFlowing() lab.Check {
 	return lab.Check{
 		Name: "nobody-waits", Kind: lab.Always, Counts: true,
-		Claim: lab.Text{En: "No message is held up: each arrives as soon as the link allows.", Zh: "没有消息被耽搁：链路允许多快，它就多快到达。"},
+		Claim: lab.Text{En: "Each message that arrives does so as soon as the link allows.", Zh: "凡是到达的消息，都没有在路上被耽搁。"},
 		Holds: func() bool { return w.tally.held == 0 },
 		Detail: func() lab.Text {
 			if w.tally.held == 0 {
