@@ -213,8 +213,8 @@ func logarithmic(p *population) lab.Check {
 		return max(p.rounds()-start, 0)
 	}
 	return lab.Check{Name: "log", Kind: lab.Finally,
-		Claim: lab.Say("The last one hears within %d rounds after the last fault: about 2 (log2 n + ln n) + 10.",
-			"最后一次故障之后，最后一个节点也在 %d 轮之内听到：约为 2(log2 n + ln n) + 10。", most),
+		Claim: lab.Say("Whoever hears does so within %d rounds after the last fault: about 2 (log2 n + ln n) + 10.",
+			"最后一次故障之后，凡是听到的节点，都在 %d 轮之内听到：约为 2(log2 n + ln n) + 10。", most),
 		Holds: func() bool { return took() <= most },
 		Detail: func() lab.Text {
 			if !p.everyone() {

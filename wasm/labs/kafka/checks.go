@@ -16,6 +16,9 @@ func (w *cluster) checkKept() lab.Check {
 	if w.unconfirmed() {
 		claim = lab.Text{En: "Every record that counts as sent is in its partition's log.", Zh: "凡是算作已发出的记录，都在分区的日志里。"}
 	}
+	if retention := w.plan.settings.RetentionMicros; w.compacts() || retention > 0 && retention < int64(usualRetention) {
+		claim = lab.Say("%s Those that the cleanup policy removes do not count.", "%s按清理策略删除的不算在内。", claim)
+	}
 	return lab.Check{Name: "kept", Kind: lab.Finally, Claim: claim,
 		Holds: func() bool { return w.survey().lost == 0 },
 		Detail: func() lab.Text {

@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -278,6 +279,21 @@ func TestWhichRunsWereRenumbered(t *testing.T) {
 		run := lab.Run{Lab: c.lab, Version: 4, Settings: lab.Settings(c.settings...), Script: c.script}
 		if run.Repeats() == c.touched {
 			t.Errorf("%s %v %v: a notice is given: %v", c.lab.ID, c.settings, c.script, !c.touched)
+		}
+	}
+}
+
+// TestKeptSaysWhatItLeavesOut: it holds though retention and compaction remove records.
+func TestKeptSaysWhatItLeavesOut(t *testing.T) {
+	for settings, want := range map[string]string{
+		"segment 300":                 "still in its partition's log.",
+		"segment 300 retention 4s":    "that the cleanup policy removes do not count.",
+		"segment 300 cleanup compact": "that the cleanup policy removes do not count.",
+	} {
+		checks := played(t, &Kafka, "", strings.Fields(settings)...).Checks()
+		c := checks[slices.IndexFunc(checks, func(c lab.Standing) bool { return c.Check.Name == "kept" })]
+		if c.State != lab.Held || !strings.HasSuffix(c.Check.Claim.En, want) {
+			t.Errorf("%s: %v: %s, expected to hold: %s", settings, c.State, c.Check.Claim.En, want)
 		}
 	}
 }
