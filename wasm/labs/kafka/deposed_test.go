@@ -34,6 +34,20 @@ func TestWhatADeposedLeaderWritesIsLost(t *testing.T) {
 	}
 }
 
+// What a deposed leader has written is lost for that reason, also while nobody leads.
+func TestADeposedLeadersWriteIsLostWithoutALeader(t *testing.T) {
+	p := played(t, &Replicas, "6s cut broker/0 broker/1-2; 12s heal; 16s crash broker/1; 24s crash broker", "acks", "1", "partitions", "1")
+	past := p.Recall(p.Now())
+	for !past.Advance(1 << 20) {
+	}
+	const number = 21
+	wantCause(t, past.WhyMessage(number), "broker/0 writes #21, and does not know yet that it no longer leads", "memory")
+	want := []string{"broker/0 has #21 in its log of partition 0 now", "broker/0 cuts #21 off its log of partition 0: the leader does not have it"}
+	if story := inTheLogs(past, number); !slices.Equal(story, want) {
+		t.Errorf("its story is %q, expected %q", story, want)
+	}
+}
+
 // A leader that was paused writes the request that has waited for it, at the offset where its
 // successor has written the same record meanwhile. That is no second copy, and nothing is lost.
 func TestADeposedLeaderMakesNoCopy(t *testing.T) {

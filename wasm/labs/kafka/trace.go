@@ -38,7 +38,7 @@ func (w *cluster) trace(number int) lab.Trace {
 	var copies []*logsWith
 	for _, at := range w.writesOf(number) {
 		t.Place += fmt.Sprintf("%d/%d/%d ", at.topic, at.partition, at.offset)
-		copies = append(copies, &logsWith{w: w, write: at, alone: w.superseded(at) || at.deposed && w.lacks(at), ends: map[sim.NodeID]int64{}})
+		copies = append(copies, &logsWith{w: w, write: at, alone: w.superseded(at) || at.deposed && !w.holds(at), ends: map[sim.NodeID]int64{}})
 	}
 	if copies == nil {
 		return t

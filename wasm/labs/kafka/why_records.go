@@ -173,7 +173,7 @@ func (w *cluster) whyLost(past *lab.Past, at write) lab.Causes {
 		return nil
 	}
 	leads := w.ofPartition(at.where(), sim.Nobody, noteLeads)
-	if at.deposed && w.lacks(at) {
+	if at.deposed && !w.holds(at) {
 		return lab.All(
 			lab.At(note.At, "%s writes #%d, and does not know yet that it no longer leads", "%s 写下了 #%d，它还不知道自己已经不是主副本", w.net.Name(note.Node), at.number),
 			past.Event(past.Last(note, leads)))
