@@ -119,7 +119,7 @@ func (w *world) fromEveryQueue(done int) lab.Text {
 	return lab.Text{En: " from every queue that got " + byCount(done, "it", "them"), Zh: "（每个队列里的那一份都处理了才算）"}
 }
 
-// checkRouted: a confirm means that somebody has the message.
+// checkRouted: no message vanishes unnoticed for want of a binding. Other losses are for checkKept.
 func (w *world) checkRouted() lab.Check {
 	nowhere := func() (numbers []int) {
 		for _, number := range w.of(unroutable) {
@@ -130,7 +130,7 @@ func (w *world) checkRouted() lab.Check {
 		return numbers
 	}
 	return lab.Check{Name: "routed", Kind: lab.Finally,
-		Claim: lab.Text{En: "If no queue gets a message, its producer hears of that.", Zh: "消息没有进任何队列时，生产者会知道。"},
+		Claim: lab.Text{En: "If a message fits no binding, its producer hears of that.", Zh: "消息不符合任何绑定时，生产者会知道。"},
 		Holds: func() bool { return len(nowhere()) == 0 },
 		Detail: func() lab.Text {
 			if numbers := nowhere(); len(numbers) > 0 {

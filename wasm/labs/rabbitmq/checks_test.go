@@ -269,3 +269,15 @@ func TestKeptSaysWhatItLeavesOut(t *testing.T) {
 		}
 	}
 }
+
+// TestRoutedSpeaksOfBindings: it holds though a full queue refuses messages and nobody hears of that.
+func TestRoutedSpeaksOfBindings(t *testing.T) {
+	settings := strings.Fields("length 3 overflow reject-publish confirms false work 2s")
+	if c := checked(t, "kept", sim.Forever, nil, settings...); c.State != lab.Failed {
+		t.Fatalf("kept: %v, expected messages to be lost", c.State)
+	}
+	const want = "If a message fits no binding, its producer hears of that."
+	if c := checked(t, "routed", sim.Forever, nil, settings...); c.State != lab.Held || c.Check.Claim.En != want {
+		t.Errorf("%v: %s, expected to hold: %s", c.State, c.Check.Claim.En, want)
+	}
+}
