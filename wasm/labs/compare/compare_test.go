@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -27,6 +28,38 @@ func TestSameLoad(t *testing.T) {
 		at := begins + sim.Time(i)*200*sim.Millisecond
 		if got := strings.Join(sent[at], " "); len(sent) != 3 || len(sent[at]) != len(systems) || strings.Contains(got, "consumer") {
 			t.Errorf("at %v message %d is sent by %q, expected every producer; in all %v", at, i, got, sent)
+		}
+	}
+}
+
+// A producer that is not connected puts its messages off, as the lesson says; the caption must not speak for it.
+func TestSomeSendLater(t *testing.T) {
+	const ms = sim.Millisecond
+	for _, c := range []struct {
+		run    lab.Run
+		number int
+		want   [len(systems)]sim.Time
+	}{
+		{lab.Run{Settings: lab.Settings("delay", "500ms")}, 0, [...]sim.Time{begins, 5060 * ms, 3040 * ms, 3000 * ms}},
+		{lab.Run{Script: brokerDies}, 20, [...]sim.Time{5500 * ms, 5500 * ms, 5920 * ms, 5500 * ms}},
+	} {
+		c.run.Lab, c.run.Seed = &Compare, 1
+		p, _, err := lab.Open(c.run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got [len(systems)]sim.Time
+		watch := p.World.Net.Journal.OnEvent
+		p.World.Net.Journal.OnEvent = func(e *sim.Event) {
+			watch(e)
+			if e.Kind == sim.KindNote && e.Code == messages.LaneSent && lab.Names(p.World.Say(e).En, c.number) {
+				got[slices.IndexFunc(systems[:], func(s system) bool { return strings.HasPrefix(p.World.Net.Name(e.Node), s.id) })] = e.At
+			}
+		}
+		for p.Advance(sim.Forever, 1<<20) != sim.Finished {
+		}
+		if first := p.Moments()[0].Text.En; got != c.want || first != "The first message is sent." {
+			t.Errorf("#%d is sent at %v, expected %v; the first caption is %q", c.number, got, c.want, first)
 		}
 	}
 }

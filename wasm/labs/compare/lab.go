@@ -50,7 +50,7 @@ var Compare = lab.Lab{
 		lab.IntParam("size", 100, 10, 100_000, lab.Text{En: "Message size", Zh: "消息大小"}, lab.Text{En: "How many bytes a message has.", Zh: "一条消息有多少字节。"}),
 	}, lab.LinkParams(20*sim.Millisecond, 0, 0)...),
 	Moments: []lab.Moment{
-		{Note: messages.LaneSent, Words: lab.Text{En: "Each producer sends its first message.", Zh: "四个生产者各发出第一条消息。"}},
+		{Note: messages.LaneSent, Words: lab.Text{En: "The first message is sent.", Zh: "第一条消息发出。"}},
 		{Kind: sim.KindStart, Every: true, Crashed: true, Words: lab.Text{En: "{node} is back.", Zh: "{node} 恢复运行。"}},
 	},
 	Presets: []lab.Preset{
