@@ -81,18 +81,19 @@ func knowsController(node sim.NodeID) func(*sim.Event) bool {
 	return func(e *sim.Event) bool { return is(e) && e.Value >= 0 }
 }
 
-// unheard is what has kept the controllers from hearing a broker, of late.
+// unheard is what has kept the controllers from hearing a broker, of late. Earlier crashes
+// and pauses count only if nothing else is found.
 func (w *cluster) unheard(past *lab.Past, node sim.NodeID, from, until sim.Time) (causes lab.Causes) {
-	if causes = past.Stopped(node, from, until); causes != nil {
+	lately := max(from, until-2*sim.Time(w.plan.settings.SessionMicros))
+	if causes = past.Stopped(node, lately, until); causes != nil {
 		return causes
 	}
-	from = max(from, until-2*sim.Time(w.plan.settings.SessionMicros))
 	for i := range min(w.plan.brokers, maxVoters) {
-		if voter := w.brokerID(i); voter != node && past.Crashes(voter, from, until) == nil { // that was not the one who judged
-			causes = lab.All(causes, past.Between(node, voter, from, until))
+		if voter := w.brokerID(i); voter != node && past.Crashes(voter, lately, until) == nil { // that was not the one who judged
+			causes = lab.All(causes, past.Between(node, voter, lately, until))
 		}
 	}
-	return causes
+	return lab.Or(causes, past.Stopped(node, from, until))
 }
 
 // slowDisks are the brokers' disks that were slowed down for some time. A request that waits for

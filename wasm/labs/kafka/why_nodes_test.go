@@ -125,3 +125,11 @@ func TestUsingADiskIsNotItsOwnCause(t *testing.T) {
 	past := midst(t, &Disk, "batches", 600)
 	wantCause(t, past.WhyNode(nodeNamed(past, "table/0")), "has yet to finish", "uses its disk")
 }
+
+func TestAnOldPauseIsNotWhyALeaderIsReplaced(t *testing.T) {
+	at := func(ms sim.Time, do string) lab.Action { return lab.Action{At: ms * sim.Millisecond, Do: do} }
+	for fault, want := range map[string]string{"cut broker/0 broker/1-2": "is cut", "crash broker/0": "broker/0 crashes"} {
+		past := midst(t, &Replicas, "clean", 15000, at(4000, "pause broker/0"), at(4500, "resume broker/0"), at(10000, fault))
+		wantCause(t, past.Event(past.Last(nil, lab.Noted(nodeNamed(past, "broker/1"), noteLeads))), want, "paused")
+	}
+}
