@@ -137,6 +137,10 @@ func (w *world) checkRouted() lab.Check {
 				return lab.Say("%s fitted no binding: "+byCount(len(numbers), "it is gone, and its", "they are gone, and their")+" producer believes that all is well",
 					"%s 不符合任何绑定：消息没了，生产者却以为一切正常", lab.Numbers(numbers))
 			}
+			if numbers := w.of(unroutable); len(numbers) > 0 {
+				return lab.Say("%s fitted no binding and "+byCount(len(numbers), "does not count: its", "do not count: their")+" producer has had no confirm",
+					"%s 不符合任何绑定，但不算在内：生产者没有收到确认", lab.Numbers(numbers))
+			}
 			if n := w.count(returned); n > 0 {
 				return lab.Say(byCount(n, "%d message fitted no binding, and came back to its producer", "%d messages fitted no binding, and came back to their producer"),
 					"%d 条消息不符合任何绑定，被退回给生产者", n)

@@ -91,6 +91,8 @@ func TestVerdictsBesideThePresets(t *testing.T) {
 		{"kept", nil, "vhosts 4 producers 4 consumers 8", "48 of 48 messages were worked on"},
 		{"kept", nil, "delay 5s", "0 of 12 messages were worked on, 12 have not arrived: at this delay"},
 		{"kept", nil, "delay 1100ms heartbeat 1s", "0 of 12 messages were worked on, 12 have not arrived: at this delay"},
+		{"routed", []lab.Action{{At: 1700 * sim.Millisecond, Do: "crash producer/0"}}, "strays 4", "#3 fitted no binding and does not count"},
+		{"routed", []lab.Action{{At: 1700 * sim.Millisecond, Do: "crash producer/0"}}, "strays 4 mandatory true", "#3 fitted no binding and does not count"},
 		{"routed", nil, "delay 5s", "no message has reached"},
 		{"ends", nil, "delay 5s bad 3", "no consumer has met a message that cannot"},
 		{"ends", restarts, "exchange default bad 1 refusal requeue persistent false messages 1 work 100ms", "#0 was lost before it was put aside"},
