@@ -41,6 +41,7 @@ func TestSomeSendLater(t *testing.T) {
 		want   [len(systems)]sim.Time
 	}{
 		{lab.Run{Settings: lab.Settings("delay", "500ms")}, 0, [...]sim.Time{begins, 5060 * ms, 3040 * ms, 3000 * ms}},
+		{lab.Run{Settings: lab.Settings("delay", "500ms")}, 1, [...]sim.Time{1700 * ms, 5260 * ms, 3240 * ms, 3200 * ms}},
 		{lab.Run{Script: brokerDies}, 20, [...]sim.Time{5500 * ms, 5500 * ms, 5920 * ms, 5500 * ms}},
 	} {
 		c.run.Lab, c.run.Seed = &Compare, 1
