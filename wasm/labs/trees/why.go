@@ -315,7 +315,8 @@ func (g *group) stuck(past *lab.Past, node sim.NodeID, number plumtree.Number) l
 			}
 		}
 	})
-	causes := lab.All(past.Event(lost), g.unnoticed(past, without, late, sent), coming)
+	intact := coming != nil && g.brokenBranch(past, node, number, past.Now()) == nil // then a neighbour that is gone holds nothing up
+	causes := lab.All(past.Event(lost), lab.If(!intact, g.unnoticed(past, without, late, sent)), coming)
 	switch {
 	case coming != nil:
 	case border != nil:
