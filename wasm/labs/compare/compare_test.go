@@ -65,6 +65,25 @@ func TestSomeSendLater(t *testing.T) {
 	}
 }
 
+// Heartbeats that overlap on a long link are no messages. If the run waits for them, they swell its figures.
+func TestEndsOnALongLink(t *testing.T) {
+	for _, delay := range []string{"400ms", "500ms", "1s"} {
+		for _, script := range [][]lab.Action{nil, each(12*sim.Second, "crash {consumer}/0")} {
+			run := lab.Run{Lab: &Compare, Seed: 1, Settings: lab.Settings("settings", "fast", "delay", delay), Script: script}
+			p, _, err := lab.Open(run)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if p.Advance(sim.Forever, 1<<20); p.Now() >= p.World.End {
+				t.Errorf("delay %s, %v: the run lasts until its time is up, %v", delay, script, p.Now())
+			}
+			if run.Version = 8; run.Repeats() {
+				t.Errorf("delay %s: an older link gets no notice", delay)
+			}
+		}
+	}
+}
+
 func TestOvertaken(t *testing.T) {
 	for _, test := range []struct {
 		done []sim.Time // 0: never

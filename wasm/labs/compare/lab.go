@@ -13,7 +13,7 @@ import (
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 8, SameSince: 5, // before that, the systems had unequal disks and packets
+	ID: "queue/compare", Version: 9, SameSince: 5, // before that, the systems had unequal disks and packets
 	Corrections: []lab.Correction{
 		// ActiveMQ's clients waited for ever for a CONNECTED that was lost.
 		{Version: 6, Touches: stompclient.MayLoseGreeting},
@@ -28,6 +28,10 @@ var Compare = lab.Lab{
 		// ActiveMQ read on behind a SEND that waited for room in its store.
 		{Version: 8, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Choice("settings") == "safe" && activemq.MayFillLane(v.Int("messages"), v.Int("size"))
+		}},
+		// RabbitMQ's heartbeats overlapped, and were waited for until the time was up.
+		{Version: 9, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Choice("settings") == "fast" && v.Time("delay")+v.Time("jitter") >= 250*sim.Millisecond
 		}},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},

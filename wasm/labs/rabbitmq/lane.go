@@ -11,7 +11,7 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 	p := plan{
 		producers: 1, brokers: 1, consumers: l.Consumers, messages: l.Messages, size: l.Size, starts: l.From, every: l.Every, work: l.Work, slow: l.Slow,
 		heartbeat: sim.Second, noAck: true, recovers: true, topology: topologyOf("default", nil), cluster: rabbitmq.Config{Name: "rabbit@broker-0"},
-		link: l.Link, lane: "rabbitmq-", kinds: laneKinds[:],
+		link: l.Link, beatBytes: laneBeatBytes(l.Link), lane: "rabbitmq-", kinds: laneKinds[:],
 	}
 	if l.Safe {
 		p.noAck, p.prefetch, p.confirms, p.persistent = false, 1, true, true
@@ -23,6 +23,12 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 	return &messages.Lane{History: &w.History, World: world, Roles: []sim.RoleID{first, first + 1, first + 2}, Over: w.over, Holds: w.waitAt,
 		Works: messages.WorksOn(w.consumers.Member, func(c *consumer) []job { return c.jobs }),
 		Sent:  func() (packets, bytes int) { return messages.Sum(w.producers.Sent, w.servers.Sent, w.consumers.Sent) }}
+}
+
+// laneBeatBytes is what a lane's heartbeats, two a second, come to before the first is acknowledged.
+func laneBeatBytes(link sim.Link) int {
+	const size, every = 8, sim.Second / 2
+	return size * int(1+2*(link.Delay+link.Jitter)/every)
 }
 
 var laneKinds = [...]uint8{

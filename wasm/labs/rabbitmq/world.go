@@ -20,6 +20,7 @@ type plan struct {
 	producers, brokers, consumers int
 	messages                      int // of each producer
 	every, work, heartbeat        sim.Time
+	beatBytes                     int      // of a lane: so much on a stream may be heartbeats alone
 	from, late                    sim.Time // when consumers come, and how much later each than the one before
 	starts                        sim.Time // when producers publish first; 0: when they can
 	slow                          int      // how many times as long the first consumer works; 0: as long
@@ -328,10 +329,13 @@ func (w *world) awaitsConsumer() (some bool) {
 // underWay says whether a stream has messages of which nobody keeps a copy.
 func (w *world) underWay() (some bool) {
 	p := &w.plan
-	for i := range p.producers {
-		some = some || !p.confirms && messages.UnderWay(w.net, w.first+sim.NodeID(i), w.producers.Host(i))
+	sends := func(node sim.NodeID, h *sim.Host) bool {
+		return messages.UnderWay(w.net, node, h) && lab.UnderWay(w.net, node, h, func(s *sim.Stream) bool { return s.Unacknowledged() > p.beatBytes })
 	}
-	return some || p.noAck && messages.UnderWay(w.net, w.broker(0), w.servers.Host(0))
+	for i := range p.producers {
+		some = some || !p.confirms && sends(w.first+sim.NodeID(i), w.producers.Host(i))
+	}
+	return some || p.noAck && sends(w.broker(0), w.servers.Host(0))
 }
 
 // mayArrive says whether what is underWay may be messages. Long after the last one it is not, if there is
