@@ -97,3 +97,12 @@ func TestWhyAKeysOrderIsLostInOneGroup(t *testing.T) {
 		wantCause(t, past.WhyCheck(check), want, "#3 is the next record")
 	}
 }
+
+// Its offset is committed before the work, which goes on after the pause.
+func TestAResumedConsumerStillWorksOnItsRecord(t *testing.T) {
+	at := func(ms sim.Time, do string) lab.Action { return lab.Action{At: ms * sim.Millisecond, Do: do} }
+	pause := at(3500, "pause consumer/0")
+	wantCause(t, midst(t, &PTP, "too-early", 3800, pause, at(3700, "resume consumer/0")).WhyMessage(0), "consumer/0 begins to work", "does not finish")
+	wantCause(t, midst(t, &PTP, "too-early", 3800, pause).WhyMessage(0), "does not finish", "begins to work")
+	wantCause(t, midst(t, &PTP, "too-early", 8000, pause, at(5000, "crash consumer/0"), at(5500, "restart consumer/0")).WhyMessage(0), "does not finish", "begins to work")
+}

@@ -269,7 +269,8 @@ func (w *cluster) whySkipped(past *lab.Past, at write, group int) lab.Causes {
 	})
 	taken := w.ofRecord(at.number, noteTaken)
 	begun := past.Last(nil, func(e *sim.Event) bool { return taken(e) && slices.Contains(members, e.Node) })
-	if begun != nil && w.plan.commit != commitAfter {
+	// After a pause that is over, the work goes on.
+	if begun != nil && w.plan.commit != commitAfter && lab.Or(past.Crashes(begun.Node, begun.At, past.Now()), past.StoppedNow(begun.Node)) != nil {
 		stopped := past.Stopped(begun.Node, begun.At, begun.At+w.plan.work(int(begun.Node-w.consumerID(0))))
 		if causes := lab.At(begun.At, "%s takes #%d, and does not finish its work", "%s 取走了 #%d，却没有处理完", w.net.Name(begun.Node), at.number).OnlyBecause(stopped); causes != nil && (beyond != nil || w.plan.commit == commitBefore) {
 			return lab.All(causes, lab.At(begun.At, "the offset behind #%d is committed all the same, so nobody gets it again", "#%d 之后的偏移量却已经提交，别人不会再读到它", at.number).Because(past.Setting("commit")))
