@@ -103,8 +103,8 @@ func (p *Push) unanswered(past *lab.Past, client, broker sim.NodeID, from, until
 		return s.Is == Closes && s.Node == client && s.At >= from && p.shut(past, s.Peer, s.At) != nil
 	}); closed != nil {
 		ended = p.Closed(past, closed)
-	} else if p.ChannelClosed != nil {
-		ended = p.ChannelClosed(past, client, from, until)
+	} else {
+		ended = p.channelClosed(past, client, from, until)
 	}
 	if ended == nil {
 		return p.Hindered(past, client, broker, from, until)
@@ -125,6 +125,13 @@ func (p *Push) shut(past *lab.Past, broker sim.NodeID, at sim.Time) lab.Causes {
 		return nil
 	}
 	return p.Shut(past, broker, at)
+}
+
+func (p *Push) channelClosed(past *lab.Past, client sim.NodeID, from, until sim.Time) lab.Causes {
+	if p.ChannelClosed == nil {
+		return nil
+	}
+	return p.ChannelClosed(past, client, from, until)
 }
 
 // orShutdown explains by a shutdown what has gone wrong between two instants, if no fault does.
@@ -163,7 +170,7 @@ func left(past *lab.Past, client sim.NodeID, from, until sim.Time) lab.Causes {
 	return past.Told(past.Last(nil, lab.During(from, until, past.OrderTo(client))))
 }
 
-// Apart is why a client has no connection now; nil if it has one.
+// Apart is why a client has no connection now, or no channel on it; nil if it has.
 func (p *Push) Apart(past *lab.Past, node sim.NodeID) lab.Causes {
 	c, now, name := p.Client(node), past.Now(), p.Net.Name(node)
 	if stopped := past.StoppedNow(node); stopped != nil || c.Open {
@@ -181,6 +188,9 @@ func (p *Push) Apart(past *lab.Past, node sim.NodeID) lab.Causes {
 			return lab.All(closed, resigned)
 		}
 		return lab.All(closed, lab.At(0, "%s does not get through to %s", "%s 连不上 %s", name, broker).OnlyBecause(bars))
+	}
+	if closed := p.channelClosed(past, node, now-p.AnswerTime(), now); closed != nil { // it is opening another
+		return closed
 	}
 	return lab.At(max(born, c.Comes), "%s has not been greeted by %s yet", "%s 还没有与 %s 完成握手", name, broker).Because(lab.Or(bars, p.Hindered(past, node, c.Broker, max(born, c.Comes), now)), resigned)
 }

@@ -398,7 +398,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 		return messages.Progress(past, w.Made[p.member], w.plan.messages)
 	case c != nil:
 		return lab.All(w.push.Consumer(past, node, w.broker(c.at), past.Last(nil, lab.Noted(node, noteBegins))),
-			lab.If(w.state(node) == stateIdle, w.elsewhere(past, c)))
+			lab.If(w.state(node) == stateIdle, w.elsewhere(past, c)), w.turnedAway(past, c))
 	case s == nil:
 		return nil
 	case w.state(node) == stateShut:
@@ -421,6 +421,12 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 // resigned says whether a client has hung up for good.
 func (c *client) resigned() bool {
 	return c.conn != nil && c.amqp.State() == amqp.Ended && !c.w.plan.recovers
+}
+
+// turnedAway is why an idle consumer has to ask for its queue once more; nil if it has not.
+func (w *world) turnedAway(past *lab.Past, c *consumer) lab.Causes {
+	lastTry := past.Now() - redialAfter - 2*w.push.AnswerTime()
+	return lab.If(c.isOpen() && !c.ready && len(c.jobs) == 0, channelClosed(past, w.consumerID(c.member), lastTry, past.Now()))
 }
 
 // elsewhere says that no producer is in a consumer's virtual host; nil if one is.

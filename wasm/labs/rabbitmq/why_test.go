@@ -227,3 +227,22 @@ func TestWhyAFullQueueDropsAnUrgentMessage(t *testing.T) {
 		}
 	}
 }
+
+// consumer/0 is connected to broker/1 from 10.2 s on, and asks again and again for a queue whose master is away.
+func TestWhyAConsumerIsTurnedAway(t *testing.T) {
+	const consumer0 = 3 // after the producer and two brokers
+	p := opened(t, &Mirrors, "brokers=2 from=10s", "500ms crash broker/1; 3s restart broker/1; 5500ms send broker/0 stop")
+	for at := 11 * sim.Second; at < 11600*sim.Millisecond; at += 30 * sim.Millisecond {
+		playTo(p, at)
+		past := p.Recall(p.Now())
+		for !past.Advance(1 << 20) {
+		}
+		said := ""
+		for _, clause := range past.WhyNode(consumer0).Clauses() {
+			said += " / " + clause.Text.En
+		}
+		if !strings.Contains(said, "the node with queue 'orders'") || !strings.Contains(said, "broker/0 is to stop") || strings.Contains(said, "greeted") {
+			t.Errorf("at %v%s\nexpected the closed channel and the shutdown, and nothing of a greeting", at, said)
+		}
+	}
+}
