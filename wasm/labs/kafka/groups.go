@@ -32,8 +32,8 @@ var Groups = lab.Lab{
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{
-		En: "The members of a group share a topic's partitions: each partition has one owner, and when members come or go, a new generation shares them anew.",
-		Zh: "组内成员分担主题的分区：每个分区只分给一个成员；有成员加入或离开，就重新分配，代次加一。"},
+		En: "The members of a group share a topic's partitions: each partition has one owner, and when members come or go, a rebalance shares them anew, for the next generation.",
+		Zh: "组内成员分担主题的分区：每个分区只分给一个成员；有成员加入或离开，就重新分配（重平衡），代次加一。"},
 	Params: append([]lab.Param{
 		partitionsParam(4, 12), consumersParam(3, 10),
 		lab.SpanParam("join", 3*sim.Second, 600*sim.Second, lab.Text{En: "Next member after", Zh: "下一个成员隔多久"},

@@ -34,8 +34,8 @@ var Membership = lab.Lab{
 	},
 	Title: lab.Text{En: "Who is alive?", Zh: "成员管理：谁还在？"},
 	Claim: lab.Text{
-		En: "Each member probes one other a period and passes on what it hears: together they soon know who has crashed, at a cost that does not grow with the group.",
-		Zh: "每个成员每个周期只探测一个成员，并顺便转告听到的消息：大家很快就知道谁崩溃了，而且每个成员的开销不随规模增长。"},
+		En: "Each member probes one other a period and passes on what it hears: together they soon know who has crashed, at a cost that does not grow with the group. This is SWIM.",
+		Zh: "每个成员每个周期只探测一个成员，并顺便转告听到的消息：大家很快就知道谁崩溃了，而且每个成员的开销不随规模增长。这就是 SWIM。"},
 	Params: append([]lab.Param{
 		lab.IntParam("n", 30, 5, 10_000, lab.Text{En: "Members", Zh: "成员数"},
 			lab.Text{En: "How many members there are at the beginning. One more node can join.", Zh: "一开始有多少个成员。另有一个节点可以加入。"}),

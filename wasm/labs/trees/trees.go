@@ -52,8 +52,8 @@ var Trees = lab.Lab{
 	},
 	Title: lab.Text{En: "A tree that mends itself", Zh: "广播树：会自己修复的树"},
 	Claim: lab.Text{
-		En: "The first message floods, and what is superfluous is pruned: the next ones take the tree that is left, and a word from beside it mends a broken branch.",
-		Zh: "第一条消息洪泛，多余的链路随即剪掉，后面的消息只走剩下的树；树枝断了，旁边传来的通知会帮它接上。"},
+		En: "The first message floods, and what is superfluous is pruned: the next ones take the tree that is left, and a word from beside it mends a broken branch. This is Plumtree.",
+		Zh: "第一条消息洪泛，多余的链路随即剪掉，后面的消息只走剩下的树；树枝断了，旁边传来的通知会帮它接上。这就是 Plumtree。"},
 	Params: append([]lab.Param{
 		lab.IntParam("n", 40, 5, 10_000, lab.Text{En: "Nodes", Zh: "节点数"},
 			lab.Text{En: "How many nodes there are.", Zh: "网络中一共有多少个节点。"}),
