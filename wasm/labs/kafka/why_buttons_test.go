@@ -106,3 +106,14 @@ func TestAResumedConsumerStillWorksOnItsRecord(t *testing.T) {
 	wantCause(t, midst(t, &PTP, "too-early", 3800, pause).WhyMessage(0), "does not finish", "begins to work")
 	wantCause(t, midst(t, &PTP, "too-early", 8000, pause, at(5000, "crash consumer/0"), at(5500, "restart consumer/0")).WhyMessage(0), "does not finish", "begins to work")
 }
+
+// consumer/0 has begun with #4, and #6 is its next.
+func TestWhySaysWhoIsAtWork(t *testing.T) {
+	at := func(ms sim.Time, do string) lab.Action { return lab.Action{At: ms * sim.Millisecond, Do: do} }
+	cut := midst(t, &PTP, "", 5000, at(4700, "cut consumer/0 broker"))
+	wantCause(t, cut.WhyMessage(4), "consumer/0 begins to work", "gets nothing")
+	wantCause(t, midst(t, &PTP, "", 5000, at(4700, "crash broker/0")).WhyMessage(4), "consumer/0 begins to work", "no leader")
+	restarted := midst(t, &PTP, "", 5000, at(4700, "crash consumer/0"), at(4800, "restart consumer/0"))
+	wantCause(t, restarted.WhyMessage(4), "consumer/0 crashes", "begins to work")
+	wantCause(t, restarted.WhyMessage(6), "consumer/0 crashes", "still at work")
+}

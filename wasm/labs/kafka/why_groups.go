@@ -198,8 +198,22 @@ func (w *cluster) resumes(past *lab.Past, assigned *sim.Event) lab.Causes {
 	return lab.At(assigned.At, "%s goes on from the last offset that was committed", "%s 从最后提交的偏移量接着读", w.net.Name(assigned.Node)).Because(past.WhyEvent(assigned))
 }
 
+// atWork is when a consumer took the record that it works on now; nil if it works on none.
+func (w *cluster) atWork(past *lab.Past, consumer sim.NodeID) *sim.Event {
+	_, member := w.split(consumer)
+	if r := w.consumers.Member(member); r == nil || !r.busy || past.StoppedNow(consumer) != nil {
+		return nil
+	}
+	return past.Last(nil, lab.Noted(consumer, noteTaken))
+}
+
 // whyUnread is why a group has not worked on a record that was written.
 func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
+	for _, member := range w.members(group) { // who has the record needs no broker to finish it
+		if work := w.atWork(past, member); work != nil && w.ofRecord(at.number, noteTaken)(work) {
+			return past.Told(work)
+		}
+	}
 	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
 	switch {
 	case at.offset < state.Start:
@@ -346,11 +360,9 @@ func (w *cluster) whyBehind(past *lab.Past, at write, group int, leader sim.Node
 		}
 		return lab.All(causes, lab.At(0, "no other member of its group can take over", "组里也没有别的成员能接手").OnlyBecause(others))
 	}
-	if work := past.Last(nil, lab.Noted(owner, noteTaken, noteRead)); work != nil && work.Code == noteTaken {
-		if number, _, _ := unpack(work.Value); number != at.number {
-			return lab.At(work.At, "%s, which reads partition %s, is still at work on #%d", "负责分区 %[2]s 的 %[1]s 还在处理 #%[3]d", name, where, number)
-		}
-		return past.Told(work)
+	if work := w.atWork(past, owner); work != nil {
+		number, _, _ := unpack(work.Value)
+		return lab.At(work.At, "%s, which reads partition %s, is still at work on #%d", "负责分区 %[2]s 的 %[1]s 还在处理 #%[3]d", name, where, number)
 	}
 	if dropped := w.dropped(past, owner, w.rollsOf(group, nil)); dropped != nil {
 		return lab.At(0, "%s, which had partition %s, is no longer in the group", "原来负责分区 %[2]s 的 %[1]s 已经不在组里了", name, where).Because(dropped)
