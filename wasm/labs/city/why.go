@@ -366,7 +366,10 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 		}
 		return lab.At(0, "no order waits for the warehouse", "没有订单在等仓库")
 	case *warehouse:
-		return w.push.Consumer(past, node, w.queue(), past.Last(nil, lab.Noted(node, notePacks)))
+		if t.parcel != nil { // also without a connection
+			return past.Event(past.Last(nil, lab.Noted(node, notePacks)))
+		}
+		return w.push.Consumer(past, node, w.queue(), nil)
 	}
 	return nil
 }

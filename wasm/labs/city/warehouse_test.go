@@ -1,0 +1,29 @@
+package city
+
+import (
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
+	"grapevine/wasm/sim"
+)
+
+// The queue hangs up on the paused warehouse, which then finishes its parcel without a connection.
+func TestWhyTheWarehouseWorksWithoutAConnection(t *testing.T) {
+	script := []lab.Action{{At: 2 * sim.Second, Do: "pause warehouse/0"}, {At: 6 * sim.Second, Do: "resume warehouse/0"}}
+	p, faults, err := lab.Open(lab.Run{Lab: &Shop, Seed: 1, Script: script, Scripted: true})
+	if err != nil || len(faults) > 0 {
+		t.Fatal(err, faults)
+	}
+	warehouse := sim.NodeID(p.World.Net.Nodes() - 1)
+	p.Advance(6100*sim.Millisecond, 1<<20)
+	past := p.Recall(p.Now())
+	for !past.Advance(1 << 20) {
+	}
+	if p.World.State(warehouse) != orders.Works {
+		t.Fatal("the warehouse is not at work")
+	}
+	if got, want := past.WhyNode(warehouse).Clauses()[0].Text.En, "warehouse/0 packs #1"; got != want {
+		t.Errorf("it works because %q, expected %q", got, want)
+	}
+}
