@@ -151,11 +151,7 @@ func (w *world) whyUnqueued(past *lab.Past, number int) lab.Causes {
 	if w.fate(number) == vanished { // it was published once, for the master of that time
 		master = w.master(0, m.Sent)
 	}
-	if p, _, _ := w.split(producer); p.transacts() && slices.ContainsFunc(p.open.parts, func(m part) bool { return m.number == number }) {
-		return lab.At(m.Sent, "#%d belongs to a transaction that its producer has not committed yet", "#%d 所在的事务，生产者还没有提交", number).
-			Because(lab.Or(w.push.Apart(past, producer), past.Setting("together")))
-	}
-	if causes := w.tooSlow(past); causes != nil {
+	if causes := lab.Or(w.uncommitted(past, number), w.tooSlow(past)); causes != nil {
 		return causes
 	}
 	if refusal := w.about(past, nil, number, noteRefused); refusal != nil {
