@@ -211,6 +211,16 @@ func TestComparedFiguresAlone(t *testing.T) {
 	}
 }
 
+// Two runs may part and yet come to the same figures.
+func TestComparedEventsAlone(t *testing.T) {
+	m := New(English, Light)
+	m.Before = "queue/rabbitmq?seed=1"
+	m.Compared = &api.Compared{Over: true, Here: &api.EventReport{At: 1}}
+	if got := viewCompared(&m).HTML(); strings.Contains(got, "<table") || !strings.Contains(got, wOpenBefore.En) {
+		t.Errorf("expected the link to the run before, and no table, got %s", got)
+	}
+}
+
 // A packet that is a byte longer comes a microsecond later: rounded, the first difference would be none.
 func TestComparedInstantsThatRoundAlike(t *testing.T) {
 	m := New(English, Light)

@@ -45,8 +45,10 @@ func viewCompared(m *Model) *Node {
 		section.add(el("p", Attr{"key", "ask"}, m.say(wAlike)))
 		return section
 	}
-	section.add(el("table.metrics", Attr{"key", "table"}, el("thead", el("tr", el("th"), el("th", Attr{"scope", "col"}, m.say(wHere)), el("th", Attr{"scope", "col"}, m.say(wBefore)))), rows),
-		el("p", Attr{"key", "open"}, el("a", attr("href", "#"+m.Before), m.say(wOpenBefore))))
+	if len(rows.Children) > 0 {
+		section.add(el("table.metrics", Attr{"key", "table"}, el("thead", el("tr", el("th"), el("th", Attr{"scope", "col"}, m.say(wHere)), el("th", Attr{"scope", "col"}, m.say(wBefore)))), rows))
+	}
+	section.add(el("p", Attr{"key", "open"}, el("a", attr("href", "#"+m.Before), m.say(wOpenBefore))))
 	return section
 }
 
