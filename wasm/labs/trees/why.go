@@ -84,14 +84,25 @@ func (g *group) whyHas(past *lab.Past, node sim.NodeID, number plumtree.Number) 
 	return causes
 }
 
-// brokenBranch is what has befallen the way by which the message before came to a node, if
-// both are of one sender.
-func (g *group) brokenBranch(past *lab.Past, node sim.NodeID, number plumtree.Number, until sim.Time) lab.Causes {
-	events, sends := way(g.arrivals(past, number-1), node), past.Last(nil, of(sim.Nobody, number, noteSends))
-	if events == nil || sends == nil || sends.Node != events[len(events)-1].Node {
+// branch is the arrivals that lie between two nodes: their ways, without what these share.
+func branch(first []*sim.Event, from, to sim.NodeID) []*sim.Event {
+	back, on := way(first, from), way(first, to)
+	if back == nil || on == nil {
 		return nil
 	}
-	for _, e := range events[:len(events)-1] {
+	for len(back) > 0 && len(on) > 0 && back[len(back)-1] == on[len(on)-1] {
+		back, on = back[:len(back)-1], on[:len(on)-1]
+	}
+	return append(on, back...)
+}
+
+// brokenBranch is what has befallen the tree of the message before, between a message's sender and a node.
+func (g *group) brokenBranch(past *lab.Past, node sim.NodeID, number plumtree.Number, until sim.Time) lab.Causes {
+	sends := past.Last(nil, of(sim.Nobody, number, noteSends))
+	if sends == nil {
+		return nil
+	}
+	for _, e := range branch(g.arrivals(past, number-1), sends.Node, node) {
 		if broken := past.Between(e.Peer, e.Node, sends.At, until); broken != nil {
 			return lab.At(0, "the way that #%d took is disturbed between %s and %s", "#%d 走过的那条路，在 %s 与 %s 之间出了问题", number-1, g.net.Name(e.Peer), g.net.Name(e.Node)).Because(broken)
 		}
