@@ -336,6 +336,12 @@ func (k *Consumer) Positions() []Position {
 	return positions
 }
 
+// Holds says whether the consumer has fetched an offset that Take has not come to yet.
+func (k *Consumer) Holds(topic string, partition int32, offset int64) bool {
+	s := k.source(topic, partition)
+	return s != nil && s.untaken() && s.next <= offset && offset < s.fetchAt
+}
+
 // Leader returns the broker that the consumer takes for a partition's leader; -1: none,
 // or the partition is not read.
 func (k *Consumer) Leader(topic string, partition int32) int32 {

@@ -117,3 +117,13 @@ func TestWhySaysWhoIsAtWork(t *testing.T) {
 	wantCause(t, restarted.WhyMessage(4), "consumer/0 crashes", "begins to work")
 	wantCause(t, restarted.WhyMessage(6), "consumer/0 crashes", "still at work")
 }
+
+// A consumer works on what it has fetched, whatever becomes of the log or of the link to it.
+func TestWhyKnowsWhatAConsumerHasFetched(t *testing.T) {
+	short, cut := Kafka, []lab.Action{{At: 4700 * sim.Millisecond, Do: "cut consumer/0 broker"}}
+	short.Presets = []lab.Preset{{ID: "short", Settings: lab.Settings("retention", "2s", "work", "2s")}}
+	wantCause(t, midst(t, &short, "short", 11137).WhyMessage(8), "consumer/0 has fetched #8", "no consumer has come so far")
+	past := midst(t, &PTP, "", 5000, cut...)
+	wantCause(t, past.WhyMessage(6), "consumer/0 has fetched #6, and is still at work on #4", "gets nothing")
+	wantCause(t, midst(t, &PTP, "", 5500, cut...).WhyMessage(12), "gets nothing", "has fetched") // written after the cut
+}

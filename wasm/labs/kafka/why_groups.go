@@ -207,12 +207,29 @@ func (w *cluster) atWork(past *lab.Past, consumer sim.NodeID) *sim.Event {
 	return past.Last(nil, lab.Noted(consumer, noteTaken))
 }
 
-// whyUnread is why a group has not worked on a record that was written.
-func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
-	for _, member := range w.members(group) { // who has the record needs no broker to finish it
-		if work := w.atWork(past, member); work != nil && w.ofRecord(at.number, noteTaken)(work) {
+// inHand is why a record waits that a member of a group has already; nil if none that is at work has it.
+func (w *cluster) inHand(past *lab.Past, at write, group int) (waits lab.Causes) {
+	for _, node := range w.members(group) {
+		work := w.atWork(past, node)
+		if work == nil {
+			continue
+		}
+		number, _, _ := unpack(work.Value)
+		if number == at.number {
 			return past.Told(work)
 		}
+		_, member := w.split(node)
+		if r := w.consumers.Member(member); r.consumer != nil && !r.closing && r.consumer.Holds(w.plan.topics[at.topic], at.partition, at.offset) {
+			waits = lab.At(work.At, "%s has fetched #%d, and is still at work on #%d", "%s 已经拉取到 #%d，但还在处理 #%d", w.net.Name(node), at.number, number)
+		}
+	}
+	return waits
+}
+
+// whyUnread is why a group has not worked on a record that was written.
+func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
+	if causes := w.inHand(past, at, group); causes != nil { // who has the record needs no broker to finish it
+		return causes
 	}
 	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
 	switch {
