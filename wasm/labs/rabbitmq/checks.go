@@ -91,7 +91,7 @@ func (w *world) ended() lab.Text {
 		one, many, zh string
 	}{
 		{inQueue, "lies in a queue", "lie in a queue", "在队列里"},
-		{dead, "is among the dead letters", "are among the dead letters", "在死信队列里"},
+		{dead, "is among the dead letters", "are among the dead letters", "成了死信"},
 		{returned, "came back", "came back", "被退回"},
 		{returning, "is to come back", "are to come back", "即将退回"},
 		{unroutable, "reached no queue", "reached no queue", "没有进任何队列"},

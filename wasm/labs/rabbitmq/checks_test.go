@@ -283,3 +283,19 @@ func TestRoutedSpeaksOfBindings(t *testing.T) {
 		t.Errorf("%v: %s, expected to hold: %s", c.State, c.Check.Claim.En, want)
 	}
 }
+
+// The checks count what queues have got, not what consumers have finished or left in them.
+func TestChineseVerdictsSayNoMoreThanIsCounted(t *testing.T) {
+	for _, c := range []struct{ settings, script, check, want string }{
+		{"exchange=default transactions=all together=4 bad=4", "0s heal", "whole", "没有哪份订单只有一部分进了队列：处理了 9 条消息"},
+		{"exchange=default ttl=1s dead=true work=2s", "3s send consumer/1 consume dead%20letters", "kept", "7 条成了死信"},
+	} {
+		p := opened(t, &Exchanges, c.settings, c.script)
+		playTo(p, sim.Forever)
+		all := p.Checks()
+		got := all[slices.IndexFunc(all, func(s lab.Standing) bool { return s.Check.Name == c.check })].Detail.Zh
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%s: %q, expected %q", c.settings, got, c.want)
+		}
+	}
+}

@@ -15,7 +15,7 @@ func (w *world) metrics() []lab.Metric {
 		return lab.Metric{Name: name, Label: lab.Text{En: en, Zh: zh}, Value: float64(n)}
 	}
 	all := slices.Concat(w.Sending(), w.Reading(), []lab.Metric{
-		number("dead", "among the dead letters", "死信队列里的消息", dead),
+		number("dead", "among the dead letters", "成了死信的消息", dead),
 		number("dropped", "thrown away", "被丢掉的消息", dropped), // by queues, or by consumers that send no acknowledgements
 		number("lost", "lost", "丢失的消息", lost, vanished),
 	})
