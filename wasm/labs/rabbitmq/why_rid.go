@@ -50,7 +50,7 @@ func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) l
 	cannot, droppers := past.Event(w.about(past, e, number, noteCannot)), w.became[number].dropped
 	switch reason {
 	case reasons[rabbitmq.Rejected]:
-		return lab.All(cannot, past.Setting("refusal"), lab.If(e.Code == noteDropped, past.Setting("dead")))
+		return lab.All(cannot, past.Setting("refusal"), lab.If(e.Code == noteDropped && w.argument("x-dead-letter-exchange") == nil, past.Setting("dead")))
 	case reasons[rabbitmq.Expired]:
 		ttl := lab.Or(w.importedWith(past, "x-message-ttl"), past.Setting("ttl"))
 		if back := w.about(past, e, number, noteBack); back != nil {

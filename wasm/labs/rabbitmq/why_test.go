@@ -246,3 +246,27 @@ func TestWhyAConsumerIsTurnedAway(t *testing.T) {
 		}
 	}
 }
+
+// The setting gives a dead letter exchange to the queues that are worked on, not to that of the dead letters.
+func TestWhyARefusedMessageIsThrownAway(t *testing.T) {
+	for _, c := range []struct {
+		settings, script string
+		blamed           bool
+	}{
+		{"bad=4", "0s heal", true},
+		{"bad=4 dead=true", "3s send consumer/0 consume dead%20letters", false},
+	} {
+		p := opened(t, &Exchanges, c.settings, c.script)
+		playTo(p, sim.Forever)
+		past := p.Recall(p.Now())
+		for !past.Advance(1 << 20) {
+		}
+		said := ""
+		for _, clause := range past.WhyMessage(3).Clauses() {
+			said += " / " + clause.Text.En
+		}
+		if !strings.Contains(said, "throws #3 away") || strings.Contains(said, "“Dead letter exchange” is switched") != c.blamed {
+			t.Errorf("%s%s\nexpected that the setting is named only if it is off", c.settings, said)
+		}
+	}
+}
