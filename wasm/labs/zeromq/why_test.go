@@ -226,3 +226,19 @@ func TestWhyOneSubMissesWhatARestartedPubSends(t *testing.T) {
 		t.Errorf("expected %q in %v", want, said)
 	}
 }
+
+// Its patience is not over, so there is no span of time to speak of.
+func TestWhyAReqWaits(t *testing.T) {
+	const want = "it asks #0, and has had no answer yet"
+	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("pattern", "req-rep")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(700*sim.Millisecond, 1<<20)
+	past := p.Recall(p.Now())
+	past.Advance(1 << 20)
+	id, _ := p.World.Net.Named("req/0")
+	if said := past.WhyNode(id).Clauses(); len(said) == 0 || said[0].Text.En != want {
+		t.Errorf("expected %q first in %v", want, said)
+	}
+}
