@@ -67,7 +67,7 @@ var GRPC = lab.Lab{
 		lab.IntParam("messages", 5, 1, 500, lab.Text{En: "Messages", Zh: "消息数"},
 			lab.Text{En: "How many messages a streaming call has.", Zh: "一次流式调用有多少条消息。"}),
 		lab.SpanParam("work", 40*sim.Millisecond, 60*sim.Second, lab.Text{En: "Work", Zh: "处理用时"},
-			lab.Text{En: "How long a server works on each message.", Zh: "服务器处理每条消息要多久。"}),
+			lab.Text{En: "How long a server works on each message that it receives.", Zh: "服务器处理收到的每条消息要多久。"}),
 		lab.SpanParam("read", 20*sim.Millisecond, 60*sim.Second, lab.Text{En: "Reading", Zh: "读取用时"},
 			lab.Text{En: "How long a client takes to read a message.", Zh: "客户端读一条消息要多久。"}),
 		lab.SpanParam("gap", 30*sim.Millisecond, 60*sim.Second, lab.Text{En: "Gap", Zh: "发送间隔"},
