@@ -127,3 +127,9 @@ func TestWhyKnowsWhatAConsumerHasFetched(t *testing.T) {
 	wantCause(t, past.WhyMessage(6), "consumer/0 has fetched #6, and is still at work on #4", "gets nothing")
 	wantCause(t, midst(t, &PTP, "", 5500, cut...).WhyMessage(12), "gets nothing", "has fetched") // written after the cut
 }
+
+// consumer/0 has finished its record, and the coordinator has not answered its leaving yet.
+func TestALeavingConsumerWaitsForNoMoreRecords(t *testing.T) {
+	past := midst(t, &PTP, "", 5500, lab.Action{At: 5 * sim.Second, Do: "send consumer/0 close"})
+	wantCause(t, past.WhyNode(nodeNamed(past, "consumer/0")), "consumer/0 leaves", "waits for more")
+}

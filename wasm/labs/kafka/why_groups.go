@@ -76,6 +76,8 @@ func (w *cluster) whyIdle(past *lab.Past, node sim.NodeID, r *consumerNode) lab.
 	positions, hindered := r.consumer.Positions(), w.apart(past, node, past.Now(), past.Now())
 	last := past.LastInLife(nil, node, noteIdle, noteAssigned, noteRevoked, noteLost)
 	switch {
+	case r.leaving:
+		return w.left(past, node, past.Now())
 	case len(positions) == 0 && (r.joining() || r.consumer.Membership() == "preparing"):
 		return lab.At(0, "it has no partitions to read until its group has shared them out", "消费者组分好分区之前，它没有分区可读").Because(past.Event(last), hindered)
 	case last != nil && last.Code == noteIdle:
