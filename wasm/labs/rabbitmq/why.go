@@ -2,6 +2,7 @@ package rabbitmq
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -69,7 +70,7 @@ func (w *world) queueOf(number, id int) messages.Queue {
 		for _, state := range b.Queues(vhost) {
 			if state.Name == name && state.Leader == member && state.Serves && !q.Held {
 				q.Broker = w.broker(member)
-				w.find(&q, b.Queue(vhost, name), number)
+				w.find(&q, b, vhost, name, number)
 			}
 		}
 	})
@@ -79,13 +80,15 @@ func (w *world) queueOf(number, id int) messages.Queue {
 			b = s.heir()
 		}
 		if b != nil {
-			w.find(&q, b.Queue(vhost, name), number)
+			w.find(&q, b, vhost, name, number)
 		}
 	}
 	return q
 }
 
-func (w *world) find(q *messages.Queue, all []rabbitmq.Held, number int) {
+// find locates a message by its turn, which with priorities is not the order of arrival.
+func (w *world) find(q *messages.Queue, b *rabbitmq.Broker, vhost, name string, number int) {
+	all, _ := b.Front(vhost, name, math.MaxInt)
 	q.Locate(len(all), func(i int) (is, given bool) {
 		n, ok := w.Number(all[i].Body)
 		return ok && n == number, all[i].Given

@@ -270,3 +270,21 @@ func TestWhyARefusedMessageIsThrownAway(t *testing.T) {
 		}
 	}
 }
+
+// At 1,250 ms the urgent #5 is put before #2, #3 and #4.
+func TestWhyCountsWhatWaitsAheadByPriority(t *testing.T) {
+	p := opened(t, &Exchanges, "exchange=default urgent=6 consumers=1 every=150ms work=500ms", "0s heal")
+	playTo(p, 1500*sim.Millisecond)
+	past := p.Recall(p.Now())
+	for !past.Advance(1 << 20) {
+	}
+	for number, want := range map[int]string{
+		5: "#5 waits at broker/0",
+		2: "#2 waits at broker/0, behind 1 more",
+		6: "#6 waits at broker/0, behind 4 more",
+	} {
+		if got := past.WhyMessage(number).Clauses()[0].Text.En; got != want {
+			t.Errorf("%q, expected %q", got, want)
+		}
+	}
+}
