@@ -71,7 +71,7 @@ var GRPC = lab.Lab{
 		lab.SpanParam("read", 20*sim.Millisecond, 60*sim.Second, lab.Text{En: "Reading", Zh: "读取用时"},
 			lab.Text{En: "How long a client takes to read a message.", Zh: "客户端读一条消息要多久。"}),
 		lab.SpanParam("gap", 30*sim.Millisecond, 60*sim.Second, lab.Text{En: "Gap", Zh: "发送间隔"},
-			lab.Text{En: "How long a client takes to make its next message, in a call that streams them.", Zh: "流式调用里，客户端隔多久准备好下一条消息。"}),
+			lab.Text{En: "How long a client takes to make its next message, in client streaming.", Zh: "客户端流式调用里，客户端隔多久准备好下一条消息。"}),
 		lab.SpanParam("think", 100*sim.Millisecond, 60*sim.Second, lab.Text{En: "Pause", Zh: "间隔"},
 			lab.Text{En: "How long a program waits from one call to the next.", Zh: "程序一次调用返回后隔多久再调用。"}),
 		lab.SpanParam("deadline", 2*sim.Second, 600*sim.Second, lab.Text{En: "Deadline", Zh: "截止时间"},
