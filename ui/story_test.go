@@ -101,6 +101,15 @@ func TestOddsAreTold(t *testing.T) {
 	}
 }
 
+func TestOddsThatRiseWithoutAMomentOrAnAction(t *testing.T) {
+	b := newBrowser(t)
+	b.status(api.Status{Metrics: []api.Metric{{Name: "sent"}}})
+	b.send(AskOdds{}, api.Odds{Rounds: 5, Chances: []api.Chance{{At: 0, Runs: 5}, {At: 2_000_000, Runs: 5, Failed: 1}, {At: 7_000_000, Runs: 5, Failed: 5}}})
+	if want := "Since 2.000 s, the share of runs in which it fails has risen from 20 % to 100 %."; !strings.Contains(b.html(), want) {
+		t.Errorf("the page does not say %q", want)
+	}
+}
+
 func TestComparedWithTheRunBefore(t *testing.T) {
 	b := newBrowser(t)
 	if strings.Contains(b.html(), "Compare with") || b.m.Before != "" {

@@ -119,6 +119,8 @@ func (m *Model) decided(o *api.Odds) []*Node {
 	}
 	if most == sure {
 		said = append(said, m.say(wOddsSure))
+	} else if len(said) == 0 {
+		said = append(said, m.say(wOddsRisen, formatMicros(after), percent(o.Chances[step-1]), percent(o.Chances[step])))
 	}
 	return append([]*Node{el("strong", m.say(wOddsAt, formatMicros(at)))}, linked(m.Lang, strings.Join(said, " "))...)
 }

@@ -199,6 +199,7 @@ var (
 	wOddsCode     = api.Text{En: "the nodes' program", Zh: "节点上的程序"}
 	wOddsShown    = api.Text{En: "It shows at", Zh: "结果显现于"}
 	wOddsSure     = api.Text{En: "With other luck it has failed in none of the runs from before that, and in all from then on.", Zh: "换了运气再试：从此前开始的一次也没失败，从此刻开始的每次都失败。"}
+	wOddsRisen    = api.Text{En: "Since %s, the share of runs in which it fails has risen from %d %% to %d %%.", Zh: "自 %s 以来，失败的运行所占比例从 %d%% 升到了 %d%%。"}
 	wOddsShare    = api.Text{En: "Share of runs in which it fails", Zh: "失败的运行所占比例"}
 	wOddsFew      = api.Text{En: "The bars show how often the check has failed, in fewer than the %d runs from each instant that were planned.", Zh: "横条是检验失败的比例。每个时刻原定运行 %d 次，现在还不够。"}
 	wOddsSoFar    = api.Text{En: "The bars show how often the check has failed so far, in few runs yet: they will change. In the end there are %d runs from each instant, with other luck and without the faults still to come.", Zh: "还在统计：横条是目前为止检验失败的比例，运行次数还少，比例会变。最后，每个时刻都会换运气继续运行 %d 次，并去掉之后才会发生的故障。"}
