@@ -443,6 +443,9 @@ func (w *world) unanswered(past *lab.Past, number int, until sim.Time) lab.Cause
 	default: // the connection may be stalled since a fault that is over
 		causes = w.apart(past, w.senderOf(number), asked, 0, until)
 	}
+	if until < past.Now() {
+		return lab.At(m.Sent, "it asks #%d, and no answer comes in that time", "它问了 #%d，这段时间里没有等到应答", number).Because(causes)
+	}
 	return lab.At(m.Sent, "it asks #%d, and has had no answer yet", "它问了 #%d，还没有等到应答", number).Because(causes)
 }
 
