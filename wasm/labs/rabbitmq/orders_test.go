@@ -78,10 +78,7 @@ func TestABrokerThatIsShutDownSynchronisesNothing(t *testing.T) {
 	const late = "500ms crash broker/1; 3s restart broker/1; "
 	for script, want := range map[string]bool{"7s send broker/0 sync": true, "5.5s send broker/0 stop; 7s send broker/0 sync": false} {
 		p := opened(t, &Mirrors, "brokers=2 from=10s", late+script)
-		playTo(p, 9*sim.Second)
-		past := p.Recall(p.Now())
-		for !past.Advance(1 << 20) {
-		}
+		past := recalled(p, 9*sim.Second)
 		if synced := past.Last(nil, lab.During(7*sim.Second, p.Now(), lab.Noted(sim.Nobody, noteSynced))) != nil; synced != want {
 			t.Errorf("%s: synchronised: %v, expected %v", script, synced, want)
 		}

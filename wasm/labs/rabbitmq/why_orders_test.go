@@ -26,14 +26,8 @@ func TestWhyNamesTheOrderThatDidIt(t *testing.T) {
 
 func TestWhyAChannelIsClosedAfterOtherOrders(t *testing.T) {
 	p := opened(t, &Exchanges, "", "1s send consumer/0 consume terrace; 2s send producer/0 message; 2.5s send producer/0 delete-queue terrace")
-	playTo(p, 4*sim.Second)
-	past := p.Recall(p.Now())
-	for !past.Advance(1 << 20) {
-	}
-	said := ""
-	for _, clause := range past.Event(past.Last(nil, lab.Noted(sim.Nobody, noteTrouble))).Clauses() {
-		said += " / " + clause.Text.En
-	}
+	past := recalled(p, 4*sim.Second)
+	said := inLine(past.Event(past.Last(nil, lab.Noted(sim.Nobody, noteTrouble))))
 	if !strings.HasSuffix(said, "“send consumer/0 consume terrace”") {
 		t.Errorf("%s\nexpected the order to consume", said)
 	}

@@ -9,6 +9,24 @@ import (
 	"grapevine/wasm/sim"
 )
 
+// recalled plays a run on to an instant, and gives its past.
+func recalled(p *lab.Play, at sim.Time) *lab.Past {
+	playTo(p, at)
+	past := p.Recall(p.Now())
+	for !past.Advance(1 << 20) {
+	}
+	return past
+}
+
+// inLine is an answer in English, with " / " before each clause.
+func inLine(causes lab.Causes) string {
+	var said strings.Builder
+	for _, clause := range causes.Clauses() {
+		said.WriteString(" / " + clause.Text.En)
+	}
+	return said.String()
+}
+
 // asked is a run with a check that fails, and words that its detail and its "Why?" have and lack.
 type asked struct {
 	settings, script, check string
@@ -215,10 +233,7 @@ func TestWhyAConsumerStandsIdle(t *testing.T) {
 
 func TestWhyAFullQueueDropsAnUrgentMessage(t *testing.T) {
 	p := opened(t, &Exchanges, "exchange=default consumers=1 urgent=6 length=3 every=150ms work=500ms", "0s heal")
-	playTo(p, sim.Forever)
-	past := p.Recall(p.Now())
-	for !past.Advance(1 << 20) {
-	}
+	past := recalled(p, sim.Forever)
 	// #5 is dropped as it comes; #2 is dropped as the oldest.
 	for number, want := range map[int]bool{5: true, 2: false} {
 		said := past.WhyMessage(number).Clauses()
@@ -233,14 +248,8 @@ func TestWhyAConsumerIsTurnedAway(t *testing.T) {
 	const consumer0 = 3 // after the producer and two brokers
 	p := opened(t, &Mirrors, "brokers=2 from=10s", "500ms crash broker/1; 3s restart broker/1; 5500ms send broker/0 stop")
 	for at := 11 * sim.Second; at < 11600*sim.Millisecond; at += 30 * sim.Millisecond {
-		playTo(p, at)
-		past := p.Recall(p.Now())
-		for !past.Advance(1 << 20) {
-		}
-		said := ""
-		for _, clause := range past.WhyNode(consumer0).Clauses() {
-			said += " / " + clause.Text.En
-		}
+		past := recalled(p, at)
+		said := inLine(past.WhyNode(consumer0))
 		if !strings.Contains(said, "the node with queue 'orders'") || !strings.Contains(said, "broker/0 is to stop") || strings.Contains(said, "greeted") {
 			t.Errorf("at %v%s\nexpected the closed channel and the shutdown, and nothing of a greeting", at, said)
 		}
@@ -257,14 +266,8 @@ func TestWhyARefusedMessageIsThrownAway(t *testing.T) {
 		{"bad=4 dead=true", "3s send consumer/0 consume dead%20letters", false},
 	} {
 		p := opened(t, &Exchanges, c.settings, c.script)
-		playTo(p, sim.Forever)
-		past := p.Recall(p.Now())
-		for !past.Advance(1 << 20) {
-		}
-		said := ""
-		for _, clause := range past.WhyMessage(3).Clauses() {
-			said += " / " + clause.Text.En
-		}
+		past := recalled(p, sim.Forever)
+		said := inLine(past.WhyMessage(3))
 		if !strings.Contains(said, "throws #3 away") || strings.Contains(said, "“Dead letter exchange” is switched") != c.blamed {
 			t.Errorf("%s%s\nexpected that the setting is named only if it is off", c.settings, said)
 		}
@@ -274,10 +277,7 @@ func TestWhyARefusedMessageIsThrownAway(t *testing.T) {
 // At 1,250 ms the urgent #5 is put before #2, #3 and #4.
 func TestWhyCountsWhatWaitsAheadByPriority(t *testing.T) {
 	p := opened(t, &Exchanges, "exchange=default urgent=6 consumers=1 every=150ms work=500ms", "0s heal")
-	playTo(p, 1500*sim.Millisecond)
-	past := p.Recall(p.Now())
-	for !past.Advance(1 << 20) {
-	}
+	past := recalled(p, 1500*sim.Millisecond)
 	for number, want := range map[int]string{
 		5: "#5 waits at broker/0",
 		2: "#2 waits at broker/0, behind 1 more",

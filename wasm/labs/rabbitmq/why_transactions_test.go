@@ -19,14 +19,8 @@ func TestWhyAMessageWaitsForTheEndOfItsTransaction(t *testing.T) {
 		{"", "1500ms crash broker/0", 2 * sim.Second, belongs + "tx.commit has had no answer / broker/0 crashes"},
 	} {
 		p := opened(t, &Exchanges, "exchange=default transactions=all together=4"+c.settings, c.script)
-		playTo(p, c.at)
-		past := p.Recall(p.Now())
-		for !past.Advance(1 << 20) {
-		}
-		said := ""
-		for _, clause := range past.WhyMessage(0).Clauses() {
-			said += " / " + clause.Text.En
-		}
+		past := recalled(p, c.at)
+		said := inLine(past.WhyMessage(0))
 		if said != c.want {
 			t.Errorf("%s\nexpected\n%s", said, c.want)
 		}

@@ -246,15 +246,8 @@ func TestWhyAReqWaits(t *testing.T) {
 // The answer has come since, too late.
 func TestWhyAReqGaveUp(t *testing.T) {
 	const want = "it asks #0, and no answer comes in that time"
-	p, _, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("pattern", "req-rep", "work", "500ms", "patience", "400ms")})
-	if err != nil {
-		t.Fatal(err)
-	}
-	p.Advance(3*sim.Second, 1<<20)
-	past := p.Recall(p.Now())
-	past.Advance(1 << 20)
-	id, _ := p.World.Net.Named("req/0")
-	said := past.WhyEvent(past.First(nil, lab.Noted(id, noteGivesUp))).Clauses()
+	past := recalled(t, lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("pattern", "req-rep", "work", "500ms", "patience", "400ms")})
+	said := past.WhyEvent(past.First(nil, lab.Noted(sim.Nobody, noteGivesUp))).Clauses()
 	if len(said) == 0 || said[0].Text.En != want {
 		t.Errorf("expected %q first in %v", want, said)
 	}
