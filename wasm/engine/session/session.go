@@ -45,8 +45,8 @@ const (
 	// long to find out there only when the visitor has stayed for stayMicros.
 	wayMicros  = 200_000
 	stayMicros = 150_000
-	// pictureShare keeps pictures of huge populations from eating the time
-	// of the run: one is made when the last has had this many times its own cost.
+	// pictureShare keeps pictures of huge populations from eating the time of a run
+	// that is behind: the next one waits this many times as long as the last one took.
 	pictureShare = 6
 )
 
@@ -74,6 +74,7 @@ type Session struct {
 	// At real time realZero the virtual clock stood at zero.
 	realZero int64
 	zero     sim.Time
+	behind   bool // the last slice was too short for the run to reach its target
 	seeking  bool
 	target   sim.Time // where the seek goes
 	showsWay int64    // from this real time on it shows where it is
@@ -218,11 +219,10 @@ func (s *Session) slicePlay(begin int64) int64 {
 // advance plays to the target, for the time of a slice at most.
 func (s *Session) advance(target sim.Time, begin int64) sim.Halt {
 	for {
-		if halt := s.play.Advance(target, chunkSteps); halt != sim.Budget {
+		halt := s.play.Advance(target, chunkSteps)
+		s.behind = halt == sim.Budget
+		if !s.behind || s.config.Clock()-begin >= sliceMicros {
 			return halt
-		}
-		if s.config.Clock()-begin >= sliceMicros {
-			return sim.Budget
 		}
 	}
 }
@@ -252,12 +252,7 @@ func (s *Session) report() {
 	if now >= s.nextPicture {
 		s.sendCards()
 		s.sendBulk(s.picture())
-		cost := s.config.Clock() - now
-		least := int64(pictureMicros)
-		if s.playing && s.speed == 0 {
-			least = hastyMicros
-		}
-		s.soonest = now + max(least, pictureShare*cost)
+		s.soonest = now + s.pictureGap(s.config.Clock()-now)
 		s.nextPicture = max(s.soonest, now+unseenMicros)
 		s.dirty = s.playing || s.seeking
 	}
@@ -278,6 +273,17 @@ func (s *Session) report() {
 		s.sendSeries()
 		s.nextSeries = now + seriesMicros
 	}
+}
+
+// pictureGap is the least time from a picture that took so long to the next.
+func (s *Session) pictureGap(cost int64) int64 {
+	switch {
+	case s.playing && s.speed == 0:
+		return max(hastyMicros, pictureShare*cost)
+	case s.behind:
+		return max(pictureMicros, pictureShare*cost)
+	}
+	return pictureMicros
 }
 
 // send sends one of the small frames.

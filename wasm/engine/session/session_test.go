@@ -322,8 +322,14 @@ func TestSlicesKeepTheirBudget(t *testing.T) {
 // Each picture waits until the page has painted the one before, but not for
 // ever: a hidden tab paints nothing.
 func TestPicturesKeepPaceWithTheScreen(t *testing.T) {
-	pictures := func(paintedEvery int64) (n int) {
+	pictures := func(paintedEvery, cost int64) (n int) {
 		p := newPage(t)
+		p.session.config.Send = func(message []byte) {
+			p.receive(message)
+			if m, ok := p.frames[len(p.frames)-1].(map[string]any); ok && m["frame"] == "picture" {
+				p.now += cost
+			}
+		}
 		p.open(0, api.Setting{Name: "tokens", Value: "1000"})
 		p.order(api.Command{Verb: api.Speed, Speed: 0.001})
 		p.order(api.Command{Verb: api.Play})
@@ -344,13 +350,16 @@ func TestPicturesKeepPaceWithTheScreen(t *testing.T) {
 		}
 		return n
 	}
-	if n := pictures(16_667); n < 55 || n > 60 {
+	if n := pictures(16_667, 0); n < 55 || n > 60 {
 		t.Errorf("%d pictures on a screen of 60 refreshes a second", n)
 	}
-	if n := pictures(1_000); n > 1_000_000/pictureMicros {
+	if n := pictures(8_667, 8_000); n < 55 || n > 60 {
+		t.Errorf("%d pictures of 8 ms each, of a run that has time to spare", n)
+	}
+	if n := pictures(1_000, 0); n > 1_000_000/pictureMicros {
 		t.Errorf("%d pictures on a screen of 1000 refreshes a second", n)
 	}
-	if n := pictures(0); n < 9 || n > 11 {
+	if n := pictures(0, 0); n < 9 || n > 11 {
 		t.Errorf("%d pictures a second in a tab that does not paint", n)
 	}
 }
