@@ -23,32 +23,43 @@ const pieces = 96; // of equal length, as which a way is kept
  */
 export function gutterWay(plan, a, b) {
   const map = maps.get(plan) ?? mapOf(plan);
-  const { u, v, su } = map;
-  const sign = a < b ? 1 : -1;
-  /** @param {Gutter} gutter */
-  const lane = ({ middle, room }) => middle + sign * Math.min(parted, room / 4);
-  /** @type {{path: Spot[], length: number}[]} */
-  const found = [];
-  /** @param {Spot[]} path */
-  const add = (path) => found.push({ path, length: path.reduce((sum, p, i) => sum + (i > 0 ? distance(path[i - 1], p) : 0), 0) });
-  for (const outside of [1, -1]) {
-    for (const inside of [1, -1]) {
-      const [g, h] = [lane(gutterBeside(map, a, outside)), lane(gutterBeside(map, b, inside))];
-      const [from, to] = [v[a] + sign * parted, v[b] + sign * parted];
-      const out = [{ u: u[a] + (outside * su[a]) / 2, v: from }, { u: g, v: from }];
-      const back = [{ u: h, v: to }, { u: u[b] + (inside * su[b]) / 2, v: to }];
-      if (Math.abs(g - h) < 1) add([...out, ...back]);
-      else for (const gap of map.gaps) add([...out, { u: g, v: lane(gap) }, { u: h, v: lane(gap) }, ...back]);
-    }
-  }
-  found.sort((p, q) => p.length - q.length);
   /** @type {Spot[] | undefined} */
   let best;
-  for (const [clear, edge] of clearances) best ??= found.find(({ path }) => isFree(map, path, a, b, clear, edge))?.path;
+  for (const [clear, edge] of clearances) best ??= shortest(map, a, b, (path) => isFree(map, path, a, b, clear, edge));
   if (!best) return null;
   const places = evenly(rounded(best));
   const [xs, ys] = map.tall ? [places.v, places.u] : [places.u, places.v];
   return { x0: xs[0], y0: ys[0], x1: xs[pieces], y1: ys[pieces], bx: 0, by: 0, xs, ys, length: places.length };
+}
+
+/**
+ * The shortest path from card a to card b among those that are free.
+ * @param {CardMap} map @param {number} a @param {number} b @param {(path: Spot[]) => boolean} free
+ */
+function shortest(map, a, b, free) {
+  const sign = a < b ? 1 : -1;
+  /** @param {Gutter} gutter */
+  const lane = ({ middle, room }) => middle + sign * Math.min(parted, room / 4);
+  /** The pieces from a card's sides into the gutters there. @param {number} i */
+  const exits = (i) => {
+    const v = map.v[i] + sign * parted;
+    return [1, -1].map((side) => [{ u: map.u[i] + (side * map.su[i]) / 2, v }, { u: lane(gutterBeside(map, i, side)), v }]).filter(free);
+  };
+  /** @type {Spot[] | undefined} */
+  let best;
+  let least = Infinity;
+  /** @param {Spot[]} path */
+  const consider = (path) => {
+    const length = lengthOf(path);
+    if (length < least && free(path.slice(1, -1))) [best, least] = [path, length];
+  };
+  for (const [start, out] of exits(a)) {
+    for (const [end, back] of exits(b)) {
+      if (Math.abs(out.u - back.u) < 1) consider([start, out, back, end]);
+      else for (const gap of map.gaps) consider([start, out, { u: out.u, v: lane(gap) }, { u: back.u, v: lane(gap) }, back, end]);
+    }
+  }
+  return best;
 }
 
 /**
@@ -108,7 +119,8 @@ function isFree({ u, v, su, sv, endU, endV }, path, a, b, clear, edge) {
     if (u0 < edge || v0 < edge || u1 > endU - edge || v1 > endV - edge) return false;
     for (let i = 0; i < u.length; i++) {
       const off = i === a || i === b ? -0.5 : clear;
-      const [reachU, reachV] = [su[i] / 2 + off, sv[i] / 2 + off];
+      const reachU = su[i] / 2 + off;
+      const reachV = sv[i] / 2 + off;
       if (u1 > u[i] - reachU && u0 < u[i] + reachU && v1 > v[i] - reachV && v0 < v[i] + reachV) return false;
     }
   }
@@ -116,7 +128,10 @@ function isFree({ u, v, su, sv, endU, endV }, path, a, b, clear, edge) {
 }
 
 /** @param {Spot} p @param {Spot} q */
-const distance = (p, q) => Math.hypot(q.u - p.u, q.v - p.v);
+const distance = (p, q) => Math.sqrt((q.u - p.u) ** 2 + (q.v - p.v) ** 2);
+
+/** @param {Spot[]} path */
+const lengthOf = (path) => path.reduce((sum, p, i) => sum + (i > 0 ? distance(path[i - 1], p) : 0), 0);
 
 /** The path with its corners cut round. @param {Spot[]} path @returns {Spot[]} */
 function rounded(path) {
@@ -141,7 +156,7 @@ function rounded(path) {
 /** Places along a path at equal distances, its ends included. @param {Spot[]} path */
 function evenly(path) {
   const [us, vs] = [new Float32Array(pieces + 1), new Float32Array(pieces + 1)];
-  const whole = path.reduce((sum, p, i) => sum + (i > 0 ? distance(path[i - 1], p) : 0), 0);
+  const whole = lengthOf(path);
   let [k, passed] = [1, 0];
   for (let i = 0; i <= pieces; i++) {
     const want = (whole * i) / pieces;

@@ -34,14 +34,14 @@ export function wayOf(plan, a, b) {
   shared.y0 = plan.y[a];
   shared.x1 = plan.x[b];
   shared.y1 = plan.y[b];
-  bendBy(shared, bend);
-  return shared;
+  return bendBy(shared, bend);
 }
 
 /** @param {Way} way @param {number} part of its length */
 function bendBy(way, part) {
   way.bx = (way.y1 - way.y0) * part;
   way.by = (way.x0 - way.x1) * part;
+  return way;
 }
 
 /** The x of the point that lies a part t along a way. @param {Way} way @param {number} t */
@@ -108,25 +108,12 @@ export function rimOf(plan, node, ux, uy) {
 
 /** @param {Plan} plan @param {number} a @param {number} b @returns {Way} */
 function cardWay(plan, a, b) {
-  /** @type {Way | null} */
-  let best = null;
-  let least = Infinity;
-  /** @param {Way} way */
-  const consider = (way) => {
-    const met = obstacles(plan, way, a, b);
-    if (met >= least) return;
-    least = met;
-    best = { ...way };
-  };
-  const way = edgeToEdge(plan, a, b);
-  for (const part of way ? bends : []) {
-    bendBy(/** @type {Way} */ (way), part);
-    consider(/** @type {Way} */ (way));
-    if (least === 0) break;
-  }
-  if (least > 0) consider(arcBeside(plan, a, b));
-  const around = least > 0 ? gutterWay(plan, a, b) : null;
-  return around ?? /** @type {Way} */ (/** @type {unknown} */ (best));
+  const direct = edgeToEdge(plan, a, b);
+  const curves = [...(direct ? bends.map((part) => bendBy({ ...direct }, part)) : []), arcBeside(plan, a, b)];
+  const clear = curves.find((way) => obstacles(plan, way, a, b, 1) === 0) ?? gutterWay(plan, a, b);
+  if (clear) return clear;
+  const met = curves.map((way) => obstacles(plan, way, a, b, Infinity));
+  return curves[met.indexOf(Math.min(...met))];
 }
 
 /** A straight way from card to card, null when they are too close for one. @param {Plan} plan @param {number} a @param {number} b @returns {Way | null} */
@@ -194,14 +181,17 @@ function port(middle, size, off) {
   return middle + Math.max(-most, Math.min(most, off));
 }
 
-/** How much of a way lies over cards, or off the stage. @param {Plan} plan @param {Way} way @param {number} a @param {number} b */
-function obstacles(plan, way, a, b) {
+/**
+ * How much of a way lies over cards, or off the stage.
+ * @param {Plan} plan @param {Way} way @param {number} a @param {number} b @param {number} enough counting stops there
+ */
+function obstacles(plan, way, a, b, enough) {
   const { x, y } = plan;
   const cards = /** @type {import("./cardplan.js").Cards} */ (plan.cards);
   const margin = 8;
   const samples = Math.ceil((wayLength(way) + Math.hypot(way.bx, way.by)) / sampled);
   let met = 0;
-  for (let s = 1; s <= samples; s++) {
+  for (let s = 1; s <= samples && met < enough; s++) {
     const [px, py] = [wayX(way, s / (samples + 1)), wayY(way, s / (samples + 1))];
     if (px < margin || py < margin || px > cards.stageW - margin || py > cards.stageH - margin) met += 2;
     for (let i = 0; i < x.length; i++) {
