@@ -195,6 +195,15 @@ func SetOffset(b []byte, base int64, epoch int32) {
 	binary.BigEndian.PutUint32(b[leaderEpochAt:], uint32(epoch))
 }
 
+// SetProducer gives a batch another producer id, epoch and base sequence, in place,
+// and a new CRC. b is one whole batch.
+func SetProducer(b []byte, id int64, epoch int16, sequence int32) {
+	binary.BigEndian.PutUint64(b[producerIDAt:], uint64(id))
+	binary.BigEndian.PutUint16(b[producerEpochAt:], uint16(epoch))
+	binary.BigEndian.PutUint32(b[baseSequenceAt:], uint32(sequence))
+	setCRC(b)
+}
+
 // SetAppendTime gives all records of a batch the broker's time, in place, and
 // the batch a new CRC: what a topic with message.timestamp.type=LogAppendTime
 // does. b is one whole batch that Parse took.

@@ -221,10 +221,6 @@ func (b *Broker) begin(now int64, c *conn, frame []byte) {
 	k.hold(k.key != keyProduce)
 	b.stats.Requests++
 	b.stats.RequestsByKey[k.key]++
-	if join, ok := r.Body.(*kmsg.JoinGroupRequest); ok { // groups remember where their members are
-		b.groups.Handle(now, b.tokenOf(k), k.client, c.host, join)
-		return
-	}
 	b.dispatch(now, k, r.Body)
 }
 

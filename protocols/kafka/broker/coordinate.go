@@ -3,6 +3,7 @@ package broker
 import (
 	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/coordinator"
+	"grapevine/protocols/kafka/meta"
 	"grapevine/protocols/kafka/txn"
 
 	"github.com/twmb/franz-go/pkg/kerr"
@@ -37,18 +38,8 @@ func (b *Broker) load(now int64, p *partition) {
 		if len(batches) == 0 {
 			break // compaction took the last batches out
 		}
-		if p.internal == offsetsTopic {
-			b.groups.Load(now, p.id.Partition, batches)
-		} else {
-			b.txns.Load(now, p.id.Partition, batches)
-		}
-		for rest := batches; len(rest) > 0; {
-			h, size, err := batch.Peek(rest)
-			if err != nil || size > len(rest) {
-				break
-			}
-			from, rest = h.Next(), rest[size:]
-		}
+		b.loadBatches(now, p, batches)
+		from = endOf(batches)
 	}
 	if p.internal == offsetsTopic {
 		b.groups.Loaded(now, p.id.Partition, p.leaderEpoch)
@@ -57,17 +48,18 @@ func (b *Broker) load(now int64, p *partition) {
 	}
 }
 
-// announce lets a coordinator say that it is about to load a partition.
-func (b *Broker) announce(now int64, p *partition) {
+// loadBatches gives a coordinator batches of its partition. From the first call on, even
+// one without batches, it answers COORDINATOR_LOAD_IN_PROGRESS until load is done.
+func (b *Broker) loadBatches(now int64, p *partition, batches []byte) {
 	if p.internal == offsetsTopic {
-		b.groups.Load(now, p.id.Partition, nil)
+		b.groups.Load(now, p.id.Partition, batches)
 	} else {
-		b.txns.Load(now, p.id.Partition, nil)
+		b.txns.Load(now, p.id.Partition, batches)
 	}
 }
 
 // unload has a coordinator forget a partition.
-func (b *Broker) unload(now int64, p *partition) {
+func (b *Broker) unload(p *partition) {
 	p.loaded = false
 	if p.internal == offsetsTopic {
 		b.groups.Unload(p.id.Partition)
@@ -79,19 +71,19 @@ func (b *Broker) unload(now int64, p *partition) {
 // drainCoordinators does what the coordinators want done. It reports whether
 // there was anything.
 func (b *Broker) drainCoordinators(now int64) bool {
-	any := false
+	drained := false
 	for e, ok := b.groups.Poll(); ok; e, ok = b.groups.Poll() {
-		any = true
+		drained = true
 		if a, ok := e.(coordinator.Append); ok {
 			b.tellGroup(a.Batch)
 		}
 		b.carryOut(now, e, offsetsTopicName, ackGroup)
 	}
 	for e, ok := b.txns.Poll(); ok; e, ok = b.txns.Poll() {
-		any = true
+		drained = true
 		b.carryOut(now, e, txnTopicName, ackTxn)
 	}
-	return any
+	return drained
 }
 
 // carryOut does one thing that a coordinator wants, whose internal topic it is.
@@ -141,7 +133,7 @@ func (b *Broker) allocation() kmsg.Request {
 // coordinatorAppend appends what a coordinator writes. What fails at once is
 // told when its turn comes: outcomes are told in order.
 func (b *Broker) coordinatorAppend(now int64, topic string, number int32, a ackWait, records []byte) {
-	p := b.lookup(topic, [16]byte{}, number)
+	p := b.lookup(topic, meta.ID{}, number)
 	if p == nil || p.role != leading {
 		b.acknowledge(now, p, a, kerr.NotLeaderForPartition)
 		return
@@ -188,9 +180,9 @@ type markerRequest struct {
 // writeMarker appends a marker.
 func (b *Broker) writeMarker(now int64, w *markerWrite, epoch int16, coordinatorEpoch int32) {
 	a := ackWait{what: ackMarker, marker: w}
-	p := b.lookup(w.topic, [16]byte{}, w.number)
+	p := b.lookup(w.topic, meta.ID{}, w.number)
 	if p == nil {
-		b.markerDone(now, nil, w, b.unknown(false, w.topic, [16]byte{}, w.number))
+		b.markerDone(now, nil, w, b.unknown(false, w.topic, meta.ID{}, w.number))
 		return
 	}
 	if p.role != leading {

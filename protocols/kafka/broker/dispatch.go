@@ -48,11 +48,11 @@ func (b *Broker) dispatch(now int64, k *call, request kmsg.Request) {
 	case *kmsg.OffsetCommitRequest, *kmsg.OffsetFetchRequest, *kmsg.JoinGroupRequest, *kmsg.HeartbeatRequest,
 		*kmsg.LeaveGroupRequest, *kmsg.SyncGroupRequest, *kmsg.DescribeGroupsRequest, *kmsg.ListGroupsRequest,
 		*kmsg.TxnOffsetCommitRequest, *kmsg.DeleteGroupsRequest, *kmsg.OffsetDeleteRequest:
-		b.groups.Handle(now, b.tokenOf(k), k.client, "", r)
+		b.groups.Handle(now, b.tokenOf(k), k.client, k.conn.host, r)
 
 	case *kmsg.InitProducerIDRequest, *kmsg.AddPartitionsToTxnRequest, *kmsg.AddOffsetsToTxnRequest,
 		*kmsg.EndTxnRequest, *kmsg.DescribeTransactionsRequest, *kmsg.ListTransactionsRequest:
-		b.txns.Handle(now, b.tokenOf(k), k.client, "", r)
+		b.txns.Handle(now, b.tokenOf(k), k.client, k.conn.host, r)
 
 	// The quorum's own, and what brokers ask of the active controller, which
 	// they name themselves.
@@ -112,9 +112,9 @@ func (b *Broker) reply(now int64, token uint64, answer kmsg.Response) {
 
 // drainNode does what the controller wants done. It reports whether there was anything.
 func (b *Broker) drainNode(now int64) bool {
-	any := false
+	drained := false
 	for e, ok := b.node.Poll(); ok; e, ok = b.node.Poll() {
-		any = true
+		drained = true
 		switch e.Kind {
 		case controller.Reply:
 			b.reply(now, e.Token, e.Response)
@@ -131,7 +131,7 @@ func (b *Broker) drainNode(now int64) bool {
 			b.changed(now, &e.Delta)
 		}
 	}
-	return any
+	return drained
 }
 
 // handleAPIVersions answers key 18: what clients may ask.

@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -149,7 +150,7 @@ const idFile = "partition.metadata"
 // openLog opens a replica's log, or makes it.
 func (b *Broker) openLog(now int64, p *partition) {
 	file := p.dir + "/" + idFile
-	id := hex(p.id.Topic)
+	id := fmt.Sprintf("%x", p.id.Topic[:])
 	text, err := b.readFile(now, file)
 	if text = strings.TrimSpace(text); err == nil && text != id {
 		if !strings.HasPrefix(id, text) { // a crash may have cut it
@@ -177,15 +178,6 @@ func (b *Broker) deleteDir(now int64, dir string) {
 			b.tell(Event{Kind: Failed, Err: err})
 		}
 	}
-}
-
-func hex(id meta.ID) string {
-	const digits = "0123456789abcdef"
-	text := make([]byte, 0, 2*len(id))
-	for _, c := range id {
-		text = append(text, digits[c>>4], digits[c&15])
-	}
-	return string(text)
 }
 
 // configurePartition takes over the topic's configuration.

@@ -27,7 +27,6 @@ const (
 	forReplicas                // fetching partitions
 	forMarkers                 // transaction markers
 	forTxns                    // asking coordinators what is in a transaction
-	purposes
 )
 
 const (
@@ -65,7 +64,6 @@ const (
 // link is a connection to another broker for one purpose.
 type link struct {
 	node    int32
-	purpose purpose
 	conn    *conn // nil: not dialled
 	asked   []asked
 	count   int32 // correlation id of the latest request
@@ -111,7 +109,7 @@ func (b *Broker) link(node int32, p purpose) *link {
 	key := linkKey{node, p}
 	l := b.links[key]
 	if l == nil {
-		l = &link{node: node, purpose: p}
+		l = &link{node: node}
 		l.timer.Of = l
 		b.links[key] = l
 	}

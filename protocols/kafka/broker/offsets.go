@@ -4,6 +4,8 @@ import (
 	"slices"
 	"sort"
 
+	"grapevine/protocols/kafka/meta"
+
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
@@ -38,8 +40,8 @@ func (b *Broker) handleListOffsets(now int64, k *call, r *kmsg.ListOffsetsReques
 			a := &t.Partitions[j]
 			o := kmsg.NewListOffsetsResponseTopicPartition()
 			o.Partition, o.Offset, o.Timestamp, o.LeaderEpoch = a.Partition, -1, -1, -1
-			err := b.unknown(false, t.Topic, [16]byte{}, a.Partition)
-			if p := b.lookup(t.Topic, [16]byte{}, a.Partition); p != nil {
+			err := b.unknown(false, t.Topic, meta.ID{}, a.Partition)
+			if p := b.lookup(t.Topic, meta.ID{}, a.Partition); p != nil {
 				if err = p.checkLeader(a.CurrentLeaderEpoch); err == nil {
 					err = p.listOffset(now, r, a, &o)
 				}
@@ -104,8 +106,8 @@ func (b *Broker) handleOffsetForLeaderEpoch(k *call, r *kmsg.OffsetForLeaderEpoc
 			a := &t.Partitions[j]
 			o := kmsg.NewOffsetForLeaderEpochResponseTopicPartition()
 			o.Partition, o.LeaderEpoch, o.EndOffset = a.Partition, -1, -1
-			err := b.unknown(false, t.Topic, [16]byte{}, a.Partition)
-			if p := b.lookup(t.Topic, [16]byte{}, a.Partition); p != nil {
+			err := b.unknown(false, t.Topic, meta.ID{}, a.Partition)
+			if p := b.lookup(t.Topic, meta.ID{}, a.Partition); p != nil {
 				if err = p.checkLeader(a.CurrentLeaderEpoch); err == nil {
 					o.LeaderEpoch, o.EndOffset = p.log.EndOffsetFor(a.LeaderEpoch)
 				}
@@ -138,9 +140,9 @@ func (b *Broker) handleDeleteRecords(now int64, k *call, r *kmsg.DeleteRecordsRe
 }
 
 func (b *Broker) deleteRecords(now int64, topic string, number int32, to int64) (low int64, code int16) {
-	p := b.lookup(topic, [16]byte{}, number)
+	p := b.lookup(topic, meta.ID{}, number)
 	if p == nil {
-		return -1, b.unknown(false, topic, [16]byte{}, number).Code
+		return -1, b.unknown(false, topic, meta.ID{}, number).Code
 	}
 	if err := p.checkLeader(-1); err != nil {
 		return -1, err.Code

@@ -83,7 +83,6 @@ func (b *Broker) newPartition(now int64, t *meta.Topic, number int32) *partition
 		leader: meta.NoLeader, leaderEpoch: -1, partitionEpoch: -1, internal: internalOf(t.Name),
 	}
 	p.lag.Of, p.durable.Of, p.fetch.timer.Of = lagging{p}, syncing{p}, resuming{p}
-	p.fetch.partition = p
 	b.partitions[p.id] = p
 	i, _ := slices.BinarySearchFunc(b.sorted, p, comparePartitions)
 	b.sorted = slices.Insert(b.sorted, i, p)
@@ -120,9 +119,7 @@ func (p *partition) apply(b *Broker, now int64, state *meta.Partition) {
 		}
 		return
 	}
-	if p.role == leading {
-		p.stopLeading(b, now)
-	}
+	p.stopLeading(b, now)
 	p.stopFollowing(b)
 	p.leader, p.leaderEpoch = state.Leader, state.LeaderEpoch
 	switch p.leader {
@@ -149,7 +146,7 @@ func (p *partition) lead(b *Broker, now int64) {
 	b.tell(Event{Kind: Leads, Topic: p.topic, Part: p.id.Partition, Node: b.config.ID, Epoch: p.leaderEpoch, From: p.epochStart, Replicas: p.isr})
 	b.tell(Event{Kind: InSync, Topic: p.topic, Part: p.id.Partition, Epoch: p.partitionEpoch, Replicas: p.isr})
 	if p.internal != 0 {
-		b.announce(now, p)
+		b.loadBatches(now, p, nil)
 	}
 	p.watchLag(b)
 	b.touch(p)
@@ -173,7 +170,7 @@ func (p *partition) stopLeading(b *Broker, now int64) {
 		b.wake(parked.wait)
 	}
 	if p.internal != 0 {
-		b.unload(now, p)
+		b.unload(p)
 	}
 }
 

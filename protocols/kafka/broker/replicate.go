@@ -35,11 +35,10 @@ const (
 
 // followed is what a follower needs to follow.
 type followed struct {
-	partition *partition
-	fetcher   *fetcher // nil: it does not follow
-	syncing   bool     // what came is not synced yet
-	paused    bool
-	timer     timers.Timer[alarm] // ends the pause
+	fetcher *fetcher // nil: it does not follow
+	syncing bool     // what came is not synced yet
+	paused  bool
+	timer   timers.Timer[alarm] // ends the pause
 }
 
 // fetcher copies from one broker.

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -106,31 +107,19 @@ func (c Config) withDefaults() Config {
 	if len(c.Bootstrap) == 0 {
 		c.Bootstrap = []Address{{"localhost", 9092}}
 	}
-	orString(&c.ClientID, "grapevine")
-	orNumber(&c.RequestTimeoutMicros, 30_000_000)
-	orNumber(&c.DialTimeoutMicros, 10_000_000)
-	orNumber(&c.RedialBackoffMicros, 50_000)
-	orNumber(&c.MaxRedialBackoffMicros, 1_000_000)
-	orNumber(&c.RetryBackoffMicros, 100_000)
-	orNumber(&c.MaxRetryBackoffMicros, 1_000_000)
-	orNumber(&c.MetadataMaxAgeMicros, 300_000_000)
-	orNumber(&c.MaxFrameBytes, 100<<20)
+	c.ClientID = cmp.Or(c.ClientID, "grapevine")
+	c.RequestTimeoutMicros = cmp.Or(c.RequestTimeoutMicros, 30_000_000)
+	c.DialTimeoutMicros = cmp.Or(c.DialTimeoutMicros, 10_000_000)
+	c.RedialBackoffMicros = cmp.Or(c.RedialBackoffMicros, 50_000)
+	c.MaxRedialBackoffMicros = cmp.Or(c.MaxRedialBackoffMicros, 1_000_000)
+	c.RetryBackoffMicros = cmp.Or(c.RetryBackoffMicros, 100_000)
+	c.MaxRetryBackoffMicros = cmp.Or(c.MaxRetryBackoffMicros, 1_000_000)
+	c.MetadataMaxAgeMicros = cmp.Or(c.MetadataMaxAgeMicros, 300_000_000)
+	c.MaxFrameBytes = cmp.Or(c.MaxFrameBytes, 100<<20)
 	if c.Wall == nil {
 		c.Wall = func(now int64) int64 { return now / 1000 }
 	}
 	return c
-}
-
-func orNumber[N int | int32 | int64](n *N, def N) {
-	if *n == 0 {
-		*n = def
-	}
-}
-
-func orString(s *string, def string) {
-	if *s == "" {
-		*s = def
-	}
 }
 
 // enter begins what a caller or the time has to say.

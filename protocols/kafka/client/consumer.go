@@ -1,10 +1,12 @@
 package client
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
 	"grapevine/protocols/kafka/batch"
+	"grapevine/protocols/kafka/client/assign"
 )
 
 // Reset says where to begin in a partition that has no valid position.
@@ -43,10 +45,10 @@ type Assignor string
 
 // The assignors, by their names on the wire.
 const (
-	Range             Assignor = "range"
-	RoundRobinAssign  Assignor = "roundrobin"
-	StickyAssign      Assignor = "sticky"
-	CooperativeSticky Assignor = "cooperative-sticky" // moves partitions without stopping the others (KIP-429)
+	Range             Assignor = assign.Range
+	RoundRobinAssign  Assignor = assign.RoundRobin
+	StickyAssign      Assignor = assign.Sticky
+	CooperativeSticky Assignor = assign.CooperativeSticky // moves partitions without stopping the others (KIP-429)
 )
 
 // ConsumerConfig is what a Consumer is made with. Of the numbers, 0 means the
@@ -191,14 +193,14 @@ func (c ConsumerConfig) withDefaults() ConsumerConfig {
 	c.Topics = slices.Clone(c.Topics)
 	slices.Sort(c.Topics)
 	c.Topics = slices.Compact(c.Topics)
-	orNumber(&c.FetchMinBytes, 1)
-	orNumber(&c.FetchMaxBytes, 50<<20)
-	orNumber(&c.PartitionMaxBytes, 1<<20)
-	orNumber(&c.FetchMaxWaitMicros, 500_000)
-	orNumber(&c.SessionMicros, 45_000_000)
-	orNumber(&c.HeartbeatMicros, 3_000_000)
-	orNumber(&c.MaxPollMicros, 300_000_000)
-	orNumber(&c.RebalanceMicros, c.MaxPollMicros)
+	c.FetchMinBytes = cmp.Or(c.FetchMinBytes, 1)
+	c.FetchMaxBytes = cmp.Or(c.FetchMaxBytes, 50<<20)
+	c.PartitionMaxBytes = cmp.Or(c.PartitionMaxBytes, 1<<20)
+	c.FetchMaxWaitMicros = cmp.Or(c.FetchMaxWaitMicros, 500_000)
+	c.SessionMicros = cmp.Or(c.SessionMicros, 45_000_000)
+	c.HeartbeatMicros = cmp.Or(c.HeartbeatMicros, 3_000_000)
+	c.MaxPollMicros = cmp.Or(c.MaxPollMicros, 300_000_000)
+	c.RebalanceMicros = cmp.Or(c.RebalanceMicros, c.MaxPollMicros)
 	return c
 }
 

@@ -226,7 +226,7 @@ func (k *Consumer) refused(r *reader, s *source, p *kmsg.FetchResponseTopicParti
 		s.follow()
 		return
 	}
-	if c.leaderErred(err) {
+	if lostLeader(err) {
 		c.stale()
 	}
 	r.pausedUntil = c.now + c.retryPause(0)

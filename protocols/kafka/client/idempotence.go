@@ -1,8 +1,6 @@
 package client
 
 import (
-	"encoding/binary"
-	"hash/crc32"
 	"math"
 	"slices"
 
@@ -131,20 +129,11 @@ func (p *Producer) renumber(g *target) {
 	*s = series{id: p.identity.id, epoch: p.identity.epoch, outstanding: outstanding[:0]}
 	for _, b := range outstanding {
 		p.number(b)
-		restamp(b.bytes, s.id, s.epoch, b.sequence)
+		if len(b.bytes) > 0 { // otherwise seal gives it the numbers
+			batch.SetProducer(b.bytes, s.id, s.epoch, b.sequence)
+		}
 	}
 	p.ready(g)
-}
-
-// restamp gives a batch another producer epoch and sequence.
-func restamp(b []byte, id int64, epoch int16, sequence int32) {
-	if len(b) < batch.HeaderBytes {
-		return // not built yet
-	}
-	binary.BigEndian.PutUint64(b[43:], uint64(id))
-	binary.BigEndian.PutUint16(b[51:], uint16(epoch))
-	binary.BigEndian.PutUint32(b[53:], uint32(sequence))
-	binary.BigEndian.PutUint32(b[17:], crc32.Checksum(b[21:], crc32.MakeTable(crc32.Castagnoli)))
 }
 
 // identify asks for an ID; a transactional producer gets it from its

@@ -168,7 +168,7 @@ func (l *link) ask(version int16) {
 		case resp.ErrorCode == kerr.UnsupportedVersion.Code && version > 0:
 			l.ask(0)
 		case resp.ErrorCode != 0:
-			l.end(kerr.ErrorForCode(resp.ErrorCode))
+			l.end(errorOf(resp.ErrorCode))
 		default:
 			l.agreed(l.client.agree(resp.ApiKeys))
 		}

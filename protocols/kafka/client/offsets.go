@@ -198,7 +198,7 @@ func (k *Consumer) reset() {
 
 // leaderFailed takes an error of whom we thought the leader.
 func (k *Consumer) leaderFailed(s *source, err error) {
-	if k.client.leaderErred(err) {
+	if lostLeader(err) {
 		k.client.stale()
 	}
 	k.pauseSource(s)

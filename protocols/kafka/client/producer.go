@@ -1,6 +1,8 @@
 package client
 
 import (
+	"cmp"
+
 	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/compress"
 	"grapevine/protocols/kafka/timers"
@@ -133,12 +135,12 @@ func (c *Client) NewProducer(now int64, config ProducerConfig) (*Producer, error
 
 func (c ProducerConfig) withDefaults() ProducerConfig {
 	c.Idempotent = c.Idempotent || c.TransactionalID != ""
-	orNumber(&c.TransactionTimeoutMicros, 60_000_000)
-	orNumber(&c.BatchBytes, 16<<10)
-	orNumber(&c.MaxRequestBytes, 1<<20)
-	orNumber(&c.BufferBytes, 32<<20)
-	orNumber(&c.MaxInFlight, 5)
-	orNumber(&c.DeliveryTimeoutMicros, 120_000_000)
+	c.TransactionTimeoutMicros = cmp.Or(c.TransactionTimeoutMicros, 60_000_000)
+	c.BatchBytes = cmp.Or(c.BatchBytes, 16<<10)
+	c.MaxRequestBytes = cmp.Or(c.MaxRequestBytes, 1<<20)
+	c.BufferBytes = cmp.Or(c.BufferBytes, 32<<20)
+	c.MaxInFlight = cmp.Or(c.MaxInFlight, 5)
+	c.DeliveryTimeoutMicros = cmp.Or(c.DeliveryTimeoutMicros, 120_000_000)
 	return c
 }
 

@@ -28,7 +28,7 @@ func (p *Producer) judge(b *outgoing, err error, base int64) {
 	case err == kerr.MessageTooLarge && len(b.ids) > 1 && !p.config.NoRetries:
 		p.split(b)
 	case mayPass(err) && !p.config.NoRetries:
-		if p.client.leaderErred(err) {
+		if lostLeader(err) {
 			p.client.stale()
 		}
 		p.again(b)
@@ -37,8 +37,8 @@ func (p *Producer) judge(b *outgoing, err error, base int64) {
 	}
 }
 
-// leaderErred says whether an error means that the leader may be another now.
-func (c *Client) leaderErred(err error) bool {
+// lostLeader says whether an error means that the leader may be another now.
+func lostLeader(err error) bool {
 	switch err {
 	case kerr.NotLeaderForPartition, kerr.UnknownTopicOrPartition, kerr.LeaderNotAvailable, kerr.ReplicaNotAvailable,
 		kerr.FencedLeaderEpoch, kerr.UnknownLeaderEpoch, kerr.KafkaStorageError, kerr.UnknownTopicID, kerr.InconsistentTopicID, kerr.OffsetNotAvailable:

@@ -107,7 +107,7 @@ func (a *active) incrementalAlterConfigs(r *kmsg.IncrementalAlterConfigsRequest)
 	return resp
 }
 
-func (a *active) alterIncrementally(resource meta.Resource, changes []kmsg.IncrementalAlterConfigsRequestResourceConfig, ask bool) *refusal {
+func (a *active) alterIncrementally(resource meta.Resource, changes []kmsg.IncrementalAlterConfigsRequestResourceConfig, validateOnly bool) *refusal {
 	var sets, deletes []meta.SetConfig
 	for i, c := range changes {
 		set := meta.SetConfig{Resource: resource, Name: c.Name, Value: c.Value}
@@ -136,7 +136,7 @@ func (a *active) alterIncrementally(resource meta.Resource, changes []kmsg.Incre
 		}
 		sets = append(sets, set)
 	}
-	return a.setConfigs(resource, append(sets, deletes...), len(sets), ask)
+	return a.setConfigs(resource, append(sets, deletes...), len(sets), validateOnly)
 }
 
 // listed returns what a list is after items are appended or subtracted.
@@ -161,7 +161,7 @@ func (a *active) listed(resource meta.Resource, k *meta.Key, items []string, add
 
 // setConfigs sets the entries of a resource, all or none. The first of them,
 // so many, have values; the others go.
-func (a *active) setConfigs(resource meta.Resource, sets []meta.SetConfig, values int, ask bool) *refusal {
+func (a *active) setConfigs(resource meta.Resource, sets []meta.SetConfig, values int, validateOnly bool) *refusal {
 	if bad := a.checkResource(resource); bad != nil {
 		return bad
 	}
@@ -173,7 +173,7 @@ func (a *active) setConfigs(resource meta.Resource, sets []meta.SetConfig, value
 	if a.full() {
 		return a.fullRefusal()
 	}
-	if ask {
+	if validateOnly {
 		return nil
 	}
 	for i := range sets {

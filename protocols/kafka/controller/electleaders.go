@@ -50,7 +50,7 @@ func (a *active) electLeaders(r *kmsg.ElectLeadersRequest) kmsg.Response {
 
 func (a *active) electLeader(t *meta.Topic, partition int32, unclean bool) *refusal {
 	if t == nil || partition < 0 || int(partition) >= len(t.Partitions) {
-		return refusef(kerr.UnknownTopicOrPartition, "This server does not host this topic-partition.")
+		return refusef(kerr.UnknownTopicOrPartition, notHosted)
 	}
 	p := &t.Partitions[partition]
 	wish, wants := preferred, p.Replicas[0]

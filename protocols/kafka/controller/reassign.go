@@ -39,7 +39,7 @@ func (a *active) reassign(r *kmsg.AlterPartitionAssignmentsRequest) kmsg.Respons
 
 func (a *active) reassignOne(t *meta.Topic, in *kmsg.AlterPartitionAssignmentsRequestTopicPartition, anyFactor bool) *refusal {
 	if t == nil || in.Partition < 0 || int(in.Partition) >= len(t.Partitions) {
-		return refusef(kerr.UnknownTopicOrPartition, "This server does not host this topic-partition.")
+		return refusef(kerr.UnknownTopicOrPartition, notHosted)
 	}
 	p := &t.Partitions[in.Partition]
 	before := minus(p.Replicas, p.Adding) // of a reassignment that is under way

@@ -88,3 +88,6 @@ func Refuse(request kmsg.Request, err *kerr.Error) kmsg.Response {
 
 // IsMetadataFetch says whether a Fetch is for the log of the quorum.
 func IsMetadataFetch(r *kmsg.FetchRequest) bool { return quorum.IsFetch(r) }
+
+// notHosted is Kafka's message for UNKNOWN_TOPIC_OR_PARTITION.
+const notHosted = "This server does not host this topic-partition."

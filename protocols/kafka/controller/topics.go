@@ -97,8 +97,8 @@ func (a *active) createTopics(r *kmsg.CreateTopicsRequest) kmsg.Response {
 	return resp
 }
 
-// createTopic decides about one topic, and makes it unless that is only asked for.
-func (a *active) createTopic(in *kmsg.CreateTopicsRequestTopic, out *kmsg.CreateTopicsResponseTopic, ask bool) *refusal {
+// createTopic decides about one topic, and makes it unless validateOnly.
+func (a *active) createTopic(in *kmsg.CreateTopicsRequestTopic, out *kmsg.CreateTopicsResponseTopic, validateOnly bool) *refusal {
 	if bad := a.checkName(in.Topic); bad != nil {
 		return bad
 	}
@@ -122,7 +122,7 @@ func (a *active) createTopic(in *kmsg.CreateTopicsRequestTopic, out *kmsg.Create
 	}
 	out.NumPartitions, out.ReplicationFactor = int32(len(placement)), int16(len(placement[0]))
 	out.Configs = a.effective(in.Topic, configs)
-	if ask {
+	if validateOnly {
 		return nil
 	}
 	topic := &meta.CreateTopic{Name: in.Topic, ID: a.newID()}
@@ -153,9 +153,9 @@ func (a *active) partitions() int {
 	return n
 }
 
-// newID draws a topic's ID. The first two numbers are Kafka's own.
+// newID draws a topic's ID. Kafka reserves 0, for none, and 1, for the metadata log.
 func (a *active) newID() (id meta.ID) {
-	for id == (meta.ID{}) || id == (meta.ID{15: 1}) || a.image.TopicByID(id) != nil {
+	for id == (meta.ID{}) || id == quorum.TopicID || a.image.TopicByID(id) != nil {
 		high, low := a.n.c.Rand(), a.n.c.Rand()
 		for i := range 8 {
 			id[i], id[8+i] = byte(high>>(8*i)), byte(low>>(8*i))
@@ -205,7 +205,7 @@ func (a *active) deleteTopics(r *kmsg.DeleteTopicsRequest) kmsg.Response {
 			}
 		default:
 			if t = a.image.Topic(*in.Topic); t == nil {
-				out.ErrorCode, out.ErrorMessage = kerr.UnknownTopicOrPartition.Code, message("This server does not host this topic-partition.")
+				out.ErrorCode, out.ErrorMessage = kerr.UnknownTopicOrPartition.Code, message(notHosted)
 			}
 		}
 		if t != nil {
@@ -242,10 +242,10 @@ func (a *active) createPartitions(r *kmsg.CreatePartitionsRequest) kmsg.Response
 	return resp
 }
 
-func (a *active) growTopic(in *kmsg.CreatePartitionsRequestTopic, ask bool) *refusal {
+func (a *active) growTopic(in *kmsg.CreatePartitionsRequestTopic, validateOnly bool) *refusal {
 	t := a.image.Topic(in.Topic)
 	if t == nil {
-		return refusef(kerr.UnknownTopicOrPartition, "This server does not host this topic-partition.")
+		return refusef(kerr.UnknownTopicOrPartition, notHosted)
 	}
 	has, wants := len(t.Partitions), int(in.Count)
 	switch {
@@ -269,7 +269,7 @@ func (a *active) growTopic(in *kmsg.CreatePartitionsRequestTopic, ask bool) *ref
 		}
 		bad = a.checkAssignment(placement, factor)
 	}
-	if bad != nil || ask {
+	if bad != nil || validateOnly {
 		return bad
 	}
 	for i, replicas := range placement {

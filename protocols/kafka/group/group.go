@@ -2,6 +2,7 @@ package group
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 
 	"grapevine/protocols/kafka/timers"
@@ -52,13 +53,7 @@ type position struct {
 }
 
 func (p position) compare(q position) int {
-	if p.topic != q.topic {
-		if p.topic < q.topic {
-			return -1
-		}
-		return 1
-	}
-	return int(p.partition) - int(q.partition)
+	return cmp.Or(cmp.Compare(p.topic, q.topic), cmp.Compare(p.partition, q.partition))
 }
 
 // member is a member of a group.

@@ -1,6 +1,7 @@
 package kafkatest
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 
@@ -56,9 +57,9 @@ type node struct {
 
 // New makes a cluster whose brokers have just started.
 func New(config Config) (*Cluster, error) {
-	set(&config.Brokers, 3)
-	set(&config.Voters, min(config.Brokers, 3))
-	set(&config.DelayMicros, 500)
+	config.Brokers = cmp.Or(config.Brokers, 3)
+	config.Voters = cmp.Or(config.Voters, min(config.Brokers, 3))
+	config.DelayMicros = cmp.Or(config.DelayMicros, 500)
 	c := &Cluster{config: config, luck: config.Seed, cuts: map[[2]int]bool{}}
 	for i := range config.Brokers {
 		c.nodes = append(c.nodes, &node{number: i, disk: newDisk(config.SyncMicros), pipes: map[uint32]*pipe{}})
@@ -69,12 +70,6 @@ func New(config Config) (*Cluster, error) {
 		}
 	}
 	return c, nil
-}
-
-func set[T int | int64](v *T, to T) {
-	if *v == 0 {
-		*v = to
-	}
 }
 
 // Rand is the cluster's luck: splitmix64.

@@ -2,8 +2,9 @@ package log
 
 import (
 	"cmp"
-	"grapevine/protocols/kafka/batch"
 	"slices"
+
+	"grapevine/protocols/kafka/batch"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 )
@@ -20,7 +21,7 @@ type producer struct {
 	coordinator int32 // epoch of the coordinator that wrote the last marker; -1: none
 	open        int64 // the first offset of its open transaction; -1: none
 	timestamp   int64 // the latest batch's, ms
-	recent      [5]recentBatch
+	recent      [recentBatches]recentBatch
 	count       int // of recent, the latest last
 }
 

@@ -12,7 +12,7 @@ import (
 
 // answerOld appends the answer to a Produce or a Fetch that is too old.
 func (e *UnsupportedVersion) answerOld(dst []byte, a *API) ([]byte, bool) {
-	if a == nil || a.Key != produceKey && a.Key != fetchKey || e.Version < 0 || e.Version >= a.Min {
+	if !e.TooOld() || a.Key != produceKey && a.Key != fetchKey {
 		return dst, false
 	}
 	r, err := a.parse(e.Version, []byte(e.body))
