@@ -321,37 +321,6 @@ func (b *Broker) readFetch(now int64, w *fetchWait) (answer *kmsg.FetchResponse,
 	return answer, size, at, urgent || missing <= 0
 }
 
-// endOf is the offset behind whole batches.
-func endOf(batches []byte) (next int64) {
-	for len(batches) > 0 {
-		h, size, err := batch.Peek(batches)
-		if err != nil || size > len(batches) {
-			break
-		}
-		next, batches = h.Next(), batches[size:]
-	}
-	return next
-}
-
-// withRecords moves those of whole batches that have records to the front, and returns
-// them. Compaction leaves some without where Kafka's leaves none. kafka-go panics at two
-// in a row, and kafkajs, when it gets no others, asks for the same offset for ever:
-// programs outside get the others, or what follows.
-func withRecords(batches []byte) []byte {
-	kept := batches[:0]
-	for len(batches) > 0 {
-		h, size, err := batch.Peek(batches)
-		if err != nil || size > len(batches) {
-			return append(kept, batches...)
-		}
-		if h.Records > 0 {
-			kept = append(kept, batches[:size]...)
-		}
-		batches = batches[size:]
-	}
-	return kept
-}
-
 // noBatches is empty, and not null, which some clients take for an error.
 var noBatches = []byte{}
 

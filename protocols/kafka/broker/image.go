@@ -1,11 +1,9 @@
 package broker
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
-	"grapevine/protocols/kafka/log"
 	"grapevine/protocols/kafka/meta"
 	"grapevine/protocols/kafka/quorum"
 
@@ -141,55 +139,6 @@ func (b *Broker) applyPartition(now int64, t *meta.Topic, number int32) {
 		p = b.newPartition(now, t, number)
 	}
 	p.apply(b, now, state)
-}
-
-// idFile holds the topic's id within a partition's directory: a topic that was
-// deleted and made again has another.
-const idFile = "partition.metadata"
-
-// openLog opens a replica's log, or makes it.
-func (b *Broker) openLog(now int64, p *partition) {
-	file := p.dir + "/" + idFile
-	id := fmt.Sprintf("%x", p.id.Topic[:])
-	text, err := b.readFile(now, file)
-	if text = strings.TrimSpace(text); err == nil && text != id {
-		if !strings.HasPrefix(id, text) { // a crash may have cut it
-			b.deleteDir(now, p.dir)
-		}
-		b.opener.until = b.replaceFile(now, file, []byte(id+"\n"))
-	}
-	if err == nil {
-		p.log, err = log.Open(now, b.disk, p.dir, b.logConfig(p.topic))
-	}
-	if err != nil {
-		p.role = failed
-		p.fail(b, err)
-		return
-	}
-	b.opener.until = max(b.opener.until, p.log.ReadyAt())
-	b.configurePartition(p)
-	p.highWatermark = min(max(b.checkpointed[p.dir], p.log.Start()), p.log.End())
-}
-
-// deleteDir deletes what is in a directory.
-func (b *Broker) deleteDir(now int64, dir string) {
-	for _, file := range b.disk.List(dir + "/") {
-		if err := b.disk.Delete(now, file); err != nil {
-			b.tell(Event{Kind: Failed, Err: err})
-		}
-	}
-}
-
-// configurePartition takes over the topic's configuration.
-func (b *Broker) configurePartition(p *partition) {
-	if p.log == nil {
-		return
-	}
-	config := b.logConfig(p.topic)
-	p.log.Configure(config)
-	p.maxBatchBytes = config.MaxBatchBytes
-	p.minInsync = b.node.MinInsync(p.id)
-	b.touch(p)
 }
 
 // lookup finds the replica of a partition that a request names by its topic's

@@ -1,11 +1,15 @@
 package broker
 
 import (
+	"fmt"
+	"strings"
+
+	"grapevine/protocols/kafka/log"
 	"grapevine/protocols/kafka/meta"
 	"grapevine/protocols/kafka/timers"
 )
 
-// Opening many logs
+// Opening logs
 //
 // Theory of operation: a new replica costs a sync, and a hard disk does a
 // hundred of them in a second. Who opens 400 at once has nothing else written
@@ -67,4 +71,32 @@ func (o *opener) ring(b *Broker, now int64) {
 			b.applyPartition(now, t, id.Partition)
 		}
 	}
+}
+
+// idFile holds the topic's id within a partition's directory: a topic that was
+// deleted and made again has another.
+const idFile = "partition.metadata"
+
+// openLog opens a replica's log, or makes it.
+func (b *Broker) openLog(now int64, p *partition) {
+	file := p.dir + "/" + idFile
+	id := fmt.Sprintf("%x", p.id.Topic[:])
+	text, err := b.readFile(now, file)
+	if text = strings.TrimSpace(text); err == nil && text != id {
+		if !strings.HasPrefix(id, text) { // a crash may have cut it
+			b.deleteDir(now, p.dir)
+		}
+		b.opener.until = b.replaceFile(now, file, []byte(id+"\n"))
+	}
+	if err == nil {
+		p.log, err = log.Open(now, b.disk, p.dir, b.logConfig(p.topic))
+	}
+	if err != nil {
+		p.role = failed
+		p.fail(b, err)
+		return
+	}
+	b.opener.until = max(b.opener.until, p.log.ReadyAt())
+	b.configurePartition(p)
+	p.highWatermark = min(max(b.checkpointed[p.dir], p.log.Start()), p.log.End())
 }

@@ -1,5 +1,11 @@
 package broker
 
+import (
+	"grapevine/protocols/kafka/group"
+	"grapevine/protocols/kafka/log"
+	"grapevine/protocols/kafka/meta"
+)
+
 // PartitionState is what a card or a check wants to know of a replica.
 type PartitionState struct {
 	Topic string
@@ -39,6 +45,52 @@ type Stats struct {
 	FetchesWaiting  int   // long polls, now
 	ProducesWaiting int   // for replicas, now
 	HeldBytes       int   // of requests and answers, for connections that others opened, now
+}
+
+// Partitions returns the state of every replica on this broker, by topic and partition.
+func (b *Broker) Partitions() []PartitionState {
+	states := make([]PartitionState, len(b.sorted))
+	for i, p := range b.sorted {
+		states[i] = p.state(b)
+	}
+	return states
+}
+
+// Partition returns the state of one.
+func (b *Broker) Partition(topic string, partition int32) (PartitionState, bool) {
+	if p := b.lookup(topic, meta.ID{}, partition); p != nil {
+		return p.state(b), true
+	}
+	return PartitionState{}, false
+}
+
+// Log returns the log of a replica, to look at; nil: there is none here.
+func (b *Broker) Log(topic string, partition int32) *log.Log {
+	if p := b.lookup(topic, meta.ID{}, partition); p != nil {
+		return p.log
+	}
+	return nil
+}
+
+// Controller returns the active controller as this node knows it, -1: none, and its epoch.
+func (b *Broker) Controller() (node, epoch int32) { return b.node.Leader() }
+
+// Image returns what this node knows of the cluster, to look at.
+func (b *Broker) Image() *meta.Image { return b.image }
+
+// Groups returns the consumer groups that this broker coordinates, to look at.
+func (b *Broker) Groups() []group.Look { return b.groups.Looks() }
+
+// Committed returns the offset that a group which this broker coordinates has
+// committed for a partition; -1: none.
+func (b *Broker) Committed(group, topic string, partition int32) int64 {
+	return b.groups.Committed(group, topic, partition)
+}
+
+// Stats returns totals.
+func (b *Broker) Stats() Stats {
+	b.stats.HeldBytes = b.held
+	return b.stats
 }
 
 func (p *partition) state(b *Broker) PartitionState {

@@ -3,7 +3,6 @@ package broker
 import (
 	"slices"
 
-	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/timers"
 
 	"github.com/twmb/franz-go/pkg/kerr"
@@ -306,18 +305,4 @@ func (p *partition) cut(b *Broker, end, formerly int64) {
 		p.highWatermark = end
 		b.watermarksMoved = true
 	}
-}
-
-// countRecords counts the records of whole batches.
-func countRecords(batches []byte) int32 {
-	count := int32(0)
-	for len(batches) > 0 {
-		h, size, err := batch.Peek(batches)
-		if err != nil || size > len(batches) {
-			break
-		}
-		count += h.Records
-		batches = batches[size:]
-	}
-	return count
 }

@@ -102,3 +102,15 @@ func limit(n int64) int64 {
 	}
 	return n
 }
+
+// configurePartition takes over the topic's configuration.
+func (b *Broker) configurePartition(p *partition) {
+	if p.log == nil {
+		return
+	}
+	config := b.logConfig(p.topic)
+	p.log.Configure(config)
+	p.maxBatchBytes = config.MaxBatchBytes
+	p.minInsync = b.node.MinInsync(p.id)
+	b.touch(p)
+}

@@ -116,6 +116,22 @@ func New(now int64, c Config, disk log.Disk) (*Node, error) {
 	return n, nil
 }
 
+// Handles says whether Handle answers requests of this API. Of Fetch it takes
+// only what IsMetadataFetch says.
+func Handles(key int16) bool {
+	switch kmsg.Key(key) {
+	case kmsg.Vote, kmsg.BeginQuorumEpoch, kmsg.EndQuorumEpoch, kmsg.Fetch, kmsg.DescribeQuorum,
+		kmsg.BrokerRegistration, kmsg.BrokerHeartbeat, kmsg.UnregisterBroker, kmsg.AllocateProducerIDs,
+		kmsg.AlterPartition, kmsg.CreateTopics, kmsg.DeleteTopics, kmsg.CreatePartitions, kmsg.ElectLeaders,
+		kmsg.AlterConfigs, kmsg.IncrementalAlterConfigs, kmsg.AlterPartitionAssignments, kmsg.ListPartitionReassignments:
+		return true
+	}
+	return false
+}
+
+// IsMetadataFetch says whether a Fetch is for the log of the quorum.
+func IsMetadataFetch(r *kmsg.FetchRequest) bool { return quorum.IsFetch(r) }
+
 // Handle takes a request: one of the quorum's own (Vote, BeginQuorumEpoch,
 // EndQuorumEpoch, Fetch of __cluster_metadata, DescribeQuorum) or one for the
 // active controller. The request must not change afterwards.

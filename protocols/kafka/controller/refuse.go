@@ -1,24 +1,11 @@
 package controller
 
 import (
-	"grapevine/protocols/kafka/quorum"
+	"fmt"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
-
-// Handles says whether Handle answers requests of this API. Of Fetch it takes
-// only what IsMetadataFetch says.
-func Handles(key int16) bool {
-	switch kmsg.Key(key) {
-	case kmsg.Vote, kmsg.BeginQuorumEpoch, kmsg.EndQuorumEpoch, kmsg.Fetch, kmsg.DescribeQuorum,
-		kmsg.BrokerRegistration, kmsg.BrokerHeartbeat, kmsg.UnregisterBroker, kmsg.AllocateProducerIDs,
-		kmsg.AlterPartition, kmsg.CreateTopics, kmsg.DeleteTopics, kmsg.CreatePartitions, kmsg.ElectLeaders,
-		kmsg.AlterConfigs, kmsg.IncrementalAlterConfigs, kmsg.AlterPartitionAssignments, kmsg.ListPartitionReassignments:
-		return true
-	}
-	return false
-}
 
 // notHere answers a request that is not for this node: whoever asked looks for
 // the active controller, and asks again.
@@ -86,8 +73,20 @@ func Refuse(request kmsg.Request, err *kerr.Error) kmsg.Response {
 	return response
 }
 
-// IsMetadataFetch says whether a Fetch is for the log of the quorum.
-func IsMetadataFetch(r *kmsg.FetchRequest) bool { return quorum.IsFetch(r) }
-
 // notHosted is Kafka's message for UNKNOWN_TOPIC_OR_PARTITION.
 const notHosted = "This server does not host this topic-partition."
+
+// refusal is what is wrong with a part of a request: an error of theirs.
+type refusal struct {
+	code    int16
+	message *string
+}
+
+func refusef(err *kerr.Error, format string, args ...any) *refusal {
+	return &refusal{err.Code, message(format, args...)}
+}
+
+func message(format string, args ...any) *string {
+	s := fmt.Sprintf(format, args...)
+	return &s
+}

@@ -1,7 +1,6 @@
 package controller
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,21 +20,6 @@ import (
 // Versions: all. What a version does not have is not written.
 //
 // Left out: policies; delete.topic.enable.
-
-// refusal is what is wrong with a part of a request: an error of theirs.
-type refusal struct {
-	code    int16
-	message *string
-}
-
-func refusef(err *kerr.Error, format string, args ...any) *refusal {
-	return &refusal{err.Code, message(format, args...)}
-}
-
-func message(format string, args ...any) *string {
-	s := fmt.Sprintf(format, args...)
-	return &s
-}
 
 // maxNameBytes is Kafka's limit to a topic's name: it has to be a directory's.
 const maxNameBytes = 249

@@ -102,3 +102,11 @@ func (c *Coordinator) Tick(now int64) {
 		}
 	}
 }
+
+// code returns the error code of err, 0 for nil.
+func code(err *kerr.Error) int16 {
+	if err == nil {
+		return 0
+	}
+	return err.Code
+}

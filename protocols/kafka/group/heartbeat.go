@@ -29,11 +29,3 @@ func (c *Coordinator) heartbeat(now int64, token uint64, req *kmsg.HeartbeatRequ
 	resp.ErrorCode = code(err)
 	c.outbox.Reply(token, resp)
 }
-
-// code returns the error code of err, 0 for nil.
-func code(err *kerr.Error) int16 {
-	if err == nil {
-		return 0
-	}
-	return err.Code
-}

@@ -1,9 +1,10 @@
 package log
 
 import (
-	"grapevine/protocols/kafka/batch"
 	"math"
 	"slices"
+
+	"grapevine/protocols/kafka/batch"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 )

@@ -3,11 +3,12 @@ package log
 import (
 	"flag"
 	"fmt"
-	"grapevine/protocols/kafka/batch"
-	"grapevine/protocols/prototest"
 	"math"
 	"slices"
 	"testing"
+
+	"grapevine/protocols/kafka/batch"
+	"grapevine/protocols/prototest"
 )
 
 var seeds = flag.Int("seeds", 20, "how many random histories with compaction")

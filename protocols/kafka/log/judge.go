@@ -1,6 +1,8 @@
 package log
 
 import (
+	"math"
+
 	"grapevine/protocols/kafka/batch"
 
 	"github.com/twmb/franz-go/pkg/kerr"
@@ -62,4 +64,85 @@ func (l *Log) among(seen *[]producer, id int64) *producer {
 	}
 	*seen = append(*seen, l.producers.known(id))
 	return &(*seen)[len(*seen)-1]
+}
+
+// judgeRecords looks at the records of a batch, if there is anything to judge.
+// The latest of their timestamps is believed to be what the header says, if it says.
+func (l *Log) judgeRecords(now int64, h *batch.Header, b []byte) error {
+	if h.Control() {
+		return nil
+	}
+	oldest, latest := l.TimestampRange(now)
+	if !l.config.Compact && oldest == math.MinInt64 && h.MaxTimestamp <= latest && !lacksLatest(h) {
+		return nil
+	}
+	faults, err := l.Faults(now, b)
+	for _, f := range faults {
+		if f.Err == kerr.InvalidTimestamp {
+			return f.Err
+		}
+	}
+	if len(faults) > 0 || err != nil {
+		return kerr.InvalidRecord
+	}
+	return nil
+}
+
+// A Fault is a record that Append refuses, and its whole batch for its sake.
+type Fault struct {
+	Record    int32       // its number within the batch, from 0
+	Err       *kerr.Error // InvalidRecord: it has no key, and the log is compacted; InvalidTimestamp: that is out of range
+	Timestamp int64       // ms
+}
+
+// maxFaults is how many Faults tells: enough for a producer to mend its ways.
+const maxFaults = 10_000
+
+// Faults says which records of a batch have made Append refuse it. The error is
+// of a batch whose records cannot be read.
+func (l *Log) Faults(now int64, b []byte) (faults []Fault, err error) {
+	h, _, err := batch.Peek(b)
+	if err != nil {
+		return nil, err
+	}
+	records, err := batch.Records(nil, b, unpackLimits)
+	if err != nil {
+		return nil, err
+	}
+	oldest, latest := l.TimestampRange(now)
+	for i := range records {
+		f := Fault{Record: int32(i), Timestamp: h.FirstTimestamp + records[i].TimestampDelta}
+		switch {
+		case l.config.Compact && records[i].Key == nil:
+			f.Err = kerr.InvalidRecord
+		case f.Timestamp != noTimestamp && (f.Timestamp < oldest || f.Timestamp > latest):
+			f.Err = kerr.InvalidTimestamp
+		default:
+			continue
+		}
+		if faults = append(faults, f); len(faults) == maxFaults {
+			break
+		}
+	}
+	return faults, nil
+}
+
+// noTimestamp is that of a producer without a clock.
+const noTimestamp = -1
+
+// TimestampRange is where timestamps of producers have to be, in ms: anywhere
+// if the broker gives its own.
+func (l *Log) TimestampRange(now int64) (oldest, latest int64) {
+	oldest, latest = math.MinInt64, math.MaxInt64
+	if l.config.AppendTime {
+		return oldest, latest
+	}
+	ms := l.config.Wall(now)
+	if l.config.PastMicros != math.MaxInt64 {
+		oldest = ms - l.config.PastMicros/1000
+	}
+	if l.config.FutureMicros != math.MaxInt64 {
+		latest = ms + l.config.FutureMicros/1000
+	}
+	return oldest, latest
 }

@@ -3,8 +3,9 @@ package log
 import (
 	"errors"
 	"fmt"
-	"grapevine/protocols/kafka/batch"
 	"math"
+
+	"grapevine/protocols/kafka/batch"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 )

@@ -1,11 +1,12 @@
 package log
 
 import (
-	"grapevine/protocols/kafka/batch"
-	"grapevine/protocols/prototest"
 	"math"
 	"slices"
 	"testing"
+
+	"grapevine/protocols/kafka/batch"
+	"grapevine/protocols/prototest"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 )

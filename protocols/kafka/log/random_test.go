@@ -3,11 +3,12 @@ package log
 import (
 	"errors"
 	"fmt"
-	"grapevine/protocols/kafka/batch"
-	"grapevine/protocols/prototest"
 	"math"
 	"slices"
 	"testing"
+
+	"grapevine/protocols/kafka/batch"
+	"grapevine/protocols/prototest"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 )

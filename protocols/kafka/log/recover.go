@@ -2,8 +2,9 @@ package log
 
 import (
 	"encoding/binary"
-	"grapevine/protocols/kafka/batch"
 	"slices"
+
+	"grapevine/protocols/kafka/batch"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 )

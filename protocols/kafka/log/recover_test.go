@@ -3,11 +3,12 @@ package log
 import (
 	"bytes"
 	"fmt"
-	"grapevine/protocols/kafka/batch"
-	"grapevine/protocols/prototest"
 	"math"
 	"strings"
 	"testing"
+
+	"grapevine/protocols/kafka/batch"
+	"grapevine/protocols/prototest"
 )
 
 // readAll returns all batches of a log, checked.

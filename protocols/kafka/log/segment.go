@@ -2,11 +2,12 @@ package log
 
 import (
 	"fmt"
-	"grapevine/protocols/kafka/batch"
 	"hash/fnv"
 	"math"
 	"strconv"
 	"strings"
+
+	"grapevine/protocols/kafka/batch"
 )
 
 // segment is one file of batches and what is known of it.

@@ -4,11 +4,12 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"grapevine/protocols/kafka/batch"
-	"grapevine/protocols/prototest"
 	"math"
 	"slices"
 	"testing"
+
+	"grapevine/protocols/kafka/batch"
+	"grapevine/protocols/prototest"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 )

@@ -1,9 +1,10 @@
 package log
 
 import (
-	"grapevine/protocols/kafka/batch"
 	"slices"
 	"sort"
+
+	"grapevine/protocols/kafka/batch"
 )
 
 // A transaction is open from its first batch in this log until its marker

@@ -85,3 +85,14 @@ func (c *Coordinator) Tick(now int64) {
 		c.due(now, t.Of)
 	}
 }
+
+// code returns the error code of err, 0 for nil. Old clients do not know PRODUCER_FENCED (KIP-588).
+func code(err *kerr.Error, old bool) int16 {
+	switch {
+	case err == nil:
+		return 0
+	case err == kerr.ProducerFenced && old:
+		return kerr.InvalidProducerEpoch.Code
+	}
+	return err.Code
+}

@@ -164,14 +164,3 @@ func initResponse(req *kmsg.InitProducerIDRequest, err *kerr.Error) *kmsg.InitPr
 	resp.ErrorCode, resp.ProducerID, resp.ProducerEpoch = code(err, req.Version < 4), -1, -1
 	return resp
 }
-
-// code returns the error code of err, 0 for nil. Old clients do not know PRODUCER_FENCED (KIP-588).
-func code(err *kerr.Error, old bool) int16 {
-	switch {
-	case err == nil:
-		return 0
-	case err == kerr.ProducerFenced && old:
-		return kerr.InvalidProducerEpoch.Code
-	}
-	return err.Code
-}
