@@ -9,7 +9,7 @@
 // it; the base offset and the leader epoch lie outside, for that reason.
 //
 // A broker calls Parse and SetOffset. A producer has a Builder; a consumer
-// calls Records. Nothing here keeps state beyond a Builder's buffers.
+// calls Records. Nothing here keeps state beyond the buffers of Builders and Readers.
 //
 // Errors are the peer's or the disk's. ErrShort says that the rest is still to
 // come; ErrOldFormat that the batch is of format 0 or 1, which a broker answers

@@ -16,10 +16,9 @@ func endOf(batches []byte) (next int64) {
 	return next
 }
 
-// withRecords moves those of whole batches that have records to the front, and returns
-// them. Compaction leaves some without where Kafka's leaves none. kafka-go panics at two
-// in a row, and kafkajs, when it gets no others, asks for the same offset for ever:
-// programs outside get the others, or what follows.
+// withRecords drops the batches without records, in place, for programs outside. Our
+// compaction leaves such batches where Kafka's leaves none. kafka-go panics at two in a
+// row, and kafkajs, when it gets no others, asks for the same offset for ever.
 func withRecords(batches []byte) []byte {
 	kept := batches[:0]
 	for len(batches) > 0 {

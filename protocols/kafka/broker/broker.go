@@ -236,7 +236,7 @@ func (b *Broker) settle(now int64) {
 	}
 }
 
-// shift takes the first of a list whose order is that of what happened.
+// shift takes the oldest entry off a queue.
 func shift[T any](list *[]T) T {
 	first := (*list)[0]
 	*list = slices.Delete(*list, 0, 1)

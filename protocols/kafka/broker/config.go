@@ -25,7 +25,7 @@ type Config struct {
 	Listeners []Listener
 	Rack      string // "": none
 	Rand      func() uint64
-	FromFirst bool                       // new topics begin with the first broker rather than with a lucky one: who tells a story wants to know its hero
+	FromFirst bool                       // new topics begin with the first broker rather than a random one, so that a lab's script knows who leads
 	OnFenced  bool                       // a new topic may have replicas at brokers that are down, as in Kafka; else it is refused until enough live
 	Wall      func(now int64) (ms int64) // what the broker writes as time: required; it must not go back
 	Settings  Settings
@@ -60,8 +60,8 @@ type Settings struct {
 	GroupInitialDelayMicros int64 // group.initial.rebalance.delay.ms (3 s); negative: none
 	GroupMinSessionMicros   int64 // group.min.session.timeout.ms (6 s)
 
-	// SpreadMicros is not Kafka's: so long the controller's answer to a client is kept back, that
-	// distant brokers know of a change when the client does, as Kafka's near ones mostly do (0).
+	// SpreadMicros is not Kafka's: how long the controller's answer to a client is delayed, so that
+	// distant brokers learn of the change first, as those in one data centre mostly do (0).
 	SpreadMicros int64
 
 	FlushEach       bool   // flush.messages=1: what is not synced does not count; otherwise the system writes back when it likes

@@ -35,7 +35,7 @@ type conn struct {
 	in    wire.Reader
 	held  []byte  // a request that was read and waits for its turn
 	calls []*call // begun and not answered, in the order in which they came
-	other int     // how many of them nothing may be begun behind
+	other int     // how many of them hold up the next request: see call.alone
 	bytes int     // of their requests
 
 	out, taken []byte // answers that nobody took yet, and the buffer of those that were taken last
@@ -69,8 +69,8 @@ type call struct {
 // Accept takes a new connection that came to a listener, and names it.
 func (b *Broker) Accept(now int64, listener int) Conn { return b.AcceptFrom(now, listener, "") }
 
-// AcceptFrom is Accept for who knows where the client is, as Kafka writes it:
-// "/127.0.0.1". It is what a group's description says of its members.
+// AcceptFrom is Accept with the client's address, as Kafka writes it: "/127.0.0.1".
+// DescribeGroups shows it for each member.
 func (b *Broker) AcceptFrom(now int64, listener int, host string) Conn {
 	c := b.newConn(listener, nil)
 	c.host = host
@@ -289,9 +289,9 @@ func (b *Broker) offer(c *conn) {
 	}
 }
 
-// Output takes what is to be sent on a connection; of much it is a part, and
-// Send tells of the next one. The bytes are valid until the next call of Output
-// for the same connection.
+// Output takes what is to be sent on a connection, at most 256 KiB: if there is more,
+// another Send follows. The bytes are valid until the next call of Output for the same
+// connection.
 func (b *Broker) Output(conn Conn) []byte {
 	c := b.conns[conn]
 	if c == nil || len(c.out) == 0 {
@@ -342,14 +342,14 @@ func (b *Broker) end(c *conn) {
 	b.markReady(c)
 }
 
-// endFor is end for a reason that whoever has the client should know.
+// endFor is end with an error, which the Hangup will carry.
 func (b *Broker) endFor(c *conn, why error) {
 	c.why = why
 	b.end(c)
 }
 
-// ErrTooEarly is the Err of a Hangup on a client that came before the broker
-// takes any. Kafka does not listen yet then: who can should reset the connection.
+// ErrTooEarly is the Err of a Hangup on a client that came before the broker was first
+// unfenced. Kafka would not be listening yet, so the caller should reset the connection.
 var ErrTooEarly = errors.New("broker: it takes no clients yet")
 
 // hangup closes a connection. Its output can still be taken, until Closed.

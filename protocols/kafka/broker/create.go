@@ -90,7 +90,8 @@ func (b *Broker) creation() kmsg.Request {
 	return r
 }
 
-// created forgets what was asked for: who still misses it will ask. It tells of refusals.
+// created takes the controller's answer, and tells of refusals. Nothing is retried: a
+// client that still misses its topic will ask for it again.
 func (b *Broker) created(now int64, r *kmsg.CreateTopicsResponse) {
 	for i := range r.Topics {
 		t := &r.Topics[i]

@@ -47,4 +47,19 @@
 // append it, and ask for what comes next: that tells the leader that they have
 // it. When all in-sync replicas have it, the high watermark moves over it, the
 // producer is answered, and consumers, whose Fetch requests wait as well, get it.
+//
+// The files:
+//
+//   - the machine: broker.go, config.go, event.go; probe.go for inspectors
+//   - connections: conn.go (accepted), link.go (dialled); dispatch.go routes requests
+//   - clients' requests: produce.go with verify.go and refuse.go, fetch.go, offsets.go,
+//     metadata.go, describe.go, findcoordinator.go; lacking.go for features left out
+//   - replicas: partition.go, replicate.go (as follower), insync.go (as leader)
+//   - their logs: opening.go, settings.go, background.go (checkpoints, retention,
+//     compaction)
+//   - the controller: image.go applies its decisions; own.go sends it this broker's
+//     requests, such as those of lifecycle.go and create.go, and forward.go the
+//     clients'
+//   - the coordinators: coordinate.go, markers.go
+//   - helpers: batches.go, errors.go, files.go
 package broker

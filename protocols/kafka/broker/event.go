@@ -25,7 +25,7 @@ const (
 	Refused    // the leader did not take what is to be acknowledged by all: Replicas, the in-sync set, are too few
 	Commits    // the marker at offset From of this broker's log commits a transaction
 	Aborts     // likewise, takes one back
-	Appended   // offsets From to To (the last one) are in this broker's log; Leading says in which part; Count records
+	Appended   // offsets From to To (the last one) are in this broker's log; Leading: as the leader; Count records
 	Watermark  // the high watermark, as this broker knows it, moved from From to To; Leading likewise
 	InSync     // the in-sync set is Replicas, as the controller says; told by the leader
 	Truncated  // offsets from From up to, not including, To were cut off this broker's log

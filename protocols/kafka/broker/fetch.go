@@ -285,7 +285,7 @@ func (b *Broker) readFetch(now int64, w *fetchWait) (answer *kmsg.FetchResponse,
 			}
 			room := min(int(a.PartitionMaxBytes), left)
 			batches, done, err := read(now, a.FetchOffset, room, limit)
-			for w.call.conn.listener > 0 {
+			for w.call.conn.listener > 0 { // for programs outside, read on until a batch has records
 				if kept := withRecords(batches); len(kept) > 0 {
 					batches = kept
 					break

@@ -169,7 +169,7 @@ func (b *Broker) unknown(byID bool, topic string, id meta.ID, number int32) *ker
 	return kerr.NotLeaderForPartition
 }
 
-// address is where a broker is to be found by who came to a listener.
+// address is where the clients of one listener find a broker.
 type address struct {
 	meta.Listener
 	rack *string

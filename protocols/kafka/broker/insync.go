@@ -104,8 +104,8 @@ func (p *partition) mayJoin(b *Broker, f *followerState) bool {
 	return f.end >= p.highWatermark && f.end >= p.epochStart && broker.Active() && (f.epoch == broker.Epoch || f.epoch == -1)
 }
 
-// watchLag wakes the leader when the first member of the in-sync set that has
-// not everything will have lagged for too long.
+// watchLag sets the timer for when the first in-sync follower that is behind will have
+// exceeded replica.lag.time.max.ms.
 func (p *partition) watchLag(b *Broker) {
 	if p.lag.IsSet() || len(p.isr) < 2 {
 		return
@@ -156,7 +156,7 @@ func (p *partition) propose(b *Broker, members []int32) {
 	}
 }
 
-// alteration is the request for all in-sync sets that should be others.
+// alteration is the AlterPartition request with all proposed in-sync sets; nil: none.
 func (b *Broker) alteration() kmsg.Request {
 	b.altering = append(b.altering, b.alterAsked...) // the last attempt failed, if there are any
 	b.alterAsked = b.alterAsked[:0]

@@ -101,8 +101,8 @@ func (b *Broker) heartbeat() kmsg.Request {
 	return r
 }
 
-// beaten takes the answer to a heartbeat.
-func (b *Broker) beaten(now int64, request *kmsg.BrokerHeartbeatRequest, r *kmsg.BrokerHeartbeatResponse) {
+// heartbeatAnswered takes the answer to a heartbeat.
+func (b *Broker) heartbeatAnswered(now int64, request *kmsg.BrokerHeartbeatRequest, r *kmsg.BrokerHeartbeatResponse) {
 	switch {
 	case request.WantShutdown && r.ShouldShutdown:
 		b.stop(now)

@@ -133,8 +133,8 @@ func (b *Broker) offline(replicas []int32, listener int) []int32 {
 	return offline
 }
 
-// controllerForClients is a broker to ask what is for the active controller:
-// itself if it is known to clients, else this one, which sends it on.
+// controllerForClients is the controller id that clients are told: the active controller's
+// if they can reach it, else that of this broker, which forwards.
 func (b *Broker) controllerForClients(listener int) int32 {
 	controller, _ := b.node.Leader()
 	if _, ok := b.address(controller, listener); ok {

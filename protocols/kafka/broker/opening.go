@@ -12,7 +12,7 @@ import (
 // Opening logs
 //
 // Theory of operation: a new replica costs a sync, and a hard disk does a
-// hundred of them in a second. Who opens 400 at once has nothing else written
+// hundred of them in a second. Opening 400 at once lets nothing else be written
 // for that long: no record of the metadata log, for which heartbeats and all
 // that clients ask of the controller wait; a broker alone would take itself for
 // dead. So the logs are opened a portion at a time, the next one when the disk
@@ -28,7 +28,7 @@ const (
 	portionMicros = 500_000
 )
 
-// opener opens the logs whose turn has not come when it rings.
+// opener queues the logs that have to wait, and opens the next portion when it rings.
 type opener struct {
 	timer timers.Timer[alarm]
 	queue []meta.PartitionID

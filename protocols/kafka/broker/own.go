@@ -37,7 +37,8 @@ type ownAsk struct {
 
 func (o *ownAsk) ring(b *Broker, now int64) { b.attend(now, o.kind) }
 
-// attend asks what there is to be asked of a kind, if it can be asked now.
+// attend sends the request of a kind, unless one is under way, there is nothing to ask, or
+// no controller is known.
 func (b *Broker) attend(now int64, kind ownKind) {
 	o := &b.own[kind]
 	controller, _ := b.node.Leader()
@@ -98,7 +99,7 @@ func (b *Broker) ownAnswered(now int64, id uint64, request kmsg.Request, answer 
 		}
 	case *kmsg.BrokerHeartbeatResponse:
 		if code = r.ErrorCode; code == 0 {
-			b.beaten(now, request.(*kmsg.BrokerHeartbeatRequest), r)
+			b.heartbeatAnswered(now, request.(*kmsg.BrokerHeartbeatRequest), r)
 		}
 	case *kmsg.AlterPartitionResponse:
 		if code = r.ErrorCode; code == 0 {

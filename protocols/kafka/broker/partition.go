@@ -141,7 +141,7 @@ func (p *partition) lead(b *Broker, now int64) {
 	p.followers = p.followers[:0]
 	p.keepFollowers(b)
 	for i := range p.followers {
-		p.followers[i].caughtUpAt = now // for once, it is believed: it has to come first
+		p.followers[i].caughtUpAt = now // it has replica.lag.time.max.ms for its first Fetch
 	}
 	b.tell(Event{Kind: Leads, Topic: p.topic, Part: p.id.Partition, Node: b.config.ID, Epoch: p.leaderEpoch, From: p.epochStart, Replicas: p.isr})
 	b.tell(Event{Kind: InSync, Topic: p.topic, Part: p.id.Partition, Epoch: p.partitionEpoch, Replicas: p.isr})
@@ -238,11 +238,10 @@ func (p *partition) progress(b *Broker, now int64) {
 	}
 }
 
-// advance moves the high watermark to what all in-sync replicas have, those
-// included that the controller was asked to add or to drop and may have, or
-// have not, by now (KIP-497). It stays where it is while there are fewer of
-// them than min.insync.replicas (KIP-966). Who waits for it is told so: what
-// was appended is in the log, but nobody can say when it will be safe.
+// advance moves the high watermark to what all in-sync replicas have. While a change of
+// the set is proposed, the members of both sets count (KIP-497). With fewer than
+// min.insync.replicas it stays where it is (KIP-966), and what waits for it is answered
+// NOT_ENOUGH_REPLICAS_AFTER_APPEND.
 func (p *partition) advance(b *Broker, now, durable int64) {
 	if len(p.isr) < p.minInsync {
 		b.settleWaits(now, p, len(p.waits), kerr.NotEnoughReplicasAfterAppend)

@@ -249,7 +249,8 @@ func (b *Broker) settleWaits(now int64, p *partition, n int, err *kerr.Error) {
 	}
 }
 
-// acknowledge tells one what became of it.
+// acknowledge reports the outcome of an append to the Produce, coordinator or marker that
+// waits for it.
 func (b *Broker) acknowledge(now int64, p *partition, a ackWait, err *kerr.Error) {
 	if a.err != nil {
 		err = a.err

@@ -9,9 +9,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// refuse says in an answer to Produce why a batch was not taken, and, if it was
-// for the sake of some of its records, which they are (KIP-467): a producer then
-// knows whom to blame.
+// refuse says in an answer to Produce why a batch was not taken, and which of its records
+// are at fault, if any (KIP-467).
 func (b *Broker) refuse(now int64, p *partition, records []byte, err error, slot *kmsg.ProduceResponseTopicPartition) {
 	slot.ErrorCode = asCode(err)
 	text := ""

@@ -10,8 +10,8 @@ import (
 	"grapevine/protocols/kafka/meta"
 )
 
-// logConfig is what a topic's configuration means to its logs. Those of its partitions
-// ask one after the other, each more than once.
+// logConfig is what a topic's configuration means to its logs. The last result is cached:
+// all partitions of a topic ask in a row.
 func (b *Broker) logConfig(topic string) log.Config {
 	if c := &b.configured; c.topic != topic || c.end != b.image.End() {
 		*c = configured{topic, b.image.End(), b.readConfig(topic)}
@@ -91,8 +91,8 @@ func micros(ms int64) int64 {
 	return ms * 1000
 }
 
-// limit turns a setting of which -1 is without limit, and 0 nothing at all,
-// into what a log takes for that.
+// limit translates a limit from Kafka's convention (-1: none; 0: zero) to that of
+// log.Config (math.MaxInt64: none; -1: zero, since 0 is the default).
 func limit(n int64) int64 {
 	switch {
 	case n < 0:

@@ -20,7 +20,7 @@ type Address struct {
 // Config is what a Client is made with. Of the numbers, 0 means the default.
 type Config struct {
 	ClientID  string    // told to brokers; "grapevine"
-	Bootstrap []Address // whom to ask first; at least one
+	Bootstrap []Address // whom to ask first; none: localhost:9092
 	// Rand is the luck that spreads retries and chooses partitions; nil: none.
 	Rand func() uint64
 	// Wall turns the time into a record's timestamp; nil: milliseconds since 0.
@@ -122,10 +122,10 @@ func (c Config) withDefaults() Config {
 	return c
 }
 
-// enter begins what a caller or the time has to say.
+// enter begins each method that takes the time.
 func (c *Client) enter(now int64) { c.now = max(c.now, now) }
 
-// leave ends it: the calls that will have no answer are told so.
+// leave ends such a method: it runs the callbacks that later has put off.
 func (c *Client) leave() {
 	for len(c.endings) > 0 {
 		endings := c.endings
@@ -168,7 +168,7 @@ func (c *Client) Receive(now int64, conn Conn, b []byte) {
 func (c *Client) Closed(now int64, conn Conn) {
 	c.enter(now)
 	if l := c.byConn(conn); l != nil {
-		if l.lane == produceLane { // perhaps what was sent for no answer was refused: it is all that is said
+		if l.lane == produceLane { // with acks=0, a broker refuses by hanging up
 			c.stale()
 		}
 		l.closed(ErrDisconnected)

@@ -149,7 +149,7 @@ func (c *commits) answered(err error) {
 	if k.closed || c.queue.empty() {
 		return
 	}
-	if mayPass(err) && c.tries < maxCommitTries {
+	if retriable(err) && c.tries < maxCommitTries {
 		c.retryAt = k.client.now + k.client.retryPause(c.tries)
 		c.tries++
 		return

@@ -70,6 +70,17 @@
 // fetched meanwhile. A consumer that is slower than one partition grows comes to
 // its others only when that stops; Java's goes on to them after each Fetch's worth.
 //
+// The files:
+//
+//   - the Client: client.go, node.go (brokers), link.go (connections), versions.go,
+//     metadata.go, coordinator.go, errors.go, queue.go
+//   - the Producer: producer.go, choose.go (partitioners), gather.go (batches),
+//     sender.go, retry.go, idempotence.go; look.go for inspectors
+//   - its transactions: txn_states.go, txn.go, txn_requests.go
+//   - the Consumer: consumer.go, source.go (one partition), offsets.go (finding its
+//     position), fetch.go, commit.go
+//   - its group: member_states.go, member.go, join.go
+//
 // Left out: the newer group protocol (KIP-848); topics by their IDs in Produce
 // and Fetch (versions from 13 on); fetch sessions (KIP-227); reading from
 // followers (KIP-392); transactions that bump their epoch each time (KIP-890,

@@ -29,8 +29,8 @@ func (b *BadAnswer) Error() string {
 	return fmt.Sprintf("client: broker %d sent what is no answer: %s", b.Node, b.Text)
 }
 
-// mayPass says whether a call that ended so may do better when it is made again.
-func mayPass(err error) bool {
+// retriable says whether a call that ended so may do better when it is made again.
+func retriable(err error) bool {
 	if k, ok := err.(*kerr.Error); ok {
 		return k.Retriable
 	}

@@ -37,16 +37,16 @@ type question struct {
 // holds says whether the position is still the one that was asked about.
 func (q question) holds() bool { return q.source.asked == q.asked }
 
-// leads returns the leader of a source; nil: it is not known, and the metadata
-// is asked for. A leader of an epoch before that of what was read, or committed,
-// is none any more, and may not know it: its log would seem to have been cut.
+// leads returns the leader of a source; nil: it is not known, and the metadata is asked
+// for. A leader whose epoch is older than the position's is stale, and counts as unknown:
+// its shorter log would look like a truncation.
 func (k *Consumer) leads(s *source) *node {
 	n := k.client.leader(s.topic, s.partition)
 	if n != nil {
 		if epoch := s.topic.leads(s.partition).epoch; epoch < 0 || epoch >= s.fetchEpoch {
 			return n
 		}
-		k.client.metadata.elsewhere = true // who said so is as much behind
+		k.client.metadata.elsewhere = true // the broker that named it has stale metadata
 	}
 	k.client.stale()
 	return nil

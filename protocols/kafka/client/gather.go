@@ -58,7 +58,7 @@ type outgoing struct {
 	expiry   timers.Timer[alarm]
 }
 
-// alarm is what a timer of a producer is for: one of its fields.
+// alarm is what a timer of a producer is for: one field is set.
 type alarm struct {
 	linger, expiry *outgoing
 	pause          *target
@@ -220,7 +220,7 @@ func (p *Producer) placeFirst(t *outTopic) bool {
 	w := *t.waiting.first()
 	why := t.meta.err
 	switch {
-	case why != nil && !mayPass(why):
+	case why != nil && !retriable(why):
 	case w.until <= p.client.now:
 		why = ErrDeliveryTimeout
 	case p.place(t, &w.message, w.size):

@@ -157,7 +157,7 @@ func (p *Producer) identify() {
 		case p.closed || p.fatal != nil:
 		case err == nil:
 			p.identified(resp.ProducerID, resp.ProducerEpoch)
-		case mayPass(err):
+		case retriable(err):
 			p.timers.Set(&i.alarm, p.client.now+p.client.retryPause(i.failures))
 			i.failures++
 		default:

@@ -127,7 +127,7 @@ func (m *member) joined(resp *kmsg.JoinGroupResponse) {
 		return
 	}
 	m.move(elected)
-	m.roll = resp
+	m.toAssign = resp
 	m.assign()
 }
 
@@ -163,8 +163,8 @@ func (m *member) assign() {
 		m.counts = append(m.counts, len(t.partitions))
 		topics = append(topics, assign.Topic{Name: name, Partitions: int32(len(t.partitions))})
 	}
-	resp := m.roll
-	m.roll = nil
+	resp := m.toAssign
+	m.toAssign = nil
 	protocol := ""
 	if resp.Protocol != nil {
 		protocol = *resp.Protocol

@@ -300,7 +300,7 @@ func (l *link) tick() {
 		return
 	}
 	for _, k := range l.flying {
-		if k.by <= c.now { // the connection goes with it: what would the answer to the next be worth?
+		if k.by <= c.now { // answers come in order, so those behind it are stuck too
 			l.end(ErrTimeout)
 			return
 		}

@@ -28,9 +28,9 @@ type member struct {
 	last   []TopicPartition // of the last assignment, for the sticky assignor
 	lastOf int32            // its generation
 
-	roll   *kmsg.JoinGroupResponse // when assigning: who is in the group
-	counts []int                   // what the leader knew of the topics' partitions; -1: nothing
-	topics []string                // those topics
+	toAssign *kmsg.JoinGroupResponse // when assigning: who is in the group
+	counts   []int                   // what the leader knew of the topics' partitions; -1: nothing
+	topics   []string                // those topics
 }
 
 func (m *member) init(k *Consumer) {

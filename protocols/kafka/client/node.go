@@ -151,7 +151,8 @@ func (c *Client) ask(body kmsg.Request, done func(kmsg.Response, error)) {
 	c.call(c.anyNode(), 0, mainLane, body, c.config.RequestTimeoutMicros, done)
 }
 
-// later has a call end without an answer, as soon as what is going on is over.
+// later has a call end without an answer at the next leave, so that its callback does not
+// run in the midst of a change.
 func (c *Client) later(k *call, err error) { c.endings = append(c.endings, ending{k, err}) }
 
 type ending struct {

@@ -20,9 +20,9 @@ func (k *Consumer) pauseSource(s *source) {
 	k.retryAt = min(k.retryAt, s.pausedUntil)
 }
 
-// resume begins to take the answers to questions that were asked together, and
-// returns a copy of them, from which the answers strike out theirs; false: there are
-// none, and they will be asked again.
+// resume is called when a request about several sources has ended. It returns a copy of
+// the questions, in which answerTo marks those that were answered. False: the consumer is
+// closed, or the request failed and will be made again.
 func (k *Consumer) resume(questions []question, err error) (open []question, ok bool) {
 	if k.closed {
 		return nil, false

@@ -47,7 +47,7 @@ type ProducerConfig struct {
 	BatchBytes            int         // 16 KiB
 	BatchRecords          int         // the most in a batch; any number
 	MaxRequestBytes       int         // 1 MiB; the limit of a record, too
-	BufferBytes           int         // of records not yet sent and answered; 32 MiB
+	BufferBytes           int         // of records neither Acked nor Failed; 32 MiB
 	MaxInFlight           int         // Produce requests under way to one broker; 5, and at most 5 when Idempotent
 	NoRetries             bool        // an error is final, whatever it is
 	DeliveryTimeoutMicros int64       // from Send to Acked or Failed; 2 min

@@ -27,7 +27,7 @@ func (p *Producer) judge(b *outgoing, err error, base int64) {
 		p.again(b)
 	case err == kerr.MessageTooLarge && len(b.ids) > 1 && !p.config.NoRetries:
 		p.split(b)
-	case mayPass(err) && !p.config.NoRetries:
+	case retriable(err) && !p.config.NoRetries:
 		if lostLeader(err) {
 			p.client.stale()
 		}
@@ -85,7 +85,7 @@ func (p *Producer) giveUp(b *outgoing, err error) {
 		p.emit(ProducerEvent{Kind: Failed, ID: id, Topic: b.target.topic.meta.name, Partition: b.target.partition, Offset: -1, Attempts: b.attempts, Err: err})
 	}
 	p.settle(b)
-	if b.sequence >= 0 { // it may have been written or not: what would the next one's number be?
+	if b.sequence >= 0 { // it may have been written or not, so the next sequence number is in doubt
 		b.target.series.unsure = true
 		b.target.series.broken = b.target.series.broken || p.txn.on()
 		p.txn.bump = true
@@ -95,7 +95,7 @@ func (p *Producer) giveUp(b *outgoing, err error) {
 	}
 }
 
-// settle ends the books on a batch's records.
+// settle stops a batch's timers, and counts its records as pending no more.
 func (p *Producer) settle(b *outgoing) {
 	b.over = true
 	p.timers.Stop(&b.linger)

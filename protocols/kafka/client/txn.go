@@ -175,7 +175,7 @@ func (t *txn) breaks(b *outgoing, err error) bool {
 		return false
 	case err == kerr.MessageTooLarge && len(b.ids) > 1, // it comes again in halves
 		err == kerr.OutOfOrderSequenceNumber && b.target.series.outstanding[0] != b, // an older one failed, and both come again
-		mayPass(err) && !sequenceLost(err):
+		retriable(err) && !sequenceLost(err):
 		return t.state == broken || t.state == aborting // then it would come again in the next transaction
 	}
 	if final(err) {
@@ -264,7 +264,7 @@ func (t *txn) after(err error, done func()) {
 		}
 	case err == kerr.InvalidProducerIDMapping && t.state == aborting:
 		t.forgotten, t.bump, t.touched, t.unsure = true, true, false, false // nothing is left to abort
-	case mayPass(err) || err == kerr.ConcurrentTransactions:
+	case retriable(err) || err == kerr.ConcurrentTransactions:
 		t.paused = true
 		t.p.timers.Set(&t.alarm, t.p.client.now+t.p.client.retryPause(t.tries))
 		t.tries++

@@ -162,7 +162,7 @@ func (t *txn) end() {
 	}, func(kmsg.Response) { t.ended() })
 }
 
-// ended clears the books for the next transaction.
+// ended reports the outcome, and resets the state for the next transaction.
 func (t *txn) ended() {
 	kind := TxnAborted
 	if t.state == committing {

@@ -113,8 +113,9 @@ func (a *active) add(r meta.Record) {
 // begun below it stays well below the quorum's own limit.
 const maxProposalBytes = 4 << 20
 
-// full says that the request has asked for enough, or all requests have: what
-// the metadata log may still grow is kept for who lives and who leads.
+// full says that no more topics or settings are taken: this request has made too many
+// records, or the metadata log is half full. Its other half is kept for registrations,
+// fencing and elections.
 func (a *active) full() bool { return a.bytes > maxProposalBytes || a.n.quorum.Crowded() }
 
 func (a *active) fullRefusal() *refusal {

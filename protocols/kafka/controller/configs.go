@@ -159,8 +159,8 @@ func (a *active) listed(resource meta.Resource, k *meta.Key, items []string, add
 	return strings.Join(list, ",")
 }
 
-// setConfigs sets the entries of a resource, all or none. The first of them,
-// so many, have values; the others go.
+// setConfigs changes the entries of a resource, all or none: sets[:values] are set, the
+// others deleted.
 func (a *active) setConfigs(resource meta.Resource, sets []meta.SetConfig, values int, validateOnly bool) *refusal {
 	if bad := a.checkResource(resource); bad != nil {
 		return bad

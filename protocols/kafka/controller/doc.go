@@ -1,4 +1,4 @@
-// Package controller is a node's part in the rule of its cluster: it takes
+// Package controller is a node's part in managing its cluster: it takes
 // part in the quorum that replicates the metadata log (KIP-595, KIP-631),
 // follows what is committed there as a meta.Image, and, when it is elected, is
 // the active controller, which decides who leads each partition.
@@ -59,6 +59,14 @@
 //     broker epoch (ReplicaState, KIP-903), and names the epochs in NewEpochISR.
 //  5. It counts its own log, and as follower fetches (which says "I have all
 //     before this"), only up to where it counts as durable.
+//
+// The files:
+//
+//   - every node: node.go, refuse.go
+//   - the active controller: active.go; partition.go has the rules for leaders and in-
+//     sync sets
+//   - its requests: brokers.go, topics.go with placement.go, configs.go,
+//     alter_partition.go, electleaders.go, reassign.go
 //
 // Left out: snapshots of the metadata log, the balancing of leaders that Kafka
 // does every five minutes (ElectLeaders does it on demand), racks, delegation

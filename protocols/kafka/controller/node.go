@@ -80,7 +80,7 @@ type Event struct {
 	Delta    meta.Delta
 }
 
-// A Node is one node's part in the rule of its cluster.
+// A Node is one node's part in managing its cluster.
 type Node struct {
 	c      Config
 	now    int64

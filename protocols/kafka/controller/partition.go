@@ -33,7 +33,7 @@ import (
 // is, and waits for one of them, or for one of the ELR. An unclean election
 // takes any replica that lives, and gives up the claim.
 
-// nobody is a broker that is none.
+// nobody stands where a broker ID is expected and there is none.
 const nobody int32 = -1
 
 // How leaders are elected.
@@ -60,8 +60,8 @@ type change struct {
 	recovered                       bool // the leader has dealt with its unclean election
 }
 
-// decide returns the record that makes a partition what is wanted of it and
-// the rules allow, nil if that is what it is.
+// decide returns the record that applies a change to a partition, as far as the rules
+// allow; nil: nothing would change.
 func decide(id meta.PartitionID, p *meta.Partition, c change, r rules) *meta.ChangePartition {
 	next := *p
 	next.Replicas, next.ISR = given(c.replicas, p.Replicas), given(c.isr, p.ISR)

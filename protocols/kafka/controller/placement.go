@@ -31,7 +31,7 @@ func (a *active) placeTopic(in *kmsg.CreateTopicsRequestTopic) (placement [][]in
 	return a.place(partitions, factor)
 }
 
-// place gives partitions to the brokers that live, in turn, from a lucky one
+// place gives partitions to the brokers that live, in turn, from a random one
 // on, or from the first. The others of a partition follow its first, at a distance that grows
 // with each turn, so that not always the same two share partitions. With OnFenced, replicas
 // for which no living broker is left go to fenced ones, which catch up when they are back.

@@ -63,7 +63,7 @@ func (a *active) reassignOne(t *meta.Topic, in *kmsg.AlterPartitionAssignmentsRe
 	return nil
 }
 
-// noneOr makes a list that is given of one that may be nil.
+// noneOr turns nil, which in a change means "as it is", into an empty list.
 func noneOr(list []int32) []int32 { return append([]int32{}, list...) }
 
 func (a *active) listReassignments(r *kmsg.ListPartitionReassignmentsRequest) kmsg.Response {

@@ -76,7 +76,7 @@ func Refuse(request kmsg.Request, err *kerr.Error) kmsg.Response {
 // notHosted is Kafka's message for UNKNOWN_TOPIC_OR_PARTITION.
 const notHosted = "This server does not host this topic-partition."
 
-// refusal is what is wrong with a part of a request: an error of theirs.
+// refusal is the error code and message for one part of a request.
 type refusal struct {
 	code    int16
 	message *string

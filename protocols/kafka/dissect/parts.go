@@ -61,8 +61,8 @@ func (p *parts) close() {
 	}
 }
 
-// summarize gives an array or a structure a value: that of what tells it from
-// its like.
+// summarize gives an array or a structure the value that is shown while it is folded: its
+// elements, its count, or its first field.
 func (o *open) summarize() {
 	children := o.field.Children
 	switch {

@@ -111,7 +111,7 @@ func (c *Coordinator) store(now int64, token uint64, resp kmsg.Response, g *grou
 	p, id := g.partition, g.id
 	data := c.offsetsBatch(now, id, accepted, o)
 	for _, entry := range accepted {
-		p.coming[pledgeKey{id, entry.position}]++
+		p.coming[groupPosition{id, entry.position}]++
 	}
 	if m != nil {
 		m.storing++
@@ -119,7 +119,7 @@ func (c *Coordinator) store(now int64, token uint64, resp kmsg.Response, g *grou
 	var order uint64
 	order = c.outbox.Append(p.number, data, func(now int64, err *kerr.Error) {
 		for _, entry := range accepted {
-			p.arrived(pledgeKey{id, entry.position})
+			p.arrived(groupPosition{id, entry.position})
 		}
 		if m != nil {
 			m.storing--
@@ -132,7 +132,7 @@ func (c *Coordinator) store(now int64, token uint64, resp kmsg.Response, g *grou
 			for _, entry := range accepted {
 				entry.order = order
 				if o.Transactional {
-					g.pledged(o.ProducerID, entry.position, entry.offset)
+					g.putInTxn(o.ProducerID, entry.position, entry.offset)
 				} else {
 					g.put(entry.position, entry.offset)
 				}
@@ -192,7 +192,7 @@ func (c *Coordinator) acceptable(g *group, o placed, others int) *kerr.Error {
 		return kerr.UnknownTopicOrPartition
 	case len(o.metadata) > c.config.MaxMetadataBytes:
 		return kerr.OffsetMetadataTooLarge
-	case !known && len(g.offsets)+g.pledges+others >= c.config.MaxOffsets:
+	case !known && len(g.offsets)+g.inTxns+others >= c.config.MaxOffsets:
 		return kerr.InvalidCommitOffsetSize
 	}
 	return nil

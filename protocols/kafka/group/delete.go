@@ -130,7 +130,7 @@ func (c *Coordinator) tombstoned(g *group, written bool, wall int64) {
 	if written {
 		g.protocolType, g.generation = "", 0
 	}
-	if written && len(g.offsets)+g.pledges == 0 {
+	if written && len(g.offsets)+g.inTxns == 0 {
 		c.forget(g)
 	}
 }

@@ -45,4 +45,13 @@
 // subscription. The leader's SyncGroup brings the assignment, which is appended
 // to __consumer_offsets; when that is replicated, everyone's SyncGroup is
 // answered, and the group is Stable until somebody comes, goes or falls silent.
+//
+// The files:
+//
+//   - the machine: coordinator.go, config.go; probe.go for inspectors
+//   - membership: states.go (the theory), group.go, rebalance.go, join.go, sync.go,
+//     heartbeat.go, leave.go
+//   - offsets: offsets.go, commit.go, fetch.go, expiry.go, orphans.go
+//   - administration: describe.go, delete.go
+//   - __consumer_offsets: partition.go, records.go, load.go
 package group

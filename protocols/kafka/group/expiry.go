@@ -14,7 +14,7 @@ func (c *Coordinator) expire(now int64, p *partition) {
 			continue
 		}
 		gone := g.expired(wall, c.config.OffsetRetainMicros/1000)
-		whole := g.state == Empty && len(g.pending)+g.pledges == 0 && len(gone) == len(g.offsets)
+		whole := g.state == Empty && len(g.pending)+g.inTxns == 0 && len(gone) == len(g.offsets)
 		if whole || len(gone) > 0 {
 			c.delete(now, g, gone, whole, func(*kerr.Error) {})
 		}

@@ -42,7 +42,7 @@ func (c *Coordinator) fetch(token uint64, req *kmsg.OffsetFetchRequest) {
 	answer := c.fetchGroup(req.Group, topics, req.RequireStable)
 	resp.ErrorCode = answer.ErrorCode
 	if answer.ErrorCode != 0 && req.Version < 2 {
-		answer.Topics = nowhere(topics, answer.ErrorCode)
+		answer.Topics = uncommitted(topics, answer.ErrorCode)
 	}
 	resp.Topics = make([]kmsg.OffsetFetchResponseTopic, len(answer.Topics))
 	for i, t := range answer.Topics {
@@ -74,7 +74,7 @@ func (c *Coordinator) fetchGroup(id string, topics []kmsg.OffsetFetchRequestGrou
 			}
 		}
 	}
-	answer.Topics = nowhere(topics, 0)
+	answer.Topics = uncommitted(topics, 0)
 	if g == nil {
 		return answer
 	}
@@ -93,8 +93,8 @@ func (c *Coordinator) fetchGroup(id string, topics []kmsg.OffsetFetchRequestGrou
 	return answer
 }
 
-// nowhere answers that nothing is committed for these.
-func nowhere(topics []kmsg.OffsetFetchRequestGroupTopic, errorCode int16) []kmsg.OffsetFetchResponseGroupTopic {
+// uncommitted answers that nothing is committed for these.
+func uncommitted(topics []kmsg.OffsetFetchRequestGroupTopic, errorCode int16) []kmsg.OffsetFetchResponseGroupTopic {
 	answers := make([]kmsg.OffsetFetchResponseGroupTopic, len(topics))
 	for i, t := range topics {
 		partitions := make([]kmsg.OffsetFetchResponseGroupTopicPartition, len(t.Partitions))

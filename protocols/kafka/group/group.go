@@ -43,7 +43,7 @@ type group struct {
 
 	offsets  map[position]offset
 	unstable map[position]int // how many open transactions will write an offset there
-	pledges  int              // their sum
+	inTxns   int              // their sum
 }
 
 // position is what an offset is committed for.

@@ -65,7 +65,7 @@ func (c *Coordinator) loadRecord(now int64, p *partition, h batch.Header, r batc
 			o.expires = value.ExpireTimestamp
 		}
 		if g := c.ensure(now, p, key.Group); h.Transactional() {
-			g.pledged(h.ProducerID, at, o)
+			g.putInTxn(h.ProducerID, at, o)
 		} else {
 			g.put(at, o)
 		}
@@ -96,7 +96,7 @@ func (c *Coordinator) Loaded(now int64, partition int32, _ int32) {
 		if raw := p.stored[g.id]; known(raw) && value.ReadFrom(raw) == nil && value.Generation >= 0 {
 			c.restore(now, g, &value)
 		}
-		if g.generation == 0 && len(g.members)+len(g.offsets)+g.pledges == 0 { // a tombstone was the last that was said
+		if g.generation == 0 && len(g.members)+len(g.offsets)+g.inTxns == 0 { // a tombstone was the last that was said
 			delete(p.byID, g.id)
 			c.groups--
 			continue

@@ -9,13 +9,14 @@ import (
 // What records of __consumer_offsets do to a group's offsets: the same when
 // they have just been replicated and when they are loaded.
 
-// pledges are the offsets that an open transaction will commit.
-type pledges struct {
-	order []pledgeKey // in the order in which they came
-	at    map[pledgeKey]offset
+// txnOffsets are the offsets that an open transaction will commit.
+type txnOffsets struct {
+	order []groupPosition // in the order in which they came
+	at    map[groupPosition]offset
 }
 
-type pledgeKey struct {
+// groupPosition names one offset among those of all groups.
+type groupPosition struct {
 	group string
 	position
 }
@@ -33,7 +34,7 @@ func (g *group) take(at position) {
 	if g.unstable[at] == 0 {
 		return
 	}
-	key := pledgeKey{group: g.id, position: at}
+	key := groupPosition{group: g.id, position: at}
 	for _, producer := range sortedKeys(g.partition.open) {
 		open := g.partition.open[producer]
 		if open.remove(g, key); len(open.order) == 0 {
@@ -42,33 +43,33 @@ func (g *group) take(at position) {
 	}
 }
 
-// pledged adds an offset that a producer's transaction will commit.
-func (g *group) pledged(producer int64, at position, o offset) {
+// putInTxn adds an offset that a producer's transaction will commit.
+func (g *group) putInTxn(producer int64, at position, o offset) {
 	open := g.partition.open[producer]
 	if open == nil {
-		open = &pledges{at: map[pledgeKey]offset{}}
+		open = &txnOffsets{at: map[groupPosition]offset{}}
 		g.partition.open[producer] = open
 	}
-	key := pledgeKey{group: g.id, position: at}
+	key := groupPosition{group: g.id, position: at}
 	if _, found := open.at[key]; !found {
 		open.order = append(open.order, key)
 		g.unstable[at]++
-		g.pledges++
+		g.inTxns++
 	}
 	open.at[key] = o
 }
 
-func (p *pledges) remove(g *group, key pledgeKey) {
+func (p *txnOffsets) remove(g *group, key groupPosition) {
 	if _, found := p.at[key]; !found {
 		return
 	}
 	delete(p.at, key)
-	p.order = slices.DeleteFunc(p.order, func(other pledgeKey) bool { return other == key })
+	p.order = slices.DeleteFunc(p.order, func(other groupPosition) bool { return other == key })
 	g.settled(key.position)
 }
 
 func (g *group) settled(at position) {
-	g.pledges--
+	g.inTxns--
 	if g.unstable[at]--; g.unstable[at] == 0 {
 		delete(g.unstable, at)
 	}
@@ -82,7 +83,7 @@ func (p *partition) settle(producer int64, commit bool) {
 	}
 	delete(p.open, producer)
 	for _, key := range open.order {
-		g := p.byID[key.group] // a group with pledges is not forgotten
+		g := p.byID[key.group] // a group with offsets in a transaction is not forgotten
 		g.settled(key.position)
 		if commit {
 			g.put(key.position, open.at[key])
@@ -91,7 +92,7 @@ func (p *partition) settle(producer int64, commit bool) {
 }
 
 // arrived says that a commit is replicated, or never will be.
-func (p *partition) arrived(key pledgeKey) {
+func (p *partition) arrived(key groupPosition) {
 	if p.coming[key]--; p.coming[key] == 0 {
 		delete(p.coming, key)
 	}
@@ -100,7 +101,7 @@ func (p *partition) arrived(key pledgeKey) {
 // undecided says whether an offset may still change without another request: an
 // open transaction will write one, or a commit is on its way into the log.
 func (g *group) undecided(at position) bool {
-	return g.unstable[at] > 0 || g.partition.coming[pledgeKey{g.id, at}] > 0
+	return g.unstable[at] > 0 || g.partition.coming[groupPosition{g.id, at}] > 0
 }
 
 // positions returns what the group has offsets for, those of open transactions

@@ -32,7 +32,7 @@ func (c *Coordinator) TopicDeleted(now int64, topic string) {
 	}
 }
 
-// missing says of what is committed that its partition is not there.
+// missing reports whether the partition of an offset does not exist.
 func (c *Coordinator) missing(at position) bool { return !c.config.Exists(at.topic, at.partition) }
 
 // orphansAtOnce is how many tombstones one batch holds.
@@ -40,11 +40,11 @@ const orphansAtOnce = 1000
 
 // orphan writes tombstones for the offsets whose partitions are gone.
 func (c *Coordinator) orphan(now int64, p *partition, gone func(at position) bool) {
-	var all []pledgeKey
+	var all []groupPosition
 	for _, g := range p.groups {
 		for _, at := range g.positions() {
 			if gone(at) {
-				all = append(all, pledgeKey{g.id, at})
+				all = append(all, groupPosition{g.id, at})
 			}
 		}
 	}

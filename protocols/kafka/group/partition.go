@@ -16,11 +16,11 @@ type partition struct {
 	loading bool
 	groups  []*group // in the order in which they came
 	byID    map[string]*group
-	open    map[int64]*pledges // by producer: what its open transaction will commit
-	coming  map[pledgeKey]int  // commits that are accepted and not replicated yet, of open transactions or not
-	stored  map[string][]byte  // while loading: the last metadata of each group
-	late    []marker           // while loading: what came in
-	expiry  timers.Timer[due]  // when to look for old offsets; set while there are groups
+	open    map[int64]*txnOffsets // by producer: what its open transaction will commit
+	coming  map[groupPosition]int // commits that are accepted and not replicated yet, of open transactions or not
+	stored  map[string][]byte     // while loading: the last metadata of each group
+	late    []marker              // while loading: what came in
+	expiry  timers.Timer[due]     // when to look for old offsets; set while there are groups
 }
 
 // marker is the end of a transaction in a partition.
@@ -30,8 +30,8 @@ type marker struct {
 }
 
 func newPartition(number int32) *partition {
-	p := &partition{number: number, loading: true, byID: map[string]*group{}, open: map[int64]*pledges{},
-		coming: map[pledgeKey]int{}, stored: map[string][]byte{}}
+	p := &partition{number: number, loading: true, byID: map[string]*group{}, open: map[int64]*txnOffsets{},
+		coming: map[groupPosition]int{}, stored: map[string][]byte{}}
 	p.expiry.Of.partition = p
 	return p
 }
@@ -76,9 +76,9 @@ func (c *Coordinator) forget(g *group) {
 	c.groups--
 }
 
-// told returns what a client is told about an error of the partition that
+// clientError returns what a client is told about an error of the partition that
 // keeps its group: it should ask again, or ask another broker.
-func told(err *kerr.Error) *kerr.Error {
+func clientError(err *kerr.Error) *kerr.Error {
 	switch err {
 	case nil:
 		return nil

@@ -45,7 +45,7 @@ func (c *Coordinator) gather(now int64, g *group) {
 	}
 }
 
-// groupDue is a group's timer: the gathering is over, or those who have not synced are.
+// groupDue is a group's timer: the time to join, or to send SyncGroup, has run out.
 func (c *Coordinator) groupDue(now int64, g *group) {
 	switch {
 	case g.state != PreparingRebalance:

@@ -75,7 +75,7 @@ func New(config Config) (*Cluster, error) {
 // Rand is the cluster's luck: splitmix64.
 func (c *Cluster) Rand() uint64 { return splitmix.Next(&c.luck) }
 
-// Host and Port are where a broker listens.
+// Host is where a broker listens.
 func (c *Cluster) Host(node int) string { return fmt.Sprintf("broker-%d", node) }
 
 // Port is that of every broker.

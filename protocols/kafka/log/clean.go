@@ -307,7 +307,8 @@ func (c *cleaner) copy(n *cleanSegment, s *segment, file string) error {
 	}
 }
 
-// flush writes what is ready, if it is more than so much.
+// flush writes c.out if it has more than most bytes; with 0 in any case, so that the file
+// exists.
 func (c *cleaner) flush(file string, most int) error {
 	if len(c.out) <= most && most > 0 {
 		return nil

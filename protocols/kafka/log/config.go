@@ -32,7 +32,7 @@ type Config struct {
 	DirtyPercent    int   // compaction waits until so much of what is sealed is new; 0: 50 (min.cleanable.dirty.ratio)
 	DirtyMillionths int   // the same more finely, which counts if it is not 0; negative: anything new is enough
 	MinLagMicros    int64 // younger records are not compacted (min.compaction.lag.ms)
-	MaxLagMicros    int64 // compaction waits for no more when something new is older; 0: any age (max.compaction.lag.ms)
+	MaxLagMicros    int64 // an uncompacted record of this age starts compaction, whatever the dirty ratio; 0: any age (max.compaction.lag.ms)
 	TombstoneMicros int64 // how long a compacted log keeps a tombstone or a marker; 0: a day; negative: not at all (delete.retention.ms)
 
 	MaxCleanKeys         int   // keys that one compaction keeps in mind, what lies behind them is for the next; 0: 1,048,576

@@ -31,6 +31,15 @@
 // and all bytes are safe; seal.go says how, recover.go how a Log is opened
 // after a crash.
 //
+// The files:
+//
+//   - appending: log.go, judge.go (what is refused), stamp.go, flush.go
+//   - reading: read.go by offset, timestamps.go by time, walker.go batch by batch
+//   - segments: segment.go, index.go, seal.go, snapshot.go, recover.go
+//   - state derived from batches: epochs.go, producers.go, txn.go
+//   - deleting: truncate.go, retain.go, clean.go (compaction)
+//   - what a Log is given: config.go, disk.go; memory.go is a Disk for tests
+//
 // Left out: message formats before version 2 (refused), tiered storage,
 // several log directories a broker, and the mark of a clean shutdown: every
 // Open reads the last segment through.

@@ -93,7 +93,7 @@ func (l *Log) beginFlush(now int64) {
 	f.under, f.end, f.at = true, l.end, at
 }
 
-// settle does what was to be done when the disk is done.
+// settle finishes the flushes, seals and compactions that the disk is done with by now.
 func (l *Log) settle(now int64) {
 	f := &l.flush
 	for f.under && f.at <= now {

@@ -66,8 +66,8 @@ func (l *Log) among(seen *[]producer, id int64) *producer {
 	return &(*seen)[len(*seen)-1]
 }
 
-// judgeRecords looks at the records of a batch, if there is anything to judge.
-// The latest of their timestamps is believed to be what the header says, if it says.
+// judgeRecords checks the keys and timestamps of a batch's records. It unpacks them only
+// if the header's MaxTimestamp, which it trusts, does not settle the matter.
 func (l *Log) judgeRecords(now int64, h *batch.Header, b []byte) error {
 	if h.Control() {
 		return nil
@@ -88,7 +88,7 @@ func (l *Log) judgeRecords(now int64, h *batch.Header, b []byte) error {
 	return nil
 }
 
-// A Fault is a record that Append refuses, and its whole batch for its sake.
+// A Fault is a record for which Append refuses its whole batch.
 type Fault struct {
 	Record    int32       // its number within the batch, from 0
 	Err       *kerr.Error // InvalidRecord: it has no key, and the log is compacted; InvalidTimestamp: that is out of range

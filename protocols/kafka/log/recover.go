@@ -208,11 +208,11 @@ func (l *Log) readSmall(now int64, file string) []byte {
 func (l *Log) startFile() string { return l.dir + "/log-start-offset" }
 
 func (l *Log) writeStart(now int64) {
-	l.overwrite(now, l.startFile(), closed(binary.BigEndian.AppendUint64(make([]byte, 4), uint64(l.start))))
+	l.overwrite(now, l.startFile(), withChecksum(binary.BigEndian.AppendUint64(make([]byte, 4), uint64(l.start))))
 }
 
 func (l *Log) readStart(now int64) (int64, bool) {
-	r := opened(l.readSmall(now, l.startFile()))
+	r := checkedReader(l.readSmall(now, l.startFile()))
 	start := r.i64()
 	if r.bad || start < 0 || start > maxOffset {
 		return 0, false

@@ -16,8 +16,8 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 func checksum(b []byte) uint32 { return crc32.Checksum(b, castagnoli) }
 
-// closed puts the checksum in front of what follows the first 4 bytes of b.
-func closed(b []byte) []byte {
+// withChecksum writes into the first 4 bytes of b the checksum of the rest.
+func withChecksum(b []byte) []byte {
 	binary.BigEndian.PutUint32(b, checksum(b[4:]))
 	return b
 }
@@ -28,8 +28,8 @@ type reader struct {
 	bad bool
 }
 
-// opened begins to read what closed has made.
-func opened(b []byte) *reader {
+// checkedReader reads what withChecksum has made. It is bad if the checksum is wrong.
+func checkedReader(b []byte) *reader {
 	if len(b) < 4 || binary.BigEndian.Uint32(b) != checksum(b[4:]) {
 		return &reader{bad: true}
 	}
@@ -50,7 +50,7 @@ func (r *reader) i64() int64 { return int64(binary.BigEndian.Uint64(r.take(8))) 
 func (r *reader) i32() int32 { return int32(binary.BigEndian.Uint32(r.take(4))) }
 func (r *reader) i16() int16 { return int16(binary.BigEndian.Uint16(r.take(2))) }
 
-// count reads how many of each bytes follow.
+// count reads the length of a list whose entries take at least each bytes.
 func (r *reader) count(each int) int {
 	n := r.i32()
 	if n < 0 || int(n) > len(r.b)/each {
@@ -88,13 +88,13 @@ func (l *Log) appendSeal(dst []byte, s *segment, places, times []byte) []byte {
 		b = binary.BigEndian.AppendUint64(b, uint64(d.first))
 		b = binary.BigEndian.AppendUint64(b, uint64(d.last))
 	}
-	return closed(b)
+	return withChecksum(b)
 }
 
 // parseSeal makes known what the seal of a segment says; false: it is not this
 // segment's, of so many bytes, or not whole.
 func (s *segment) parseSeal(seal []byte, size int64, places, times []byte) (t txns, ok bool) {
-	r := opened(seal)
+	r := checkedReader(seal)
 	s.bytes, s.next, s.batches = r.i64(), r.i64(), int(r.i32())
 	s.latest = timeEntry{r.i64(), uint32(r.i32())}
 	whole := uint32(r.i32()) == checksum(places) && uint32(r.i32()) == checksum(times) && s.bytes == size
@@ -142,7 +142,7 @@ func (l *Log) snapshot() []byte {
 			b = binary.BigEndian.AppendUint64(b, uint64(r.timestamp))
 		}
 	}
-	return closed(b)
+	return withChecksum(b)
 }
 
 // restore makes what a snapshot says known, if it is whole.
@@ -158,7 +158,7 @@ func (l *Log) restore(snapshot []byte) bool {
 
 // parseSnapshot reads what a snapshot says; false: it is not whole.
 func parseSnapshot(snapshot []byte) (epochs []Epoch, list []*producer, ok bool) {
-	r := opened(snapshot)
+	r := checkedReader(snapshot)
 	for range r.count(epochBytes) {
 		epochs = append(epochs, Epoch{r.i32(), r.i64()})
 	}

@@ -7,9 +7,9 @@ import (
 	"slices"
 )
 
-// Apply adds a record, which lies at offset in the log. One that makes no
-// sense changes nothing and is an error: theirs, who wrote it. Every node that
-// reads the same log makes the same of it.
+// Apply adds a record, which lies at offset in the log. One that does not fit the image is
+// an error, and changes nothing but End. Every node that reads the same log makes the same
+// of it.
 func (m *Image) Apply(offset int64, record Record) error {
 	m.end = offset + 1
 	switch r := record.(type) {

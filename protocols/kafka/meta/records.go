@@ -88,7 +88,7 @@ func AppendRecord(dst []byte, r Record) []byte {
 	return r.append(append(dst, frameVersion, r.key(), r.version()))
 }
 
-// Parse reads the value of a record of the log. An error is theirs, who wrote it.
+// Parse reads the value of a record of the log.
 func Parse(b []byte) (Record, error) {
 	r := reader{b: b}
 	frame, key, version := r.uvarint(), r.uvarint(), r.uvarint()

@@ -53,7 +53,7 @@ type Key struct {
 	min, max int64    // of a number
 	one      []string // what the value, or each of a list's, can be
 	only     bool     // it can be nothing but the default
-	why      string   // there are these bounds
+	why      string   // the reason for only, or for the bounds
 }
 
 // Only reports whether the entry can be nothing but its default.
@@ -95,7 +95,7 @@ func AllKeys(kind Kind) []Key {
 	return all
 }
 
-// Check says what is wrong with a value: an error of theirs, who sent it.
+// Check says what is wrong with a value, in words for the client that sent it.
 func (k *Key) Check(value string) error {
 	_, err := k.Normal(value)
 	return err
@@ -178,8 +178,8 @@ func readShare(value string) (normal string, ok bool) {
 // maxExponent bounds how far a number's point may be moved.
 const maxExponent = 20
 
-// Millionths returns what a Double comes to, in its normal form. What is less
-// than one, but not nothing, is one.
+// Millionths returns a Double, given in its normal form, in millionths: at least 1 if it
+// is not 0.
 func Millionths(value string) int {
 	whole, fraction, _ := strings.Cut(value, ".")
 	n, _ := strconv.Atoi(whole + (fraction + "000000")[:6])

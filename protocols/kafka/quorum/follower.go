@@ -94,7 +94,7 @@ func (n *Node) fetchAnswered(r *kmsg.FetchResponse) {
 		err = n.replicate(p.RecordBatches)
 	}
 	if err != nil || n.err != nil {
-		return // theirs: ask again, later
+		return // ask again after the backoff
 	}
 	n.fetched = true
 	n.timer = n.now + n.c.FetchMicros

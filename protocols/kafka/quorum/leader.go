@@ -25,7 +25,7 @@ type replica struct {
 	id        int32
 	voter     bool
 	end       int64 // it has all before this; -1: not known yet
-	fetchedAt int64 // never before this epoch: when the epoch began
+	fetchedAt int64 // when it last fetched; of a voter that has not yet, when the epoch began
 	caughtUp  int64 // when it last had all there was
 	// Its fetch that waits for something new.
 	waits   bool

@@ -11,7 +11,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Topic and TopicID are those of the metadata log, which has one partition, 0.
+// Topic is that of the metadata log, which has one partition, 0.
 const Topic = "__cluster_metadata"
 
 // TopicID is Kafka's reserved UUID of Topic.
@@ -234,9 +234,9 @@ func (n *Node) Deadline() int64 {
 	return at
 }
 
-// become changes state, epoch and leader, and forgets what belongs to those
-// before. Moves that the table does not have are not made. Whoever brings a
-// new epoch saves.
+// become changes state, epoch and leader, and forgets what belongs to those before. Moves
+// that the table does not have are not made. After a new epoch the caller has to call
+// save.
 func (n *Node) become(m move, epoch, leader int32) bool {
 	to := transitions[n.state][m]
 	if to == stays {

@@ -111,8 +111,8 @@ func (n *Node) answered(p *peer, response kmsg.Response) {
 		p.granted, p.rejected = answer.VoteGranted, !answer.VoteGranted
 		p.due = never
 		if !answer.VoteGranted {
-			// It has a leader, perhaps. Whom one who would vote for us calls its
-			// leader is hearsay: it has not heard of it for as long as we.
+			// Only a voter that refuses is believed about the leader: one that
+			// grants has lost touch with it, as we have.
 			n.found(answer.LeaderEpoch, answer.LeaderID)
 		}
 		n.countVotes()

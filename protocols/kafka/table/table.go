@@ -276,8 +276,8 @@ func (t *Table) write(batches []byte) (at int64, failed *kerr.Error) {
 	return at, nil
 }
 
-// sync makes safe what was written, unless it is at it; one serves all that
-// came meanwhile, as with a log.
+// sync begins a sync of what was written, unless one is under way. It serves all writes
+// that came meanwhile, as with a log.
 func (t *Table) sync() {
 	if t.under || !t.unsafe {
 		return

@@ -69,7 +69,7 @@ func (c *Coordinator) Poll() (coordinator.Event, bool) { return c.outbox.Poll() 
 // Appended says that the batch of the coordinator.Append with the id is replicated, or
 // why not. An id of a partition that was unloaded since is passed over.
 func (c *Coordinator) Appended(now int64, id uint64, err *kerr.Error) {
-	c.outbox.Appended(now, id, told(err))
+	c.outbox.Appended(now, id, clientError(err))
 }
 
 // Deadline returns when Tick is due next; math.MaxInt64: never.

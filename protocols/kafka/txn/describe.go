@@ -12,9 +12,8 @@ import (
 
 // DescribeTransactions (key 65) and ListTransactions (key 66), KIP-664
 //
-// Behaviour: what an administrator sees. An id that is being forgotten is not
-// there any more. Filters of ListTransactions must all agree; names of states
-// that there are not are told.
+// Behaviour: what an administrator sees. ListTransactions lists the ids that pass
+// all of its filters, and reports the names of states that it does not know.
 //
 // Versions: DescribeTransactions 0, ListTransactions 0-1. From v1 (KIP-994)
 // only transactions that have been running for longer than a duration.

@@ -69,9 +69,9 @@ func (c *Coordinator) forget(t *transaction) {
 	c.transactions--
 }
 
-// told returns what a client is told about an error of the partition that
+// clientError returns what a client is told about an error of the partition that
 // keeps its transactional id: it should ask again, or ask another broker.
-func told(err *kerr.Error) *kerr.Error {
+func clientError(err *kerr.Error) *kerr.Error {
 	switch err {
 	case nil:
 		return nil

@@ -25,7 +25,7 @@ func (m *message) read(body any, version int16, b []byte, maxElements int) error
 	return nil
 }
 
-// bodyReader reads what is there for sure, so it does not look.
+// bodyReader reads bytes that have passed Check, so it checks no lengths.
 type bodyReader struct {
 	b        []byte
 	version  int16

@@ -27,7 +27,7 @@ type UnsupportedVersion struct {
 	body         string // for Answer
 }
 
-// TooOld says whether it is one that Kafka had once.
+// TooOld says whether the API is in the table, and the version below its Min.
 func (e *UnsupportedVersion) TooOld() bool {
 	a := Find(e.Key)
 	return a != nil && e.Version >= 0 && e.Version < a.Min

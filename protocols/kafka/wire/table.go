@@ -14,8 +14,8 @@ type API struct {
 	// Internal is for the brokers among themselves: what Offered does not tell
 	// a client.
 	Internal bool
-	// Lacking is what our broker has not: it answers as an Apache Kafka does that
-	// was set up without, and tells only clients from outside of it.
+	// Lacking marks a feature that our broker does not have. It answers as an Apache
+	// Kafka with that feature turned off, and offers the API only to programs outside.
 	Lacking bool
 	// Told is the newest version that clients are told of, where brokers use
 	// newer ones among themselves; 0: Max.
