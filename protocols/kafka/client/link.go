@@ -1,6 +1,7 @@
 package client
 
 import (
+	"errors"
 	"math"
 	"slices"
 
@@ -247,7 +248,7 @@ func (l *link) answered(frame []byte) {
 func parse(frame []byte, k *call) (kmsg.Response, error) {
 	number, ok := wire.Correlation(frame)
 	if !ok || number != k.correlation {
-		return nil, &BadAnswer{Text: "its correlation ID is not that of the oldest request"}
+		return nil, errors.New("its correlation ID is not that of the oldest request")
 	}
 	_, resp, err := wire.ParseResponse(frame, k.body)
 	return resp, err

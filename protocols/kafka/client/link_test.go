@@ -32,3 +32,17 @@ func TestNothingOvertakesWhatCouldNotBeSent(t *testing.T) {
 		t.Errorf("numbers %v came, and the log has %q", sequences, s.values(0))
 	}
 }
+
+func TestABadAnswerNamesOnlyItsBroker(t *testing.T) {
+	s := newSender(t, ProducerConfig{Acks: AcksLeader, NoRetries: true})
+	s.answers[0] = func(a *asked) kmsg.Response {
+		s.fake.send(a.conn, []byte{0, 0, 0, 4, 0, 0, 0, 99})
+		return nil
+	}
+	s.send(2, 1)
+	s.settle()
+	const want = "client: broker 2 sent what is no answer: its correlation ID is not that of the oldest request"
+	if err := s.failed[0]; err == nil || err.Error() != want {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}
