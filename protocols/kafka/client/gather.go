@@ -191,6 +191,9 @@ func (p *Producer) wait(t *outTopic, m Message, size int) {
 		p.timers.Set(&t.alarm, until)
 	}
 	t.waiting.push(waiting{m, size, until})
+	if n := len(t.meta.partitions); n > 0 && int(m.Partition) >= n {
+		p.client.stale() // the topic may have grown
+	}
 }
 
 // placeWaiting places what waited, as far as it can be, and gives up what waited for

@@ -436,3 +436,15 @@ func TestMisuse(t *testing.T) {
 		t.Error(err, s.failed)
 	}
 }
+
+func TestARecordFindsAPartitionThatWasJustAdded(t *testing.T) {
+	s := newSender(t, ProducerConfig{Acks: AcksLeader, DeliveryTimeoutMicros: 10_000_000})
+	s.send(0, 1)
+	s.settle()
+	s.topics["t"] = 7
+	s.send(6, 1)
+	s.settle()
+	if s.values(6) != "1" {
+		t.Errorf("the new partition has %q; failed: %v", s.values(6), s.failed)
+	}
+}
