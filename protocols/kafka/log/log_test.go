@@ -367,3 +367,19 @@ func TestEpochWithoutABatch(t *testing.T) {
 		t.Errorf("epoch 7 ends as %d at %d", epoch, end)
 	}
 }
+
+// Reads and appends share a buffer: what Read has returned must not lie in it.
+func TestWhatWasReadStays(t *testing.T) {
+	for _, count := range []int{3, 1000} { // below smallReadBytes, and above
+		l := open(t, NewMemory(), Config{})
+		for i := range count {
+			l.mustAppend(t, 0, one(int64(i), batch.NoProducer))
+		}
+		got, _, err := l.Read(0, 0, 1<<20, l.End())
+		want := slices.Clone(got)
+		l.mustAppend(t, 0, one(5000, batch.NoProducer))
+		if err != nil || len(got) == 0 || !slices.Equal(got, want) {
+			t.Errorf("%d batches: an Append changed the %d bytes that were read; %v", count, len(got), err)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package log
 
 import (
 	"math"
+	"slices"
 	"sort"
 
 	"grapevine/protocols/kafka/batch"
@@ -62,6 +63,8 @@ func (l *Log) read(now, from int64, maxBytes int, below int64, strict bool) (bat
 		switch {
 		case strict && int64(r.first.Bytes) > int64(maxBytes):
 			return nil, r.at, nil
+		case take > 0 && r.shared:
+			return slices.Clone(b[skip : skip+take]), r.at, nil
 		case take > 0:
 			return b[skip : skip+take : skip+take], r.at, nil
 		case skip > 0:
@@ -83,10 +86,23 @@ type reading struct {
 	segment *segment
 	first   batch.Header // the first batch to be taken, once it is known
 	done    bool         // there is none
+	shared  bool         // what was read last lies in Log.buffer
 }
 
+// smallReadBytes is the most that is read into Log.buffer, from which the batches
+// wanted are then copied. A read begins at an entry of the index, so a reader that
+// keeps up skips most of it.
+const smallReadBytes = 16 << 10
+
 func (r *reading) read(position, most int64) ([]byte, error) {
-	b := make([]byte, max(0, min(most, r.segment.bytes-position)))
+	size := int(max(0, min(most, r.segment.bytes-position)))
+	var b []byte
+	if r.shared = size <= smallReadBytes; r.shared {
+		r.log.buffer = slices.Grow(r.log.buffer[:0], size)
+		b = r.log.buffer[:size]
+	} else {
+		b = make([]byte, size)
+	}
 	n, at, err := r.log.disk.ReadAt(r.now, r.segment.file, b, position)
 	if err != nil {
 		return nil, kerr.KafkaStorageError
