@@ -14,7 +14,9 @@ import (
 // Versions: any; we send Vote 2, the others 1. Directory IDs are zero,
 // endpoints empty: nodes know each other.
 //
-// Left out: voters that change (KIP-853).
+// Left out: voters that change (KIP-853), and heeding the preferred candidates of
+// EndQuorumEpoch 1. Only the preferred successors of version 0 are read, so over the
+// wire the order that a leader recommends when it resigns has no effect.
 
 // peer is another voter, as seen by a candidate or a leader.
 type peer struct {
