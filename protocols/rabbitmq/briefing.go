@@ -164,3 +164,10 @@ func (b *Broker) takeBack(now int64, q *queue) {
 		b.keepQuorum(now, q)
 	}
 }
+
+// teach tells a node all that is declared.
+func (b *Broker) teach(l *link) {
+	l.say(&teaching{b.version, uint64(b.running | only(l.node))})
+	b.eachChange(func(c change) { l.say(c) })
+	l.say(&taught{})
+}

@@ -1,6 +1,10 @@
 package rabbitmq
 
 import (
+	"cmp"
+	"encoding/base64"
+	"encoding/binary"
+	"maps"
 	"slices"
 
 	"grapevine/protocols/amqp"
@@ -212,4 +216,16 @@ func (b *Broker) checkConns(now int64) {
 		}
 		b.wake = min(b.wake, c.pulse.Deadline())
 	}
+}
+
+func sorted[K cmp.Ordered, V any](m map[K]V) []K { return slices.Sorted(maps.Keys(m)) }
+
+// madeUp makes a name that nobody else has, at another node or before a restart:
+// "amq.gen-" and 22 letters, as RabbitMQ's. They are the node, a count and the time.
+func (b *Broker) madeUp(kind string) string {
+	const stir = 0x9e3779b97f4a7c15 // odd, so what differs stays different
+	b.names++
+	id := binary.BigEndian.AppendUint64(nil, (b.names<<8|uint64(b.self))*stir)
+	id = binary.BigEndian.AppendUint64(id, uint64(b.config.Wall(b.now))*stir)
+	return "amq." + kind + "-" + base64.RawURLEncoding.EncodeToString(id)
 }

@@ -224,3 +224,33 @@ func (m *bindingMade) apply(b *Broker, now int64) {
 		b.tidy(b.vhosts[m.VHost], n.from)
 	}
 }
+
+// eachChange visits the changes that make all that is declared now: policies, exchanges,
+// queues, and then bindings.
+func (b *Broker) eachChange(visit func(change)) {
+	for _, name := range sorted(b.vhosts) {
+		v := b.vhosts[name]
+		for _, p := range v.policies {
+			visit(p.made(v))
+		}
+		for _, name := range sorted(v.exchanges) {
+			if x := v.exchanges[name]; name != "" && !reserved(name) {
+				visit(&exchangeMade{v.name, amqp.ExchangeDeclare{Exchange: name, Type: kindNames[x.kind], Durable: x.durable, AutoDelete: x.autoDelete, Internal: x.internal, Declared: x.declared}})
+			}
+		}
+		for _, name := range sorted(v.queues) {
+			visit(v.queues[name].made())
+		}
+		for _, name := range sorted(v.exchanges) {
+			for _, other := range v.exchanges[name].bindings {
+				m := &bindingMade{VHost: v.name, From: name, Key: other.key, Match: other.match}
+				if other.to != nil {
+					m.To, m.ToExchange = other.to.name, true
+				} else {
+					m.To = other.queue.name
+				}
+				visit(m)
+			}
+		}
+	}
+}

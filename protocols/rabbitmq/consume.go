@@ -2,8 +2,6 @@ package rabbitmq
 
 import (
 	"cmp"
-	"encoding/base64"
-	"encoding/binary"
 	"slices"
 
 	"grapevine/protocols/amqp"
@@ -16,16 +14,6 @@ func refusal(back bool) op {
 		return requeue
 	}
 	return reject
-}
-
-// madeUp makes a name that nobody else has, at another node or before a restart:
-// "amq.gen-" and 22 letters, as RabbitMQ's. They are the node, a count and the time.
-func (b *Broker) madeUp(kind string) string {
-	const stir = 0x9e3779b97f4a7c15 // odd, so what differs stays different
-	b.names++
-	id := binary.BigEndian.AppendUint64(nil, (b.names<<8|uint64(b.self))*stir)
-	id = binary.BigEndian.AppendUint64(id, uint64(b.config.Wall(b.now))*stir)
-	return "amq." + kind + "-" + base64.RawURLEncoding.EncodeToString(id)
 }
 
 func (ch *channel) qos(now int64, m *amqp.BasicQos) *amqp.Error {

@@ -153,3 +153,18 @@ func (p *process) get(now int64, c *command) {
 	n.messages = p.count
 	p.say(c.from, n)
 }
+
+// consumer is one that was made by basic.consume.
+type consumer struct {
+	at       ref
+	tag      string
+	noAck    bool
+	alone    bool // no other may consume
+	prefetch int  // 0: any
+	limit    int  // of its whole channel, which at another node cannot refuse a message in time; 0: any
+	unacked  int
+	priority int64
+	blocked  bool     // its channel wants no more now
+	next     uint64   // of a stream: what it reads next
+	reads    []uint64 // and what it has not acknowledged
+}

@@ -1,9 +1,7 @@
 package rabbitmq
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -11,8 +9,6 @@ import (
 )
 
 // Exchanges, queues and bindings are made and taken away.
-
-func sorted[K cmp.Ordered, V any](m map[K]V) []K { return slices.Sorted(maps.Keys(m)) }
 
 // queue finds a queue that the connection may use; "" is the one that was declared
 // last on the channel.
@@ -383,28 +379,6 @@ func notOfReplicated(m *amqp.QueueDeclare) string {
 	return ""
 }
 
-// place chooses the node of a new queue's master.
-func (b *Broker) place(by locator, exclusive bool) int {
-	if b.config.Policy.MinMasters && by == byPolicy {
-		by = fewest
-	}
-	if by == byPolicy || by == clientLocal || exclusive {
-		return b.self
-	}
-	count := make([]int, len(b.nodes))
-	for _, number := range sorted(b.queues) {
-		count[b.queues[number].leader]++
-	}
-	best, turn := -1, int(b.lastQueue)%b.running.size()
-	b.running.each(func(node int) {
-		if best < 0 || by == fewest && count[node] < count[best] || by == anywhere && turn == 0 {
-			best = node
-		}
-		turn--
-	})
-	return best
-}
-
 // otherThan says in what a second declaration does not agree with the first.
 func (q *queue) otherThan(m *amqp.QueueDeclare) *amqp.Error {
 	switch {
@@ -493,3 +467,11 @@ func (b *Broker) isGoing(q *queue) bool {
 }
 
 func (b *Broker) unneeded(p *process) { b.deleteQueue(b.now, p.queue) }
+
+func noExchange(v *vhost, name string) *amqp.Error {
+	return amqp.Errorf(amqp.NotFound, "no exchange '%s' in vhost '%s'", name, v.name)
+}
+
+func noQueue(v *vhost, name string) *amqp.Error {
+	return amqp.Errorf(amqp.NotFound, "no queue '%s' in vhost '%s'", name, v.name)
+}

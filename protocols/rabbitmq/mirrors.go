@@ -314,3 +314,24 @@ func (b *Broker) unfollowed(q *queue, node int) {
 		b.journal.waiting = append(b.journal.waiting, confirmation{queue: q, id: id})
 	}
 }
+
+// lead makes a mirror the master. What its old master had delivered comes again.
+func (p *process) lead(now int64) {
+	if !p.leading {
+		p.leading, p.used, p.founders = true, now, 0
+		p.unconfirmed, p.followers = map[uint64]unconfirmed{}, make([]*follower, p.host.size())
+		if p.inherited, p.fellows = p.lastID, 0; p.follows {
+			for _, node := range p.queue.mirrors {
+				p.fellows |= only(node)
+			}
+		}
+	}
+}
+
+// resign makes a master a mirror: it is taught that its promotion has not happened.
+func (p *process) resign(now int64) {
+	if p.leading {
+		p.leading, p.consumers, p.active, p.followers, p.unconfirmed = false, nil, nil, nil, nil
+		p.leaveAll(now, func(ref) bool { return true })
+	}
+}

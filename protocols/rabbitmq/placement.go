@@ -250,3 +250,25 @@ func (q *queue) made() *queueMade {
 	}
 	return m
 }
+
+// place chooses the node of a new queue's master.
+func (b *Broker) place(by locator, exclusive bool) int {
+	if b.config.Policy.MinMasters && by == byPolicy {
+		by = fewest
+	}
+	if by == byPolicy || by == clientLocal || exclusive {
+		return b.self
+	}
+	count := make([]int, len(b.nodes))
+	for _, number := range sorted(b.queues) {
+		count[b.queues[number].leader]++
+	}
+	best, turn := -1, int(b.lastQueue)%b.running.size()
+	b.running.each(func(node int) {
+		if best < 0 || by == fewest && count[node] < count[best] || by == anywhere && turn == 0 {
+			best = node
+		}
+		turn--
+	})
+	return best
+}

@@ -92,21 +92,6 @@ type entry struct {
 	holder    ref       // the channel of who has it
 }
 
-// consumer is one that was made by basic.consume.
-type consumer struct {
-	at       ref
-	tag      string
-	noAck    bool
-	alone    bool // no other may consume
-	prefetch int  // 0: any
-	limit    int  // of its whole channel, which at another node cannot refuse a message in time; 0: any
-	unacked  int
-	priority int64
-	blocked  bool     // its channel wants no more now
-	next     uint64   // of a stream: what it reads next
-	reads    []uint64 // and what it has not acknowledged
-}
-
 func newProcess(now int64, q *queue, h host) *process {
 	p := &process{queue: q, host: h, used: now, againAt: machine.Never}
 	if q.isQuorum() {
@@ -413,27 +398,6 @@ func (p *process) settle(now int64, c *command) {
 	}
 }
 
-// lead makes a mirror the master. What its old master had delivered comes again.
-func (p *process) lead(now int64) {
-	if !p.leading {
-		p.leading, p.used, p.founders = true, now, 0
-		p.unconfirmed, p.followers = map[uint64]unconfirmed{}, make([]*follower, p.host.size())
-		if p.inherited, p.fellows = p.lastID, 0; p.follows {
-			for _, node := range p.queue.mirrors {
-				p.fellows |= only(node)
-			}
-		}
-	}
-}
-
-// resign makes a master a mirror: it is taught that its promotion has not happened.
-func (p *process) resign(now int64) {
-	if p.leading {
-		p.leading, p.consumers, p.active, p.followers, p.unconfirmed = false, nil, nil, nil, nil
-		p.leaveAll(now, func(ref) bool { return true })
-	}
-}
-
 // leaveNode ends all that the channels of a node had here, and gives it to other consumers.
 func (p *process) leaveNode(now int64, node int) {
 	p.leaveAll(now, func(r ref) bool { return r.node == node })
@@ -467,4 +431,34 @@ func (p *process) close() {
 		p.end(e, Deleted)
 	}
 	p.consumers, p.active = nil, nil
+}
+
+// entries are all messages of a process, by their place in the queue.
+func (p *process) entries() (all []*entry) {
+	for i := range p.ready {
+		all = append(all, p.ready[i].all()...)
+	}
+	all = append(append(all, p.taken.all()...), p.leaving.all()...)
+	slices.SortFunc(all, func(a, b *entry) int { return cmp.Compare(a.id, b.id) })
+	return all
+}
+
+// has says whether an entry is anywhere.
+func (p *process) has(id uint64) bool {
+	return p.taken.get(id) != nil || p.leaving.get(id) != nil || p.find(id) != nil
+}
+
+// takeOut takes an entry out, wherever it is; nil: it is nowhere.
+func (p *process) takeOut(id uint64) *entry {
+	if e := p.find(id); e != nil {
+		p.remove(e)
+		return e
+	}
+	for _, f := range [...]*fifo{&p.taken, &p.leaving} {
+		if e := f.get(id); e != nil {
+			f.remove(e)
+			return e
+		}
+	}
+	return nil
 }

@@ -178,11 +178,3 @@ func (ch *channel) confirm() {
 	}
 	ch.pending.drop(n)
 }
-
-func noExchange(v *vhost, name string) *amqp.Error {
-	return amqp.Errorf(amqp.NotFound, "no exchange '%s' in vhost '%s'", name, v.name)
-}
-
-func noQueue(v *vhost, name string) *amqp.Error {
-	return amqp.Errorf(amqp.NotFound, "no queue '%s' in vhost '%s'", name, v.name)
-}

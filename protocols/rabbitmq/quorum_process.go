@@ -50,23 +50,3 @@ func (p *process) sendAgain(now int64) {
 		}
 	}
 }
-
-// has says whether an entry is anywhere.
-func (p *process) has(id uint64) bool {
-	return p.taken.get(id) != nil || p.leaving.get(id) != nil || p.find(id) != nil
-}
-
-// takeOut takes an entry out, wherever it is; nil: it is nowhere.
-func (p *process) takeOut(id uint64) *entry {
-	if e := p.find(id); e != nil {
-		p.remove(e)
-		return e
-	}
-	for _, f := range [...]*fifo{&p.taken, &p.leaving} {
-		if e := f.get(id); e != nil {
-			f.remove(e)
-			return e
-		}
-	}
-	return nil
-}

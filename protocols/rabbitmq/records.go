@@ -74,3 +74,25 @@ func records(id amqp.ID) amqp.Method {
 func Dissect(stream []byte) []field.Field {
 	return amqp.DissectWith(stream, func(id amqp.ID) (string, amqp.Method) { return typeOf(id).name, records(id) })
 }
+
+// Purpose is what brokers say something to one another for.
+type Purpose uint8
+
+// The purposes.
+const (
+	Keeping    Purpose = iota // that the connection stands, who runs, what is declared
+	Forwarding                // between a client of one node and a queue of another
+	Copying                   // of messages, to mirrors and to members of quorum queues
+)
+
+// PurposeOf tells a method's purpose; ok is false if it is not one that only brokers
+// say.
+func PurposeOf(id amqp.ID) (p Purpose, ok bool) {
+	switch id {
+	case (*wireCommand)(nil).ID(), new(wirePublish).ID(), posted().ID(), (*wireNotice)(nil).ID(), (*wireAnswer)(nil).ID(), (*wireDeliver)(nil).ID(), (*wireConfirmed)(nil).ID():
+		return Forwarding, true
+	case new(entryStored).ID(), storedPosted().ID(), (*entriesMarked)(nil).ID(), (*held)(nil).ID(), (*quorumSaid)(nil).ID():
+		return Copying, true
+	}
+	return Keeping, id&^0xFFFF == ownClass
+}

@@ -1,0 +1,121 @@
+package rabbitmq
+
+import "grapevine/protocols/amqp"
+
+// Every record from another node comes in here, and goes on to the file of its subject.
+
+// hear takes what another node says.
+func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
+	if m, ok := m.(*hello); ok {
+		b.heard(now, l, m)
+		return
+	}
+	if l.node < 0 || !l.greeted {
+		l.end(now)
+		return
+	}
+	l.used = true
+	if _, joins := m.(*join); !joins || l.joined || b.senior != b.self { // or what waits is for its former life
+		l.sendUnsent()
+	}
+	if c, ok := m.(counting); ok && (c.since() > b.version || b.standing == joining) { // what it knows till then is of its former life
+		l.again[m.ID().Method()] = nil
+		b.early = append(b.early, early{l.node, m, msg})
+		return
+	}
+	switch m := m.(type) {
+	case *join:
+		if b.standing != running || b.senior != b.self || b.leaving {
+			l.say(b.hello(l)) // by which it sees whom to ask
+			return
+		}
+		if b.present.has(l.node) && !l.joined {
+			b.order(now, b.self, 0, &nodeGone{Node: uint8(l.node)}) // nobody has missed its former life
+		}
+		l.joined = true
+		b.teach(l)
+		b.order(now, b.self, 0, &nodeUp{uint8(l.node)})
+	case *teaching:
+		if !b.isOutdated(l, m.Version) {
+			b.learn(now, l, m)
+		}
+	case *taught:
+		b.learned(now, l)
+	case *propose:
+		if c, _ := amqp.DecodeMethod(m.Change, records).(change); c != nil && b.standing == running && b.senior == b.self {
+			b.order(now, l.node, m.Token, c)
+		}
+	case *apply:
+		if c, _ := amqp.DecodeMethod(m.Change, records).(change); c != nil && !b.isOutdated(l, m.Version) {
+			b.obeyChange(now, l, m, c)
+		}
+		l.say(&applied{m.Version})
+	case *applied:
+		if o := b.orders[m.Version]; o != nil {
+			o.waits &^= only(l.node)
+			b.checkOrder(now, m.Version)
+		}
+	case *agreed:
+		b.agreed(m.Token)
+	case *declined:
+		if _, waits := b.proposals[m.Token]; waits && b.senior != l.node {
+			b.proposeTo(now, m.Token)
+		}
+	case change: // of a briefing, or by makeApart
+		if b.briefing != nil && b.briefing.from == l {
+			b.briefing.changes = append(b.briefing.changes, m)
+		} else if made, ok := m.(*queueMade); ok && made.Number == 0 && b.standing == running {
+			b.change(now, made, nil)
+		}
+	case *clients:
+		b.nodes[l.node].says.Clients = m.Count
+	case *side:
+		b.compare(now, l, m)
+	case *giveUp:
+		if b.standing == running {
+			if b.running.has(l.node) {
+				b.restart()
+			} else {
+				b.surrender()
+			}
+		}
+	case *wirePublish:
+		b.obey(now, l, m.Queue, m.Version, m.command(l.node, msg))
+	case *wireCommand:
+		b.obey(now, l, m.Queue, m.Version, m.command(l.node))
+	case *wireDeliver:
+		b.hearDelivery(l, m, msg)
+	case *wireConfirmed:
+		b.hearConfirmed(m)
+	case *wireAnswer:
+		b.hearNotice(&m.wireNotice, msg)
+	case *wireNotice:
+		b.hearNotice(m, nil)
+	case *quorumLeads:
+		b.hearLeads(now, l, m)
+	case *quorumHere, *quorumGone, *quorumSaid:
+		b.hearQuorum(now, l, m)
+	default:
+		b.hearMirrored(now, l, m, msg)
+	}
+}
+
+// early is what came before a change that it counts on, which comes by another node.
+type early struct {
+	from int
+	m    amqp.Method
+	msg  *amqp.Message
+}
+
+// counting is a method that counts on changes up to a version.
+type counting interface{ since() uint64 }
+
+func (b *Broker) hearEarly(now int64) {
+	waiting := b.early
+	b.early = nil
+	for _, e := range waiting {
+		if l := b.linkTo(e.from); l != nil {
+			b.hear(now, l, e.m, e.msg)
+		}
+	}
+}

@@ -1,0 +1,75 @@
+package rabbitmq
+
+import "grapevine/protocols/amqp"
+
+// Import makes what the virtual host "/" lacks, as `rabbitmqctl import_definitions`
+// does: an exchange or a queue that is there stays as it is, a policy is replaced.
+// An error comes before anything is changed.
+func (b *Broker) Import(now int64, d *Definitions) error {
+	changes, err := b.changesOf(d)
+	if b.now = now; err == nil {
+		b.makeAll(now, changes)
+		b.settle(now)
+	}
+	return err
+}
+
+// Lacks is the error that Import would give.
+func (b *Broker) Lacks(d *Definitions) error {
+	_, err := b.changesOf(d)
+	return err
+}
+
+func (b *Broker) changesOf(d *Definitions) (all []change, err error) {
+	const vhost = "/"
+	v := b.vhosts[vhost]
+	if v == nil {
+		return nil, &DefinitionError{"virtual host", vhost, "it is not there"}
+	}
+	exchanges, queues := map[string]bool{}, map[string]bool{}
+	for _, p := range d.Policies {
+		all = append(all, &policyMade{vhost, p.Name, amqp.LongString(p.Pattern), p.ApplyTo, uint64(p.Priority), amqp.Table(p.Definition)})
+	}
+	for _, x := range d.Exchanges {
+		if exchanges[x.Name] = true; v.exchanges[x.Name] == nil {
+			all = append(all, &exchangeMade{vhost, amqp.ExchangeDeclare{Exchange: x.Name, Type: x.Type, Durable: x.Durable, AutoDelete: x.AutoDelete, Internal: x.Internal, Declared: amqp.Table(x.Arguments)}})
+		}
+	}
+	for _, q := range d.Queues {
+		if queues[q.Name] = true; v.queues[q.Name] == nil {
+			all = append(all, &queueMade{VHost: vhost, QueueDeclare: amqp.QueueDeclare{Queue: q.Name, Durable: q.Durable, AutoDelete: q.AutoDelete, Declared: amqp.Table(q.Arguments)}})
+		}
+	}
+	if limit := b.config.Limits.MaxQueues; len(v.exchanges)+len(exchanges) > limit || len(v.queues)+len(queues) > limit {
+		return nil, amqp.Errorf(amqp.PreconditionFailed, "at most %d exchanges and as many queues are allowed", limit)
+	}
+	for _, n := range d.Bindings {
+		toExchange := n.DestinationType == "exchange"
+		missing := ""
+		switch {
+		case !exchanges[n.Source] && v.exchanges[n.Source] == nil:
+			missing = "exchange " + n.Source
+		case toExchange && !exchanges[n.Destination] && v.exchanges[n.Destination] == nil:
+			missing = "exchange " + n.Destination
+		case !toExchange && !queues[n.Destination] && v.queues[n.Destination] == nil:
+			missing = "queue " + n.Destination
+		}
+		if missing != "" {
+			return nil, &DefinitionError{"binding", n.Source + " → " + n.Destination, "there is no " + missing}
+		}
+		all = append(all, &bindingMade{VHost: vhost, From: n.Source, To: n.Destination, ToExchange: toExchange, Key: n.RoutingKey, Match: amqp.Table(n.Arguments)})
+	}
+	return all, nil
+}
+
+// makeAll makes one change after the other.
+func (b *Broker) makeAll(now int64, all []change) {
+	if len(all) == 0 {
+		return
+	}
+	if m, ok := all[0].(*queueMade); ok {
+		s, _ := readSettings(m.Declared)
+		m.Leader = uint8(b.place(s.place, false))
+	}
+	b.change(now, all[0], func() { b.makeAll(b.now, all[1:]) })
+}
