@@ -90,7 +90,7 @@ func (b *Broker) answered(now int64, c *conn, f *stomp.Frame, command string, ho
 		return 0, err
 	}
 	for _, e := range all {
-		b.finish(now, e, acknowledge)
+		b.finish(e, acknowledge)
 	}
 	return done, nil
 }
@@ -147,7 +147,7 @@ func (b *Broker) promise(c *conn, tx *transaction, e *entry, how step) {
 }
 
 // finish ends an entry that a consumer has.
-func (b *Broker) finish(now int64, e *entry, how step) {
+func (b *Broker) finish(e *entry, how step) {
 	s := e.sub
 	e.count(false)
 	e.move(how)

@@ -23,7 +23,7 @@ type Broker struct {
 	queues     map[destination]*queue
 	inOrder    []*queue             // as they were made
 	temporary  map[destination]bool // those whose connections are there
-	topics     []*subscription      // all but browsers: those to queues as well
+	subs       []*subscription      // all but browsers
 	durables   []*durable
 	used       int64 // bytes of messages
 	blocked    []*conn

@@ -68,7 +68,7 @@ func (b *Broker) handle(now int64, c *conn, f *stomp.Frame) {
 			c.receipt(now, done, f)
 		}
 		if command.name == "DISCONNECT" {
-			b.part(now, c)
+			b.part(c)
 		}
 		return
 	}
@@ -107,7 +107,7 @@ func (b *Broker) refuse(now int64, c *conn, f *stomp.Frame, err error) {
 	}
 	var r *refusal
 	if !errors.As(err, &r) || r.fatal {
-		b.part(now, c)
+		b.part(c)
 	}
 }
 

@@ -56,7 +56,7 @@ func (b *Broker) Accept(now int64, from string) Conn {
 	c.in = stomp.Reader{Limits: b.config.Limits.Frame, Lenient: true}
 	b.conns[c.id] = c
 	if len(b.conns) > b.config.Limits.MaxConns {
-		b.part(now, c)
+		b.part(c)
 	}
 	b.settle(now)
 	return c.id
@@ -88,7 +88,7 @@ func (b *Broker) Receive(now int64, id Conn, bytes []byte) {
 	b.markReady(c)
 	b.settle(now)
 	if c.phase != leaving && c.in.Waiting() > b.config.Limits.MaxInputBytes {
-		b.part(now, c)
+		b.part(c)
 		b.settle(now)
 	}
 }
@@ -105,7 +105,7 @@ func (b *Broker) Closed(now int64, id Conn) {
 	case c.held != nil && c.pulse.SendMicros == 0 && len(c.subs) == 0:
 		c.closed, c.out, c.answered = true, nil, 0
 	default:
-		b.part(now, c)
+		b.part(c)
 		c.over, c.owed, c.out = true, nil, nil
 		delete(b.conns, id)
 		b.settle(now)
@@ -165,7 +165,7 @@ func (b *Broker) serve(now int64, c *conn) {
 		c.write(now, c.frame(e, e.sub))
 		if e.sub.mode == stomp.AckAuto {
 			b.journal.gone(e)
-			b.finish(now, e, acknowledge)
+			b.finish(e, acknowledge)
 		}
 	}
 	b.read(now, c)
@@ -228,7 +228,7 @@ func (b *Broker) read(now int64, c *conn) {
 		b.markReady(c)
 	}
 	if c.closed && (!ok || len(c.subs) > 0) {
-		b.part(now, c)
+		b.part(c)
 	}
 	if c.full && c.in.Waiting() < b.config.Limits.MaxInputBytes {
 		c.full = false
@@ -257,7 +257,7 @@ func faultText(err error) string {
 }
 
 // part ends all that a connection has begun. It is hung up on when its output is sent.
-func (b *Broker) part(now int64, c *conn) {
+func (b *Broker) part(c *conn) {
 	if c.phase == leaving {
 		return
 	}
@@ -266,15 +266,15 @@ func (b *Broker) part(now int64, c *conn) {
 		delete(b.clients, c.client)
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.txs)) {
-		b.abort(now, c, c.txs[name])
+		b.abort(c, c.txs[name])
 	}
 	for _, s := range c.subs {
-		b.unsubscribe(now, s)
+		b.unsubscribe(s)
 	}
 	b.forgetWaiting(c)
 	for _, t := range c.temps {
 		delete(b.temporary, t.is)
-		b.dropQueue(now, t.is)
+		b.dropQueue(t.is)
 	}
 	c.subs, c.acks, c.stale, c.txs, c.in = nil, nil, nil, nil, stomp.Reader{Version: c.in.Version}
 	b.markReady(c)
@@ -292,7 +292,7 @@ func (b *Broker) checkConns(now int64) {
 			c.pulse.Heard(now) // who cannot be read from is not silent
 		}
 		if c.pulse.Lost(now) {
-			b.part(now, c)
+			b.part(c)
 			continue
 		}
 		if c.pulse.Beat(now) {

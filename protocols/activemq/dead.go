@@ -60,7 +60,7 @@ func (b *Broker) bury(now int64, e *entry, how step, cause string) (done int64) 
 		done = now // keep has told; the message is gone from memory alone
 	}
 	if how == refuse {
-		b.finish(now, e, how)
+		b.finish(e, how)
 	} else {
 		e.move(how)
 		b.release(e.message)

@@ -83,10 +83,7 @@ func (j *journal) next() uint64 {
 }
 
 func (j *journal) deadline() int64 {
-	next := int64(machine.Never)
-	if j.flushAt != 0 {
-		next = j.flushAt
-	}
+	next := machine.OrNever(j.flushAt)
 	if len(j.old) > 0 {
 		next = min(next, j.oldAt)
 	}
@@ -198,13 +195,12 @@ func (b *Broker) keep(now int64, sync bool) (done int64, err error) {
 	}
 	if err == nil {
 		j.settle()
-	}
-	wrote := j.frames > 0
-	for _, m := range j.puts {
-		if err != nil {
+	} else {
+		for _, m := range j.puts {
 			m.number, m.left = 0, nil
 		}
 	}
+	wrote := j.frames > 0
 	j.pending, j.frames, j.puts, j.ends = j.pending[:0], 0, nil, nil
 	switch {
 	case err != nil:

@@ -38,7 +38,7 @@ func (b *Broker) Queue(name string) (all []Held) {
 		if q.is.String() != name {
 			continue
 		}
-		for _, s := range b.topics {
+		for _, s := range b.subs {
 			for _, e := range s.taken {
 				if e.queue == q {
 					all = append(all, e.held())

@@ -72,7 +72,6 @@ const groupSequence = "JMSXGroupSeq"
 // number where one belongs, and so do we.
 func (c *conn) newMessage(now int64, f *stomp.Frame) (*message, error) {
 	m := &message{from: c.id, priority: 4, timestamp: c.broker.config.Wall(now), body: f.Body}
-	var errs [4]error
 	number := func(name string, to *int64) (err error) {
 		if value, ok := f.Look(name); ok {
 			*to, err = strconv.ParseInt(value, 10, 64)
@@ -80,8 +79,8 @@ func (c *conn) newMessage(now int64, f *stomp.Frame) (*message, error) {
 		return err
 	}
 	priority := int64(m.priority)
-	errs = [4]error{number("expires", &m.expires), number("timestamp", &m.timestamp), number("priority", &priority), number(groupSequence, &m.sequence)}
-	if errors.Join(errs[:]...) != nil {
+	err := errors.Join(number("expires", &m.expires), number("timestamp", &m.timestamp), number("priority", &priority), number(groupSequence, &m.sequence))
+	if err != nil {
 		return nil, errAbrupt
 	}
 	m.priority = int(max(0, min(priority, 9)))

@@ -45,7 +45,7 @@ type queue struct {
 func (q *queue) waiting() int { return len(q.again) + len(q.page) + len(q.rows[0]) + len(q.rows[1]) }
 
 // queue returns a queue, which is made if need be.
-func (b *Broker) queue(now int64, is destination) (*queue, error) {
+func (b *Broker) queue(is destination) (*queue, error) {
 	q := b.queues[is]
 	switch {
 	case q != nil:
@@ -64,7 +64,7 @@ func (b *Broker) newQueue(is destination) *queue {
 	q := &queue{is: is, groups: map[string]*subscription{}, owned: map[*subscription]int{}}
 	b.queues[is] = q
 	b.inOrder = append(b.inOrder, q)
-	for _, s := range b.topics { // those with patterns are among them
+	for _, s := range b.subs { // one with a pattern may be older than the queue
 		if s.wants(is) {
 			q.join(b, s)
 		}
@@ -73,7 +73,7 @@ func (b *Broker) newQueue(is destination) *queue {
 }
 
 // dropQueue takes a temporary queue away, with what is in it.
-func (b *Broker) dropQueue(now int64, is destination) {
+func (b *Broker) dropQueue(is destination) {
 	q := b.queues[is]
 	if q == nil {
 		return
@@ -201,7 +201,7 @@ func (b *Broker) hand(now int64, q *queue, list []*entry) []*entry {
 		if b.isExpired(now, e.message) {
 			b.bury(now, e, expire, causeExpired(e.message))
 		} else if s := q.choose(e); s != nil {
-			b.give(now, e, s)
+			b.give(e, s)
 		} else {
 			kept = append(kept, e)
 		}

@@ -159,7 +159,7 @@ func (b *Broker) commit(now int64, puts []put, gone []*entry, sync bool) (done i
 			return 0, refuseGone(p.to)
 		}
 		if !p.to.topic {
-			if _, err := b.queue(now, p.to); err != nil {
+			if _, err := b.queue(p.to); err != nil {
 				return 0, err
 			}
 		}
@@ -178,7 +178,7 @@ func (b *Broker) commit(now int64, puts []put, gone []*entry, sync bool) (done i
 		if p.synced = done; p.to.topic {
 			b.publish(p)
 		} else {
-			q, _ := b.queue(now, p.to)
+			q, _ := b.queue(p.to)
 			q.add(b, &entry{message: p.message, queue: q})
 		}
 	}

@@ -102,7 +102,7 @@ func (b *Broker) onSubscribe(now int64, c *conn, f *stomp.Frame) (int64, error) 
 		if to.topic || to.isPattern() && !to.isFollower() {
 			continue
 		}
-		if _, err := b.queue(now, to); err != nil {
+		if _, err := b.queue(to); err != nil {
 			return 0, err
 		}
 	}
@@ -112,7 +112,7 @@ func (b *Broker) onSubscribe(now int64, c *conn, f *stomp.Frame) (int64, error) 
 	}
 	c.subs = append(c.subs, s)
 	if isBrowser {
-		b.browse(now, s)
+		b.browse(s)
 		return done, nil
 	}
 	for _, q := range b.inOrder {
@@ -120,7 +120,7 @@ func (b *Broker) onSubscribe(now int64, c *conn, f *stomp.Frame) (int64, error) 
 			q.join(b, s)
 		}
 	}
-	b.topics = append(b.topics, s)
+	b.subs = append(b.subs, s)
 	b.markSubscription(s)
 	b.tell(Event{Kind: Subscribed, Conn: c.id, Subscription: name, Destination: s.to[0].String()})
 	return done, nil
@@ -163,7 +163,7 @@ func (b *Broker) onUnsubscribe(now int64, c *conn, f *stomp.Frame) (int64, error
 	for i, s := range slices.Backward(c.subs) { // an id that was given twice means the later one
 		if hasName && s.name == name || !hasName && withoutOptions(to) == s.to[0].String() {
 			c.subs = slices.Delete(c.subs, i, i+1)
-			b.unsubscribe(now, s)
+			b.unsubscribe(s)
 			return now, nil
 		}
 	}
@@ -171,9 +171,9 @@ func (b *Broker) onUnsubscribe(now int64, c *conn, f *stomp.Frame) (int64, error
 }
 
 // unsubscribe ends a subscription. What it has not acknowledged waits again.
-func (b *Broker) unsubscribe(now int64, s *subscription) {
+func (b *Broker) unsubscribe(s *subscription) {
 	s.conn.outbox = slices.DeleteFunc(s.conn.outbox, func(e *entry) bool { return e.sub == s })
-	b.topics = slices.DeleteFunc(b.topics, func(other *subscription) bool { return other == s })
+	b.subs = slices.DeleteFunc(b.subs, func(other *subscription) bool { return other == s })
 	for _, q := range s.queues {
 		q.part(b, s)
 	}
@@ -231,7 +231,7 @@ func (e *entry) place() string {
 }
 
 // give sends a message to a consumer, as soon as there is room in its connection.
-func (b *Broker) give(now int64, e *entry, s *subscription) {
+func (b *Broker) give(e *entry, s *subscription) {
 	e.move(dispatch)
 	e.sub = s
 	s.taken = append(s.taken, e)
@@ -251,12 +251,12 @@ func (b *Broker) give(now int64, e *entry, s *subscription) {
 }
 
 // browse sends a copy of all that is in the queues, and a mark behind it.
-func (b *Broker) browse(now int64, s *subscription) {
+func (b *Broker) browse(s *subscription) {
 	s.mode, s.prefetch = stomp.AckAuto, 0
 	show := func(m message, returns int) {
 		m.refs, m.number, m.left = 0, 0, nil
 		b.hold(&m)
-		b.give(now, &entry{message: &m, returns: returns}, s)
+		b.give(&entry{message: &m, returns: returns}, s)
 	}
 	for _, q := range b.inOrder {
 		if !s.wants(q.is) {

@@ -40,7 +40,7 @@ func (b *Broker) publish(p put) {
 			b.markSubscription(d.sub)
 		}
 	}
-	for _, s := range b.topics {
+	for _, s := range b.subs {
 		if s.home == nil && s.wants(p.to) && s.matches(p.message) {
 			b.hold(p.message)
 			s.backlog = append(s.backlog, &entry{message: p.message})
@@ -71,7 +71,7 @@ func (b *Broker) dispatchTopic(now int64, s *subscription) {
 			b.bury(now, e, expire, causeExpired(e.message))
 			continue
 		}
-		b.give(now, e, s)
+		b.give(e, s)
 	}
 }
 

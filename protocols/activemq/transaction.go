@@ -64,31 +64,31 @@ func (b *Broker) onCommit(now int64, c *conn, f *stomp.Frame) (int64, error) {
 	}
 	done, err := b.commit(now, puts, acknowledged, true)
 	if err != nil {
-		b.abort(now, c, tx)
+		b.abort(c, tx)
 		return 0, err
 	}
 	for _, s := range tx.sends {
 		b.release(s.message)
 	}
 	for _, e := range acknowledged {
-		b.finish(now, e, commit)
+		b.finish(e, commit)
 	}
 	tx.sends, tx.entries = nil, refused
-	b.abort(now, c, tx)
+	b.abort(c, tx)
 	return done, nil
 }
 
 func (b *Broker) onAbort(now int64, c *conn, f *stomp.Frame) (int64, error) {
 	tx, err := c.ending(f)
 	if err == nil {
-		b.abort(now, c, tx)
+		b.abort(c, tx)
 	}
 	return now, err
 }
 
 // abort takes back what was promised. The messages stay with their consumer, which
 // may acknowledge them again; if it has gone, they wait for another.
-func (b *Broker) abort(now int64, c *conn, tx *transaction) {
+func (b *Broker) abort(c *conn, tx *transaction) {
 	for _, s := range tx.sends {
 		b.release(s.message)
 	}

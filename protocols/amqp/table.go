@@ -102,12 +102,17 @@ func (r *reader) nested(depth int) reader {
 
 func (r *reader) table(depth int) Table {
 	in := r.nested(depth)
-	var t Table
-	for len(in.b) > 0 && in.err == nil {
-		name := in.shortString()
-		t = append(t, Entry{name, in.value(depth)})
-	}
+	t := in.entries(depth)
 	r.check(&in)
+	return t
+}
+
+// entries reads all that is left as the entries of a table.
+func (r *reader) entries(depth int) (t Table) {
+	for len(r.b) > 0 && r.err == nil {
+		name := r.shortString()
+		t = append(t, Entry{name, r.value(depth)})
+	}
 	return t
 }
 
@@ -241,10 +246,6 @@ func appendLong[S string | LongString | []byte](b []byte, s S) []byte {
 // ReadTable reads a table that stands without its size, as AMQPLAIN sends it.
 func ReadTable(b []byte) (Table, error) {
 	r := reader{b: b}
-	var t Table
-	for len(r.b) > 0 && r.err == nil {
-		name := r.shortString()
-		t = append(t, Entry{name, r.value(1)})
-	}
+	t := r.entries(1)
 	return t, r.err
 }

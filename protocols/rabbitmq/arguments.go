@@ -37,20 +37,20 @@ var (
 
 // settings are what a queue was declared with. Numbers that were not given are -1.
 type settings struct {
-	kind                  string // "classic", "quorum" or "stream"
-	ttl, expires          int64  // microseconds; ttl of a stream: x-max-age
-	maxLength, maxBytes   int64
-	overflow              overflow
-	deadExchange, deadKey string
-	isDead, hasDeadKey    bool // whether the two are given: "" is an exchange and a key, too
-	atLeastOnce           bool // a dead letter stays until the queue that it goes to has it
-	maxPriority           int64
-	singleActive          bool
-	place                 locator
-	groupSize             int64
-	hasLimit              bool
-	deliveryLimit         int64 // may be anything
-	segmentBytes          int64 // of a stream
+	kind                        string // "classic", "quorum" or "stream"
+	ttl, expires                int64  // microseconds; ttl of a stream: x-max-age
+	maxLength, maxBytes         int64
+	overflow                    overflow
+	deadExchange, deadKey       string
+	hasDeadExchange, hasDeadKey bool // whether the two are given: "" is an exchange and a key, too
+	atLeastOnce                 bool // a dead letter stays until the queue that it goes to has it
+	maxPriority                 int64
+	singleActive                bool
+	place                       locator
+	groupSize                   int64
+	hasLimit                    bool
+	deliveryLimit               int64 // may be anything
+	segmentBytes                int64 // of a stream
 }
 
 // kinds are those of queues.
@@ -104,7 +104,7 @@ var queueArguments = []argument{
 		return oneOf(&s.overflow, value, overflows, "is none of drop-head, reject-publish and reject-publish-dlx")
 	}},
 	{"x-dead-letter-exchange", classicQueue | quorumQueue, func(s *settings, value any) string {
-		if s.deadExchange, s.isDead = value.(string); !s.isDead {
+		if s.deadExchange, s.hasDeadExchange = value.(string); !s.hasDeadExchange {
 			return "is no name of an exchange"
 		}
 		return ""
@@ -185,13 +185,13 @@ func oneOf[T any](to *T, value any, all map[string]T, fault string) string {
 // badArgument is one that a queue cannot have.
 type badArgument struct {
 	name, fault string
-	falls       bool // RabbitMQ falls over it
+	internal    bool // RabbitMQ answers it by INTERNAL_ERROR
 }
 
 // of is what the client hears who has declared the queue.
 func (a *badArgument) of(queue, vhost string) *amqp.Error {
 	code := amqp.PreconditionFailed
-	if a.falls {
+	if a.internal {
 		code = amqp.InternalError
 	}
 	return amqp.Errorf(code, "invalid arg '%s' for queue '%s' in vhost '%s': it %s", a.name, queue, vhost, a.fault)
@@ -212,7 +212,7 @@ func readSettings(declared amqp.Table) (s settings, bad *badArgument) {
 			return s, &badArgument{a.name, fault, a.name == masterLocator && s.kind == "classic"}
 		}
 	}
-	if s.hasDeadKey && !s.isDead {
+	if s.hasDeadKey && !s.hasDeadExchange {
 		return s, &badArgument{name: "x-dead-letter-routing-key", fault: "needs an x-dead-letter-exchange"}
 	}
 	if s.kind == "quorum" && s.overflow == rejectPublishDLX {
@@ -220,7 +220,7 @@ func readSettings(declared amqp.Table) (s settings, bad *badArgument) {
 	}
 	// Otherwise dead letters that nobody takes would keep new messages from being
 	// refused: it is then at most once, as with RabbitMQ.
-	s.atLeastOnce = s.atLeastOnce && s.isDead && s.overflow == rejectPublish
+	s.atLeastOnce = s.atLeastOnce && s.hasDeadExchange && s.overflow == rejectPublish
 	return s, nil
 }
 

@@ -66,7 +66,7 @@ func New(now int64, config Config, disk Disk) (*Broker, error) {
 			proposals: map[uint64]proposal{}, orders: map[uint64]*ordered{},
 		},
 	}
-	if config.Partitions != PauseMinority { // there it begins with most of all, so the rest cannot be running
+	if config.Partitions != PauseMinority { // there it begins only with a majority, so the rest cannot be running
 		b.listensUntil = now + redialMicros + min(config.TickMicros, listenMicros)
 	}
 	b.before = only(len(b.nodes)) - 1

@@ -34,7 +34,7 @@ func (c *conn) greet(now int64) {
 	able := amqp.Table{}
 	for _, name := range [...]string{"publisher_confirms", "exchange_exchange_bindings", "basic.nack", "consumer_cancel_notify", "connection.blocked",
 		"consumer_priorities", "authentication_failure_close", "per_consumer_qos", "direct_reply_to"} {
-		if version[0] == 0 {
+		if !c.old {
 			able = append(able, amqp.Entry{Name: name, Value: true})
 		}
 	}
@@ -68,8 +68,8 @@ func (c *conn) method(now int64, m amqp.Method) {
 	if c.phase == closing || c.phase == over {
 		return
 	}
-	if want := expected[c.phase]; want.class != 0 && m.ID() != amqp.ID(want.class)<<16|amqp.ID(want.method) {
-		c.fail(now, amqp.Errorf(amqp.CommandInvalid, "%v came instead of %v", m.ID(), amqp.ID(want.class)<<16|amqp.ID(want.method)).Of(m.ID()))
+	if want := expected[c.phase]; want != 0 && m.ID() != want {
+		c.fail(now, amqp.Errorf(amqp.CommandInvalid, "%v came instead of %v", m.ID(), want).Of(m.ID()))
 		return
 	}
 	switch m := m.(type) {

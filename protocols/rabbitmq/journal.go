@@ -120,13 +120,7 @@ func (*begun) ID() amqp.ID                 { return ownClass | 22 }
 func (*begun) Arguments(func(string, any)) {}
 
 func (j *journal) deadline() int64 {
-	switch {
-	case j.at != 0:
-		return j.at
-	case j.lazyAt != 0:
-		return j.lazyAt
-	}
-	return machine.Never
+	return machine.OrNever(cmp.Or(j.at, j.lazyAt))
 }
 
 // isBeingRead says whether the broker recovers: it begins a file of its own after that.
@@ -271,12 +265,8 @@ func (b *Broker) beginFile(now int64) {
 		}
 	}
 	if len(b.nodes) > 1 {
-		orBefore := b.present
-		if orBefore == 0 {
-			orBefore = b.before // it does not run yet
-		}
-		j.members = orBefore
-		j.record(now, &members{uint64(orBefore), b.version})
+		j.members = cmp.Or(b.present, b.before) // nobody is present before the node runs
+		j.record(now, &members{uint64(j.members), b.version})
 	}
 	j.record(now, &begun{})
 	j.waiting = append(j.waiting, confirmation{}) // of nobody: it is synced, and the old file then deleted

@@ -174,7 +174,7 @@ func (p *process) publish(now int64, c *command) {
 	e.origin, e.again = c.origin, c.again
 	if s.overflow != dropHead && p.refuses(c.msg) {
 		p.tell(Refused, c.msg, "", false)
-		if s.overflow == rejectPublishDLX && s.isDead {
+		if s.overflow == rejectPublishDLX && s.hasDeadExchange {
 			p.host.deadLetter(p, e, TooMany, false)
 		}
 		if c.seq != 0 {
@@ -274,7 +274,7 @@ func (p *process) drop(e *entry, reason Reason) {
 func (p *process) end(e *entry, reason Reason) {
 	s := &p.queue.settings
 	switch {
-	case !s.isDead || reason == Purged || reason == Deleted:
+	case !s.hasDeadExchange || reason == Purged || reason == Deleted:
 		p.tell(Dropped, e.msg, reason, e.again)
 	case s.atLeastOnce:
 		e.reason = reason

@@ -1,5 +1,7 @@
 package rabbitmq
 
+import "grapevine/protocols/amqp"
+
 // Theory of operation. A message that was published is in as many queues as it was
 // routed to, and has a life of its own in each:
 //
@@ -13,8 +15,7 @@ package rabbitmq
 // old or too many is published once more, to the queue's dead letter exchange, if
 // it has one.
 //
-// The table below is a connection's life: what a client is to say in each phase,
-// and what follows.
+// The table below is a connection's life: what a client is to say in each phase.
 
 // phase is where a connection is in its life.
 type phase uint8
@@ -30,9 +31,9 @@ const (
 	phases
 )
 
-// expected is the method that a client is to say; 0: any.
-var expected = [phases]struct{ class, method uint16 }{
-	starting: {10, 11},
-	tuning:   {10, 31},
-	opening:  {10, 40},
+// expected is the method that a client is to say; 0: the handshake waits for none.
+var expected = [phases]amqp.ID{
+	starting: new(amqp.ConnectionStartOk).ID(),
+	tuning:   new(amqp.ConnectionTuneOk).ID(),
+	opening:  new(amqp.ConnectionOpen).ID(),
 }

@@ -2,6 +2,7 @@ package stomp
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -41,14 +42,9 @@ type Limits struct {
 }
 
 func (l *Limits) fill() {
-	for _, f := range [...]struct {
-		limit *int
-		value int
-	}{{&l.MaxLineBytes, 10 << 10}, {&l.MaxHeaders, 1000}, {&l.MaxBodyBytes, 16 << 20}} {
-		if *f.limit == 0 {
-			*f.limit = f.value
-		}
-	}
+	l.MaxLineBytes = cmp.Or(l.MaxLineBytes, 10<<10)
+	l.MaxHeaders = cmp.Or(l.MaxHeaders, 1000)
+	l.MaxBodyBytes = cmp.Or(l.MaxBodyBytes, 16<<20)
 }
 
 // Reader makes frames of a stream's bytes. The zero Reader is ready, and reads
@@ -177,9 +173,6 @@ func (r *Reader) parseHead(b []byte) (*Frame, error) {
 		}
 		if err != nil {
 			return nil, err
-		}
-		if len(f.Headers) == r.Limits.MaxHeaders {
-			return nil, malformed(ManyHeaders, "a frame with more than %d headers", r.Limits.MaxHeaders)
 		}
 		f.Add(name, value)
 	}

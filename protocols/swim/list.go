@@ -12,11 +12,7 @@ type head struct {
 }
 
 func (h *head) append(b []byte) []byte {
-	joins := byte(isFalse)
-	if h.join {
-		joins = isTrue
-	}
-	b = append(appendText(append(b, byte(States), 0x83), "Join"), joins)
+	b = appendBool(appendText(append(b, byte(States), 0x83), "Join"), h.join)
 	b = appendUint(appendText(b, "Nodes"), h.nodes)
 	return appendUint(appendText(b, "UserStateLen"), h.userBytes)
 }

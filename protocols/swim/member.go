@@ -182,9 +182,8 @@ func (m *Member) Receive(now int64, conn Conn, b []byte) {
 		return
 	}
 	if conn.Stream == 0 {
-		all, err := Read(b)
-		for i := range all {
-			if err == nil {
+		if all, err := Read(b); err == nil {
+			for i := range all {
 				m.answer(now, conn.Addr, &all[i])
 			}
 		}

@@ -81,13 +81,9 @@ type part struct {
 	at       func(m *Message) any
 }
 
-func number(name string, at func(m *Message) *uint32) part {
-	return part{name, false, func(m *Message) any { return at(m) }}
-}
-
 var (
-	seqNo       = number("SeqNo", func(m *Message) *uint32 { return &m.SeqNo })
-	incarnation = number("Incarnation", func(m *Message) *uint32 { return &m.Incarnation })
+	seqNo       = part{"SeqNo", false, func(m *Message) any { return &m.SeqNo }}
+	incarnation = part{"Incarnation", false, func(m *Message) any { return &m.Incarnation }}
 	node        = part{"Node", false, func(m *Message) any { return &m.Node }}
 	from        = part{"From", false, func(m *Message) any { return &m.From }}
 	addr        = part{"Addr", false, func(m *Message) any { return &m.Addr.IP }}
@@ -112,7 +108,7 @@ var parts = [...][]part{
 	// One entry of a list.
 	States: {addr, incarnation, meta, {"Name", false, func(m *Message) any { return &m.Node }}, port,
 		{"State", false, func(m *Message) any { return &m.State }}, vsn},
-	compressed: {number("Algo", func(m *Message) *uint32 { return &m.algorithm }), {"Buf", false, func(m *Message) any { return &m.Payload }}},
+	compressed: {{"Algo", false, func(m *Message) any { return &m.algorithm }}, {"Buf", false, func(m *Message) any { return &m.Payload }}},
 	Nack:       {seqNo},
 	failure:    {{"Error", false, func(m *Message) any { return &m.Payload }}},
 }
@@ -146,11 +142,7 @@ func (m *Message) appendMap(b []byte) []byte {
 				b = appendText(b, string(*v))
 			}
 		case *bool:
-			if *v {
-				b = append(b, isTrue)
-			} else {
-				b = append(b, isFalse)
-			}
+			b = appendBool(b, *v)
 		}
 	}
 	return b

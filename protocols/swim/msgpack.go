@@ -11,6 +11,13 @@ const (
 	isTrue  = 0xc3
 )
 
+func appendBool(b []byte, v bool) []byte {
+	if v {
+		return append(b, isTrue)
+	}
+	return append(b, isFalse)
+}
+
 func appendUint(b []byte, v uint32) []byte {
 	switch {
 	case v < 0x80:

@@ -37,12 +37,7 @@ type pipe struct {
 	leaving  bool // it is hung up when all is sent
 }
 
-func (p *pipe) due() int64 {
-	if p.at == 0 {
-		return machine.Never
-	}
-	return p.at
-}
+func (p *pipe) due() int64 { return machine.OrNever(p.at) }
 
 func (s *Socket) newPipe(state State) *pipe {
 	s.last++

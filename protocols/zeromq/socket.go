@@ -146,10 +146,7 @@ func (s *Socket) Window(id PipeID) int {
 
 // Deadline is when Tick is to be called; machine.Never: there is nothing to wait for.
 func (s *Socket) Deadline() int64 {
-	at := machine.Never
-	if s.closeBy != 0 {
-		at = s.closeBy
-	}
+	at := machine.OrNever(s.closeBy)
 	for _, p := range s.pipes {
 		if at = min(at, p.due()); p.conn != nil && !p.leaving {
 			at = min(at, p.conn.Deadline())

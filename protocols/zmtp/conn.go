@@ -127,7 +127,7 @@ func (c *Conn) Poll() (Event, bool) {
 		if size == 0 {
 			break
 		}
-		if c.held && c.state == Open && !f.isCare() {
+		if c.held && c.state == Open && !f.isControl() {
 			return Event{}, false
 		}
 		c.in = c.in[size:]

@@ -129,7 +129,7 @@ func (d *dissector) frame() {
 func (d *dissector) command(b []byte) string {
 	end := d.at + len(b)
 	name, body, ok := command(b)
-	if !ok || len(body) == len(b) {
+	if !ok {
 		d.leaf("body", len(b), text)
 		return text(b)
 	}
@@ -137,19 +137,16 @@ func (d *dissector) command(b []byte) string {
 	switch name {
 	case "READY", "INITIATE":
 		for d.at < end {
-			key, value, rest, ok := property(d.said[d.at:end])
+			key, value, _, ok := property(d.said[d.at:end])
 			if !ok {
 				break
 			}
 			d.group("property", func() string {
 				d.leaf("name", 1+len(key), func([]byte) string { return key })
-				d.leaf("length", 4, func(b []byte) string { return fmt.Sprint(binary.BigEndian.Uint32(b)) })
+				d.leaf("length", 4, number64)
 				d.leaf("value", len(value), text)
 				return key + ": " + text(value)
 			})
-			if end-d.at != len(rest) {
-				break
-			}
 		}
 	case "HELLO":
 		for _, part := range [...]string{"username", "password"} {

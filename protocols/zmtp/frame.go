@@ -18,9 +18,9 @@ type frame struct {
 	body  []byte
 }
 
-// isCare says whether a frame is about the connection alone: a command, but no
+// isControl says whether a frame is about the connection alone: a command, but no
 // subscription.
-func (f frame) isCare() bool {
+func (f frame) isControl() bool {
 	if f.flags&flagCommand == 0 {
 		return false
 	}

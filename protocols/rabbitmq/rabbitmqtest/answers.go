@@ -175,7 +175,7 @@ func (p *player) show(m amqp.Method, msg *amqp.Message) string {
 		} else {
 			text += " |" + format(&properties, "")
 		}
-		text = strings.TrimRight(text+" | "+body(string(msg.Body)), " ")
+		text = strings.TrimRight(text+" | "+shortened(string(msg.Body)), " ")
 	}
 	text = when.ReplaceAllString(text, "time=now")
 	return made.ReplaceAllStringFunc(text, func(name string) string {
@@ -189,13 +189,6 @@ func (p *player) show(m amqp.Method, msg *amqp.Message) string {
 		p.names[name], p.values[short] = short, name
 		return short
 	})
-}
-
-func body(s string) string {
-	if len(s) > 40 && strings.Trim(s, s[:1]) == "" {
-		return s[:1] + "*" + strconv.Itoa(len(s))
-	}
-	return s
 }
 
 // value is what the script means by a name.

@@ -77,8 +77,8 @@ var numbers = []struct {
 func formatValue(value any) string {
 	switch v := value.(type) {
 	case string:
-		if len(v) > 40 && strings.Trim(v, v[:1]) == "" {
-			return v[:1] + "*" + strconv.Itoa(len(v))
+		if short := shortened(v); short != v {
+			return short
 		}
 		if q := strconv.Quote(v); q != `"`+v+`"` || v == "" || strings.ContainsAny(v, " ={}[]|") || looksOther(v) {
 			return q
@@ -272,4 +272,12 @@ func (p *parser) fill(a arguments, say func(string) string) {
 			p.fail("there is no argument %q", name)
 		}
 	}
+}
+
+// shortened writes a long run of one letter as repeated reads it.
+func shortened(s string) string {
+	if len(s) > 40 && strings.Trim(s, s[:1]) == "" {
+		return s[:1] + "*" + strconv.Itoa(len(s))
+	}
+	return s
 }
