@@ -7,7 +7,7 @@ import (
 )
 
 // maxStaleAcks is how many names of messages are remembered that can be
-// acknowledged no more: ActiveMQ says that such an ACK is well.
+// acknowledged no more: ActiveMQ takes such an ACK without an error.
 const maxStaleAcks = 10_000
 
 // forget notes that a message can be acknowledged by its name no more, though

@@ -11,7 +11,7 @@ import (
 
 // commands are what a client may say. A command counts by how it begins: that is
 // ActiveMQ's habit. What it returns is when the disk is done with it, which is
-// when a receipt may go out: later, if it goes out by itself.
+// when a receipt may go out.
 var commands = [...]struct {
 	name string
 	do   func(b *Broker, now int64, c *conn, f *stomp.Frame) (done int64, err error)
@@ -29,6 +29,7 @@ var commands = [...]struct {
 	{"DISCONNECT", (*Broker).onDisconnect},
 }
 
+// later is what a SEND returns that has to wait: resume sends its receipt.
 const later = machine.Never
 
 // refusal is an error that a client is told of, by an ERROR frame.

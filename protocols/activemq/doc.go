@@ -43,6 +43,14 @@
 // with ack:auto at once. What is refused goes to ActiveMQ.DLQ, if it is persistent
 // (dead.go). states.go has the table of all this.
 //
+// The other files:
+//
+//	broker.go, config.go, event.go, look.go   what the caller sees
+//	conn.go, subscription.go, transaction.go  what a client has
+//	message.go, jms.go, destination.go        headers and names; unheeded.go those without effect
+//	selector.go, selector_parse.go            which messages a consumer wants
+//	recover.go                                reading the journal after a restart
+//
 // Left out, of what ActiveMQ does over STOMP: advisory messages, transformations of
 // JMS messages (JSON, XML), scheduled delivery, retroactive consumers, selectors in
 // XPath, and a check of login and passcode.

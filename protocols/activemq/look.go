@@ -86,7 +86,7 @@ func (b *Broker) Gathered() (all []Held) {
 
 func (e *entry) held() Held { return Held{e.id, e.body, e.state != waiting, e.returns > 0} }
 
-// Memory returns how many bytes messages take up, and how many they may: with a disk, of that.
+// Memory returns how many bytes messages take up, and Config.MemoryBytes.
 func (b *Broker) Memory() (used, limit int64) { return b.used, b.config.MemoryBytes }
 
 // Waiting is how many SENDs wait for room.

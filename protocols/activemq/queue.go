@@ -33,11 +33,11 @@ type queue struct {
 	page  []*entry
 	rows  [2][]*entry // 0: persistent
 	row   int         // that is being taken up
-	given int         // to consumers that have not acknowledged them
-	taken uint64      // up, ever
+	given int         // how many consumers have, and have not acknowledged
+	taken uint64      // how many were taken up, ever
 
 	groups   map[string]*subscription // their owners, by JMSXGroupID
-	owned    map[*subscription]int    // how many groups they got; never gone through
+	owned    map[*subscription]int    // how many groups they got; only looked up
 	dirty    bool
 	expiring bool // something in it has a time to expire
 }

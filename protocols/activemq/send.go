@@ -151,7 +151,7 @@ func (b *Broker) route(now int64, s *sending) (puts []put) {
 	return puts
 }
 
-// commit makes it so, all or nothing: on the disk first, then in memory. What is
+// commit stores new messages and ends old ones, all or nothing: on the disk first, then in memory. What is
 // in gone is finished by the caller. done is when the disk has it.
 func (b *Broker) commit(now int64, puts []put, gone []*entry, sync bool) (done int64, err error) {
 	for _, p := range puts {

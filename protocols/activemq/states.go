@@ -45,7 +45,7 @@ const (
 	promise          // ACK or NACK in a transaction
 	abort
 	commit
-	leave  // its consumer does
+	leave  // its consumer goes
 	expire // its time has passed, or its queue is no more
 	steps
 )

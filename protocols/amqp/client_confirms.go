@@ -7,10 +7,10 @@ type confirms struct {
 	from      uint64 // the broker's first is the one after this
 	on        bool
 	unsettled waiting[publication] // those up to last
-	sentBack  uint64               // the last that was
+	sentBack  uint64               // the number of the last one that was returned
 }
 
-// publication is a message of which nothing was heard, or of one before it.
+// publication is a message that is not settled, or stands behind one that is not.
 type publication struct {
 	print   uint64 // by which it is known when it is sent back; 0: it is not mandatory
 	settled bool

@@ -39,7 +39,7 @@ const (
 	getTune
 	getEntered
 	getOpened
-	getNotice // that the connection is blocked, or is no more
+	getNotice // that the connection is blocked, or unblocked
 	getMethod // of the channel
 	getShut
 	getClose

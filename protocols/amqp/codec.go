@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// frequent does m.Arguments(see) for the methods of which there is one for each
-// message. The compiler knows what these do with see, and so it costs no memory.
+// frequent does m.Arguments(see) for the methods of which there is one for each message.
+// Called on the concrete types, see does not escape, and so is not allocated.
 func frequent(m Method, see func(name string, value any)) bool {
 	switch m := m.(type) {
 	case *BasicPublish:

@@ -13,6 +13,15 @@
 // and its size, and by as many body frames as frame-max makes of it. Frames of
 // other channels may stand between them.
 //
+// The files:
+//
+//	frame.go, message.go      frames, and the messages that are put together from them
+//	methods*.go, codes.go     the methods by class, and the reply codes
+//	codec.go, table.go        their arguments and field tables, to and from bytes
+//	old.go                    where AMQP 0-8 differs
+//	client*.go, publisher.go  Client and Publisher; waiting.go is their queue
+//	dissect*.go               the bytes by their names
+//
 // Client is a client's end of one connection, a machine as protocols/machine has
 // them. Publisher keeps what was not confirmed, over as many Clients as it takes; its
 // caller makes these and has the network. Left out: logging in otherwise than by

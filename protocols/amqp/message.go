@@ -116,7 +116,7 @@ type Assembler struct {
 	missing int64        // bytes of its body
 	publish BasicPublish // is used again and again
 	ack     BasicAck
-	deliver *BasicDeliver // is, too; nil: each is a new one
+	deliver *BasicDeliver // likewise; nil: each is a new one
 
 	in  reader                       // of arguments
 	see func(name string, value any) // in.argument

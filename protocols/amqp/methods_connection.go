@@ -42,7 +42,7 @@ type ConnectionSecureOk struct{ Response LongString }
 func (*ConnectionSecureOk) ID() ID                            { return 10<<16 | 21 }
 func (m *ConnectionSecureOk) Arguments(see func(string, any)) { see("response", &m.Response) }
 
-// ConnectionTune: Heartbeat is in seconds; 0 in each field is "no limit", or none.
+// ConnectionTune offers limits, and a Heartbeat in seconds. 0 in a field means none.
 type ConnectionTune struct {
 	ChannelMax uint16
 	FrameMax   uint32

@@ -52,7 +52,7 @@ func (p *Publisher) Publish(now int64, exchange, key string, m *Message, mandato
 	return p.last
 }
 
-// Waiting is of how many messages it is not known yet.
+// Waiting is how many messages have no outcome yet.
 func (p *Publisher) Waiting() int { return len(p.letters.all()) - p.sent + p.underway }
 
 // Poll returns the next event, until there is none. Each message has one.

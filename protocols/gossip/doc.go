@@ -8,6 +8,15 @@
 // anti-entropy between tens to thousands of nodes; it can spread rumours before
 // (hot.go), and delete keys by death certificates (death.go).
 //
+// The other files:
+//
+//	rumor.go, rumor_states.go, rumor_wire.go  a Rumor, its theory of operation, its messages
+//	peers.go                                  whom a site knows
+//	replica.go, send.go                       a Replica's exchanges, and how they are cut into messages
+//	store.go, span.go, tree.go                its Store, the order of keys, the Merkle tree
+//	store_wire.go                             its messages; store_check.go checks and store_fields.go dissects them
+//	multicast.go                              the message of the multicast lab, and which ones a node has heard
+//
 // Duties of a Rumor's caller:
 //
 //  1. Keep a Site for each node, and say which node it is in each call.

@@ -3,7 +3,7 @@ package gossip
 // Replica is a node with a store that it keeps in step with others, by
 // exchanges with one partner at a time.
 //
-// Theory of operation. A replica has no state but its store: each message
+// Theory of operation. A replica keeps no state of an exchange: each message
 // says all that is needed to act on it. Open begins an exchange:
 //
 //	method    push                    pull                       push-pull

@@ -29,7 +29,7 @@ import (
 //	verdict = [key, counter, writer, news: bool]
 //	key = tstr .size (1..32), value = tstr .size (0..200), counter = 1..2^64-1, writer = uint32, hash = uint64
 //
-// in the deterministic encoding of RFC 8949, section 4.2.1, and no other.
+// All are in the deterministic encoding of RFC 8949, section 4.2.1, and no other.
 //
 // Behaviour: every message can be acted on by itself, so that a lost, doubled
 // or late one does no harm. In entries whose flow has 2, the list is all that

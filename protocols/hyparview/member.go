@@ -78,7 +78,7 @@ func New(now int64, c Config) *Member {
 func (m *Member) Clone() *Member {
 	c := *m
 	c.active, c.passive, c.told = slices.Clone(m.active), slices.Clone(m.passive), slices.Clone(m.told)
-	c.Letters, c.events, c.polled = machine.Letters[ID]{}, nil, 0 // taken: see machine's rule 2
+	c.Letters, c.events, c.polled = machine.Letters[ID]{}, nil, 0 // the caller has drained them: see machine's rule 2
 	return &c
 }
 
@@ -118,7 +118,7 @@ func (m *Member) Join(contact ID) {
 	m.move(contact, welcomed)
 }
 
-// Receive takes in a message. What is none is dropped.
+// Receive takes in a message. Bytes that cannot be read are dropped.
 func (m *Member) Receive(_ int64, from ID, b []byte) {
 	message, err := Read(b)
 	if err != nil || from == m.config.Self {
@@ -157,8 +157,8 @@ func (m *Member) Receive(_ int64, from ID, b []byte) {
 	}
 }
 
-// Stray tells somebody who speaks as a neighbour that it is none: a message was lost,
-// or they have just parted. TCP would reset the connection.
+// Stray sends DISCONNECT to a member that speaks as a neighbour and is not one: a message was
+// lost, or they have just parted. TCP would reset the connection.
 func (m *Member) Stray(from ID) {
 	if m.Place(from) != Active {
 		m.send(from, &Message{Type: Disconnect})

@@ -2,8 +2,8 @@
 // Plumtree, or epidemic broadcast trees (Leitão, Pereira and Rodrigues, 2007).
 //
 // A node has neighbours, which a membership protocol gives it. To each it pushes new
-// messages in one of two ways: eagerly, whole, or lazily, by a word that there is
-// one. At first all are eager, and a message floods the group. Who gets it once more
+// messages in one of two ways: eagerly, whole, or lazily, by announcing its
+// number. At first all are eager, and a message floods the group. Who gets it once more
 // answers PRUNE, and that link is lazy from then on at both ends. What is left is a
 // tree, and the next message takes it.
 //
@@ -12,8 +12,8 @@
 //	a <══ GRAFT ═══ c      c has waited for it in vain: send it, and be eager again
 //	a <── PRUNE ─── b      b has had it from somebody else: be lazy from now on
 //
-// So a broken branch is found by the words beside the tree, and the same link that
-// brought the word takes its place. A node waits a while before it grafts: the word
+// So a broken branch is found by the IHAVEs beside the tree, and the same link that
+// brought one takes its place. A node waits a while before it grafts: the IHAVE
 // is often quicker than the message, which takes the longer way.
 //
 // Where a node stands with a message is a table in states.go, as is what makes a

@@ -89,7 +89,7 @@ func New(c Config) *Node { return &Node{config: c} }
 func (n *Node) Clone() *Node {
 	c := *n
 	c.links, c.messages, c.offers = slices.Clone(n.links), slices.Clone(n.messages), slices.Clone(n.offers)
-	c.Letters, c.events, c.polled = machine.Letters[ID]{}, nil, 0 // taken: see machine's rule 2
+	c.Letters, c.events, c.polled = machine.Letters[ID]{}, nil, 0 // the caller has drained them: see machine's rule 2
 	return &c
 }
 
@@ -195,20 +195,20 @@ func (n *Node) hold(number Number, hops uint16, body []byte) {
 	m.state, m.hops, m.askAt, m.body = after[got][m.state], hops, machine.Never, body
 }
 
-// push passes a message on: whole to some, by a word to the others.
+// push passes a message on: whole to some, as an IHAVE to the others.
 func (n *Node) push(number Number, hops uint16, body []byte, to []link) {
 	whole := (&Message{Type: Gossip, Number: number, Hops: hops, Body: body}).Append(make([]byte, 0, headBytes+len(body)))
-	word := (&Message{Type: IHave, Number: number, Hops: hops}).Append(make([]byte, 0, headBytes))
+	ihave := (&Message{Type: IHave, Number: number, Hops: hops}).Append(make([]byte, 0, headBytes))
 	for _, l := range to {
 		if l.eager {
 			n.send(l.peer, whole)
 		} else {
-			n.send(l.peer, word)
+			n.send(l.peer, ihave)
 		}
 	}
 }
 
-// Receive takes in a message. What is none is dropped.
+// Receive takes in a message. Bytes that cannot be read are dropped.
 func (n *Node) Receive(now int64, from ID, b []byte) {
 	m, err := Read(b)
 	if err != nil {
@@ -281,19 +281,19 @@ func (n *Node) shorten(from ID, m *Message) {
 }
 
 // hear notes which neighbour has a message, and waits for it.
-func (n *Node) hear(now int64, from ID, word *Message) {
+func (n *Node) hear(now int64, from ID, ihave *Message) {
 	if n.link(from) < 0 {
 		return
 	}
-	m := n.about(word.Number)
-	if m.state == Held || slices.ContainsFunc(n.offers, func(o offer) bool { return o.number == word.Number && o.peer == from }) {
+	m := n.about(ihave.Number)
+	if m.state == Held || slices.ContainsFunc(n.offers, func(o offer) bool { return o.number == ihave.Number && o.peer == from }) {
 		return
 	}
 	if m.askAt == machine.Never {
 		m.askAt = now + [...]int64{Unheard: n.config.WaitMicros, Announced: n.config.WaitMicros, Asked: n.config.AgainMicros}[m.state]
 	}
 	m.state = after[told][m.state]
-	n.offers = append(n.offers, offer{word.Number, from, word.Hops})
+	n.offers = append(n.offers, offer{ihave.Number, from, ihave.Hops})
 }
 
 // Deadline is when Tick has something to do.

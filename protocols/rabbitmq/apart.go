@@ -20,8 +20,8 @@ func (m *quorumLeads) Arguments(see func(string, any)) {
 	see("name", &m.Name)
 }
 
-// meetApart hears that a link leads to the other side. Who leads a queue here may have been
-// deposed there, and says nothing until one more entry of its log is decided.
+// meetApart notes that a link leads to the other side. A leader here may have been deposed
+// there, so it announces itself only when one more entry of its log is decided.
 func (b *Broker) meetApart(l *link) {
 	if l.apart {
 		return
@@ -87,7 +87,8 @@ func (b *Broker) reachesLeader(q *queue) bool {
 	return b.running.has(q.leader) || q.across != nil && q.across == b.linkTo(q.leader)
 }
 
-// version is the one that a command for the other end counts on. The sides count each for itself.
+// version is how many changes the other end must have made before it takes a command: 0 if it is
+// apart, as each side counts its own versions.
 func (l *link) version() uint64 {
 	if l.apart {
 		return 0

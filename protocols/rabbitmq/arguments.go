@@ -53,7 +53,7 @@ type settings struct {
 	segmentBytes                int64 // of a stream
 }
 
-// kinds are those of queues.
+// kinds is a set of kinds of queues.
 type kinds uint8
 
 const (
@@ -84,7 +84,7 @@ const (
 	maxSegmentBytes = 3_000_000_000
 )
 
-// masterLocator is the one argument over which RabbitMQ falls if it is wrong.
+// masterLocator is the one argument whose wrong value RabbitMQ answers by INTERNAL_ERROR.
 const masterLocator = "x-queue-master-locator"
 
 // queueArguments is the table of them. What nobody knows is kept and means nothing.
@@ -188,7 +188,7 @@ type badArgument struct {
 	internal    bool // RabbitMQ answers it by INTERNAL_ERROR
 }
 
-// of is what the client hears who has declared the queue.
+// of is the error for the client that has declared the queue.
 func (a *badArgument) of(queue, vhost string) *amqp.Error {
 	code := amqp.PreconditionFailed
 	if a.internal {

@@ -11,8 +11,9 @@ type briefing struct {
 	changes []change
 }
 
-// learn begins a briefing. A node that takes over teaches, too: then those before it
-// are gone, even if this one can still reach them, unless they have joined it since.
+// learn begins a briefing. One that comes to a running node is from a new senior node. The former
+// senior one, and lower-numbered nodes that the briefing lacks, then count as gone even if they
+// can be reached, unless they have joined the new one since.
 func (b *Broker) learn(now int64, l *link, m *teaching) {
 	b.briefing = &briefing{from: l, version: m.Version, running: nodeSet(m.Running)}
 	if b.standing == running {
@@ -30,8 +31,8 @@ func (b *Broker) isOutdated(l *link, version uint64) bool {
 	return b.standing == running && !b.present.has(l.node) && version <= b.briefed
 }
 
-// learned makes what was taught true. Exchanges and bindings are made anew; queues
-// that are still there keep what they have.
+// learned applies a briefing that is whole. Exchanges and bindings are made anew; queues
+// that are still there keep their messages.
 func (b *Broker) learned(now int64, from *link) {
 	l := b.briefing
 	if l == nil || l.from != from {

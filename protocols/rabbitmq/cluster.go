@@ -33,12 +33,12 @@ type cluster struct {
 	orphaned     bool    // it has lost the senior node, and the next one has not taught it yet
 	running      nodeSet // the nodes that belong together now
 	present      nodeSet // the same, by the changes that were made so far
-	before       nodeSet // those that did when the node stopped
+	before       nodeSet // those that were present when the node stopped
 	version      uint64  // of what is declared: how many changes there were
 	tokens       uint64
 	proposals    map[uint64]proposal
 	orders       map[uint64]*ordered // by version
-	unheard      *ordered            // the last of them by which nodes are gone
+	unheard      *ordered            // the latest nodeGone, until the other nodes have made it too
 	briefing     *briefing
 	briefed      uint64   // the version of the latest whole one
 	aside        []*queue // see setAside
@@ -229,7 +229,7 @@ func (b *Broker) wakeUp(now int64) {
 		}
 		switch says := &b.nodes[node].says; standing(says.Standing) {
 		case running:
-			// It is asked that orders the changes, when it is reached.
+			// Only the senior node can be joined, once there is a link to it.
 			senior := int(says.Senior)
 			if senior == b.self {
 				waits |= only(node) // it has not noticed yet that this one had stopped

@@ -31,18 +31,23 @@ type Config struct {
 	// Trace has events Routed tell by which bindings each message goes.
 	Trace  bool
 	Limits Limits
-	// Guests says that stock clients come. These things are then as with RabbitMQ, which the
-	// labs' recorded runs lack. A queue whose node is down is out, for publishers and all
-	// others, and does not seem empty. After a mirror was promoted, all that it has counts as
-	// redelivered, and not only what had gone out. What all nodes have to agree to, such as an
-	// exchange, is answered at once, and not with the next heartbeat. A consumer's end waits for
-	// what was on its way to it. A message does not expire behind one of a higher priority. What is
-	// sent to a new quorum queue waits for its first leader, and what nobody wants confirmed for
-	// later ones, too. A connection's end is answered when its exclusive queues are gone at all
-	// nodes. A stream confirms nothing without most of its copies. A consumer moves to a new
-	// master without an answer. A queue that is about to go counts as gone. A quorum queue does not
-	// count the consumers that wait behind its single active one. And a silent client is given up
-	// after three times its heartbeat, not two: RabbitMQ looks once in that time, and twice in vain.
+	// Guests says that stock clients may come. The broker then follows RabbitMQ in these points
+	// too, which would change the labs' recorded runs:
+	//
+	//   - A queue whose node is down is unavailable, to publishers too, and does not seem empty.
+	//   - A queue that is about to be deleted counts as gone.
+	//   - All messages of a promoted mirror count as redelivered, not only those that had gone out.
+	//   - A consumer moves to a new master without a second answer to its basic.consume.
+	//   - A change that all nodes agree to is answered at once, not with the next heartbeat.
+	//   - The last running node answers a durable change when its disk has it.
+	//   - basic.cancel-ok comes after the messages that were on their way to the consumer.
+	//   - connection.close-ok comes when the connection's exclusive queues are gone at all nodes.
+	//   - The queues of a channel take turns at the room in its connection.
+	//   - A message does not expire behind one of a higher priority.
+	//   - What is sent to a quorum queue waits for a leader, whether it is to be confirmed or not.
+	//   - A quorum queue does not count the consumers that wait behind its single active one.
+	//   - A stream confirms nothing without a majority of its copies.
+	//   - A silent client is given up after three heartbeat intervals, not two.
 	Guests bool
 }
 

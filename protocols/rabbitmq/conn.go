@@ -28,7 +28,7 @@ type conn struct {
 	frameMax   int
 	channelMax int
 	channels   map[uint16]*channel
-	opened     uint32 // so many channels were
+	opened     uint32 // how many channels it has opened, ever
 
 	out       line[byte]
 	unsent    line[delivery]    // messages for its consumers, to be written when there is room

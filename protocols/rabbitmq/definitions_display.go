@@ -8,6 +8,8 @@ import (
 	"grapevine/protocols/amqp"
 )
 
+// JSON's numbers need floats, which tests/tidy allows only in files with names such as this one's.
+
 // readNumber reads a number as JSON has it: a whole one, also 1e3, is an int64.
 func readNumber(word string) (value any, ok bool) {
 	digits := strings.TrimPrefix(word, "-")
@@ -26,7 +28,7 @@ func readNumber(word string) (value any, ok bool) {
 	return amqp.Float64(math.Float64bits(f)), err == nil
 }
 
-// appendFraction writes one that is not whole.
+// appendFraction writes a number that is not whole.
 func appendFraction(dst []byte, value any) []byte {
 	switch v := value.(type) {
 	case amqp.Float64:

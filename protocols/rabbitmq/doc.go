@@ -54,6 +54,20 @@
 // of a quorum queue agree by Raft on what it has (quorum.go, raft) and what it gives out
 // (handover.go). A stream keeps what was read, and its copies are mirrors (stream.go).
 //
+// The other files:
+//
+//	for the caller       broker.go, config.go, event.go, look.go, shutdown.go
+//	what is declared     topology.go, queue.go, arguments.go; values.go compares arguments and headers
+//	clients              handshake.go, message.go, transaction.go, reply.go (direct reply-to),
+//	                     late.go (deliveries that find their channel full)
+//	the disk             store.go (when a message is safe), recover.go (reading the journal)
+//	between nodes        records.go (all that they say), hear.go (where it arrives), forward.go (commands
+//	                     and notices), unlinked.go (before a link stands), briefing.go (joining)
+//	partitions           partition.go, apart.go
+//	quorum queues        quorum_process.go, quorum_records.go
+//	definitions in JSON  definitions.go, definitions_display.go, json.go, import.go, export.go
+//	containers           line.go, fifo.go
+//
 // Left out, of what RabbitMQ does: the protocol that streams have of their own, users
 // other than one and their permissions, limits of rates, the time limit for an
 // acknowledgement, and moving messages to the disk when memory is short: all are in memory

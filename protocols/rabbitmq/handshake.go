@@ -53,7 +53,7 @@ func (c *conn) greet(now int64) {
 // behavesAs is the version of RabbitMQ whose behaviour this is: clients ask for it.
 const behavesAs = "3.10.8"
 
-// method takes one on channel 0.
+// method takes a method on channel 0.
 func (c *conn) method(now int64, m amqp.Method) {
 	switch m.(type) {
 	case *amqp.ConnectionClose:

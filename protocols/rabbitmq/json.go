@@ -13,7 +13,7 @@ import (
 )
 
 // JSON, as far as definitions have it. encoding/json would be 80 KB of the download of
-// every lab in which RabbitMQ runs; it is the tests' twin.
+// every lab in which RabbitMQ runs; the tests compare this with it.
 
 // maxJSONDepth is how deep objects and lists may lie in one another.
 const maxJSONDepth = 100

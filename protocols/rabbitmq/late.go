@@ -21,7 +21,7 @@ func (ch *channel) deliverFrom(n notice) {
 	}
 }
 
-// catchUp delivers what came too early, as far as there is room. It returns false if
+// catchUp delivers the late messages, as far as there is room. It returns false if
 // something is left.
 func (ch *channel) catchUp() bool {
 	for l := &ch.late.notices; l.len() > 0; l.drop(1) {
@@ -33,7 +33,7 @@ func (ch *channel) catchUp() bool {
 	return true
 }
 
-// takeLate delivers what came too early for one consumer.
+// takeLate delivers the late messages of one consumer.
 func (ch *channel) takeLate(tag string) {
 	ch.late.keep(func(n *notice) bool {
 		if n.tag == tag {

@@ -246,7 +246,7 @@ func (b *Broker) mayBeDeposed() bool {
 	return b.running != only(b.self) && (b.present&^b.running != 0 || b.unheard != nil)
 }
 
-// known lets go on what had to wait until others knew of a change.
+// known writes and confirms what had to wait until the other nodes knew of a change.
 func (b *Broker) known(o *ordered) {
 	if b.unheard == o {
 		b.unheard = nil

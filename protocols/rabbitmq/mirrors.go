@@ -49,7 +49,7 @@ type keep struct{ follow }
 
 func (*keep) ID() amqp.ID { return ownClass | 71 }
 
-// since is nothing: were it to wait for a change, the entries behind it would come first, and be thrown away.
+// since is 0: if a keep waited for a change, the entries behind it would overtake it and be thrown away.
 func (*keep) since() uint64 { return 0 }
 
 // held says that a mirror has entries, as safely as they are to be.
@@ -170,9 +170,9 @@ func (b *Broker) mirrored(number uint64, l *link) *queue {
 // wasSent says whether a mirror has been sent an entry; f is nil before it follows.
 func (f *follower) wasSent(e *entry) bool { return f != nil && (f.missing == 0 || e.id > f.upTo) }
 
-// accompany takes a mirror in. It keeps what it has from the same master as this one had it, and all
-// that it was sent, which may be more than it could tell of: a publisher may have its confirm
-// before the copy is there again.
+// accompany answers a mirror's follow. The mirror keeps the entries that both have from the same
+// former master. It also keeps all that this master has sent it, listed in has or not: their
+// publishers may have been confirmed already.
 func (b *Broker) accompany(now int64, l *link, q *queue, has []uint64) {
 	p := q.process
 	f := p.followers[l.node]

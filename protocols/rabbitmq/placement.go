@@ -144,9 +144,9 @@ func (m *nodeUp) apply(b *Broker, now int64) {
 	}
 }
 
-// places are the nodes that may get a master or a mirror. What a node has found out by itself
-// must not count, or it would choose otherwise than the rest: but for the senior one, which has
-// taught them whom it misses.
+// places are the nodes that may get a master or a mirror. All nodes have to choose alike, so a loss
+// that only this one has noticed does not count. Those that the senior node has noticed do:
+// its briefing has told the others of them.
 func (b *Broker) places() nodeSet {
 	if b.senior == b.self {
 		return b.present & b.running

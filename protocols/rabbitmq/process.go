@@ -84,7 +84,7 @@ type entry struct {
 	kept      bool      // the journal has it
 	again     bool      // it was delivered, and came back
 	undecided bool      // a quorum queue's leader has proposed it, and waits for a majority
-	expires   int64     // of one that leaves: when it is sent again; in a stream: when it came
+	expires   int64     // when its TTL ends. Of a dead letter that stays: when it is sent again. In a stream: when it came
 	turn      uint64    // when it was delivered, last
 	reason    Reason    // for which it leaves
 	letter    uint64    // as which it was sent, last
@@ -189,7 +189,7 @@ func (p *process) publish(now int64, c *command) {
 	}
 }
 
-// enter has a new entry in the queue.
+// enter puts a new entry into the queue, and tells of it.
 func (p *process) enter(e *entry) {
 	p.tell(Enqueued, e.msg, "", false)
 	p.add(e)
@@ -264,7 +264,7 @@ func (p *process) head() *entry {
 	return nil
 }
 
-// drop ends the head: it goes to the dead letter exchange, or to nowhere.
+// drop ends a message that is ready: it goes to the dead letter exchange, or to nowhere.
 func (p *process) drop(e *entry, reason Reason) {
 	p.remove(e)
 	p.end(e, reason)
@@ -295,7 +295,7 @@ func (p *process) left(e *entry) {
 	}
 }
 
-// mortal is the message whose time is looked at for a priority; nil: none is.
+// mortal is the next message of a priority that may expire; nil: there is none.
 func (p *process) mortal(priority int) *entry {
 	switch {
 	case !p.headOnly:

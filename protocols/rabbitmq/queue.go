@@ -7,7 +7,7 @@ import (
 
 // queue is what all nodes know of a queue.
 type queue struct {
-	number              uint64    // no other queue has or had it
+	number              uint64    // no other queue on this side of a partition has or had it
 	alone               [1]*queue // this one: the list of queues that most messages go to
 	vhost               *vhost
 	name                string
@@ -20,12 +20,12 @@ type queue struct {
 	leader              int            // the node with its master
 	mirrors             []int          // the oldest first
 	synced              nodeSet        // those that have all that the master has, and the master
-	process             *process       // that has its messages, here; nil: neither the master nor a mirror is
+	process             *process       // that has its messages, here; nil: this node has no master and no mirror
 	quorum              *quorum        // this node's member of a quorum queue
 	kept                *raft.Saved    // what the disk has of it, until it begins
 	across              *link          // by which a leader that is apart has told of itself: see apart.go
 	unsureUntil         int64          // so long other nodes may not know of it; 0: they do
 	unled               bool           // a new quorum queue, of whose first leader this node has not heard
-	held                []func()       // what channels have for that one
+	held                []func()       // commands that wait for that leader
 	outbox              line[outgoing] // what was published here, and is not confirmed: see outbox.go
 }

@@ -33,7 +33,7 @@ type quorum struct {
 	known   uint64             // the version of what is declared from which on channels know that it leads
 	proof   uint64             // the entry after which they hear it
 	stalled uint64             // the entry after which it delivers again; 0: it does
-	unheard Event              // of a member that does not lead
+	unheard Event              // takes the events of a member that does not lead, which nobody polls
 
 	handovers line[handover] // see handover.go
 }
@@ -118,7 +118,7 @@ func (b *Broker) firstLed(q *queue) {
 	}
 }
 
-// isQuorum says whether a queue is one.
+// isQuorum says whether it is a quorum queue.
 func (q *queue) isQuorum() bool { return q.settings.kind == "quorum" }
 
 // quorumMembers are the nodes of a quorum queue; nil: it is none.

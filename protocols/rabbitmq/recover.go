@@ -81,6 +81,7 @@ func (b *Broker) readFile(now int64, file string) (content []amqp.Method, messag
 	}
 }
 
+// replay does what a record says.
 func (b *Broker) replay(now int64, m amqp.Method, msg *amqp.Message) {
 	switch m := m.(type) {
 	case change:

@@ -107,7 +107,7 @@ func (m *entriesMarked) Arguments(see func(string, any)) {
 	see("kept", &m.Kept)
 }
 
-// mark remembers one, in one of the two lists.
+// mark adds an entry to marks.given or marks.gone, if the disk or a mirror has to hear of it.
 func (b *Broker) mark(p *process, list *[]uint64, e *entry) {
 	if !e.kept && !slices.ContainsFunc(p.followers, func(f *follower) bool { return f != nil }) {
 		return

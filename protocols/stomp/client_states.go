@@ -13,7 +13,7 @@ type State uint8
 const (
 	Opening State = iota // CONNECT is on its way
 	Open
-	Leaving // DISCONNECT is
+	Leaving // DISCONNECT is on its way
 	Ended
 	states
 )

@@ -26,6 +26,13 @@
 // version they speak. Of a header that is repeated the first counts. Empty
 // lines between frames are heart-beats; they mean nothing else.
 //
+// The other files:
+//
+//	frame.go                     a frame and its headers
+//	version.go, heartbeat.go     what both ends agree on
+//	client.go, client_states.go  the client, and its table of states
+//	dissect.go                   the bytes by their names
+//
 // Duties of a Client's caller:
 //
 //  1. Make a Client for each connection. Its CONNECT waits in Output at once.

@@ -10,7 +10,7 @@ import (
 // and a new line, so that a person can read what was written.
 //
 // Where a version has no escapes, a line's end within a header becomes a
-// space: nobody who chooses a value may begin a header of his own.
+// space: a value must not be able to inject a header.
 func Append(dst []byte, v Version, f *Frame) []byte {
 	dst = append(append(dst, f.Command...), '\n')
 	escapes := escapesOf(v, f.Command)

@@ -17,7 +17,8 @@
 // States, and which news overrides which, are in states.go. A member's own word
 // counts for more than others' by its incarnation number, which it alone raises.
 //
-//	member.go     the machine: its clock, its connections, joining and leaving
+//	member.go     the machine: its clock, its connections, leaving
+//	exchange.go   joining, and other exchanges of whole lists
 //	probe.go      pings and ping-reqs
 //	learn.go      what news does to the list, suspicion, refutation
 //	table.go      the list of members
@@ -25,8 +26,8 @@
 //	timing.go     how long a suspicion lasts, how often news is repeated
 //	message.go    the messages, in msgpack.go's form; packet.go what they are wrapped in
 //	list.go       a whole list of members, on a stream
-//	versions.go   which versions of them members say they speak
-//	dissect.go    the same for people to look at
+//	versions.go   which versions of the protocol members say they speak
+//	dissect.go    the bytes by their names
 //
 // A Member is a machine.Process (see protocols/machine). Its Conns are streams,
 // for the exchange of whole lists and for pings where datagrams do not get through,

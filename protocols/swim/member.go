@@ -21,7 +21,7 @@ type Config struct {
 	Insert        bool  // puts a newcomer at a random place of the turns under way; otherwise it waits for the next
 	SuspicionMult int   // how long a suspect has: see SuspicionMicros. 0: it is faulty at once
 	RepeatMult    int   // how often news is passed on: see Repeats
-	Lifeguard     bool  // doubts itself, too
+	Lifeguard     bool  // local health, and suspicions that confirmations shorten
 	FirstMicros   int64 // until the first probe, so that members do not all probe at once
 	// ReclaimMicros is how long a member has to be faulty for another to take its
 	// name; 0: for ever.

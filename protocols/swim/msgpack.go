@@ -72,7 +72,8 @@ func (r *reader) take(n int) []byte {
 	return r.b[r.at-n : r.at]
 }
 
-// value reads a value's head: what it is, and its number or its length.
+// value reads a value's head: its kind, and its number or its length. The kinds are n: number,
+// m: map, l: list, t: text, b: bool, 0: nil, -: a small negative number, which nobody needs.
 func (r *reader) value() (kind byte, n uint64) {
 	head := r.take(1)
 	if head == nil {
@@ -107,7 +108,7 @@ func (r *reader) value() (kind byte, n uint64) {
 
 // heads are the first bytes from 0xc0 on that a number or a length follows.
 var heads = [0x20]struct {
-	kind  byte // n: number, m: map, l: list, t: text, -: something of that length to skip
+	kind  byte // as value returns it
 	bytes uint8
 }{
 	0x04: {'t', 1}, 0x05: {'t', 2}, 0x06: {'t', 4}, 0x0c: {'n', 1}, 0x0d: {'n', 2}, 0x0e: {'n', 4}, 0x0f: {'n', 8},

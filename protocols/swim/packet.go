@@ -122,8 +122,7 @@ func unpack(b []byte) (inner []byte, short bool, err error) {
 	return inner, false, err
 }
 
-// First is the type of a packet's first message, for whom the rest is only news that
-// goes along.
+// First is the type of a packet's first message. The others are news that rides along.
 func First(b []byte) (t Type, ok bool) {
 	if at := 2; len(b) > 1 && Type(b[0]) == compound {
 		if at += 2 * int(b[1]); at < len(b) {

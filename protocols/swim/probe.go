@@ -183,8 +183,8 @@ func (m *Member) miss(now int64) {
 	m.learn(now, &Message{Type: SuspectNews, Node: e.Name, Incarnation: e.Incarnation, From: m.config.Name})
 }
 
-// feel changes how ill a member thinks it is itself: from 0 to 7. Who is ill probes
-// less often, and so leaves the answers more time.
+// feel changes Lifeguard's local health multiplier, from 0, well, to 7. A member that is ill
+// probes less often, and so leaves the answers more time.
 func (m *Member) feel(worse int) {
 	if m.config.Lifeguard {
 		m.health = min(max(m.health+worse, 0), 7)
@@ -234,7 +234,7 @@ func (m *Member) answer(now int64, from Addr, n *Message) {
 
 const maxErrands = 1000
 
-// run does what is due for others.
+// run sends the nacks that are due for errands, and forgets the errands whose time is over.
 func (m *Member) run(now int64) {
 	for i := range m.errands {
 		if e := &m.errands[i]; e.nackAt <= now {

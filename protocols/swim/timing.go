@@ -21,8 +21,8 @@ func logarithm(n int) int64 {
 	return log
 }
 
-// thousandths is a thousand times the logarithm to base 10; the little more makes
-// up for what was cut off, so that 100 has 2000.
+// thousandths is a thousand times the logarithm to base 10. The 4 makes up for rounding
+// down, so that 100 has 2000.
 func thousandths(n int) int64 { return (logarithm(n) + 4) * 1000 / logarithm(10) }
 
 // SuspicionMicros is how long one of n members has to object, at least: the more
@@ -44,7 +44,7 @@ func confirmations(mult, n int) int {
 	return 0
 }
 
-// SharedSuspicionMicros is the same with Lifeguard, if so many others share it.
+// SharedSuspicionMicros is SuspicionMicros with Lifeguard, if so many others share the suspicion.
 func SharedSuspicionMicros(mult, n int, periodMicros int64, shared int) int64 {
 	least, k := SuspicionMicros(mult, n, periodMicros), confirmations(mult, n)
 	if shared >= k {

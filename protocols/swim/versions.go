@@ -13,7 +13,7 @@ const (
 	// packets need no checksum.
 	versions Bytes = "\x01\x04\x02\x00\x00\x00"
 	// toPrograms begins what we say to programs. We can read the checksums of 5, the
-	// newest there is; by the 6 our members know one another again.
+	// newest there is; the 6, which no memberlist says, marks a member as ours.
 	toPrograms Bytes = "\x01\x06\x02"
 )
 

@@ -60,6 +60,13 @@
 // A pipe keeps its ID when it is dialled again. Whoever hangs up must not pass on what
 // the old connection says or wants after that.
 //
+// The files:
+//
+//	socket.go, options.go, event.go, look.go  what the caller sees
+//	type.go, send.go, take.go                 the types' rules; name.go how a ROUTER names its peers
+//	pipe.go, states.go, queue.go              a pipe's life, its marks, and whose turn it is
+//	subscribe.go, topics.go                   subscriptions
+//
 // Left out: STREAM and the draft types, CURVE, options that no lesson needs, and one
 // oddity: a part behind one that is no subscription is never taken for one here.
 package zeromq

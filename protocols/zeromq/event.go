@@ -16,7 +16,7 @@ const (
 	Room          // Window has opened: Pipe may be read from again
 	Dial          // connect to Endpoint now, for Pipe. Say Connected, or Closed if it fails
 	Hangup        // close Pipe's connection when Output is all sent. Err says what is wrong with the peer, if that is why
-	Dropped       // Message was thrown away, and Reason says why. Pipe is whose it was, if one's
+	Dropped       // Message was thrown away, and Reason says why. Pipe is 0 if it belonged to none
 	Gone          // after Close: nothing is left to send
 	Left          // the peer of Pipe has gone as soon as it heard which type of socket this is, or, if Err says so, which mechanism it speaks. libzmq does when the two do not go together
 )
@@ -37,7 +37,7 @@ type Reason uint8
 const (
 	_         Reason = iota
 	Full             // its pipe is at the mark: PUB, XPUB, ROUTER and REP drop then
-	Unwanted         // PUB and XPUB: nobody has subscribed to it. SUB: it no longer does
+	Unwanted         // PUB and XPUB: nobody has subscribed to it. SUB: it has unsubscribed since
 	Unknown          // ROUTER: no peer has this identity. REP: who asked has gone
 	Replaced         // Conflate: a newer one came
 	Late             // REQ: it answers an older request, or comes from somebody else

@@ -231,7 +231,7 @@ func (s *Socket) tellWritable() {
 	}
 }
 
-// met is that the peers have greeted.
+// met is called when the peers have greeted.
 func (s *Socket) met(p *pipe, peer zmtp.Peer) {
 	p.state, p.at, p.peer = Up, 0, peer
 	s.identify(p)
@@ -280,7 +280,7 @@ func (s *Socket) lose(p *pipe, why Reason) {
 	}
 }
 
-// fail is that a connection has ended, by its transport or by a fault.
+// fail is called when a connection has ended, by its transport or by a fault.
 func (s *Socket) fail(p *pipe, err error) {
 	switch err {
 	case zmtp.ErrClosed:

@@ -17,7 +17,7 @@ type queue struct {
 	idle     bool // the reader found it empty
 }
 
-// full says whether the writer has to wait, and is what has it woken again.
+// full says whether the writer has to wait. If so, pop tells when it may go on.
 func (q *queue) full() bool {
 	q.shut = q.mark > 0 && q.written-q.told >= q.mark
 	return q.shut

@@ -33,8 +33,8 @@ type Socket struct {
 	names      map[string]*pipe
 	number     uint32  // of a ROUTER's next nameless peer, or of a REQ's latest request
 	partner    *pipe   // whom a REQ asked, or whom a REP answers
-	awaits     bool    // a REQ its answer, a REP's client its own
-	full       bool    // the client's pipe was, when a REP took the request
+	awaits     bool    // a REQ waits for an answer, or a REP owes one
+	full       bool    // the client's pipe was full when a REP took the request
 	path       Message // back to the client, with the empty part
 }
 

@@ -21,8 +21,8 @@ type Conn struct {
 	early   []Event  // what was to be sent before the peers had met
 	beat    heartbeat
 	err     error // why it is over
-	closed  bool  // the transport is: what it brought is still read
-	told    bool  // Ended was
+	closed  bool  // the transport has ended: what it brought is still read
+	told    bool  // Ended was polled
 	held    bool  // messages are left where they are
 }
 

@@ -35,6 +35,14 @@
 // no room for another message says Hold, reads no more from the transport while
 // Missing is 0, and so holds up the peer.
 //
+// The other files:
+//
+//	conn.go, config.go, event.go  the machine
+//	greeting.go, oldest.go        the greeting of 3 and 2.0; where 1.0 differs
+//	frame.go, heartbeat.go        frames and commands; PING and PONG
+//	types.go                      which sockets can talk to each other
+//	dissect.go                    the bytes by their names
+//
 // Left out: CURVE and GSSAPI, an identity told to a peer of 1.0, and properties beyond
 // Socket-Type and Identity. Any byte counts as a sign of life, where libzmq waits for a whole
 // frame and cuts a peer in the middle of a long one.

@@ -12,7 +12,7 @@ import (
 type heartbeat struct {
 	ping   int64 // the next one is due; 0: none is
 	answer int64 // the peer must have said something by then; 0: no matter
-	next   int64 // so it must, since its own PING; 0: no matter
+	next   int64 // likewise, by the TTL of its own PING; 0: no matter
 }
 
 func (c *Conn) beginHeartbeat() {

@@ -1,6 +1,6 @@
 // Package raft keeps a log the same at several nodes, as long as a majority of them
-// lives: Diego Ongaro's and John Ousterhout's Raft (2014), with the vote before the
-// vote of Ongaro's thesis, 9.6, by which a node that was cut off does not disturb
+// lives: Diego Ongaro's and John Ousterhout's Raft (2014), with the
+// pre-vote of Ongaro's thesis, 9.6, by which a node that was cut off does not disturb
 // the others when it is back. It is made for many small groups on the same nodes,
 // such as RabbitMQ's quorum queues: nobody sends heart-beats, as the caller knows
 // anyhow which nodes can be reached.

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Entry is one of the log.
+// Entry is an entry of the log.
 type Entry struct {
 	Term uint64
 	Data []byte // nil: it only shows that a majority follows, as when a leader begins
