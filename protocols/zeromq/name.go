@@ -4,7 +4,7 @@ import "encoding/binary"
 
 // identify gives a ROUTER's or REP's peer its name: the one it has said, or a number
 // behind a zero. A second peer of a name is connected, and never heard. Who comes
-// again on the same pipe keeps the name.
+// again on the same pipe keeps the name, unless the socket is Immediate.
 func (s *Socket) identify(p *pipe) {
 	if s.kind != Router && s.kind != Rep || p.name != "" || p.mute {
 		return

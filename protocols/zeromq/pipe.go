@@ -318,6 +318,7 @@ func (s *Socket) retry(p *pipe) {
 			s.drop(p, m, Cut) // libzmq forgets these as well
 		}
 		s.part(p)
+		p.name = "" // the next greeting names it anew
 	}
 	if s.kind.subscribes() && p.joined {
 		p.out.clear()

@@ -298,3 +298,12 @@ func TestLeftForTheMechanism(t *testing.T) {
 		}
 	}
 }
+
+// With Immediate a ROUTER forgets a peer with its connection, and knows it by the next one.
+func TestImmediateRouterKnowsItsPeerAgain(t *testing.T) {
+	w, router, dealer := two(t, zeromq.Router, zeromq.Options{Immediate: true, RouterMandatory: true}, zeromq.Dealer, zeromq.Options{Identity: []byte("ann")})
+	w.cut(w.links[0])
+	w.pass(1_000_000)
+	expect(t, router.send("ann", "tea"), nil)
+	expect(t, dealer.take(), "tea")
+}
