@@ -203,10 +203,7 @@ const maxShownBytes = 64
 
 // text shows bytes as what they are most likely: text, or numbers.
 func text(b []byte) string {
-	shown, more := b, ""
-	if len(b) > maxShownBytes {
-		shown, more = b[:maxShownBytes], fmt.Sprintf(" ... (%d bytes)", len(b))
-	}
+	shown, more := shorten(b, maxShownBytes)
 	letters := 0
 	for _, r := range string(shown) {
 		if unicode.IsPrint(r) && r != utf8.RuneError {
@@ -217,5 +214,14 @@ func text(b []byte) string {
 		quoted := strconv.Quote(string(shown))
 		return quoted[1:len(quoted)-1] + more
 	}
-	return hex(b[:min(len(b), maxShownBytes/2)]) + more
+	shown, more = shorten(b, maxShownBytes/2)
+	return hex(shown) + more
+}
+
+// shorten returns the first bytes, and what is said behind them if there are more.
+func shorten(b []byte, most int) (shown []byte, more string) {
+	if len(b) <= most {
+		return b, ""
+	}
+	return b[:most], fmt.Sprintf(" ... (%d bytes)", len(b))
 }

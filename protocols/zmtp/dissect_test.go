@@ -83,3 +83,11 @@ func TestMark(t *testing.T) {
 		}
 	}
 }
+
+func TestShortenedBytesSaySo(t *testing.T) {
+	for size, shortened := range map[int]bool{32: false, 33: true, 64: true, 65: true} {
+		if got := text(make([]byte, size)); strings.HasSuffix(got, fmt.Sprintf(" ... (%d bytes)", size)) != shortened {
+			t.Errorf("%d bytes are shown as %q", size, got)
+		}
+	}
+}
