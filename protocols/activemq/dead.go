@@ -82,6 +82,9 @@ func (b *Broker) sweepQueue(now int64, q *queue) {
 		return
 	}
 	q.expiring = false
+	if len(q.page) == pageSize {
+		b.markQueue(q) // there may be room on it afterwards for what a consumer wants
+	}
 	for _, list := range [...]*[]*entry{&q.again, &q.page, &q.rows[0], &q.rows[1]} {
 		kept := (*list)[:0]
 		for _, e := range *list {

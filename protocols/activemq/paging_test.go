@@ -23,3 +23,16 @@ func TestWhatIsBehindAFullPage(t *testing.T) {
 		}
 	}
 }
+
+// When a full page expires that a consumer's selector did not want, it gets what waited behind.
+func TestWhatIsBehindAnExpiredPage(t *testing.T) {
+	v := &virtual{now: 1}
+	v.start()
+	v.Open("a")
+	v.Write("a", []byte("CONNECT\naccept-version:1.2\n\n\x00SUBSCRIBE\nid:1\nselector:colour = 'red'\ndestination:/queue/q\n\n\x00"+
+		strings.Repeat("SEND\ndestination:/queue/q\nexpires:1000\n\nx\x00", pageSize)+"SEND\ndestination:/queue/q\ncolour:red\n\nwanted\x00"))
+	v.Do("wait 32000")
+	if got, _ := v.Read("a", 0); !bytes.Contains(got, []byte("wanted")) {
+		t.Errorf("the consumer gets %q, expected the message", got)
+	}
+}

@@ -92,6 +92,10 @@ func (b *Broker) onSubscribe(now int64, c *conn, f *stomp.Frame) (int64, error) 
 	}
 	s.read(&b.config, f, isDurable)
 	b.tellUnheeded(c, f, true)
+	isBrowser := f.Get("browser") == "true"
+	if isBrowser && c.in.Version == stomp.V10 {
+		return 0, refuseWith("Queue Browser feature only valid for Stomp v1.1+ clients!")
+	}
 	done := now
 	if isDurable {
 		if done, err = b.activate(now, s, durable, f); err != nil {
@@ -105,10 +109,6 @@ func (b *Broker) onSubscribe(now int64, c *conn, f *stomp.Frame) (int64, error) 
 		if _, err := b.queue(to); err != nil {
 			return 0, err
 		}
-	}
-	isBrowser := f.Get("browser") == "true"
-	if isBrowser && c.in.Version == stomp.V10 {
-		return 0, refuseWith("Queue Browser feature only valid for Stomp v1.1+ clients!")
 	}
 	c.subs = append(c.subs, s)
 	if isBrowser {
@@ -219,6 +219,9 @@ func (b *Broker) giveBack(s *subscription, all []*entry) {
 	}
 	if len(first) > 0 {
 		s.home.backlog = slices.Concat(first, s.home.backlog)
+		if next := s.home.sub; next != nil && next != s { // a transaction has outlasted s
+			b.markSubscription(next)
+		}
 	}
 }
 
