@@ -274,7 +274,10 @@ func (b *Broker) hearNotice(m *wireNotice, msg *amqp.Message) {
 
 func (b *Broker) hearDelivery(l *link, m *wireDeliver, content *amqp.Message) {
 	q := b.queues[m.Queue]
-	if q != nil && q.leader != l.node && !q.isQuorum() && !q.isStream() && !m.NoAck {
+	if q == nil {
+		return // it was deleted meanwhile, and its consumers were cancelled
+	}
+	if q.leader != l.node && !q.isQuorum() && !q.isStream() && !m.NoAck {
 		return // it is a former master's: the next one delivers it, perhaps under another number
 	}
 	msg, _ := readMessage(content, m.Exchange, m.First)
