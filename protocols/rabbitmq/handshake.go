@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"slices"
 	"strings"
 
 	"grapevine/protocols/amqp"
@@ -70,6 +71,10 @@ func (c *conn) method(now int64, m amqp.Method) {
 	}
 	if want := expected[c.phase]; want != 0 && m.ID() != want {
 		c.fail(now, amqp.Errorf(amqp.CommandInvalid, "%v came instead of %v", m.ID(), want).Of(m.ID()))
+		return
+	}
+	if c.phase == open && slices.Contains(expected[:], m.ID()) {
+		c.fail(now, amqp.Errorf(amqp.ChannelError, "%v came, and the connection is open already", m.ID()).Of(m.ID()))
 		return
 	}
 	switch m := m.(type) {
