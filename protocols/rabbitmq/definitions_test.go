@@ -126,3 +126,17 @@ func TestImportAndExport(t *testing.T) {
 		t.Errorf("a binding to a queue that is not there gives the error %v", err)
 	}
 }
+
+// What is there already does not count a second time for the limit.
+func TestImportTwiceNearTheLimit(t *testing.T) {
+	d := &rabbitmq.Definitions{}
+	for _, name := range strings.Fields("a b c d e f") {
+		d.Queues = append(d.Queues, rabbitmq.QueueDefinition{Name: name})
+	}
+	b, _ := rabbitmq.New(0, rabbitmq.Config{Limits: rabbitmq.Limits{MaxQueues: 10}}, nil)
+	for range 2 {
+		if err := b.Import(0, d); err != nil {
+			t.Fatal(err)
+		}
+	}
+}

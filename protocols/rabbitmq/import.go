@@ -26,17 +26,19 @@ func (b *Broker) changesOf(d *Definitions) (all []change, err error) {
 	if v == nil {
 		return nil, &DefinitionError{"virtual host", vhost, "it is not there"}
 	}
-	exchanges, queues := map[string]bool{}, map[string]bool{}
+	exchanges, queues := map[string]bool{}, map[string]bool{} // the new ones
 	for _, p := range d.Policies {
 		all = append(all, &policyMade{vhost, p.Name, amqp.LongString(p.Pattern), p.ApplyTo, uint64(p.Priority), amqp.Table(p.Definition)})
 	}
 	for _, x := range d.Exchanges {
-		if exchanges[x.Name] = true; v.exchanges[x.Name] == nil {
+		if v.exchanges[x.Name] == nil {
+			exchanges[x.Name] = true
 			all = append(all, &exchangeMade{vhost, amqp.ExchangeDeclare{Exchange: x.Name, Type: x.Type, Durable: x.Durable, AutoDelete: x.AutoDelete, Internal: x.Internal, Declared: amqp.Table(x.Arguments)}})
 		}
 	}
 	for _, q := range d.Queues {
-		if queues[q.Name] = true; v.queues[q.Name] == nil {
+		if v.queues[q.Name] == nil {
+			queues[q.Name] = true
 			all = append(all, &queueMade{VHost: vhost, QueueDeclare: amqp.QueueDeclare{Queue: q.Name, Durable: q.Durable, AutoDelete: q.AutoDelete, Declared: amqp.Table(q.Arguments)}})
 		}
 	}
