@@ -44,6 +44,7 @@ type Config struct {
 	//   - connection.close-ok comes when the connection's exclusive queues are gone at all nodes.
 	//   - The queues of a channel take turns at the room in its connection.
 	//   - A message does not expire behind one of a higher priority.
+	//   - When a consumer's node is lost, its messages and its queue expire in time, even if the queue is idle.
 	//   - What is sent to a quorum queue waits for a leader, whether it is to be confirmed or not.
 	//   - A quorum queue does not count the consumers that wait behind its single active one.
 	//   - A stream confirms nothing without a majority of its copies.

@@ -102,3 +102,17 @@ func TestDeleteDuringFailover(t *testing.T) {
 		}
 	}
 }
+
+// A queue expires whose last consumer has gone with its node.
+func TestExpiresAfterConsumersNodeIsLost(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 2)
+	w.run(1_000_000)
+	w.client(0).ask(&amqp.QueueDeclare{Queue: "q", Declared: amqp.Table{{Name: "x-expires", Value: int32(1000)}}})
+	w.client(1).ask(&amqp.BasicConsume{Queue: "q"})
+	w.run(5_000_000)
+	w.crash(1)
+	w.run(10_000_000)
+	if left := w.nodes[0].broker.Queues("/"); len(left) > 0 {
+		t.Errorf("the node still has %+v", left)
+	}
+}

@@ -398,12 +398,6 @@ func (p *process) settle(now int64, c *command) {
 	}
 }
 
-// leaveNode ends all that the channels of a node had here, and gives it to other consumers.
-func (p *process) leaveNode(now int64, node int) {
-	p.leaveAll(now, func(r ref) bool { return r.node == node })
-	p.dispatch(now)
-}
-
 // leaveAll ends all that channels had here.
 func (p *process) leaveAll(now int64, which func(ref) bool) {
 	if m := p.queue.quorum; m != nil {
