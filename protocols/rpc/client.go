@@ -3,7 +3,6 @@ package rpc
 import (
 	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -86,14 +85,6 @@ const (
 	defaultFrameBytes = 65_536
 )
 
-// The caller's own faults.
-var (
-	// ErrFull says that no more calls, or frames, may wait.
-	ErrFull = errors.New("rpc: as much waits already as may; try again when something has returned")
-	// ErrTooLarge says that a frame would be larger than MaxFrameBytes.
-	ErrTooLarge = errors.New("rpc: the frame would be larger than maxFrameBytes; send less, or raise the limit at both ends")
-)
-
 // Call begins a call of a function ("Counter.add") with arguments that Marshal
 // can write (generated stubs pass a struct) and returns its number. It fails
 // when the table has no such function, MaxOutstanding calls wait, or the frame
@@ -129,9 +120,6 @@ func (c *Client) Call(now int64, function string, arguments any) (number uint64,
 	c.send(now, w)
 	return w.number, nil
 }
-
-// maxHeadBytes is the most that a frame has around its body.
-const maxHeadBytes = 1 + 1 + 9 + 9 + 2 + 9 + 2 + MaxNameBytes + 5 + 9 + 5
 
 // spare returns a call to fill in.
 func (c *Client) spare() *clientCall {
@@ -229,14 +217,6 @@ func (c *Client) Receive(now int64, frame []byte) {
 
 var errNotForMe = &FrameError{"it is not for this client: no reply or error, or one for another client's call"}
 
-// readFrameOf reads a frame of at most so many bytes.
-func readFrameOf(b []byte, maxBytes int) (Frame, *FrameError) {
-	if len(b) > maxBytes {
-		return Frame{}, errFrameSize
-	}
-	return ReadFrame(b)
-}
-
 // move lets something happen to the i-th call that waits. body and err are
 // what it returns with, if it does.
 func (c *Client) move(now int64, i int, input clientInput, body []byte, err *Error) {
@@ -306,6 +286,14 @@ func (c *Client) Tick(now int64) {
 // Deadline returns when Tick is due next; 0: not at all. There may then turn
 // out to be nothing to do.
 func (c *Client) Deadline() int64 { return c.next }
+
+// earlier returns the earlier of two instants, of which 0 means never.
+func earlier(a, b int64) int64 {
+	if a == 0 || b != 0 && b < a {
+		return b
+	}
+	return a
+}
 
 // Poll returns the next event.
 func (c *Client) Poll() (Event, bool) { return c.events.poll() }

@@ -65,7 +65,12 @@
 // client's timer comes due, the request goes out again; the server finds the
 // reply in its duplicate table and sends it once more without executing.
 //
-// Beneath it:
+// The files: states.go has the theory of operation, which client.go and server.go carry out;
+// wire.go the frames, cbor.go arguments and results, table.go the Call ID tables, duplicates.go
+// the duplicate table and save.go its form on a disk. transport.go has the interface of
+// datagram.go, framed.go, http1.go and http2.go. dissect.go names a frame's bytes.
+//
+// The packages beneath it:
 //
 //	idl       reads interface descriptions and writes their stubs
 //	services  the descriptions and stubs that labs and tests use

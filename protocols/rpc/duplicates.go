@@ -1,11 +1,6 @@
 package rpc
 
-import (
-	"cmp"
-	"errors"
-
-	"grapevine/protocols/cborhead"
-)
+import "cmp"
 
 // The duplicate table
 //
@@ -15,18 +10,6 @@ import (
 // again, and a duplicate of it would be executed. Running calls are never
 // dropped. A reply that does not fit MaxBytes even so is not kept, but that it
 // was executed is: its duplicates are answered NotKept.
-//
-// Save writes the replies as CBOR, for a disk:
-//
-//	saved = [* [client, number, expires, code, body]]   ; oldest first
-//	code  = 0..10 ; 0: body is a result, otherwise an error's text
-//	body  = bstr
-//
-// Versions: there is one.
-//
-// Left out: a log of replies, as a server for real use would keep; Save writes
-// all of the table each time. Running calls are not saved: of those that
-// a crash interrupts, nothing is known afterwards.
 
 // DuplicateLimits bound the duplicate table. Zero values mean the defaults.
 type DuplicateLimits struct {
@@ -155,51 +138,4 @@ func (d *duplicates) deadline() int64 {
 		return 0
 	}
 	return d.kept[d.head].expires
-}
-
-// save appends the answers to b.
-func (d *duplicates) save(b []byte) []byte {
-	b = cborhead.Append(b, 0x80, uint64(len(d.kept)-d.head))
-	for _, a := range d.kept[d.head:] {
-		b = append(b, 0x85)
-		b = cborhead.Append(b, 0x00, a.call.Client)
-		b = cborhead.Append(b, 0x00, a.call.Number)
-		b = cborhead.Append(b, 0x00, uint64(a.expires))
-		b = append(b, byte(a.code))
-		b = append(cborhead.Append(b, 0x40, uint64(len(a.body))), a.body...)
-	}
-	return b
-}
-
-var errSaved = errors.New("rpc: these are not the bytes of a saved duplicate table, or it is larger than the limits allow")
-
-// load takes what save wrote into an empty table. What has expired is left out.
-func (d *duplicates) load(now int64, b []byte) error {
-	r := reader{rest: b}
-	n := r.head(0x80, uint64(d.limits.MaxEntries), errKind)
-	for i := uint64(0); i < n && r.err == nil; i++ {
-		r.head(0x80, 5, errKind)
-		a := answer{call: CallKey{r.uint(1<<64 - 1), r.uint(1<<64 - 1)}}
-		a.expires = int64(r.uint(1<<63 - 1))
-		a.code = Code(r.uint(uint64(maxWireCode)))
-		a.body = append(a.body, r.take(0x40, uint64(d.limits.MaxBytes-d.bytes), errBytes)...)
-		if _, twice := d.calls[a.call]; twice || a.expires < d.lastExpiry() {
-			return errSaved
-		}
-		if r.err == nil && a.expires > now {
-			d.keep(a, kept)
-		}
-	}
-	if r.err != nil || len(r.rest) > 0 {
-		return errSaved
-	}
-	return nil
-}
-
-// lastExpiry returns when the youngest answer expires.
-func (d *duplicates) lastExpiry() int64 {
-	if d.head == len(d.kept) {
-		return 0
-	}
-	return d.kept[len(d.kept)-1].expires
 }

@@ -1,6 +1,9 @@
 package rpc
 
-import "strconv"
+import (
+	"errors"
+	"strconv"
+)
 
 // Code says why a call failed.
 type Code uint8
@@ -85,3 +88,11 @@ func (e *Error) Error() string {
 // Fail makes an application error: what a server's method returns to refuse.
 // Of the text, the first MaxErrorBytes travel.
 func Fail(text string) *Error { return &Error{Application, text} }
+
+// The caller's own faults.
+var (
+	// ErrFull says that no more calls, or frames, may wait.
+	ErrFull = errors.New("rpc: as much waits already as may; try again when something has returned")
+	// ErrTooLarge says that a frame would be larger than MaxFrameBytes.
+	ErrTooLarge = errors.New("rpc: the frame would be larger than maxFrameBytes; send less, or raise the limit at both ends")
+)

@@ -7,6 +7,35 @@ import (
 	"grapevine/protocols/http1"
 )
 
+// Frames over HTTP/1.1 (RFC 9110, RFC 9112)
+//
+// Behaviour: each frame is the body of a POST to /rpc, the frame that answers
+// it the body of a 200; where nothing is to be answered, a 204 without one.
+// The connection stays open between them (keep-alive). A client sends the next
+// request when it has the answer to the last: that is the head-of-line
+// blocking of HTTP/1.1. A server also takes requests that do not wait, and
+// answers in their order.
+//
+//	POST /rpc HTTP/1.1            HTTP/1.1 200 OK
+//	host: rpc                     content-type: application/cbor
+//	content-type: application/cbor content-length: 17
+//	content-length: 42
+//	                              [1, client, ...
+//	[0, client, ...
+//
+// What is not understood is answered (400 and others: an httpFault) with
+// "connection: close", and the connection is over.
+//
+// Versions: HTTP/1.1 alone.
+//
+// Left out: chunked bodies, trailers, Expect, lines that end without a carriage
+// return, folded lines: each is refused. A proxy that reads them otherwise than we
+// do could be made to see other messages than we see (request smuggling, RFC 9112
+// section 11.2).
+//
+// The reader of protocols/http1 is for stock clients, and takes more: HTTP/1.0, chunks,
+// Expect, a head without a host. Its limit for heads is fixed, and it allocates.
+
 // httpReader collects messages from one direction of a connection.
 type httpReader struct {
 	limits  TransportLimits

@@ -34,11 +34,3 @@ func (o *outbox) take() (to Peer, frame []byte, ok bool) {
 	o.next, o.begin = o.next+1, item.end
 	return item.to, frame, true
 }
-
-// earlier returns the earlier of two instants, of which 0 means never.
-func earlier(a, b int64) int64 {
-	if a == 0 || b != 0 && b < a {
-		return b
-	}
-	return a
-}

@@ -316,6 +316,9 @@ func (s *Server) Poll() (Event, bool) { return s.events.poll() }
 // a slot that has nothing else to say.
 func (s *Server) Output() (to Peer, frame []byte, ok bool) { return s.out.take() }
 
+// SetTable gives a running server another table, for calls that come from now on.
+func (s *Server) SetTable(t *Table) { s.config.Table = t }
+
 func (s *Server) find(number uint64) (int, bool) {
 	return slices.BinarySearchFunc(s.running, number, func(x *execution, n uint64) int { return cmp.Compare(x.number, n) })
 }

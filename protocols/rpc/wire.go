@@ -62,6 +62,9 @@ var elements = [frameKinds]byte{Request: 9, Reply: 5, Failure: 6, Cancel: 3}
 // MaxErrorBytes is the longest text of an error frame.
 const MaxErrorBytes = 256
 
+// maxHeadBytes is the most that a frame has around its body.
+const maxHeadBytes = 1 + 1 + 9 + 9 + 2 + 9 + 2 + MaxNameBytes + 5 + 9 + 5
+
 // Frame is any of the frames; what its kind has no use for is zero.
 type Frame struct {
 	Kind      FrameKind
@@ -144,6 +147,14 @@ func ReadFrame(b []byte) (Frame, *FrameError) {
 		r.err = errLong
 	}
 	return f, r.err
+}
+
+// readFrameOf reads a frame of at most so many bytes.
+func readFrameOf(b []byte, maxBytes int) (Frame, *FrameError) {
+	if len(b) > maxBytes {
+		return Frame{}, errFrameSize
+	}
+	return ReadFrame(b)
 }
 
 // reader reads elements; the first fault stays.

@@ -59,36 +59,6 @@ func appendJSON(b []byte, d *Def, v Value) []byte {
 	return append(b, v.String()...) // numbers, true and false
 }
 
-const shortEscapes = "b\bt\tn\nf\fr\r\"\"\\\\" // after the backslash, and what it stands for
-
-func appendQuoted(b []byte, s string) []byte {
-	b = append(b, '"')
-	for i := range len(s) {
-		c := s[i]
-		if c >= 0x20 && c != '"' && c != '\\' {
-			b = append(b, c)
-			continue
-		}
-		b = append(b, '\\')
-		if at := escapeOf(c); at >= 0 {
-			b = append(b, shortEscapes[at])
-		} else {
-			b = append(b, "u00"...)
-			b = append(b, "0123456789abcdef"[c>>4], "0123456789abcdef"[c&15])
-		}
-	}
-	return append(b, '"')
-}
-
-func escapeOf(c byte) int {
-	for i := 0; i < len(shortEscapes); i += 2 {
-		if shortEscapes[i+1] == c {
-			return i
-		}
-	}
-	return -1
-}
-
 func readJSON(s *Schema, b []byte) Reading {
 	return read(s, b, func(r *reader) (Value, field.Field) {
 		r.token("space", "", 0)

@@ -6,6 +6,36 @@ import (
 	"unicode/utf8"
 )
 
+const shortEscapes = "b\bt\tn\nf\fr\r\"\"\\\\" // after the backslash, and what it stands for
+
+func appendQuoted(b []byte, s string) []byte {
+	b = append(b, '"')
+	for i := range len(s) {
+		c := s[i]
+		if c >= 0x20 && c != '"' && c != '\\' {
+			b = append(b, c)
+			continue
+		}
+		b = append(b, '\\')
+		if at := escapeOf(c); at >= 0 {
+			b = append(b, shortEscapes[at])
+		} else {
+			b = append(b, "u00"...)
+			b = append(b, "0123456789abcdef"[c>>4], "0123456789abcdef"[c&15])
+		}
+	}
+	return append(b, '"')
+}
+
+func escapeOf(c byte) int {
+	for i := 0; i < len(shortEscapes); i += 2 {
+		if shortEscapes[i+1] == c {
+			return i
+		}
+	}
+	return -1
+}
+
 // quoted reads a JSON string without passing over it; a size of 0 says that
 // there is none, and why has been noted.
 func (r *reader) quoted() (text string, size int) {

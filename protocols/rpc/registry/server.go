@@ -157,16 +157,6 @@ func (s *Server) Receive(now int64, from Peer, b []byte) error {
 	return nil
 }
 
-// Unexpected says that a message came to the wrong kind of peer.
-type Unexpected struct {
-	Letter   Letter
-	Expected string
-}
-
-func (u *Unexpected) Error() string {
-	return "a message of type " + u.Letter.String() + ", expected " + u.Expected
-}
-
 // Forget drops the watches of a peer whose connection is over.
 func (s *Server) Forget(peer Peer) {
 	s.watches = slices.DeleteFunc(s.watches, func(w watch) bool { return w.peer == peer })

@@ -261,6 +261,16 @@ func decode(b []byte) (any, error) {
 	return m, nil
 }
 
+// Unexpected says that a message came to the wrong kind of peer.
+type Unexpected struct {
+	Letter   Letter
+	Expected string
+}
+
+func (u *Unexpected) Error() string {
+	return "a message of type " + u.Letter.String() + ", expected " + u.Expected
+}
+
 // checked is a message that can say what is wrong with it.
 type checked interface{ check() error }
 

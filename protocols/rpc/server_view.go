@@ -1,8 +1,6 @@
 package rpc
 
-import "errors"
-
-// What a picture shows of a server, and what it keeps on a disk.
+// What a lab can show of a server.
 
 // Running returns how many calls are in execution.
 func (s *Server) Running() int { return len(s.running) }
@@ -57,36 +55,3 @@ func (s *Server) RememberedBytes() int {
 	}
 	return s.seen.bytes
 }
-
-// Save appends the duplicate table's replies to b, to be kept on a disk. To
-// keep the promise of ExactlyOnce it is synced together with what the call
-// changed, before the reply goes out.
-func (s *Server) Save(b []byte) []byte {
-	if s.seen == nil {
-		return b
-	}
-	return s.seen.save(b)
-}
-
-// Load takes what Save wrote into the table of a new server. It fails, with
-// nothing loaded, when the bytes are not Save's or exceed the limits, or calls
-// are running already; without a duplicate table it does nothing.
-func (s *Server) Load(now int64, saved []byte) error {
-	if s.seen == nil {
-		return nil
-	}
-	if len(s.running) > 0 {
-		return errRunning
-	}
-	fresh := newDuplicates(s.seen.limits)
-	if err := fresh.load(now, saved); err != nil {
-		return err
-	}
-	s.seen = fresh
-	return nil
-}
-
-var errRunning = errors.New("rpc: calls are running; load a saved duplicate table before the server takes calls")
-
-// SetTable gives a running server another table, for calls that come from now on.
-func (s *Server) SetTable(t *Table) { s.config.Table = t }
