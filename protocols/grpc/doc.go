@@ -46,6 +46,10 @@
 // hands each out, from http2's own memory if it came in one piece. A service
 // (protocols/grpc/services) reads it with Merge and answers.
 //
+// states.go has the theory of operation. client.go and server.go begin and end calls,
+// call.go sends their messages and receive.go finds them; request.go answers what is
+// no gRPC. Package protobuf is the messages' wire format, pb has the generated ones.
+//
 // Errors are of two kinds. What our caller did wrong is a *Misuse, returned to
 // it, and nothing was sent. What the peer did wrong ends the call with a
 // status, which comes as Finished or Cancelled, or the connection.

@@ -56,6 +56,10 @@
 // stream's number it was answered with RST_STREAM and comes as Reset; without
 // one it was answered with GOAWAY and comes as Closed.
 //
+// Frames that come are worked on in handle.go and headers.go, with the checks of
+// validate.go; those that go are made in send.go. flow.go has the windows, timers.go
+// the PINGs and timeouts, and dissect.go names the bytes.
+//
 // Everything a peer can make grow has a limit in Config.
 //
 // Left out: server push (refused, RFC 9113 section 6.6), priorities (read,

@@ -49,6 +49,22 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("http2: stream %d: %s: %s", e.Stream, e.Code, e.Text)
 }
 
+func connError(code Code, format string, args ...any) *Error {
+	return &Error{Code: code, Text: fmt.Sprintf(format, args...)}
+}
+
+func streamError(stream uint32, code Code, format string, args ...any) *Error {
+	return &Error{Code: code, Stream: stream, Text: fmt.Sprintf(format, args...)}
+}
+
+func idleError(f *frame) *Error {
+	return connError(ProtocolError, "%s on stream %d, which is idle; a stream begins with HEADERS", f.kind, f.stream)
+}
+
+func lengthError(f *frame, want string) *Error {
+	return connError(FrameSizeError, "%s of %d bytes; it has %s", f.kind, len(f.payload), want)
+}
+
 // What a caller that keeps the rules must reckon with: the peer, or the
 // connection's end, was faster. Nothing was sent.
 var (

@@ -2,25 +2,8 @@ package http2
 
 import (
 	"encoding/binary"
-	"fmt"
 	"slices"
 )
-
-func connError(code Code, format string, args ...any) *Error {
-	return &Error{Code: code, Text: fmt.Sprintf(format, args...)}
-}
-
-func streamError(stream uint32, code Code, format string, args ...any) *Error {
-	return &Error{Code: code, Stream: stream, Text: fmt.Sprintf(format, args...)}
-}
-
-func idleError(f *frame) *Error {
-	return connError(ProtocolError, "%s on stream %d, which is idle; a stream begins with HEADERS", f.kind, f.stream)
-}
-
-func lengthError(f *frame, want string) *Error {
-	return connError(FrameSizeError, "%s of %d bytes; it has %s", f.kind, len(f.payload), want)
-}
 
 // handle does what a frame from the peer says, and leaves in c.event what the
 // caller is to know of it.
