@@ -85,20 +85,6 @@ func readInvocation(d *hessian.Decoder) (i Invocation, version string, err error
 	return i, version, d.Err()
 }
 
-// typeBytes is how long the first type is that s begins with; 0: it does not.
-func typeBytes(s string) int {
-	n := len(s) - len(strings.TrimLeft(s, "["))
-	switch {
-	case n == len(s):
-		return 0
-	case s[n] == 'L':
-		return strings.IndexByte(s, ';') + 1
-	case strings.IndexByte("ZBCSIJFDV", s[n]) >= 0:
-		return n + 1
-	}
-	return 0
-}
-
 // What a response's body begins with. With attachments it is 3 more.
 const (
 	threw = iota

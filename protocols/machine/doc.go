@@ -25,8 +25,9 @@
 //     nothing arrives.
 //
 // A process that speaks by single messages embeds Letters for its Output.
+// A machine with heartbeats can time them by a Pulse.
 //
-// Machines that are older than this contract keep their methods. What makes
-// them fit is in older.go. The machines of gossip are none of these: one serves
-// a million sites, by single messages.
+// The machines of http2, grpc, rpc and kafka have other methods, which adapters.go
+// fits to this contract. Those of gossip do not keep it: one of them serves a million
+// sites, by single messages.
 package machine

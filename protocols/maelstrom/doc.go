@@ -6,7 +6,7 @@
 //	{"src":"c1","dest":"n0","body":{"type":"echo","msg_id":1,"echo":"hi"}}
 //
 // An answer's body has in_reply_to, the msg_id that it answers. What went wrong is told by
-// the type error, with one of the codes of message.go.
+// the type error, with one of the codes of errors.go.
 //
 // KV is the machine of the services lin-kv and seq-kv, LWW that of lww-kv, and TSO that of
 // lin-tso. They answer each message at once, and there is nothing to wait for:

@@ -1,9 +1,7 @@
 package maelstrom
 
 import (
-	"bytes"
 	"encoding/json"
-	"fmt"
 	"slices"
 )
 
@@ -25,16 +23,6 @@ type KV struct {
 type version struct {
 	number int
 	value  json.RawMessage
-}
-
-// kvRequest is read, write or cas.
-type kvRequest struct {
-	Type   string          `json:"type"`
-	Key    json.RawMessage `json:"key"`
-	Value  json.RawMessage `json:"value"`
-	From   json.RawMessage `json:"from"`
-	To     json.RawMessage `json:"to"`
-	Create bool            `json:"create_if_not_exists"`
 }
 
 // maxVersions is how far a stale reader may look back in one key.
@@ -87,46 +75,6 @@ func (p *past) write(key string, value json.RawMessage) {
 	p.changed = !exists || !same(was, value)
 }
 
-// store is what keeps the values of a service.
-type store interface {
-	read(key string) (value json.RawMessage, exists bool)
-	write(key string, value json.RawMessage)
-}
-
-func readRequest(body []byte) (r kvRequest, ok bool) {
-	err := json.Unmarshal(body, &r)
-	return r, err == nil && len(r.Key) > 0
-}
-
-func malformed() []byte { return Fail(Malformed, "expected a body with a key") }
-
-// serve does to a store what is asked, and returns the answer's body.
-func (r *kvRequest) serve(k store) []byte {
-	key := name(r.Key)
-	switch r.Type {
-	case "read":
-		v, ok := k.read(key)
-		if !ok {
-			return Fail(NoSuchKey, "key does not exist")
-		}
-		return With([]byte(`{"type":"read_ok"}`), "value", v)
-	case "write":
-		k.write(key, r.Value)
-		return []byte(`{"type":"write_ok"}`)
-	case "cas":
-		now, exists := k.read(key)
-		switch {
-		case !exists && !r.Create:
-			return Fail(NoSuchKey, "key does not exist")
-		case exists && !same(now, r.From):
-			return Fail(Precondition, fmt.Sprintf("expected %s, but had %s", r.From, now))
-		}
-		k.write(key, r.To)
-		return []byte(`{"type":"cas_ok"}`)
-	}
-	return Fail(NotSupported, fmt.Sprintf("this service knows read, write and cas, not %q", r.Type))
-}
-
 func (k *KV) read(key string) (json.RawMessage, bool) {
 	versions := k.history[key]
 	if len(versions) == 0 {
@@ -150,37 +98,4 @@ func (k *KV) Each(visit func(key string, value json.RawMessage)) {
 		value, _ := k.read(key)
 		visit(key, value)
 	}
-}
-
-// name is a key as a text: 1 and "1" are two.
-func name(key json.RawMessage) string { return string(compact(key)) }
-
-// same reports whether two values are equal. The fields of an object may come in any order:
-// some languages write them in another one each time.
-func same(a, b json.RawMessage) bool {
-	a, b = compact(a), compact(b)
-	if bytes.Equal(a, b) || len(a) != len(b) || !bytes.Contains(a, []byte{'{'}) {
-		return bytes.Equal(a, b)
-	}
-	return bytes.Equal(sorted(a), sorted(b))
-}
-
-// sorted is a value with all fields in the order of their names.
-func sorted(value json.RawMessage) []byte {
-	d := json.NewDecoder(bytes.NewReader(value))
-	d.UseNumber() // 1 and 1.0 are two
-	var v any
-	if d.Decode(&v) != nil {
-		return value
-	}
-	b, _ := json.Marshal(v) // it came from JSON
-	return b
-}
-
-func compact(value json.RawMessage) []byte {
-	var b bytes.Buffer
-	if json.Compact(&b, value) != nil {
-		return value
-	}
-	return b.Bytes()
 }

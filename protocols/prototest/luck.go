@@ -3,7 +3,24 @@ package prototest
 import (
 	"fmt"
 	"testing"
+
+	"grapevine/protocols/splitmix"
 )
+
+// Rand is luck with a seed, for tests.
+type Rand struct{ state uint64 }
+
+// NewRand returns luck that depends on seed alone.
+func NewRand(seed uint64) *Rand { return &Rand{seed} }
+
+// Below returns a number from 0 to n-1, and 0 if n is 0.
+func (r *Rand) Below(n int) int {
+	word := splitmix.Next(&r.state)
+	if n <= 0 {
+		return 0
+	}
+	return int(word % uint64(n))
+}
 
 // Game makes a world in which step does whatever luck says, and checks what
 // must always hold; finish brings everything to an end, and checks what must

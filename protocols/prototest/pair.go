@@ -1,10 +1,6 @@
 package prototest
 
-import (
-	"slices"
-
-	"grapevine/protocols/splitmix"
-)
+import "slices"
 
 // End says how one of two machines is used. Only Receive and Output must be given.
 type End struct {
@@ -35,21 +31,6 @@ type Pipe struct {
 	LossPercent, DoublePercent int
 	// CutAfterBytes, if any, ends a stream, both ways, after so many.
 	CutAfterBytes int
-}
-
-// Rand is luck with a seed, for tests.
-type Rand struct{ state uint64 }
-
-// NewRand returns luck that depends on seed alone.
-func NewRand(seed uint64) *Rand { return &Rand{seed} }
-
-// Below returns a number from 0 to n-1, and 0 if n is 0.
-func (r *Rand) Below(n int) int {
-	word := splitmix.Next(&r.state)
-	if n <= 0 {
-		return 0
-	}
-	return int(word % uint64(n))
 }
 
 // flight is bytes on their way; none: the pipe's end.

@@ -1,10 +1,6 @@
 package thrift
 
-import (
-	"strings"
-
-	"grapevine/protocols/thrift/wire"
-)
+import "grapevine/protocols/thrift/wire"
 
 // Transport is how messages lie in a connection's bytes.
 type Transport uint8
@@ -55,26 +51,3 @@ type Config struct {
 }
 
 const defaultMaxMessageBytes = 16 << 20
-
-// Struct is what the generated structs are. Read's errors are r.Err().
-type Struct interface {
-	Write(w wire.Writer)
-	Read(r wire.Reader)
-}
-
-// Join returns the name of a method at a server that has several services behind
-// one address: "Service:method". Without a service it is the method's own.
-func Join(service, method string) string {
-	if service == "" {
-		return method
-	}
-	return service + ":" + method
-}
-
-// Split takes a name apart again. The service is "" if it names none.
-func Split(name string) (service, method string) {
-	if service, method, ok := strings.Cut(name, ":"); ok {
-		return service, method
-	}
-	return "", name
-}

@@ -8,30 +8,6 @@ import (
 	"grapevine/protocols/thrift/wire"
 )
 
-// pipe is bytes that wait, in a buffer that is used again.
-type pipe struct {
-	bytes []byte
-	from  int
-}
-
-// keepBytes is the largest buffer that an idle connection keeps.
-const keepBytes = 64 << 10
-
-func (p *pipe) rest() []byte { return p.bytes[p.from:] }
-
-func (p *pipe) drop(n int) { p.from += n }
-
-// settle makes room, which moves the bytes.
-func (p *pipe) settle() {
-	switch {
-	case p.from < len(p.bytes) && p.from < cap(p.bytes)/2: // moving costs no more than what was taken
-	case p.from == len(p.bytes) && cap(p.bytes) > keepBytes:
-		*p = pipe{}
-	default:
-		p.bytes, p.from = p.bytes[:copy(p.bytes, p.bytes[p.from:])], 0
-	}
-}
-
 // conn is what both ends are.
 type conn struct {
 	config   Config
@@ -77,6 +53,10 @@ func (c *conn) Receive(_ int64, b []byte) {
 	c.in.settle()
 	c.in.bytes = append(c.in.bytes, b...)
 }
+
+// Unread is how many bytes have come that are no message yet, or that no call has
+// read.
+func (c *conn) Unread() int { return len(c.in.rest()) }
 
 // Output is what is to be sent; Sent says how much of it the transport took.
 func (c *conn) Output() []byte { return c.out.rest() }

@@ -15,7 +15,8 @@
 // How values are written is the Protocol, how messages lie in the connection the
 // Transport. No byte says which they are, so both ends must have been told the same;
 // one that was told otherwise waits, or closes the connection. Only the header
-// transport tells, and finds out about peers that do not use it.
+// transport tells, and finds out about peers that do not use it. The transports are in
+// carrier.go, http.go and header.go.
 //
 //	c := thrift.NewClient(thrift.Config{Transport: thrift.Framed})
 //	seq, err := c.Call(now, "place", arguments, thrift.Options{TimeoutMicros: 1e6})

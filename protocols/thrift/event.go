@@ -35,6 +35,12 @@ type Event struct {
 	value *value
 }
 
+// Struct is what the generated structs are. Read's errors are r.Err().
+type Struct interface {
+	Write(w wire.Writer)
+	Read(r wire.Reader)
+}
+
 // value is the struct of the message that was read last.
 type value struct {
 	reader wire.Reader

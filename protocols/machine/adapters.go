@@ -2,8 +2,8 @@ package machine
 
 import "slices"
 
-// Machines that are older than the contract. Programs are written against their
-// methods, so these stay as they are, and are translated here.
+// Adapters for the machines whose methods differ from the contract's. Those methods
+// are released, so they cannot change.
 
 // At translates a Deadline that says by false that there is none: those of
 // http2, grpc and gossip.

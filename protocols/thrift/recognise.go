@@ -6,10 +6,6 @@ import (
 	"grapevine/protocols/thrift/wire"
 )
 
-// Unread is how many bytes have come that are no message yet, or that no call has
-// read.
-func (c *conn) Unread() int { return len(c.in.rest()) }
-
 // Recognise tells by a connection's first bytes how a client speaks, whatever a server
 // expects; false: there are fewer than 8, or they are no message of Thrift's.
 func Recognise(b []byte) (t Transport, p wire.Protocol, ok bool) {
