@@ -1,6 +1,7 @@
 package dubbo
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strconv"
@@ -23,10 +24,7 @@ func own(key string) bool {
 // appendInvocation writes a request's body.
 func appendInvocation(b []byte, i *Invocation, timeoutMicros int64) []byte {
 	e := hessian.NewEncoder(b)
-	version := i.Version
-	if version == "" {
-		version = noVersion
-	}
+	version := cmp.Or(i.Version, noVersion)
 	for _, text := range [...]string{protocolVersion, i.Service, version, i.Method, i.Types} {
 		e.Text(text)
 	}

@@ -1,6 +1,7 @@
 package dubbo
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -24,9 +25,7 @@ type Config struct {
 
 // WithDefaults fills in what is zero.
 func (c Config) WithDefaults() Config {
-	if c.HeartbeatMicros == 0 {
-		c.HeartbeatMicros = 60_000_000
-	}
+	c.HeartbeatMicros = cmp.Or(c.HeartbeatMicros, 60_000_000)
 	if c.MaxBodyBytes <= 0 {
 		c.MaxBodyBytes = 8 << 20
 	}

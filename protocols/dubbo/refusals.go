@@ -1,6 +1,9 @@
 package dubbo
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+)
 
 // What Dubbo 3's providers say to calls that they refuse, for Refuse.
 
@@ -15,10 +18,7 @@ func PoolExhausted(ip string, port, threads, tasks, done int) string {
 // NotExported is for a service, or a version or group of it, that the provider does
 // not have: it cannot even read the call, as it does not know the arguments' classes.
 func NotExported(i Invocation) (Status, string) {
-	version := i.Version
-	if version == "" {
-		version = noVersion
-	}
+	version := cmp.Or(i.Version, noVersion)
 	return BadRequest, fmt.Sprintf("Fail to decode request due to: java.io.IOException: Service %s with version %s not found, invocation rejected.", i.Service, version)
 }
 

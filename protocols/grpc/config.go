@@ -62,11 +62,7 @@ func (c Config) withDefaults() Config {
 	if c.MaxQueuedBytes <= 0 {
 		c.MaxQueuedBytes = 64 << 10
 	}
-	if c.Authority == "" {
-		c.Authority = "localhost"
-	}
-	if c.UserAgent == "" {
-		c.UserAgent = "grpc-grapevine/1"
-	}
+	c.Authority = cmp.Or(c.Authority, "localhost")
+	c.UserAgent = cmp.Or(c.UserAgent, "grpc-grapevine/1")
 	return c
 }

@@ -118,9 +118,9 @@ func (c *Conn) giveCredit(n int) {
 // onWindowUpdate: RFC 9113 section 6.9.
 func (c *Conn) onWindowUpdate(f *frame) *Error {
 	if len(f.payload) != 4 {
-		return connError(FrameSizeError, "WINDOW_UPDATE of %d bytes; it has 4", len(f.payload))
+		return lengthError(f, "4")
 	}
-	grow := int(readDependency(f.payload))
+	grow := int(readUint31(f.payload))
 	if f.stream == 0 {
 		if grow == 0 {
 			return connError(ProtocolError, "WINDOW_UPDATE by 0")

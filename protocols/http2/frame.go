@@ -62,6 +62,7 @@ const preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 
 const (
 	frameHeaderBytes = 9
+	maxStreamID      = 1<<31 - 1
 	// maxSentFrameBytes is what every peer must take (section 6.5.2).
 	maxSentFrameBytes = minMaxFrameBytes
 )
@@ -79,7 +80,7 @@ func (f *frame) has(flag byte) bool { return f.flags&flag != 0 }
 // readFrameHeader reads the header in front of b. b has at least 9 bytes.
 func readFrameHeader(b []byte) (f frame, payloadBytes int) {
 	payloadBytes = int(b[0])<<16 | int(b[1])<<8 | int(b[2])
-	return frame{kind: frameType(b[3]), flags: b[4], stream: binary.BigEndian.Uint32(b[5:]) &^ (1 << 31)}, payloadBytes
+	return frame{kind: frameType(b[3]), flags: b[4], stream: readUint31(b[5:])}, payloadBytes
 }
 
 func appendFrameHeader(b []byte, payloadBytes int, kind frameType, flags byte, stream uint32) []byte {
@@ -100,5 +101,5 @@ func (f *frame) unpad() bool {
 	return true
 }
 
-// readDependency reads the five bytes of a priority (RFC 9113 section 6.3).
-func readDependency(b []byte) (on uint32) { return binary.BigEndian.Uint32(b) &^ (1 << 31) }
+// readUint31 reads four bytes without their first bit: a stream's number, or a window's increment.
+func readUint31(b []byte) uint32 { return binary.BigEndian.Uint32(b) &^ (1 << 31) }

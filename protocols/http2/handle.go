@@ -239,7 +239,7 @@ func onPriority(f *frame) *Error {
 		// A stream error in the RFC; the stream may well be idle, and an
 		// endpoint may always take one for a connection error.
 		return lengthError(f, "5")
-	case readDependency(f.payload) == f.stream:
+	case readUint31(f.payload) == f.stream:
 		return connError(ProtocolError, "stream %d is to depend on itself", f.stream)
 	}
 	return nil
@@ -256,7 +256,7 @@ func (c *Conn) onGoAway(f *frame) *Error {
 	if fault := c.idleFrame(f); fault != nil {
 		return fault
 	}
-	last, code := readDependency(f.payload), Code(binary.BigEndian.Uint32(f.payload[4:]))
+	last, code := readUint31(f.payload), Code(binary.BigEndian.Uint32(f.payload[4:]))
 	c.peerLeaving = true
 	if code != NoError {
 		c.peerGoodbye = connError(code, "the peer's GOAWAY says %s", quote(string(f.payload[8:])))

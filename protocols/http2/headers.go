@@ -24,7 +24,7 @@ func (c *Conn) onHeaders(f *frame) *Error {
 		if len(f.payload) < 5 {
 			return lengthError(f, "5 of priority, as its flag says")
 		}
-		c.blockSelf = readDependency(f.payload) == f.stream
+		c.blockSelf = readUint31(f.payload) == f.stream
 		f.payload = f.payload[5:]
 	}
 	if f.has(flagEndHeaders) {

@@ -1,5 +1,7 @@
 package http2
 
+import "slices"
+
 // memory remembers the last stream numbers of a kind, so that frames which
 // come late for a stream can be told from frames that should never come.
 // Memory is bounded; what it has forgotten is treated as never known.
@@ -17,14 +19,7 @@ func (m *memory) add(id uint32, max int) {
 	m.next = (m.next + 1) % max
 }
 
-func (m *memory) has(id uint32) bool {
-	for _, known := range m.ids {
-		if known == id {
-			return true
-		}
-	}
-	return false
-}
+func (m *memory) has(id uint32) bool { return slices.Contains(m.ids, id) }
 
 const (
 	// maxEndedRemembered streams that ended well, or that the peer reset.

@@ -27,7 +27,7 @@ func (c *Conn) mayOpen() error {
 		return ErrClosed
 	case c.server:
 		return misuse("a server opens no streams: push is not offered")
-	case c.goingAway || c.peerLeaving || c.lastLocal >= maxWindowBytes:
+	case c.goingAway || c.peerLeaving || c.lastLocal >= maxStreamID:
 		return ErrGoingAway
 	case c.openLocal >= min(c.config.MaxStreams, c.peerStreams):
 		return ErrTooManyStreams

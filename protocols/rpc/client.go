@@ -113,22 +113,12 @@ func (c *Client) Call(now int64, function string, arguments any) (number uint64,
 		deadline = now + c.config.DeadlineMicros
 	}
 	c.last++
-	w := c.spare()
+	w := reuse(&c.free)
 	w.number, w.entry, w.boot, w.state, w.attempts, w.begun, w.deadline = c.last, entry, c.boot, asking, 0, now, deadline
 	w.arguments = append(w.arguments[:0], c.args.Bytes()...)
 	c.calls = append(c.calls, w)
 	c.send(now, w)
 	return w.number, nil
-}
-
-// spare returns a call to fill in.
-func (c *Client) spare() *clientCall {
-	if n := len(c.free); n > 0 {
-		w := c.free[n-1]
-		c.free = c.free[:n-1]
-		return w
-	}
-	return new(clientCall)
 }
 
 // send sends a call, for the first time or again, and sets its wait.
@@ -242,9 +232,6 @@ func (c *Client) move(now int64, i int, input clientInput, body []byte, err *Err
 		}
 	}
 }
-
-// maxSpareBytes is what a buffer may keep between two uses.
-const maxSpareBytes = 4096
 
 func (c *Client) find(number uint64) (int, bool) {
 	return slices.BinarySearchFunc(c.calls, number, func(w *clientCall, n uint64) int { return cmp.Compare(w.number, n) })

@@ -11,19 +11,19 @@ import (
 func sayKind(v uint64) string { return fmt.Sprintf("%d (%v)", v, FrameKind(v)) }
 func sayHex(v uint64) string  { return fmt.Sprintf("%08x", v) }
 func sayCode(v uint64) string { return fmt.Sprintf("%d (%v)", v, Code(v)) }
-func sayBoot(v uint64) string { return orWords(v, "not known yet") }
+
+func sayBoot(v uint64) string {
+	if v == 0 {
+		return "0 (not known yet)"
+	}
+	return strconv.FormatUint(v, 10)
+}
+
 func sayBudget(v uint64) string {
 	if v == 0 {
 		return "0 (for ever)"
 	}
 	return fmt.Sprintf("%d µs", v)
-}
-
-func orWords(v uint64, zero string) string {
-	if v == 0 {
-		return "0 (" + zero + ")"
-	}
-	return strconv.FormatUint(v, 10)
 }
 
 var (

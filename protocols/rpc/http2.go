@@ -270,10 +270,7 @@ func (t *overHTTP2) push(x *exchange2) {
 }
 
 func (t *overHTTP2) open(stream uint32) *exchange2 {
-	x := new(exchange2)
-	if n := len(t.free); n > 0 {
-		x, t.free = t.free[n-1], t.free[:n-1]
-	}
+	x := reuse(&t.free)
 	x.stream = stream
 	t.streams[stream] = x
 	return x

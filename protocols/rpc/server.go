@@ -145,7 +145,7 @@ func (s *Server) begin(now int64, from Peer, f Frame) {
 		return
 	}
 	s.executions++
-	x := s.spare()
+	x := reuse(&s.free)
 	*x = execution{s.executions, f.Call, f.Attempt, entry.Function, from, 0}
 	if f.Budget > 0 && f.Budget < 1<<62 && now+f.Budget > now {
 		x.deadline = now + f.Budget
@@ -321,13 +321,4 @@ func (s *Server) SetTable(t *Table) { s.config.Table = t }
 
 func (s *Server) find(number uint64) (int, bool) {
 	return slices.BinarySearchFunc(s.running, number, func(x *execution, n uint64) int { return cmp.Compare(x.number, n) })
-}
-
-func (s *Server) spare() *execution {
-	if n := len(s.free); n > 0 {
-		x := s.free[n-1]
-		s.free = s.free[:n-1]
-		return x
-	}
-	return new(execution)
 }

@@ -1,6 +1,7 @@
 package thrift
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -23,9 +24,7 @@ type conn struct {
 }
 
 func newConn(c Config, isClient bool) conn {
-	if c.MaxMessageBytes == 0 {
-		c.MaxMessageBytes = defaultMaxMessageBytes
-	}
+	c.MaxMessageBytes = cmp.Or(c.MaxMessageBytes, defaultMaxMessageBytes)
 	if c.Transport == Header && c.Protocol == wire.OldBinary {
 		c.Protocol = wire.Binary // peers find out by the version in front
 	}

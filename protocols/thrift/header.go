@@ -196,7 +196,7 @@ func (h *headered) begin(b []byte, c *cover) []byte {
 	b = append(b, 0, 0)
 	from := len(b)
 	for number, p := range headerProtocols {
-		if p == c.protocol || p == wire.Binary && c.protocol == wire.OldBinary {
+		if p == c.protocol {
 			b = append(b, byte(number))
 		}
 	}

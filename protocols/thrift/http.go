@@ -1,6 +1,7 @@
 package thrift
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -32,12 +33,8 @@ type request struct {
 }
 
 func newHTTPClient(c Config) *httpClient {
-	if c.Host == "" {
-		c.Host = "thrift"
-	}
-	if c.Path == "" {
-		c.Path = "/"
-	}
+	c.Host = cmp.Or(c.Host, "thrift")
+	c.Path = cmp.Or(c.Path, "/")
 	return &httpClient{
 		reader: http1.Reader{MaxBodyBytes: c.MaxMessageBytes}, protocol: c.Protocol,
 		before: "POST " + c.Path + " HTTP/1.1\r\nHost: " + c.Host + "\r\nAccept: " + contentType +

@@ -1,5 +1,7 @@
 package cluster
 
+import "cmp"
+
 // Strategy says what a failure means.
 type Strategy uint8
 
@@ -69,20 +71,13 @@ const (
 )
 
 func (c Config) withDefaults() Config {
-	set := func(value *int, normal int) {
-		if *value == 0 {
-			*value = normal
-		}
-	}
 	if c.Strategy == Failback {
-		set(&c.Retries, defaultBackRetries)
+		c.Retries = cmp.Or(c.Retries, defaultBackRetries)
 	}
-	set(&c.Retries, defaultRetries)
-	set(&c.Forks, defaultForks)
-	set(&c.MaxFailed, defaultMaxFailed)
-	if c.RetryMicros == 0 {
-		c.RetryMicros = defaultRetryMicros
-	}
+	c.Retries = cmp.Or(c.Retries, defaultRetries)
+	c.Forks = cmp.Or(c.Forks, defaultForks)
+	c.MaxFailed = cmp.Or(c.MaxFailed, defaultMaxFailed)
+	c.RetryMicros = cmp.Or(c.RetryMicros, defaultRetryMicros)
 	c.Retries = max(c.Retries, 0)
 	return c
 }

@@ -41,13 +41,10 @@ func (e *Encoder) Write(v Value) { e.write(&v) }
 func (e *Encoder) Pairs(texts ...string) {
 	e.b = append(e.b, 'H')
 	for _, s := range texts {
-		e.text(s)
+		e.Text(s)
 	}
 	e.b = append(e.b, 'Z')
 }
-
-// Text writes a string.
-func (e *Encoder) Text(s string) { e.text(s) }
 
 func (e *Encoder) write(v *Value) {
 	switch v.Kind {
@@ -66,7 +63,7 @@ func (e *Encoder) write(v *Value) {
 	case DateKind:
 		e.date(int64(v.Bits))
 	case StringKind:
-		e.text(v.Text)
+		e.Text(v.Text)
 	case BinaryKind:
 		e.binary(v.Text)
 	case ListKind:
@@ -150,7 +147,8 @@ func (e *Encoder) date(millis int64) {
 // chunk is how much of a long string or binary is sent behind one length.
 const chunk = 0x8000
 
-func (e *Encoder) text(s string) {
+// Text writes a string.
+func (e *Encoder) Text(s string) {
 	from, units, all := 0, 0, rune(0)
 	for i, r := range s {
 		size := 1
@@ -237,7 +235,7 @@ func (e *Encoder) class(name string) {
 		return
 	}
 	e.types = append(e.types, name)
-	e.text(name)
+	e.Text(name)
 }
 
 func (e *Encoder) object(v *Value) {
@@ -246,10 +244,10 @@ func (e *Encoder) object(v *Value) {
 		i = len(e.classes)
 		e.classes = append(e.classes, class{v.Class, v.Names})
 		e.b = append(e.b, 'C')
-		e.text(v.Class)
+		e.Text(v.Class)
 		e.int(int32(len(v.Names)))
 		for _, name := range v.Names {
-			e.text(name)
+			e.Text(name)
 		}
 	}
 	if i < 0x10 {

@@ -22,10 +22,13 @@ var greeters = []struct{ service, method, answer string }{
 	{"Greeter", "greet", "message"},
 }
 
-// greetings are the methods of a service, if it is one of those.
+// isNamed says whether a service has that name, in whatever package.
+func isNamed(service, name string) bool { return strings.HasSuffix("."+service, "."+name) }
+
+// greetings are the methods of a service, if it is one of the greeters.
 func greetings(service string) (methods []string) {
 	for _, g := range greeters {
-		if strings.HasSuffix("."+service, "."+g.service) {
+		if isNamed(service, g.service) {
 			methods = append(methods, g.method)
 		}
 	}
@@ -55,7 +58,7 @@ func demo(call *dubbo.Invocation) (r dubbo.Result, ok bool) {
 		return dubbo.Result{Value: i.Arguments[0]}, true
 	}
 	for _, g := range greeters {
-		if !strings.HasSuffix("."+i.Service, "."+g.service) || !strings.EqualFold(i.Method, g.method) || len(i.Arguments) != 1 {
+		if !isNamed(i.Service, g.service) || !strings.EqualFold(i.Method, g.method) || len(i.Arguments) != 1 {
 			continue
 		}
 		name := dubbo.Generalize(i.Arguments[0]) // an object of Java is a map, then

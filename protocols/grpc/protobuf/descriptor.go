@@ -1,6 +1,10 @@
 package protobuf
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+	"strings"
+)
 
 // A File is a .proto text as its FileDescriptorProto tells it: the part of
 // descriptor.proto that reflection and dissectors ask for.
@@ -104,25 +108,18 @@ func ParseFile(raw []byte) (*File, error) {
 	// Only now: the package's name, which is part of the others, may come late.
 	err := r.Err()
 	for _, b := range messages {
-		err = first(err, f.message(b, f.Package, maxNesting))
+		err = cmp.Or(err, f.message(b, f.Package, maxNesting))
 	}
 	for _, b := range enums {
-		err = first(err, f.enum(b, f.Package))
+		err = cmp.Or(err, f.enum(b, f.Package))
 	}
 	for _, b := range services {
-		err = first(err, f.service(b))
+		err = cmp.Or(err, f.service(b))
 	}
 	if err != nil {
 		return nil, fmt.Errorf("descriptor of %q: %w", f.Name, err)
 	}
 	return f, nil
-}
-
-func first(a, b error) error {
-	if a != nil {
-		return a
-	}
-	return b
 }
 
 func join(scope, name string) string {
@@ -163,10 +160,10 @@ func (f *File) message(b []byte, scope string, depth int) error {
 	}
 	err := r.Err()
 	for _, b := range nested {
-		err = first(err, f.message(b, m.Name, depth-1))
+		err = cmp.Or(err, f.message(b, m.Name, depth-1))
 	}
 	for _, b := range enums {
-		err = first(err, f.enum(b, m.Name))
+		err = cmp.Or(err, f.enum(b, m.Name))
 	}
 	return err
 }
@@ -195,12 +192,7 @@ func parseField(b []byte) (FieldType, error) {
 }
 
 // full drops the dot with which a descriptor begins a full name.
-func full(name string) string {
-	if name != "" && name[0] == '.' {
-		return name[1:]
-	}
-	return name
-}
+func full(name string) string { return strings.TrimPrefix(name, ".") }
 
 func (f *File) enum(b []byte, scope string) error {
 	e := &EnumType{}

@@ -168,12 +168,8 @@ func (s *TestService) advance(now int64, one *session) {
 		if !ok {
 			return
 		}
-		switch one.call.Send(&pb.StreamingOutputCallResponse{Payload: payload}) {
-		case nil:
-		case grpc.ErrFull:
-			return // Writable will come
-		default:
-			return // the call is over, and its event on the way
+		if one.call.Send(&pb.StreamingOutputCallResponse{Payload: payload}) != nil {
+			return // Writable will come, or the event of the call's end
 		}
 		one.planned = one.planned[1:]
 		one.plan(now)

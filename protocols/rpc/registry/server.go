@@ -40,21 +40,12 @@ type ServerConfig struct {
 }
 
 func (c *ServerConfig) fill() {
-	for _, d := range []struct {
-		value *int
-		usual int
-	}{{&c.MaxServices, 256}, {&c.MaxInstances, 256}, {&c.MaxWatches, 1024}, {&c.MaxListBytes, MaxMessageBytes}} {
-		if *d.value == 0 {
-			*d.value = d.usual
-		}
-	}
-	if c.LeaseMicros == 0 {
-		c.LeaseMicros = 30_000_000
-	}
-	c.LeaseMicros = min(c.LeaseMicros, MaxLeaseMicros)
+	c.LeaseMicros = min(cmp.Or(c.LeaseMicros, 30_000_000), MaxLeaseMicros)
 	c.WatchMicros = cmp.Or(c.WatchMicros, c.LeaseMicros)
-	c.MaxListBytes = min(c.MaxListBytes, MaxMessageBytes)
-	c.MaxInstances = min(c.MaxInstances, maxListed)
+	c.MaxListBytes = min(cmp.Or(c.MaxListBytes, MaxMessageBytes), MaxMessageBytes)
+	c.MaxInstances = min(cmp.Or(c.MaxInstances, 256), maxListed)
+	c.MaxServices = cmp.Or(c.MaxServices, 256)
+	c.MaxWatches = cmp.Or(c.MaxWatches, 1024)
 }
 
 // Server is the registry. Receive and Tick change it; then Poll and Output are
@@ -74,14 +65,15 @@ type Server struct {
 type service struct {
 	name    string
 	counter uint64
-	entries []entry // in order of their IDs
+	entries []Entry // in order of their IDs
 	bytes   int     // of a listing, about
 }
 
-type entry struct {
+// Entry is an instance as the registry has it.
+type Entry struct {
 	Instance
-	until int64
-	lease int64
+	Until int64 // when its lease ends
+	Lease int64 // as granted
 }
 
 type watch struct {
@@ -167,7 +159,7 @@ func (s *Server) Deadline() int64 {
 	next := Never
 	for i := range s.services {
 		for j := range s.services[i].entries {
-			next = min(next, s.services[i].entries[j].until)
+			next = min(next, s.services[i].entries[j].Until)
 		}
 	}
 	for i := range s.watches {
@@ -181,7 +173,7 @@ func (s *Server) Tick(now int64) {
 	s.watches = slices.DeleteFunc(s.watches, func(w watch) bool { return w.until <= now })
 	for i := range s.services {
 		for j := 0; j < len(s.services[i].entries); {
-			if s.services[i].entries[j].until > now {
+			if s.services[i].entries[j].Until > now {
 				j++
 				continue
 			}
@@ -196,7 +188,7 @@ func (s *Server) find(name string) (int, bool) {
 }
 
 func (v *service) find(id string) (int, bool) {
-	return slices.BinarySearchFunc(v.entries, id, func(e entry, id string) int { return cmp.Compare(e.ID, id) })
+	return slices.BinarySearchFunc(v.entries, id, func(e Entry, id string) int { return cmp.Compare(e.ID, id) })
 }
 
 // register lists an instance, or replaces what is listed of it.
@@ -226,8 +218,8 @@ func (s *Server) register(now int64, from Peer, m *registerMessage) {
 		return
 	}
 	v.bytes += size
-	next := entry{Instance: m.Instance, lease: min(m.Lease, s.config.LeaseMicros)}
-	next.until = now + next.lease
+	next := Entry{Instance: m.Instance, Lease: min(m.Lease, s.config.LeaseMicros)}
+	next.Until = now + next.Lease
 	t := entryTransitions[absent][registers]
 	if isListed {
 		t = entryTransitions[listed][registers]
@@ -239,7 +231,7 @@ func (s *Server) register(now int64, from Peer, m *registerMessage) {
 	if t.tell {
 		s.announce(v, i)
 	}
-	s.answer(from, t.answer, m.Request, next.lease)
+	s.answer(from, t.answer, m.Request, next.Lease)
 }
 
 // about answers a heartbeat or a deregistration.
@@ -252,8 +244,8 @@ func (s *Server) about(now int64, from Peer, m *aboutMessage) {
 	if at, known := s.find(m.Service); known {
 		v := &s.services[at]
 		if i, isListed := v.find(m.ID); isListed && v.entries[i].Life == m.Life {
-			state, lease = listed, v.entries[i].lease
-			v.entries[i].until = now + lease
+			state, lease = listed, v.entries[i].Lease
+			v.entries[i].Until = now + lease
 			s.step(v, i, input)
 		}
 	}
@@ -362,24 +354,13 @@ func (s *Server) send(to Peer, message any) {
 	s.output = append(s.output, Outgoing{to, wire.Marshal(message)})
 }
 
-// Entry is an instance as the registry has it.
-type Entry struct {
-	Instance
-	Until int64 // when its lease ends
-	Lease int64 // as granted
-}
-
 // Entries returns the list of a service, and its version.
 func (s *Server) Entries(name string) ([]Entry, Version) {
 	at, known := s.find(name)
 	if !known {
 		return nil, s.version(s.floor)
 	}
-	var list []Entry
-	for _, e := range s.services[at].entries {
-		list = append(list, Entry{e.Instance, e.until, e.lease})
-	}
-	return list, s.version(s.services[at].counter)
+	return append([]Entry(nil), s.services[at].entries...), s.version(s.services[at].counter)
 }
 
 // Watches is how many watches there are.
