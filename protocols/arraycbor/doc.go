@@ -1,6 +1,6 @@
 // Package arraycbor writes structs as CBOR arrays of their fields (RFC 8949), each in
-// one form only, and reads nothing else: what strictcbor does for any value, for the
-// messages that need no more, in a tenth of the library's size. Visitors download it.
+// one form only, and reads nothing else: the bytes are those of strictcbor. It knows
+// fewer types, and is a tenth of the CBOR library's size in the page's download.
 //
 //	type move struct {
 //		_    struct{} `cbor:",toarray"`

@@ -10,13 +10,13 @@ import (
 	"grapevine/protocols/dubbo/hessian"
 )
 
-// protocolVersion is what those since 2.6.3 say, whatever version they are.
+// protocolVersion is what every release of Dubbo since 2.6.3 sends.
 const protocolVersion = "2.0.2"
 
 // noVersion is how a service without a version says so.
 const noVersion = "0.0.0"
 
-// own are attachments that an Invocation has fields for.
+// own says whether an Invocation has a field for this attachment.
 func own(key string) bool {
 	return key == "path" || key == "interface" || key == "version" || key == "group"
 }
@@ -40,7 +40,7 @@ func appendInvocation(b []byte, i *Invocation, timeoutMicros int64) []byte {
 		all = append(all, "timeout", strconv.FormatInt((timeoutMicros+999)/1000, 10))
 	}
 	for _, a := range i.Attachments {
-		if !own(a.Key) && a.Key != "timeout" { // that of an older call, passed on
+		if !own(a.Key) && a.Key != "timeout" { // a timeout here is that of an earlier call, whose attachments were passed on
 			all = append(all, a.Key, a.Value)
 		}
 	}
@@ -141,8 +141,8 @@ func readResult(d *hessian.Decoder) (r Result, err error) {
 }
 
 // takesAttachments says whether a consumer of that version can read a response's:
-// from 2.0.2 on, but for 2.0.10 to 2.6.2, which were named before, and dubbox, which is
-// 2.8. What stands behind the third number is a company's own: 2.6.2.1 is a 2.6.2.
+// from 2.0.2 on, but for 2.0.10 to 2.6.2, which sent their release's number, and dubbox,
+// which is 2.8. A fourth number is a vendor's own: 2.6.2.1 is a 2.6.2.
 func takesAttachments(version string) bool {
 	parts := strings.SplitN(version, ".", 4)
 	if len(parts) < 3 {

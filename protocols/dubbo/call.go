@@ -14,7 +14,8 @@ type Invocation struct {
 	Attachments                     []Attachment
 }
 
-// Attachment is a word that travels along. At a provider, "timeout" is how many
+// Attachment is a key and a value that travel with a call or a result.
+// At a provider, "timeout" is how many
 // milliseconds the consumer waits.
 type Attachment struct{ Key, Value string }
 

@@ -49,7 +49,7 @@ type Conn struct {
 
 	last  uint64 // ID that this end gave
 	calls map[uint64]call
-	due   []due           // by time; of those that are over some are left
+	due   []due           // the calls' timeouts, in order; those of answered calls stay until they are first
 	asked map[uint64]bool // the peer's requests without an answer: may it have attachments?
 
 	pulse pulse
@@ -176,7 +176,7 @@ func (c *Conn) SetReadOnly(now int64, is bool) {
 	}
 }
 
-// event sends what is no call.
+// event sends a heartbeat, its answer, or a change of ReadOnly.
 func (c *Conn) event(now int64, h header, v hessian.Value) {
 	c.write(now, h, func(b []byte) []byte { return hessian.Append(b, v) })
 }

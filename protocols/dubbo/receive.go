@@ -79,7 +79,7 @@ func (c *Conn) tooLong(h header, have int) int {
 	return min(size, have)
 }
 
-// happened takes what is no call. A response to a heartbeat tells nothing more.
+// happened takes a heartbeat or another event. A response to a heartbeat tells nothing more.
 func (c *Conn) happened(now int64, h header, d *hessian.Decoder, size int) {
 	if h.flags&isRequest == 0 {
 		return

@@ -30,7 +30,7 @@ type Call struct {
 	owed  int // bytes that came, for which the peer has not got credit
 	held  bool
 	ended bool        // the peer sends no more
-	end   http2.Event // its last word
+	end   http2.Event // the event that ended its side of the stream
 
 	// What was sent and waits for credit; then the trailers.
 	queue     []byte

@@ -44,7 +44,7 @@ func (c Config) Patient() Config {
 
 // Tolerant returns c for a server that stock clients call. It is Patient, and takes hundreds
 // of open streams, as their own servers do. Windows that c leaves open are wider than
-// HTTP/2's own, as theirs are or become: by those, 1 MB takes 16 round trips.
+// HTTP/2's own, as those of stock servers are or become: with HTTP/2's, 1 MB takes 16 round trips.
 func (c Config) Tolerant() Config {
 	h := &c.HTTP2
 	h.MaxStreams = max(h.MaxStreams, 1000)

@@ -39,7 +39,7 @@ func NewClient(config Config) *Conn { return newConn(config, true) }
 func NewServer(config Config) *Conn { return newConn(config, false) }
 
 // NewTolerantServer is a server's end for other people's programs: it has the limits of
-// Tolerant, and tells HTTP1Answer to who speaks HTTP/1.1.
+// Tolerant, and tells HTTP1Answer to a client that speaks HTTP/1.1.
 func NewTolerantServer(config Config) *Conn {
 	config.HTTP2.HTTP1Answer = HTTP1Answer
 	return NewServer(config.Tolerant())
@@ -119,7 +119,7 @@ func (c *Conn) Closed() bool { return c.http.Closed() }
 func (c *Conn) Calls() int { return len(c.calls) }
 
 // HTTP returns the connection below, for those who want to see its windows and
-// states. What changes it is not to be called.
+// states. They must not change it.
 func (c *Conn) HTTP() *http2.Conn { return c.http }
 
 // Poll returns the next event. Without one there is nothing more to do but to
@@ -222,7 +222,7 @@ func (c *Conn) remove(call *Call) {
 	}
 }
 
-// over ends a call with a status that this end made up, and tells.
+// over ends a call with a status, and tells our caller by Finished or Cancelled.
 func (c *Conn) over(call *Call, status Status, trailers Metadata) {
 	if call.index == gone {
 		return

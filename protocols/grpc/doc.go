@@ -8,8 +8,8 @@
 //     Its first bytes wait in Output at once.
 //  2. Give Receive all bytes that arrive, in order, in any pieces.
 //  3. After each call that changes the machine (Receive, Tick, Sent, and what
-//     is done to a Call) take events out of Poll until there is none. To act
-//     on an event before the next one is polled is what events are for.
+//     is done to a Call) take events out of Poll until there is none. An event
+//     may be acted on before the next one is polled.
 //  4. Then pass Output on, and say with Sent how much of it the transport took.
 //  5. Call Tick when the Deadline is due. Time never goes back. It is in
 //     microseconds.

@@ -48,7 +48,7 @@ func (call *Call) rewind() {
 	}
 }
 
-// peerEnds notes the peer's last word. It is told behind the last message.
+// peerEnds notes that the peer has ended its side of the stream. That is told behind the last message.
 func (c *Conn) peerEnds(call *Call, e http2.Event) {
 	e.Bytes = nil
 	if call.held {
@@ -139,7 +139,7 @@ func (c *Conn) message(call *Call, flag byte, body []byte) (Event, bool) {
 	return Event{Kind: Received, Call: call, Message: body}, true
 }
 
-// ended tells the peer's last word, now that all its messages were handed out.
+// ended tells that the peer has ended its side, now that all its messages were handed out.
 func (c *Conn) ended(call *Call) {
 	call.ended = false
 	e := call.end

@@ -39,7 +39,7 @@ func (c *Conn) notGRPC(call *Call, httpMethod string, e http2.Event) {
 	}
 }
 
-// collect takes a piece of its body.
+// collect takes a piece of a Request's body.
 func (c *Conn) collect(call *Call, b []byte) {
 	switch r := call.request; {
 	case r == nil:
@@ -52,7 +52,8 @@ func (c *Conn) collect(call *Call, b []byte) {
 
 const tooLarge = "413"
 
-// refuse answers it when it is whole, in words that a browser shows, unless somebody takes it.
+// refuse answers a whole request that is no gRPC, in words that a browser shows, or hands
+// it on if TakeRequests was called.
 func (c *Conn) refuse(call *Call) {
 	text := "This is a gRPC server. It takes POST requests of content-type " + contentType + ".\n"
 	switch {

@@ -8,7 +8,7 @@ import (
 
 const contentType = "application/grpc"
 
-// HTTP1Answer is what a server may tell who speaks HTTP/1.1 to it (http2.Config).
+// HTTP1Answer is what a server may tell a client that speaks HTTP/1.1 (http2.Config).
 const HTTP1Answer = "This is a gRPC server, and it speaks HTTP/2. Browsers, gRPC-Web and Connect reach it through a proxy that translates, such as Envoy."
 
 // isGRPC says whether a content-type is gRPC's, with messages that are
@@ -87,7 +87,7 @@ func (c *Conn) called(e http2.Event) {
 	switch call.peerEncoding {
 	case "", "identity", Deflate:
 	case Gzip:
-		if lists(accepted, Gzip) { // who packs need not unpack: tonic's send_compressed alone does not
+		if lists(accepted, Gzip) { // a client may send gzip and not read it: tonic with send_compressed alone
 			call.encoding = Gzip
 		}
 	default:

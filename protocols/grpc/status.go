@@ -59,7 +59,7 @@ type Status struct {
 	Details []byte
 }
 
-// Error makes a Status an error, and says OK too.
+// Error makes a Status an error, even one whose code is OK.
 func (s Status) Error() string {
 	if s.Message == "" {
 		return "grpc: " + s.Code.String()

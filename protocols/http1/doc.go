@@ -5,6 +5,7 @@
 //	m, n, err := r.Next(b) // n is how much of b the message was; 0: it is not all there
 //
 // An error is a *Refused: the peer is told its Answer, and the connection is over.
+// Response and Preflight write a server's other answers.
 //
 // Left out, and refused: folded lines, lines without a carriage return, bodies that
 // are coded otherwise than in chunks, or whose length is said twice. A proxy that reads

@@ -1,8 +1,8 @@
 package http1
 
-// Pages of other sites may call a server of ours, if they do what its programs do: no
-// request has more rights than another. Browsers ask beforehand, by OPTIONS (CORS), and
-// want to hear it again with each answer to a request that has an Origin.
+// Pages of any origin may call a server of ours (CORS), since no request has more rights
+// than another. Browsers ask for leave by an OPTIONS request, and look for it again in
+// each answer to a request that has an Origin.
 
 // AnyOrigin is the header field of such an answer.
 const AnyOrigin = "Access-Control-Allow-Origin: *\r\n"

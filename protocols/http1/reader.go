@@ -53,7 +53,7 @@ func (m *Message) Closing() string {
 	return ""
 }
 
-// Continue is what a server says to who Waits.
+// Continue is what a server says to a client that Waits.
 const Continue = "HTTP/1.1 100 Continue\r\n\r\n"
 
 // Waits says, once for each message, that the client wants to be told to Continue

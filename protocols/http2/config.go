@@ -61,7 +61,7 @@ type Config struct {
 	// Default 1 MiB, at least 65,536.
 	MaxOutputBytes int
 
-	// HTTP1Answer is what a server tells who speaks HTTP/1.1 to it, with status 505.
+	// HTTP1Answer is what a server tells a client that speaks HTTP/1.1, with status 505.
 	// Such a server sends nothing before the client's preface has come. Without an
 	// answer it sends its SETTINGS at once, and that is what such a client gets.
 	HTTP1Answer string

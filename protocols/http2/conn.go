@@ -49,7 +49,7 @@ type Conn struct {
 	block     []byte
 	blockOn   frame // its HEADERS frame; stream 0: no block is open
 	blockSelf bool  // it depends on itself
-	conts     int
+	conts     int   // its CONTINUATION frames so far
 
 	// The peer's settings, and its acknowledgement of ours.
 	peerSettled   bool // its first SETTINGS came
@@ -84,8 +84,8 @@ func NewClient(config Config) *Conn { return newConn(config, false) }
 // NewServer returns the end that answers them.
 func NewServer(config Config) *Conn { return newConn(config, true) }
 
-// silentListBytes is how long a header list a client gets that does not say what it
-// takes. By RFC 9113 it takes any. But Node's takes no more than this, and after a
+// silentListBytes is the longest header list that is sent to a client that announces no
+// limit. By RFC 9113 it takes any. But Node's takes no more than this, and after a
 // longer one none of its requests on the connection is answered any more.
 const silentListBytes = 65_535
 

@@ -63,6 +63,6 @@
 // Everything a peer can make grow has a limit in Config.
 //
 // Left out: server push (refused, RFC 9113 section 6.6), priorities (read,
-// checked, ignored), the upgrade from HTTP/1.1, extended CONNECT, and more than
-// 16,384 bytes in a frame we send, which no peer can refuse.
+// checked, ignored), the upgrade from HTTP/1.1, extended CONNECT, and sending
+// frames of more than the 16,384 bytes that every peer must take.
 package http2

@@ -1,7 +1,7 @@
 package machine
 
-// Pulse is one end's care for the heart-beats of a connection, in a protocol that
-// has them. Who has no SendMicros sends none, who has no LostMicros expects none.
+// Pulse times the heart-beats at one end of a connection. With a SendMicros of 0 none
+// are sent; with a LostMicros of 0 none are expected.
 type Pulse struct {
 	SendMicros  int64 // after so much silence of our own something is said
 	LostMicros  int64 // after so much of the peer's it is given up
@@ -22,7 +22,7 @@ func after(since, micros int64) int64 {
 	return since + micros
 }
 
-// Deadline is when one of the two below may be true; Never: never.
+// Deadline is when Beat or Lost turns true; Never if neither will.
 func (p *Pulse) Deadline() int64 {
 	return min(after(p.sent, p.SendMicros), after(p.heard, p.LostMicros))
 }

@@ -14,5 +14,5 @@
 //	kv := &maelstrom.KV{Stale: true}
 //	answer := kv.Answer("n0", body, draw)
 //
-// ./build.sh judge starts programs as processes.
+// Students' nodes run in wasm/labs/own, and as processes of their own by ./build.sh judge.
 package maelstrom

@@ -31,7 +31,7 @@ type Error struct {
 	Text string `json:"text,omitempty"`
 }
 
-// Fail is one, as JSON.
+// Fail returns an Error as JSON.
 func Fail(code Code, text string) []byte {
 	b, _ := json.Marshal(Error{"error", code, text}) // it cannot fail
 	return b

@@ -10,8 +10,9 @@ import (
 // what that reader has seen or written.
 type KV struct {
 	Stale bool
-	// Loose lets also a request that changes nothing there meet the past, such as a cas from
-	// 3 to 3: Maelstrom's own seq-kv does, and it is sequential, too. It needs Stale.
+	// Loose also answers a write or a cas from a past state, if it changes nothing in that
+	// state: a cas from 3 to 3. Maelstrom's own seq-kv does so, and it is still sequentially
+	// consistent. It needs Stale.
 	Loose bool
 
 	keys    []string

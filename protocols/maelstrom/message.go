@@ -21,8 +21,8 @@ type Head struct {
 	InReplyTo int    `json:"in_reply_to,omitempty"`
 }
 
-// Read reads a message, and its body's head. Its msg_id may be anything, as between nodes
-// and services: ID has one that is no int.
+// Read reads a message, and its body's head. A msg_id that is no int is no error, as nodes
+// may send any to services: MsgID is 0 then, and ID returns it.
 func Read(line []byte) (m Message, h Head, err error) {
 	if err = json.Unmarshal(line, &m); err == nil {
 		err = json.Unmarshal(m.Body, &h)

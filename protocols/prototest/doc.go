@@ -5,6 +5,7 @@
 // machine to the rules that all have in common, those of protocols/machine.
 //
 // CutStep and Difference are for scripts that are held against real servers.
+// Disk is a broker's disk in memory, which a crash robs of what was not synced.
 //
 // A test says in a few lines how its machine is used: a func(pieces) text for
 // Split and Trailing, an End for Run. Runs are repeated by their seed.

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Scripts, which brokers answer: the packages that play them say how a line is read.
+// What the players of brokers' test scripts share. Each player defines its own steps.
 
 // CutStep takes a line of a script apart in which a client says or does something:
 // "a> SEND ...", "a.1> channel.open", "a! close", "! restart". ok is false for all others.

@@ -184,7 +184,7 @@ func (c *Client) Receive(now int64, frame []byte) {
 	c.boot = max(c.boot, f.Boot)
 	i, waits := c.find(f.Call.Number)
 	if !waits || f.Kind == Failure && f.Code == Restarted && c.calls[i].boot >= f.Boot {
-		// The second is the answer to an attempt made before the boot was known.
+		// Such a Restarted answers an attempt that was made before the boot was known.
 		c.events.add(Event{Step: Late, At: now, Call: f.Call, Bytes: len(frame)})
 		return
 	}

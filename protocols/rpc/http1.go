@@ -16,11 +16,11 @@ import (
 // blocking of HTTP/1.1. A server also takes requests that do not wait, and
 // answers in their order.
 //
-//	POST /rpc HTTP/1.1            HTTP/1.1 200 OK
-//	host: rpc                     content-type: application/cbor
-//	content-type: application/cbor content-length: 17
+//	POST /rpc HTTP/1.1                HTTP/1.1 200 OK
+//	host: rpc                         content-type: application/cbor
+//	content-type: application/cbor    content-length: 17
 //	content-length: 42
-//	                              [1, client, ...
+//	                                  [1, client, ...
 //	[0, client, ...
 //
 // What is not understood is answered (400 and others: an httpFault) with

@@ -2,7 +2,7 @@ package rpc
 
 import "cmp"
 
-// Transport carries frames over one connection (or, Datagram, over none): it
+// Transport carries frames over one connection (or in datagrams): it
 // turns frames into bytes and bytes into frames, and knows no call.
 //
 // A slot ties an answer to what it answers, where the transport needs that: on
@@ -62,7 +62,7 @@ func (k Kind) String() string { return [...]string{"datagram", "stream", "http/1
 type TransportLimits struct {
 	MaxFrameBytes int // default 65,536
 	MaxQueueBytes int // in Output, or waiting for their turn; default 1 MiB
-	MaxHeadBytes  int // of an HTTP/1.1 head; default 8,192
+	MaxHeadBytes  int // of an HTTP/1.1 head or an HTTP/2 header list; default 8,192
 	MaxStreams    int // calls at once on HTTP/2, requests waiting on HTTP/1.1; default 100
 }
 

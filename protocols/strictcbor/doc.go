@@ -2,8 +2,9 @@
 // encoding of its section 4.2.1, and in no other: equal messages are equal
 // bytes, so that runs can be compared and nothing can hide in a second form.
 //
-// The few messages that are sent by the million are written by hand, with
-// package cborhead; all others are structs:
+// It takes any value, by way of the CBOR library, and carries the arguments and results
+// of protocols/rpc. Messages that are plain structs use arraycbor, which is a smaller
+// download; those that are sent by the million are written by hand, with cborhead.
 //
 //	var wire = strictcbor.New(strictcbor.Limits{Nesting: 5, ArrayElements: 1024})
 //	b := wire.Must(&message)

@@ -30,7 +30,7 @@ type found struct {
 	// Over HTTP an answer belongs to a request, which may wait behind others.
 	seq   int32  // client: of the call
 	send  string // client: the next request; server: what comes before the answer
-	aside bool   // server: send was all the answer
+	aside bool   // server: no call, but a preflight, which send answers
 	fault error  // client: what came in place of a message
 	last  bool   // the connection ends with this exchange
 }

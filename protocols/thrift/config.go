@@ -41,8 +41,8 @@ type Config struct {
 	// Host and Path are what a client over HTTP asks for: "thrift" and "/" if
 	// they are empty.
 	Host, Path string
-	// MaxMessageBytes ends the connection of who sends a longer one, or
-	// announces it, or four times as much before a message is read: 16 MiB if it is 0.
+	// MaxMessageBytes is the longest message that is taken: 16 MiB if it is 0. The
+	// connection ends if a longer one is announced, or four times as much waits unread.
 	MaxMessageBytes int
 	// CloseOnFailure makes a server close the connection at an error that the
 	// interface does not declare, where others answer with InternalError: stubs

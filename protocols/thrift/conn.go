@@ -9,7 +9,7 @@ import (
 	"grapevine/protocols/thrift/wire"
 )
 
-// conn is what both ends are.
+// conn is what Client and Server share.
 type conn struct {
 	config   Config
 	isClient bool
@@ -57,7 +57,7 @@ func (c *conn) Receive(_ int64, b []byte) {
 // read.
 func (c *conn) Unread() int { return len(c.in.rest()) }
 
-// Output is what is to be sent; Sent says how much of it the transport took.
+// Output is what is to be sent.
 func (c *conn) Output() []byte { return c.out.rest() }
 
 // Sent says how much of Output the transport took.

@@ -18,7 +18,7 @@ import (
 // The rest is in varints. An end answers in the way it is spoken to: a server
 // also takes framed and unframed clients, binary and compact, and finds out with
 // each message which it has (THeaderTransport.readFrame of lib/py, ReadFrame of
-// lib/go). Read is the zlib transform; none is written. What Apache's libraries do not
+// lib/go). The zlib transform is read, none is written. What Apache's libraries do not
 // have either is left out: Snappy, HMAC, info headers that stay.
 
 const (
@@ -156,7 +156,7 @@ func readHeader(f *found, maxBytes int) error {
 	if r.short {
 		return &ApplicationError{ProtocolError, "a header ends before all that it announces"}
 	}
-	for i := len(transforms) - 1; i >= 0; i-- { // the last was done last
+	for i := len(transforms) - 1; i >= 0; i-- { // undone in reverse order
 		if transforms[i] != transformZlib {
 			return &ApplicationError{InvalidTransform, fmt.Sprintf("unknown transform: %d", transforms[i])}
 		}

@@ -12,7 +12,7 @@ type Server struct {
 	conn
 	busy  bool  // the call below is being executed
 	call  Event // that was told last
-	final bool  // the client wants no other
+	final bool  // the connection ends with this call
 }
 
 // NewServer returns a server on a new connection.

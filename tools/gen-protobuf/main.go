@@ -121,8 +121,7 @@ func (w *writer) file(f protoreflect.FileDescriptor) error {
 	return w.messages(f.Messages())
 }
 
-// descriptor writes the file's descriptor as a string, one line for each piece
-// that a person may recognise.
+// descriptor writes the file's descriptor as a string, 48 bytes to a line.
 func (w *writer) descriptor(f protoreflect.FileDescriptor) error {
 	raw, err := proto.MarshalOptions{Deterministic: true}.Marshal(protodesc.ToFileDescriptorProto(f))
 	if err != nil {

@@ -23,7 +23,7 @@ func (w *writer) messages(list protoreflect.MessageDescriptors) error {
 	return nil
 }
 
-// contains says whether what is reached from m by its fields.
+// contains says whether a field of m, however deep, has the type what.
 func contains(m, what protoreflect.MessageDescriptor, seen map[protoreflect.FullName]bool) bool {
 	for i := range m.Fields().Len() {
 		sub := m.Fields().Get(i).Message()

@@ -34,8 +34,8 @@ type Event struct {
 	Call     uint64
 	Attempt  int    // from 0
 	Provider string // of a Try: its ID; of Done: whose answer or failure it was, "" for nobody's
-	// Err is why the call has failed, or of a Try why the one before has. Ignored says that there was a failure, of
-	// which the program is not told.
+	// Err is why the call has failed; in a Try, why the attempt before it has.
+	// Ignored says that Failsafe or Failback hides a failure from the program.
 	Err     error
 	Ignored bool
 }
@@ -59,7 +59,7 @@ type call struct {
 	method, key string
 	attempts    int
 	tries       []try    // under way
-	asked       []string // providers that were
+	asked       []string // the providers that were tried
 	left        []string // Broadcast: those to ask yet
 	failure     error    // the latest
 	culprit     string

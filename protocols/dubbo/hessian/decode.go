@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-// What a body may be at most: who says more ends its Decoder with an error.
+// The limits of a body. Beyond them a Decoder ends with an error.
 const (
 	MaxDepth  = 256     // of values within values
 	MaxValues = 1 << 20 // a byte may become a Value, which takes a hundred
@@ -30,8 +30,8 @@ func NewDecoder(b []byte) *Decoder { return &Decoder{s: string(b)} }
 
 // Error says where a body is not as it should be.
 type Error struct {
-	At    int // the byte, counted from 0
-	Short bool
+	At    int  // the byte, counted from 0
+	Short bool // the body ends too early
 	Text  string
 }
 

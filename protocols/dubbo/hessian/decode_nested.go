@@ -2,7 +2,7 @@ package hessian
 
 import "strconv"
 
-// trusted is for how many things room is made before they have come.
+// trusted is the most items that are allocated ahead, whatever length a body announces.
 const trusted = 32
 
 // define reads what a class is called and what its fields are, behind a C.
@@ -97,8 +97,8 @@ func (d *Decoder) readMap(v *Value, name string, at int, c byte, depth int) {
 	d.end(v.Class)
 }
 
-// Pairs reads a map of texts without keeping it: each is told what stands under
-// what. Numbers and truths become texts, of a list its first item counts, and the
+// Pairs reads a map of texts without keeping it: each is called with every key
+// and its value. Numbers and booleans become texts, of a list its first item counts, and the
 // rest is "". What is no map has no pairs.
 func (d *Decoder) Pairs(name string, each func(key, value string)) {
 	if d.at == len(d.s) || d.s[d.at] != 'H' && d.s[d.at] != 'M' {

@@ -31,8 +31,8 @@
 //   - A double may be sent as thousandths (5f). Java multiplies them by 0.001, Go's
 //     library divides by 1000, and the last bit may differ. It is read as in Java,
 //     and never written.
-//   - An empty list has its number as others have; Go's library, when it writes,
-//     does not count it, and what it says again after one is read as something else.
+//   - References count empty lists like all others. Go's library does not when it
+//     writes, so its references behind an empty list point to the wrong value.
 //
 // Left out: Hessian 1, and turning values into Go's own structs.
 package hessian

@@ -33,7 +33,7 @@ func (k Kind) String() string {
 // Value is anything that Hessian can say. The zero Value is null.
 type Value struct {
 	Kind Kind
-	// Bits is a truth as 0 or 1, an int or a long in two's complement, a double as
+	// Bits is a boolean as 0 or 1, an int or a long in two's complement, a double as
 	// IEEE 754 has it, a date in milliseconds since 1970, and of a reference the
 	// number of what is meant: lists, maps and objects of a body are counted from
 	// 0 on as they begin.
@@ -44,7 +44,7 @@ type Value struct {
 	Items []Value  // what is in a list; an object's fields; a map's key, value, key, value
 }
 
-// What values are made of.
+// The constructors.
 
 func Bool(is bool) Value {
 	if is {
@@ -95,7 +95,7 @@ func (v Value) Get(name string) Value {
 	return Value{}
 }
 
-// Number is an int, a long, a date or a truth as a number.
+// Number is an int, a long, a date or a boolean as a number.
 func (v Value) Number() int64 { return int64(v.Bits) }
 
 // IsNull says whether there is nothing.

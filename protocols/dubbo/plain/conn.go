@@ -30,21 +30,21 @@ type Offer struct {
 	Signatures map[string]string
 }
 
-// Conn is a provider's end of a connection with nobody knows whom.
+// Conn is a provider's end of a connection whose peer may be a program or a person.
 type Conn struct {
 	Programs
 	offer    Offer
 	isTriple bool
 	now      int64  // when something came last, or a person was answered
-	began    int64  // the work on a person's call
-	known    bool   // who has come
+	began    int64  // when the work on a person's call began
+	known    bool   // the first bytes have told whether it is a person
 	person   person // nil: a program, or nobody yet
 	in, out  []byte
 	busy     bool // a call is being worked on
 	last     bool // the peer sends no more, and may still wait for answers
 	ended    bool
-	why      error // it has ended, if the person is not told
-	told     bool  // that it has
+	why      error // why it has ended, where no answer tells the person
+	told     bool  // Poll has returned Ended
 
 	// Requests by HTTP/2 that are no gRPC: those not yet read, and those being worked on, by their streams.
 	requests []*grpc.Request
@@ -288,7 +288,7 @@ func (c *Conn) answer(now int64, text string) {
 	}
 }
 
-// Output is what is to be sent; Sent says how much of it the transport took.
+// Output is what is to be sent.
 func (c *Conn) Output() []byte {
 	if c.known && c.person == nil && len(c.out) == 0 {
 		return c.Programs.Output()

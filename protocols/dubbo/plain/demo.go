@@ -50,8 +50,8 @@ func noGreeting(i *dubbo.Invocation) string {
 	return i.Method + " of " + i.Service + " takes one text, or an object with one"
 }
 
-// demo answers the programs that call those. Who sends an object with a name gets one,
-// where the service's .proto has it so.
+// demo answers a call of a greeter. A name that comes in an object is greeted in an
+// object, if the service has a .proto that says so.
 func demo(call *dubbo.Invocation) (r dubbo.Result, ok bool) {
 	i, _ := dubbo.FromGeneric(*call)
 	if i.Method == "$echo" && len(i.Arguments) == 1 && mayGreet(&i) { // every service has it
@@ -85,7 +85,7 @@ func demo(call *dubbo.Invocation) (r dubbo.Result, ok bool) {
 }
 
 // onlyField is the value of an object's one field, beside the class that Java's tools add.
-// Of none it is the empty text, which a .proto's messages leave out or call null; false: there are several.
+// Without a field it is the empty text, which a .proto's messages leave out or call null; false: there are several.
 func onlyField(object hessian.Value) (hessian.Value, bool) {
 	value, found := hessian.Text(""), false
 	for i := 0; i+1 < len(object.Items); i += 2 {

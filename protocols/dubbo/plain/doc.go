@@ -19,10 +19,11 @@
 // fastjson takes them, {id: 7L, 'note': 'tea'}; Backspace erases, and Ctrl-C ends the talk.
 //
 // By HTTP, JSON is taken as Triple's specification has it: a list holds all arguments,
-// anything else is the only one. It may come by HTTP/1.1 or by HTTP/2; who asks to change
-// from one to the other stays with the first. A body may be packed by gzip or deflate;
+// anything else is the only one. It may come by HTTP/1.1 or by HTTP/2; a request to
+// upgrade is passed over. A body may be packed by gzip or deflate;
 // without one, the fields behind the address are those of the only argument.
 //
+// The greeters of Dubbo's tutorials are answered here, whoever calls them (demo.go).
 // Generic calls of programs may have JSON for arguments, too. At Triple's port, gRPC's
 // reflection tells programs such as grpcurl of the services that have a .proto.
 //

@@ -64,7 +64,7 @@ func next(d *json.Decoder, depth int) (hessian.Value, error) {
 	return hessian.Value{}, nil
 }
 
-// whole says that an end came too early.
+// whole turns io.EOF into an error that says that the text ends too early.
 func whole(err error) error {
 	if err == io.EOF {
 		return io.ErrUnexpectedEOF
@@ -122,7 +122,7 @@ func appendJSON(b []byte, v hessian.Value) []byte {
 		}
 		return append(b, '}')
 	}
-	return append(b, "null"...) // or what was said before
+	return append(b, "null"...) // also for a reference
 }
 
 func comma(b []byte, i int) []byte {

@@ -7,8 +7,8 @@ import (
 	"grapevine/protocols/grpc/services"
 )
 
-// described answers the calls at Triple's port that are gRPC's alone: reflection, the list of
-// what is well, and what its quick start asks after SayHello. As in Dubbo, reflection tells
+// described answers the calls at Triple's port that are gRPC's alone: reflection, Health's
+// List, and the Greeter's methods other than SayHello. As in Dubbo, reflection tells
 // of the services that have a .proto, and of no interface of Java.
 type described struct {
 	offered string // the provider's own service

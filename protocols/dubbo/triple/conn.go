@@ -33,7 +33,7 @@ type call struct {
 	invocation dubbo.Invocation // at a provider
 	oneway     bool
 	threw      bool
-	came       bool // a message has
+	came       bool // a message has come
 	message    wrapper
 	described  bool // by a .proto: the messages have one text each, and are not wrapped
 	result     dubbo.Result
@@ -68,7 +68,7 @@ func newConn(end func(grpc.Config) *grpc.Conn, config Config) *Conn {
 
 // Exports has a provider's end refuse calls as soon as they begin: missing says what the
 // provider lacks for one, "" if nothing. Their messages need not be Triple's, nor ever end.
-// By the same it answers gRPC's health checks.
+// missing also answers gRPC's health checks.
 func (c *Conn) Exports(missing func(*dubbo.Invocation) string) {
 	c.missing, c.health = missing, nil
 	if missing != nil {
@@ -242,6 +242,7 @@ func (call *call) received(message []byte) {
 var errNoMessage = errors.New("the call has no message, expected one")
 
 func (c *Conn) called(id uint64, call *call) {
+	// A message of a .proto with one text reads as a wrapper that has only a serialization.
 	isText := call.err != nil && call.message.serialization != "" || call.bytes == 0 // an empty text is left out
 	if m := &call.message; isText && len(m.values)+len(m.classes) == 0 {
 		call.err, call.described = nil, true

@@ -77,7 +77,7 @@ func request(i *dubbo.Invocation) *wrapper {
 	return &w
 }
 
-// response wraps a result, in the words of who asked.
+// response wraps a result, under the name of Hessian 2 that the request had.
 func response(serialization string, v hessian.Value) *wrapper {
 	class := v.Class
 	if class == "" {
@@ -86,7 +86,7 @@ func response(serialization string, v hessian.Value) *wrapper {
 	return &wrapper{serialization, [][]byte{hessian.Append(nil, v)}, []string{class}}
 }
 
-// classes are Java's of values that do not say theirs.
+// classes are the Java classes of values that name none.
 var classes = map[hessian.Kind]string{
 	hessian.NullKind: "void", hessian.BoolKind: "boolean", hessian.IntKind: "int", hessian.LongKind: "long", hessian.DoubleKind: "double",
 	hessian.DateKind: "java.util.Date", hessian.StringKind: "java.lang.String", hessian.BinaryKind: "[B", hessian.ListKind: "java.util.List", hessian.MapKind: "java.util.Map",

@@ -1,7 +1,7 @@
 // Package shape names the parts of CBOR messages (RFC 8949), so that one walk
 // over the bytes finds the place of each.
 //
-// A protocol that speaks CBOR decodes and checks its messages with a library;
+// A protocol that speaks CBOR decodes and checks its messages itself;
 // what a person sees of them comes from here. The caller describes each
 // message as a Shape, and asks for the Field of bytes that it could decode:
 //

@@ -41,8 +41,8 @@ const (
 
 var anything = Shape{Name: "item"}
 
-// Field names every byte of a message. Bytes after the item, and those that
-// cannot be read, become a last field called "not understood".
+// Field names every byte of a message. An item that cannot be read has the value
+// "cut short"; bytes after the message become a last field called "not understood".
 func (s *Shape) Field(b []byte) field.Field {
 	f, end := s.item(b, 0, MaxDepth)
 	if end == len(b) {

@@ -1,6 +1,7 @@
 // Package pb holds the Protocol Buffers messages that gRPC's own services and
 // the labs speak, written by tools/gen-protobuf from the texts in proto/: the
-// shop of the lab rpc/grpc, google.rpc.Status with what may be attached to it,
+// shop of the lab rpc/grpc, the orders of rpc/frameworks,
+// google.rpc.Status with what may be attached to it,
 // health, server reflection, the first examples of gRPC and Dubbo, and the service
 // of gRPC's interoperability tests.
 //

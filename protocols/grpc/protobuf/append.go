@@ -7,7 +7,7 @@ import "google.golang.org/protobuf/encoding/protowire"
 // a repeated field, where even zero says something, the generator asks first
 // and calls the functions with Always in their name.
 
-// AppendInt adds a number, an enum or, as 0 and 1, a bool.
+// AppendInt adds a number or an enum.
 func AppendInt[T ~int32 | ~int64 | ~uint32 | ~uint64](b []byte, number uint32, v T) []byte {
 	if v == 0 {
 		return b

@@ -19,8 +19,8 @@ const maxDissectDepth = 16
 // shownRunes is how much of a long value is shown.
 const shownRunes = 64
 
-// Dissect names every byte of a message: whose type is known, by its fields'
-// names; else (m is nil) by their numbers. Offsets begin at base. Bytes that
+// Dissect names every byte of a message, by the names of m's fields or, if m
+// is nil, by their numbers. Offsets begin at base. Bytes that
 // cannot be read become a last field "not understood".
 func (g *Registry) Dissect(b []byte, m *MessageType, base int) []field.Field {
 	return g.fields(b, m, base, maxDissectDepth)

@@ -8,9 +8,8 @@ import (
 	"grapevine/protocols/grpc/protobuf"
 )
 
-// Beside answers for a server that has one service, and answers its calls itself: what
-// programs outside ask of any server, whether it is well and what it has. It takes the
-// events of all other calls.
+// Beside adds health checks and reflection, which programs outside expect, to a server
+// that answers its one service without a Router. It takes the events of all other calls.
 type Beside struct {
 	Service string // its full name
 	Proto   string // its descriptor, with all that it needs

@@ -8,7 +8,7 @@ import (
 // GreeterService is the name of the service that Greeter answers.
 const GreeterService = "helloworld.Greeter"
 
-// Greeter answers what the first program asks that gRPC's quick start has people write.
+// Greeter answers the client of gRPC's quick start.
 type Greeter struct{}
 
 // streamedReplies is how often SayHelloStreamReply answers, as in the examples.

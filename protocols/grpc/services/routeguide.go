@@ -100,7 +100,7 @@ func listFeatures(e grpc.Event) {
 	if !once(e.Call) || !read(e, &within) {
 		return
 	}
-	lo, hi := or(within.Lo), or(within.Hi)
+	lo, hi := orZero(within.Lo), orZero(within.Hi)
 	for i := range features {
 		if at := features[i].Location; between(lo.Latitude, at.Latitude, hi.Latitude) && between(lo.Longitude, at.Longitude, hi.Longitude) {
 			e.Call.Send(&features[i])
@@ -108,8 +108,8 @@ func listFeatures(e grpc.Event) {
 	}
 }
 
-// or is a point that was not said: 0, 0.
-func or(p *pb.Point) *pb.Point {
+// orZero returns p, or the point 0, 0 where a message has left it out.
+func orZero(p *pb.Point) *pb.Point {
 	if p == nil {
 		return new(pb.Point)
 	}
@@ -140,9 +140,9 @@ func (c *chat) say(e grpc.Event) {
 	if !read(e, note) {
 		return
 	}
-	at := or(note.Location)
+	at := orZero(note.Location)
 	for _, old := range c.notes {
-		if left := or(old.Location); left.Latitude == at.Latitude && left.Longitude == at.Longitude {
+		if left := orZero(old.Location); left.Latitude == at.Latitude && left.Longitude == at.Longitude {
 			e.Call.Send(old)
 		}
 	}
@@ -164,7 +164,7 @@ func distance(a, b *pb.Point) int64 {
 	} else if east < -180*degree {
 		east += 360 * degree
 	}
-	// Towards the poles a degree of longitude is shorter, by the cosine; this is Bhaskara's.
+	// Towards the poles a degree of longitude is shorter, by the cosine; here in Bhaskara's approximation.
 	x := (int64(a.Latitude) + int64(b.Latitude)) / 2 / 10_000 // in thousandths of a degree
 	const quarter = 32_400_000_000
 	east = east / 1000 * (1000 * (quarter - 4*x*x) / (quarter + x*x))

@@ -28,11 +28,11 @@ type TestService struct {
 
 // session is what is known of one call.
 type session struct {
-	call    *grpc.Call
-	planned []*pb.ResponseParameters // the answers still to be sent
-	due     int64                    // when the first of them is
-	total   int64                    // of the payloads that came
-	halfway bool                     // the client sends no more
+	call       *grpc.Call
+	planned    []*pb.ResponseParameters // the answers still to be sent
+	due        int64                    // when the first of them is
+	total      int64                    // of the payloads that came
+	halfClosed bool                     // the client sends no more
 	// echoed is metadata to be sent back at the end.
 	echoed grpc.Metadata
 	got    int // messages
@@ -59,7 +59,7 @@ func (s *TestService) Handle(now int64, e grpc.Event) {
 		one.got++
 		s.received(now, one, e)
 	case grpc.HalfClosed:
-		one.halfway = true
+		one.halfClosed = true
 		if e.Call.Method == pb.TestServiceHalfDuplexCall {
 			one.due = now
 		}
@@ -140,7 +140,8 @@ func (one *session) plan(now int64) {
 	}
 }
 
-// echoes ends the call with the status that the request asks for, if it does.
+// echoes ends the call with the status that the request asks for, if it asks for one.
+// It returns whether the call goes on.
 func (s *TestService) echoes(one *session, status *pb.EchoStatus) bool {
 	if status == nil || status.Code == 0 {
 		return true
@@ -162,7 +163,7 @@ func (s *TestService) payload(one *session, size int32) (*pb.Payload, bool) {
 // advance sends what is due, and the status when all is sent.
 func (s *TestService) advance(now int64, one *session) {
 	method := one.call.Method
-	waits := method == pb.TestServiceHalfDuplexCall && !one.halfway
+	waits := method == pb.TestServiceHalfDuplexCall && !one.halfClosed
 	for len(one.planned) > 0 && one.due <= now && !waits {
 		payload, ok := s.payload(one, one.planned[0].Size)
 		if !ok {
@@ -177,7 +178,7 @@ func (s *TestService) advance(now int64, one *session) {
 	if len(one.planned) == 0 {
 		one.call.Resume()
 	}
-	if !one.halfway || len(one.planned) > 0 {
+	if !one.halfClosed || len(one.planned) > 0 {
 		return
 	}
 	single := method != pb.TestServiceStreamingInputCall && method != pb.TestServiceFullDuplexCall && method != pb.TestServiceHalfDuplexCall
@@ -203,7 +204,7 @@ func (s *TestService) Deadline() (at int64, ok bool) {
 	at = math.MaxInt64
 	for _, one := range s.sessions {
 		// What is blocked by the peer waits for Writable, not for the clock.
-		if len(one.planned) > 0 && one.call.Queued() == 0 && (one.halfway || one.call.Method != pb.TestServiceHalfDuplexCall) {
+		if len(one.planned) > 0 && one.call.Queued() == 0 && (one.halfClosed || one.call.Method != pb.TestServiceHalfDuplexCall) {
 			at, ok = min(at, one.due), true
 		}
 	}

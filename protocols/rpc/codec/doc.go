@@ -10,8 +10,8 @@
 //		reading := f.Read(&newer, b) // reading.Value, reading.Field, reading.Err
 //	}
 //
-// evolve.go has the ways in which a schema changes, and finds out what becomes
-// of each field when the one reads what the other wrote.
+// example.go has the labs' schema and the ways in which it changes. evolve.go finds
+// out what becomes of each field when one version reads what another wrote.
 //
 // Duties of the caller: a Schema has no number and no name twice, a Value fits
 // its Schema (Write panics if not), and a message has at most MaxMessageBytes.

@@ -157,7 +157,7 @@ func (c *Client) Receive(now int64, b []byte) error {
 		c.change(now, m.Service, m.Version, func(f *follow) { f.put(m.Instance) })
 	case *downMessage:
 		c.change(now, m.Service, m.Version, func(f *follow) { f.remove(m.ID) })
-	case *refusedMessage: // too many watches: what is left is to ask
+	case *refusedMessage: // too many watches: Tick asks again
 	default:
 		return &Unexpected{Letter(b[1]), "listing, same, up, down or refused"}
 	}

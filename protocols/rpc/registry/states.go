@@ -117,7 +117,7 @@ var standingTransitions = [standings][standingInputs]Standing{
 // Knowledge is how well a client knows a service's list.
 type Knowledge uint8
 
-// The knowledges.
+// The degrees of knowledge.
 const (
 	Ignorant Knowledge = iota // was never told
 	Fresh                     // confirmed not long ago

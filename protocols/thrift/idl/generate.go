@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// basic is what a type that needs no definition is in Go, and who carries it.
+// basic is what a type that needs no definition is in Go, and its stub.Kind.
 type basic struct{ goType, kind string }
 
 var basics = map[string]basic{

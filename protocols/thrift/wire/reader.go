@@ -126,7 +126,7 @@ type source struct {
 	b    []byte
 	at   int
 	err  error
-	name string // of the message read last: who hears the same one again needs no new string
+	name string // of the message read last: the same name again allocates nothing
 
 	// Of a Finder: what a message may have, and the place to come back to.
 	most, marked int

@@ -40,8 +40,8 @@ func (r *result) Fields(f *Fields) {
 func (r *result) Write(w wire.Writer)   { Write(w, r) }
 func (r *result) Read(from wire.Reader) { Read(from, r) }
 
-// Exception carries an exception that a function is declared to throw, if err is
-// that, or it comes. Without f it only says whether err is that.
+// Exception is one that a function is declared to throw. It writes err if that is of its
+// type, or reads into err. It returns whether err was of its type; with a nil f that is all.
 type Exception func(f *Fields, err *error) bool
 
 // Throws is the exception T, as a field of the result.

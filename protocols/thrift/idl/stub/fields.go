@@ -18,7 +18,7 @@ type Fields struct {
 	r     wire.Reader
 	about *description
 
-	required bool // the next field is
+	required bool // the next field has to come
 
 	// Of the struct that is being read:
 	id    int16 // the field that has come

@@ -59,7 +59,7 @@ func (t *text) begin(name string) {
 	t.follows = false
 }
 
-// What nobody calls; embedding a wire.Writer would cost visitors 20 functions.
+// Never called: they complete wire.Writer. Embedding that would add 20 functions to the download.
 func (t *text) Message(wire.Message)   {}
 func (t *text) Field(int16, wire.Type) {}
 func (t *text) Reset([]byte)           {}
