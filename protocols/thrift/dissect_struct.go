@@ -1,6 +1,7 @@
 package thrift
 
 import (
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"strconv"
@@ -73,7 +74,8 @@ func (v *values) begin(to *[]field.Field, m wire.Message) {
 	case v.protocol == wire.Compact:
 		v.leaf(to, "protocol ID", "82", 1)
 		v.leaf(to, "type and version", kind+", version 1", 1)
-		v.varint(to, "sequence ID", func(int) string { return seq })
+		_, n := binary.Uvarint(v.said[v.at:]) // a negative ID has more bits than v.varint takes
+		v.leaf(to, "sequence ID", seq, n)
 		v.varint(to, "length of name", strconv.Itoa)
 	case v.said[v.at] == 0x80:
 		v.leaf(to, "version", "1", 2)

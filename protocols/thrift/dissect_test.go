@@ -135,3 +135,23 @@ func FuzzDissect(f *testing.F) {
 		covered(t, d.Dissect(said, how>>4&1 == 0), said)
 	})
 }
+
+// Sequence IDs turn negative when a client's counter wraps.
+func TestDissectNegativeSequenceID(t *testing.T) {
+	for _, elements := range []int{1, maxElements + 1} {
+		w := wire.NewWriter(wire.Compact, nil)
+		w.Message(wire.Message{Name: "sum", Type: wire.Call, Seq: -7})
+		w.Struct()
+		w.Field(1, wire.List)
+		w.List(wire.I8, elements)
+		for range elements {
+			w.I8(1)
+		}
+		w.Stop()
+		var b strings.Builder
+		tree(&b, Dissector{Protocol: wire.Compact}.Dissect(w.Bytes(), true), w.Bytes(), 0)
+		if got := b.String(); !strings.Contains(got, "sequence ID: -7") || !strings.Contains(got, `name: sum | "sum"`) {
+			t.Errorf("expected the ID and the name, got\n%s", got)
+		}
+	}
+}
