@@ -176,6 +176,17 @@ func TestJSONAgainstItsTwin(t *testing.T) {
 	}
 }
 
+// Compare counts on a Reading having the reader's fields, whatever was read.
+func TestReadingHasAllFields(t *testing.T) {
+	for _, f := range Formats {
+		for b := range 256 {
+			if r := f.Read(&Order, []byte{byte(b)}); len(r.Value.Items) != len(Order.Fields) {
+				t.Fatalf("%s: %#02x gives %d fields, expected %d", f.ID, b, len(r.Value.Items), len(Order.Fields))
+			}
+		}
+	}
+}
+
 func TestRefuses(t *testing.T) {
 	for _, c := range []struct{ format, bytes, want string }{
 		{"protobuf", "00", "expected a tag"},

@@ -66,6 +66,9 @@ func readHessian(s *Schema, b []byte) Reading {
 		default:
 			v = (&hessianWalk{r, whole.Children}).value(&Def{Name: s.Name, Type: Struct, Struct: s}, got)
 		}
+		if v.Type != Struct {
+			v = empty(s)
+		}
 		r.at = len(b)
 		return v, whole
 	})
