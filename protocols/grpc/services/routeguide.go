@@ -167,7 +167,7 @@ func distance(a, b *pb.Point) int64 {
 	// Towards the poles a degree of longitude is shorter, by the cosine; here in Bhaskara's approximation.
 	x := (int64(a.Latitude) + int64(b.Latitude)) / 2 / 10_000 // in thousandths of a degree
 	const quarter = 32_400_000_000
-	east = east / 1000 * (1000 * (quarter - 4*x*x) / (quarter + x*x))
+	east = east * (1000 * (quarter - 4*x*x) / (quarter + x*x)) / 1000
 	return root(north*north+east*east) * 11_119_493 / degree
 }
 

@@ -208,6 +208,7 @@ func TestStreams(t *testing.T) {
 	}{
 		{pb.TestServiceStreamingOutputCall, []*pb.ResponseParameters{{Size: 5, IntervalUs: 1000}, {Size: 70_000}, {Size: 0, IntervalUs: 5000}}, 1},
 		{pb.TestServiceFullDuplexCall, make10(700), 4},
+		{pb.TestServiceHalfDuplexCall, make10(700), 2},
 		{pb.TestServiceHalfDuplexCall, []*pb.ResponseParameters{{Size: 100_000}, {Size: 1}}, 3},
 	} {
 		var messages []grpc.Message
@@ -315,6 +316,7 @@ func TestRouteGuide(t *testing.T) {
 	}{
 		{[]grpc.Message{features[2].Location, features[4].Location}, "2 2 14218"},
 		{[]grpc.Message{&pb.Point{Latitude: 900000000}, &pb.Point{Latitude: -900000000}}, "2 0 20015087"},
+		{[]grpc.Message{&pb.Point{}, &pb.Point{Longitude: 900}}, "2 0 10"},
 		{nil, "0 0 0"},
 	} {
 		got, status := ask(t, newNode(), pb.RouteGuideRecordRoute, c.route...)

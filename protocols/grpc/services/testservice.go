@@ -127,7 +127,8 @@ func (s *TestService) received(now int64, one *session, e grpc.Event) {
 		if idle {
 			one.plan(now)
 		}
-		if len(one.planned) > maxPlanned {
+		// A half-duplex call is answered only after the end of its request, which Hold would keep back.
+		if len(one.planned) > maxPlanned && e.Call.Method != pb.TestServiceHalfDuplexCall {
 			e.Call.Hold()
 		}
 	}
