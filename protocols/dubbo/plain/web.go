@@ -84,11 +84,15 @@ func (w *web) read(m *http1.Message) (call *dubbo.Invocation, answer string) {
 		i.Arguments = fields(query)
 	case w.proto: // Dubbo's library for Node
 		i.Arguments = []hessian.Value{hessian.Text("")} // which a message leaves out
-		for r := protobuf.Read(m.Body); r.Next(); {
+		r := protobuf.Read(m.Body)
+		for r.Next() {
 			if r.Tag != 1<<3|protobuf.Bytes {
 				return nil, w.failure(415, "the message has other fields than a first text: only such can be read without its .proto")
 			}
 			i.Arguments = []hessian.Value{hessian.Text(r.Text())}
+		}
+		if err := r.Err(); err != nil {
+			return nil, w.failure(400, "the body cannot be read: "+err.Error())
 		}
 	case isForm && len(m.Body) > 0 && (m.Body[0] == '[' || m.Body[0] == '{'): // curl -d calls everything a form
 		return nil, w.failure(415, "the body is JSON, and the content-type says that it is a form: add -H 'Content-Type: application/json'")
