@@ -23,13 +23,6 @@ var (
 	signReject = lab.Sign{Cell: lab.Cell{Color: lab.Grey, Look: lab.Crossed}, Label: lab.Text{En: "refused, or given up without a receipt", Zh: "被拒绝，或没等到回执就放弃了"}}
 )
 
-func name(number int) lab.Text {
-	if number < 0 {
-		return lab.Plain("?")
-	}
-	return lab.Plain(fmt.Sprintf("#%d", number))
-}
-
 func (w *world) card(node sim.NodeID) lab.Card {
 	p, s, c := w.split(node)
 	switch {
@@ -158,11 +151,8 @@ func (w *world) strip(label lab.Text, held []activemq.Held) lab.Row {
 			row.More++
 			continue
 		}
-		number, ok := w.Number(m.Body)
-		if !ok {
-			number = -1
-		}
-		row.Cells = append(row.Cells, heldCell(name(number), m.Given))
+		number, _ := w.Number(m.Body)
+		row.Cells = append(row.Cells, heldCell(messages.Name(number), m.Given))
 	}
 	return row
 }
@@ -185,7 +175,7 @@ func (w *world) consumerRows(c *consumer, up bool) []lab.Row {
 		case len(inbox.Cells) == lab.MaxCardCells:
 			inbox.More++
 		default:
-			inbox.Cells = append(inbox.Cells, heldCell(name(d.number), false))
+			inbox.Cells = append(inbox.Cells, heldCell(messages.Name(d.number), false))
 		}
 	}
 	works := lab.Row{Label: lab.Text{En: "works on", Zh: "正在处理"}, Room: min(w.plan.workers, 8), Sample: messages.Sample}

@@ -75,10 +75,7 @@ func (c *consumer) heard(h *sim.Host, e *stomp.Event) {
 	case stomp.Receipt:
 		c.ready, c.since = true, h.Now()
 	case stomp.Message:
-		number, ok := c.w.Number(e.Frame.Body)
-		if !ok {
-			number = -1
-		}
+		number, _ := c.w.Number(e.Frame.Body)
 		c.w.push.Add(messages.Gets, h.Self(), c.w.broker(), number, c.queue())
 		c.turns++
 		c.inbox = append(c.inbox, delivery{by: c.Machine, frame: e.Frame, number: number, turn: c.turns})

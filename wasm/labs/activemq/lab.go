@@ -75,7 +75,7 @@ var ActiveMQ = lab.Lab{
 				{Value: "topic", Label: lab.Text{En: "a topic", Zh: "主题"}},
 			}},
 		lab.IntParam("producers", 1, 1, 10, lab.Text{En: "Producers", Zh: "生产者数"}, lab.Text{En: "How many programs send.", Zh: "有几个程序发送消息。"}),
-		consumersParam(), messagesParam(14), everyParam(300 * sim.Millisecond), messages.WorkParam(700 * sim.Millisecond),
+		consumersParam(), messagesParam(14), messages.EveryParam(300 * sim.Millisecond), messages.WorkParam(700 * sim.Millisecond),
 		{Name: "ack", Kind: lab.Choice, Default: 2, Label: lab.Text{En: "Acknowledgement", Zh: "确认方式（ack）"},
 			Help: lab.Text{En: "auto: a message counts as consumed when it is sent. client: an ACK speaks of all before it too. client-individual: of one.", Zh: "auto：消息一发出就算消费了。client：一个 ACK 连同之前的全部确认。client-individual：只确认一条。"},
 			Choices: []lab.Option{
@@ -95,10 +95,8 @@ var ActiveMQ = lab.Lab{
 			lab.Text{En: "Whether producers ask the broker to tell that it has a message.", Zh: "生产者是否要求代理告知已收到消息。"}),
 		lab.IntParam("mistakes", 0, 0, 1000, lab.Text{En: "Mistakes", Zh: "写错的消息"},
 			lab.Text{En: "Of so many messages, one names no destination, and the broker refuses it. 0: none.", Zh: "每几条里有一条没写目的地，会被代理拒绝。0 表示没有。"}),
-		lab.BoolParam("durable", true, lab.Text{En: "Durable subscription", Zh: "持久订阅"},
-			lab.Text{En: "Whether the broker keeps a topic's messages for subscribers that are away.", Zh: "订阅者不在时，代理是否替它保留主题的消息。"}),
-		lab.SpanParam("late", 0, 60*sim.Second, lab.Text{En: "One after another", Zh: "先后到来"},
-			lab.Text{En: "How much later each consumer comes than the one before.", Zh: "每个消费者比前一个晚来多久。"}),
+		durableParam(true),
+		messages.LateParam(),
 		lab.SpanParam("heartbeat", usualBeat, 60*sim.Second, lab.Text{En: "Heart-beats", Zh: "心跳"},
 			lab.Text{En: "How often both ends say that they are there. 0: never, and who has crashed is not missed.", Zh: "双方多久报一次平安。0 表示不报，这样谁崩溃了也没人发现。"}),
 		lab.BoolParam("store", true, lab.Text{En: "Store", Zh: "存储"},
@@ -106,7 +104,7 @@ var ActiveMQ = lab.Lab{
 		lab.IntParam("memory", usualMemory>>10, 4, 1_000_000, lab.Text{En: "Space limit in KB", Zh: "空间上限（KB）"},
 			lab.Text{En: "How much messages may take up at the broker before producers have to wait. Without a store it limits the memory. With one, what the memory cannot hold goes to the disk: then it limits the store, or the temporary space (memory and temporary files) for messages that need not outlast the broker.",
 				Zh: "消息在代理上最多占多少空间；占满后生产者只能等。没有存储时，它限制的是内存。有存储时，内存放不下的消息会放到磁盘上，它限制的就是存储；不必在代理重启后保留的消息，占的则是临时空间（内存和临时文件）。"}),
-		lab.IntParam("size", 100, 10, 100_000, lab.Text{En: "Message size", Zh: "消息大小"}, lab.Text{En: "How many bytes a message has.", Zh: "一条消息有多少字节。"}),
+		messages.SizeParam(),
 		{Name: "version", Kind: lab.Choice, Default: 2, Label: lab.Text{En: "STOMP version", Zh: "STOMP 版本"},
 			Help:    lab.Text{En: "What clients and broker speak. 1.0 has no NACK.", Zh: "客户端与代理使用的版本。1.0 没有 NACK。"},
 			Choices: []lab.Option{{Value: "1.0", Label: lab.Plain("1.0")}, {Value: "1.1", Label: lab.Plain("1.1")}, {Value: "1.2", Label: lab.Plain("1.2")}}},
@@ -192,11 +190,6 @@ func messagesParam(normal int64) lab.Param {
 	return lab.IntParam("messages", normal, 1, 100_000, lab.Text{En: "Messages", Zh: "消息数"}, lab.Text{En: "How many messages each producer sends.", Zh: "每个生产者发送多少条消息。"})
 }
 
-func everyParam(normal sim.Time) lab.Param {
-	return lab.SpanParam("every", normal, 60*sim.Second, lab.Text{En: "Pause", Zh: "间隔"},
-		lab.Text{En: "How long a producer waits from one message to the next.", Zh: "生产者发出一条消息后隔多久再发下一条。"})
-}
-
 // mayFill says whether a run's messages can reach the broker's limit. Each action may order one more.
 func mayFill(v lab.Values, script []lab.Action) bool {
 	return mostBytes(v.Int("producers")*(v.Int("messages")+len(script)), v.Int("size")) >= int64(v.Int("memory"))<<10
@@ -208,4 +201,9 @@ func mostBytes(count, size int) int64 { return 2 * int64(count) * int64(size+102
 // partsFromBroker is the Touches of the versions since which a client resets the connection to a broker that stays silent.
 func partsFromBroker(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions("cut")(v, script) || lab.Mentions("crash broker")(v, script) || lab.Mentions("pause broker")(v, script)
+}
+
+func durableParam(normal bool) lab.Param {
+	return lab.BoolParam("durable", normal, lab.Text{En: "Durable subscription", Zh: "持久订阅"},
+		lab.Text{En: "Whether the broker keeps a topic's messages for subscribers that are away.", Zh: "订阅者不在时，代理是否替它保留主题的消息。"})
 }

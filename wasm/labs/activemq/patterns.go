@@ -32,9 +32,8 @@ var Patterns = lab.Lab{
 	Params: append([]lab.Param{
 		consumersParam(),
 		lab.IntParam("subscribers", 2, 1, messages.MaxGroups-1, lab.Text{En: "Subscribers", Zh: "订阅者数"}, lab.Text{En: "How many programs subscribe to the topic.", Zh: "有几个程序订阅主题。"}),
-		messagesParam(10), everyParam(500 * sim.Millisecond), messages.WorkParam(600 * sim.Millisecond),
-		lab.BoolParam("durable", false, lab.Text{En: "Durable subscription", Zh: "持久订阅"},
-			lab.Text{En: "Whether the broker keeps a topic's messages for subscribers that are away.", Zh: "订阅者不在时，代理是否替它保留主题的消息。"}),
+		messagesParam(10), messages.EveryParam(500 * sim.Millisecond), messages.WorkParam(600 * sim.Millisecond),
+		durableParam(false),
 	}, lab.LinkParams(60*sim.Millisecond, 0, 0)...),
 	Moments: patternMoments,
 	Presets: []lab.Preset{

@@ -105,9 +105,6 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 		s.advise(h, " sends no advisory messages, as ActiveMQ with advisorySupport=false: nothing comes of a subscription to "+advisories+">")
 	}
 	number, ok := s.w.Number(e.Body)
-	if !ok {
-		number = -1
-	}
 	if e.Kind == activemq.Refused {
 		if ok && s.w.became[number].mistake {
 			s.w.became[number].refused = true

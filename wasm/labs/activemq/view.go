@@ -3,7 +3,6 @@ package activemq
 import (
 	"slices"
 
-	"grapevine/protocols/field"
 	"grapevine/protocols/stomp"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
@@ -61,7 +60,7 @@ var patternMoments = []lab.Moment{
 }
 
 func (w *world) say(e *sim.Event) lab.Text {
-	n := name(int(int32(e.Value))).En
+	n := messages.Name(int(int32(e.Value))).En
 	text := func(en, zh string) lab.Text { return lab.Say(en, zh, n) }
 	switch e.Code {
 	case noteSent:
@@ -193,7 +192,7 @@ func talk(t lab.Talk) lab.Dissect {
 	if t.Port != stompclient.Port || t.Datagram {
 		return nil
 	}
-	return func(said []byte) []field.Field { return stomp.Dissect(said) }
+	return stomp.Dissect
 }
 
 func (w *world) world(checks ...lab.Check) *lab.World {

@@ -176,18 +176,12 @@ func (c *consumer) group() int {
 
 func subscriberName(member int) string { return fmt.Sprintf("subscriber-%d", member) }
 
-// quiet is how long nothing has to happen before a run is over.
-const quiet = 1500 * sim.Millisecond
-
 // over says that the story is told: all messages are sent, the broker holds none
 // that somebody could take, and nobody works.
 func (w *world) over() bool {
-	last := w.Changed
-	if script := w.net.Script(); len(script) > 0 {
-		last = max(last, script[len(script)-1].At)
-	}
+	last := max(w.Changed, messages.LastAction(w.net))
 	last = max(last, w.plan.late*sim.Time(max(w.plan.consumers, w.plan.subscribers)-1))
-	if w.net.Now() < last+quiet || w.stuck > 0 {
+	if w.net.Now() < last+messages.Quiet || w.stuck > 0 {
 		return false
 	}
 	for i := range w.plan.producers {

@@ -3,6 +3,7 @@ package city
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"grapevine/protocols/swim"
 	"grapevine/wasm/lab"
@@ -62,7 +63,7 @@ func (w *world) customerRows(n *node, c *customer) []lab.Row {
 			}
 			shops.Cells = append(shops.Cells, cell)
 		})
-		slices.SortFunc(shops.Cells, func(a, b lab.Cell) int { return compareNames(a.Text.En, b.Text.En) })
+		slices.SortFunc(shops.Cells, func(a, b lab.Cell) int { return strings.Compare(a.Text.En, b.Text.En) }) // their numbers have one digit
 	}
 	call := lab.Row{Label: lab.Text{En: "order", Zh: "订单"}}
 	if c.order >= 0 {
@@ -82,14 +83,6 @@ func (w *world) customerRows(n *node, c *customer) []lab.Row {
 		told.Cells = append(told.Cells, cell)
 	}
 	return []lab.Row{shops, call, told}
-}
-
-// compareNames puts shop/2 before shop/10.
-func compareNames(a, b string) int {
-	if len(a) != len(b) {
-		return len(a) - len(b)
-	}
-	return slices.Compare([]byte(a), []byte(b))
 }
 
 func (s *shop) row() lab.Row {

@@ -38,7 +38,7 @@ func TestPresetsWithManySeeds(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it plays hundreds of runs")
 	}
-	presets := append([]lab.Preset{{ID: "the story itself", Script: shopDies}}, Shop.Presets...)
+	presets := append([]lab.Preset{{ID: "the story itself", Script: shopCrash(dies)}}, Shop.Presets...)
 	for _, preset := range presets {
 		for seed := uint64(1); seed <= 20; seed++ {
 			run := lab.Run{Seed: seed, Script: preset.Script, Scripted: true, Settings: preset.Settings}
@@ -237,7 +237,7 @@ func TestDeadlinesEndNoConnection(t *testing.T) {
 	var w *world
 	watched := Shop
 	watched.Build = func(v lab.Values, seed uint64) (*lab.World, error) {
-		w = newWorld(plan{customers: 1, shops: 1, orders: 1500, starts: begins, work: sim.Second, timeout: 10 * sim.Millisecond,
+		w = newWorld(plan{customers: 1, shops: 1, orders: 1500, work: sim.Second, timeout: 10 * sim.Millisecond,
 			period: v.Time("period"), link: lab.Physics(v)}, seed)
 		return w.world(), nil
 	}

@@ -55,7 +55,7 @@ const (
 
 func (c *customer) Start(h *sim.Host) {
 	c.w.book.Abandon(h.Now(), c.member)
-	h.After(max(c.w.plan.starts-h.Now(), askAgainAfter)+c.w.plan.think*sim.Time(c.member)/sim.Time(c.w.plan.customers), timerPlace)
+	h.After(max(begins-h.Now(), askAgainAfter)+c.w.plan.think*sim.Time(c.member)/sim.Time(c.w.plan.customers), timerPlace)
 }
 
 func (c *customer) Wake(h *sim.Host, t sim.Timer) {

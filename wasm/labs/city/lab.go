@@ -85,12 +85,12 @@ var Shop = lab.Lab{
 		if v.Int("shops") == 1 {
 			return nil // there is no shop/1
 		}
-		return shopDies
+		return shopCrash(dies)
 	},
 	Build: func(v lab.Values, seed uint64) (*lab.World, error) {
 		return newWorld(plan{
 			customers: v.Int("customers"), shops: v.Int("shops"), orders: v.Int("orders"), retries: v.Int("retries"),
-			starts: begins, think: v.Time("think"), work: v.Time("work"), timeout: v.Time("timeout"), pack: v.Time("pack"), period: v.Time("period"),
+			think: v.Time("think"), work: v.Time("work"), timeout: v.Time("timeout"), pack: v.Time("pack"), period: v.Time("period"),
 			early: v.Choice("answer") == "early", remembers: v.Bool("remembers"), link: lab.Physics(v),
 		}, seed).world(), nil
 	},
@@ -101,8 +101,6 @@ const begins = 1500 * sim.Millisecond
 
 // dies is when something happens; shop/1 then has an order in hand.
 const dies = 2900 * sim.Millisecond
-
-var shopDies = shopCrash(dies)
 
 func shopCrash(at sim.Time) []lab.Action {
 	return []lab.Action{{At: at, Do: "crash shop/1"}, {At: at + 5*sim.Second, Do: "restart shop/1"}}

@@ -40,6 +40,9 @@ const (
 // about is the value of a note about an order, -1 for one from outside, and a node.
 func about(order int, node sim.NodeID) int64 { return int64(node)<<32 | int64(uint32(order)) }
 
+// notedNode is the node in such a value; orders.Noted is the order.
+func notedNode(e *sim.Event) sim.NodeID { return sim.NodeID(e.Value >> 32) }
+
 // The kinds of packets, for the eye: gossip, calls, the queue's.
 const (
 	kindGossip uint8 = iota
@@ -171,7 +174,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 		}
 		return lab.Text{En: "cannot use its disk", Zh: "无法使用磁盘"}
 	}
-	order, who := lab.Text{En: "an order from outside", Zh: "来自外部的订单"}, w.net.Name(sim.NodeID(e.Value>>32))
+	order, who := lab.Text{En: "an order from outside", Zh: "来自外部的订单"}, w.net.Name(notedNode(e))
 	if n := orders.Noted(e); n >= 0 {
 		order = lab.Plain(orders.Name(n))
 	}

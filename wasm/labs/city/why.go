@@ -81,7 +81,7 @@ func (w *world) whyWaits(past *lab.Past, n int) lab.Causes {
 	if call == nil || w.state(customer) == orders.Waits && len(w.node(customer).find(serviceShop)) == 0 {
 		return lab.Or(w.unfound(past, customer, now), w.unfound(past, customer, o.Begun), past.StoppedNow(customer))
 	}
-	shop := sim.NodeID(call.Value >> 32)
+	shop := notedNode(call)
 	causes := lab.At(call.At, "%s calls %s, and has no answer yet", "%s 调用 %s，还没有得到应答", w.net.Name(customer), w.net.Name(shop)).
 		Because(lab.Or(past.Between(customer, shop, call.At, now), w.atShop(past, shop, n)))
 	return lab.All(causes, lab.If(call.Code == noteAgain, past.WhyEvent(call)))
@@ -161,7 +161,7 @@ func (w *world) unfound(past *lab.Past, node sim.NodeID, at sim.Time) (causes la
 		switch {
 		case news == nil:
 			causes = lab.All(causes, lab.At(born, "no gossip has told %s yet whom to turn to", "Gossip 还没有告诉 %s 该找谁", w.net.Name(node)).
-				Because(lab.Or(past.Between(node, other, born, at), lab.If(at-born > min(w.plan.period, w.plan.starts), pace))))
+				Because(lab.Or(past.Between(node, other, born, at), lab.If(at-born > min(w.plan.period, begins), pace))))
 		case news.Code == noteFinds:
 			return nil
 		default:
@@ -308,7 +308,7 @@ func (w *world) unanswered(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	if call == nil {
 		return nil
 	}
-	shop := sim.NodeID(call.Value >> 32)
+	shop := notedNode(call)
 	if avoids := past.Last(e, lab.Noted(e.Node, noteAvoids)); avoids != nil && avoids.Value == int64(shop) && avoids.At >= call.At && avoids.At < call.At+w.plan.timeout {
 		return past.Event(avoids)
 	}
@@ -395,7 +395,7 @@ func (w *world) overdue(past *lab.Past, n int, at sim.Time) lab.Causes {
 	if call == nil || call.At > at {
 		return nil
 	}
-	p, shop := &w.plan, sim.NodeID(call.Value>>32)
+	p, shop := &w.plan, notedNode(call)
 	causes := lab.Or(lab.If(!p.early && p.work >= at-call.At, past.Setting("work")), w.push.Hindered(past, call.Node, shop, call.At, at))
 	if causes == nil && !p.early {
 		causes = lab.At(0, "a shop answers only when the queue has confirmed the order", "商店要等队列确认了订单才应答").

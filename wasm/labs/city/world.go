@@ -11,12 +11,12 @@ import (
 
 // plan is what a run is made of.
 type plan struct {
-	customers, shops, orders, retries  int
-	starts, think, work, timeout, pack sim.Time
-	period                             sim.Time // of the gossip
-	early                              bool     // shops answer before the queue has the order
-	remembers                          bool     // the warehouse knows what it has packed
-	link                               sim.Link
+	customers, shops, orders, retries int
+	think, work, timeout, pack        sim.Time
+	period                            sim.Time // of the gossip
+	early                             bool     // shops answer before the queue has the order
+	remembers                         bool     // the warehouse knows what it has packed
+	link                              sim.Link
 }
 
 // The roles, in the order of an order's way.
@@ -156,12 +156,9 @@ func (w *world) trade(id sim.NodeID) sim.App {
 	return nil
 }
 
-// quiet is how long nothing has to happen after the script before a run is over.
-const quiet = 1500 * sim.Millisecond
-
 // over says that the story is told: all have their orders, and nobody has one in hand.
 func (w *world) over() bool {
-	if script := w.net.Script(); len(script) > 0 && w.net.Now() < script[len(script)-1].At+quiet {
+	if script := w.net.Script(); len(script) > 0 && w.net.Now() < script[len(script)-1].At+messages.Quiet {
 		return false
 	}
 	for i, made := range w.made {
@@ -186,5 +183,5 @@ func (w *world) over() bool {
 func (w *world) length() sim.Time {
 	p := &w.plan
 	each := max(p.timeout*sim.Time(1+p.retries), p.work+8*(p.link.Delay+p.link.Jitter)) + p.think
-	return p.starts + sim.Time(p.orders)*(each+sim.Time(p.customers)*p.pack) + 60*sim.Second
+	return begins + sim.Time(p.orders)*(each+sim.Time(p.customers)*p.pack) + 60*sim.Second
 }

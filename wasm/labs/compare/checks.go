@@ -37,7 +37,7 @@ func (w *world) checks() []lab.Check {
 	}
 	return []lab.Check{
 		kept,
-		check("once", lab.Text{En: "No message is worked on twice.", Zh: "没有消息被处理两次。"}, lab.Text{En: "messages worked on again", Zh: "重复处理的消息"}, lab.Text{En: "nothing was worked on again", Zh: "没有重复处理"}, which(again)),
+		check("once", lab.Text{En: "No message is worked on twice.", Zh: "没有消息被处理两次。"}, lab.Text{En: "messages worked on again", Zh: "重复处理的消息"}, lab.Text{En: "nothing was worked on again", Zh: "没有重复处理"}, repeated),
 		check("key-order", lab.Text{En: "Messages with the same key are worked on in the order in which they were sent.", Zh: "同一个键的消息，按发送的顺序处理。"}, lab.Text{En: "messages out of order within their key", Zh: "同一个键内乱序的消息"}, lab.Text{En: "each key is in order", Zh: "每个键内的顺序都对"}, func(l *messages.Lane) []int { return overtaken(l, w.load.Keys) }),
 	}
 }

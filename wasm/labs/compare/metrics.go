@@ -22,20 +22,13 @@ func done(l *messages.Lane) (n int) {
 	return n
 }
 
-// which are the messages of which is says yes.
-func which(is func(*messages.Message) bool) func(*messages.Lane) []int {
-	return func(l *messages.Lane) (numbers []int) {
-		for i := range l.All {
-			if is(&l.All[i]) {
-				numbers = append(numbers, i)
-			}
-		}
-		return numbers
-	}
-}
+// repeated are the messages that were worked on more than once.
+func repeated(l *messages.Lane) []int { return l.Where(again) }
 
 // left are those that were sent and not worked on.
-var left = which(func(m *messages.Message) bool { return m.Done == 0 })
+func left(l *messages.Lane) []int {
+	return l.Where(func(m *messages.Message) bool { return m.Done == 0 })
+}
 
 // overtaken are the messages that were worked on after a later one with their key.
 func overtaken(l *messages.Lane, keys int) (numbers []int) {

@@ -98,7 +98,7 @@ func (w *world) hadCrash(past *lab.Past, l *messages.Lane) bool {
 // whyCheck explains the first message of each system that a check objects to.
 func (w *world) whyCheck(past *lab.Past, name string) (causes lab.Causes) {
 	for i, l := range w.lanes {
-		switch lost, twice, late := w.lost(l), which(again)(l), overtaken(l, w.load.Keys); {
+		switch lost, twice, late := w.lost(l), repeated(l), overtaken(l, w.load.Keys); {
 		case name == "kept" && len(lost) > 0:
 			causes = lab.All(causes, w.whyIn(past, i, lost[0]))
 		case name == "once" && twice != nil:

@@ -97,13 +97,10 @@ func (w *cluster) checkAllRead() lab.Check {
 // checkACopyEach: every subscriber, each a group of its own, reads every record that
 // was acknowledged, and of which the producer knows where it is.
 func (w *cluster) checkACopyEach() lab.Check {
-	missed := func(subscriber int) (numbers []int) {
-		for i := range w.history.All {
-			if m := &w.history.All[i]; m.Fate == messages.Acked && m.Offset >= 0 && m.ReadBy[subscriber] == 0 {
-				numbers = append(numbers, i)
-			}
-		}
-		return numbers
+	missed := func(subscriber int) []int {
+		return w.history.Where(func(m *messages.Message) bool {
+			return m.Fate == messages.Acked && m.Offset >= 0 && m.ReadBy[subscriber] == 0
+		})
 	}
 	return lab.Check{Name: "all-read", Kind: lab.Finally,
 		Claim: lab.Text{En: "Every subscriber works on every record that was acknowledged.", Zh: "凡是确认过的记录，每个订阅者都处理了。"},

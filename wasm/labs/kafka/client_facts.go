@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"cmp"
 	"strconv"
 
 	"grapevine/wasm/lab"
@@ -42,7 +43,7 @@ func (r *consumerNode) facts() (facts []lab.Fact) {
 		}
 		facts = append(facts, fact(lab.Text{En: "group", Zh: "消费者组"}, group),
 			fact(lab.Text{En: "member", Zh: "成员"}, translated(r.consumer.Membership())),
-			fact(lab.Text{En: "its ID", Zh: "成员 ID"}, lab.Plain(orDash(g.Member))))
+			fact(lab.Text{En: "its ID", Zh: "成员 ID"}, lab.Plain(cmp.Or(g.Member, "–"))))
 	}
 	for _, p := range r.consumer.Positions() {
 		facts = append(facts, fact(lab.Plain(p.Topic+"-"+itoa(p.Partition)), lab.Say("at %s, committed %s, high watermark %s",
@@ -63,13 +64,6 @@ func place(offset int64) string {
 		return "–"
 	}
 	return strconv.FormatInt(offset, 10)
-}
-
-func orDash(s string) string {
-	if s == "" {
-		return "–"
-	}
-	return s
 }
 
 // translated is a state of a client's, as its package calls it, in both languages.

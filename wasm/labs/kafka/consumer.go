@@ -67,6 +67,9 @@ func (r *consumerNode) join(h *sim.Host) {
 	if fresh := r.w.plan.fresh; fresh != nil && fresh(r.member) {
 		config.Reset = client.ResetLatest
 	}
+	if r.w.plan.commit == commitAuto {
+		config.AutoCommitMicros = int64(sim.Second)
+	}
 	if r.w.plan.static {
 		config.InstanceID = clientID(r.member)
 	}

@@ -95,10 +95,13 @@ func earlyJoin(v lab.Values, script []lab.Action, work sim.Time) bool {
 	good := link.Loss == 0 && !slices.ContainsFunc(script, func(a lab.Action) bool { return !strings.HasPrefix(a.Do, "send ") })
 	return slices.ContainsFunc(script, func(join lab.Action) bool {
 		return strings.HasSuffix(join.Do, " "+orderJoin) && slices.ContainsFunc(script, func(a lab.Action) bool {
-			leaves := strings.HasSuffix(a.Do, " "+orderClose) || strings.HasSuffix(a.Do, " "+orderLeave)
-			return leaves && a.At <= join.At && (!good || join.At < a.At+takes)
+			return tellsToLeave(a) && a.At <= join.At && (!good || join.At < a.At+takes)
 		})
 	})
+}
+
+func tellsToLeave(a lab.Action) bool {
+	return strings.HasSuffix(a.Do, " "+orderClose) || strings.HasSuffix(a.Do, " "+orderLeave)
 }
 
 // earlyJoins is earlyJoin where all consumers work equally long.
@@ -111,7 +114,7 @@ var leavesAtOnce = lab.Mentions(orderLeave)
 // time to join was still to come joined all the same.
 func leavesBy(script []lab.Action, joins sim.Time) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {
-		return a.At <= joins && (strings.HasSuffix(a.Do, " "+orderClose) || strings.HasSuffix(a.Do, " "+orderLeave))
+		return a.At <= joins && tellsToLeave(a)
 	})
 }
 

@@ -13,10 +13,7 @@ import (
 // is short if all has been read as well.
 func (w *cluster) over() bool {
 	p := &w.plan
-	disturbed := sim.Time(0)
-	if script := w.net.Script(); len(script) > 0 {
-		disturbed = script[len(script)-1].At
-	}
+	disturbed := messages.LastAction(w.net)
 	for i := range p.consumers {
 		if p.joins != nil {
 			disturbed = max(disturbed, p.joins(i))

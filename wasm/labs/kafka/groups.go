@@ -58,7 +58,7 @@ var Groups = lab.Lab{
 			lab.Text{En: "After how long without a heartbeat a member is thought dead. It has to be some six times the network's delay, or longer. Less than a second counts as one second.", Zh: "多久收不到心跳，就认为成员已经失效。它至少要有网络延迟的六倍左右。不足一秒的，按一秒算。"}),
 		lab.BoolParam("static", false, lab.Text{En: "Static members", Zh: "静态成员"},
 			lab.Text{En: "Whether members have fixed names: one that restarts within its session gets back what it had, without a rebalance.", Zh: "成员是否有固定的名字：在会话超时之内重启，就拿回原来的分区，不用重新分配。"}),
-		producersParam(1), recordsParam(48), everyParam(250 * sim.Millisecond), workParam(300 * sim.Millisecond), commitParam(commitAfter), sizeParam(20), scatteredKeysParam(),
+		producersParam(1), recordsParam(48), everyParam(250 * sim.Millisecond), workParam(300 * sim.Millisecond), commitParam(), sizeParam(20), scatteredKeysParam(),
 	}, lab.LinkParams(60*sim.Millisecond, 0, 0)...),
 	Moments: clusterMoments,
 	Presets: []lab.Preset{
@@ -93,7 +93,7 @@ func idleOfGroup(v lab.Values) sim.Time {
 const maxHeartbeat = 3 * sim.Second
 
 func buildGroups(v lab.Values, seed uint64) (*lab.World, error) {
-	consume := quickConsumer(v)
+	consume := quickConsumer(lab.Physics(v))
 	consume.Assignors = []client.Assignor{client.Assignor(v.Choice("assignor"))}
 	consume.SessionMicros = int64(max(v.Time("session"), sim.Second))
 	consume.HeartbeatMicros = min(consume.SessionMicros/3, int64(maxHeartbeat))

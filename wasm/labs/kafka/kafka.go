@@ -73,8 +73,7 @@ var Kafka = lab.Lab{
 				{Value: "delete", Label: lab.Text{En: "delete what is old", Zh: "删除旧的"}},
 				{Value: "compact", Label: lab.Text{En: "compact: the latest of each key", Zh: "压实：每个键留最新"}},
 			}},
-		lab.IntParam("segment", usualSegment, 200, 100_000_000, lab.Text{En: "Segment size", Zh: "日志段大小"},
-			lab.Text{En: "After how many bytes a log goes on in a new segment.", Zh: "日志写满多少字节就换一个新的段。"}),
+		segmentParam(usualSegment, 200),
 		ownReplicasParam(),
 	}, lab.LinkParams(60*sim.Millisecond, 0, 0)...),
 	Moments: clusterMoments,
@@ -152,7 +151,7 @@ func buildKafka(v lab.Values, seed uint64) (*lab.World, error) {
 			return fmt.Sprintf("readers-%d", i*groups/consumers)
 		},
 		joins:   func(int) sim.Time { return v.Time("late") },
-		consume: quickConsumer(v), patience: patience,
+		consume: quickConsumer(lab.Physics(v)), patience: patience,
 		work: func(int) sim.Time { return v.Time("work") }, commit: commitAfter,
 		idle: quickIdle, end: length(v) + v.Time("late"),
 		settings: settings, brokerRows: logRows,

@@ -15,7 +15,7 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 	p := plan{
 		brokers: 1, producers: 1, consumers: l.Consumers, topics: []string{"orders"}, records: l.Messages, size: l.Size, keys: l.Keys, inTurn: true,
 		starts: l.From, every: l.Every, work: l.WorkOf, group: func(int) string { return "workers" }, patience: 2 * sim.Second, idle: quickIdle, repeats: true,
-		consume: client.ConsumerConfig{Reset: client.ResetEarliest, SessionMicros: quickSession(l.Link), HeartbeatMicros: int64(700 * sim.Millisecond), RebalanceMicros: int64(5 * sim.Second)},
+		consume: quickConsumer(l.Link),
 		end:     120*sim.Second + sim.Time(l.Messages)*(l.Every+l.WorkOf(0)),
 		link:    l.Link, disk: messages.BrokerDisk(), lane: "kafka-", kinds: laneKinds[:],
 	}
@@ -23,7 +23,6 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 		p.produce = client.ProducerConfig{Acks: client.AcksAll, Idempotent: true}
 	} else {
 		p.produce, p.commit = client.ProducerConfig{Acks: client.AcksNone}, commitAuto
-		p.consume.AutoCommitMicros = int64(sim.Second)
 		settings.FlushEach = false
 	}
 	p.settings = settings
@@ -78,9 +77,6 @@ func (w *cluster) worksOn(member int) (messages.Work, bool) {
 	if r == nil || !r.busy {
 		return messages.Work{}, false
 	}
-	number, ok := w.history.Number(r.value)
-	if !ok {
-		number = -1
-	}
+	number, _ := w.history.Number(r.value)
 	return messages.Work{Number: number, Since: r.began, Until: r.began + w.plan.work(member)}, true
 }

@@ -57,9 +57,6 @@ func lastOf(most int64) func(p *broker.PartitionState) int64 {
 
 // recordCell is a record by its number.
 func recordCell(r *logRecord) lab.Cell {
-	if r.number < 0 {
-		return lab.Cell{Text: lab.Plain("?"), Color: lab.Grey}
-	}
 	return messages.Cell(r.number, lab.Grey, lab.Usual)
 }
 

@@ -1,10 +1,6 @@
 package kafka
 
-import (
-	"math"
-
-	"grapevine/wasm/lab"
-)
+import "grapevine/wasm/lab"
 
 func (w *cluster) metrics() []lab.Metric {
 	l := &w.history
@@ -21,12 +17,7 @@ func (w *cluster) metrics() []lab.Metric {
 	}
 	metrics = append(metrics, l.Reading()...)
 	metrics = append(metrics, lab.Metric{Name: "copies", Label: lab.Text{En: "read at a second offset", Zh: "在另一个偏移量又读到"}, Value: float64(l.Copies)})
-	for _, wait := range l.Waits() {
-		if w.unconfirmed() { // what it took to send is no acknowledgement's time
-			wait.Value = math.NaN()
-		}
-		metrics = append(metrics, wait)
-	}
+	metrics = append(metrics, l.Waits()...)
 	metrics = append(metrics, []lab.Metric{
 		{Name: "elections", Label: lab.Text{En: "changes of a partition's leader", Zh: "更换主副本的次数"}, Value: float64(l.elections)},
 		{Name: "truncated", Label: lab.Text{En: "records cut off logs", Zh: "被截断的记录"}, Value: float64(l.truncated)},

@@ -69,6 +69,11 @@ func sizeParam(normal int64) lab.Param {
 		lab.Text{En: "How many bytes a record's value has.", Zh: "一条记录的值有多少字节。"})
 }
 
+func segmentParam(normal, least int64) lab.Param {
+	return lab.IntParam("segment", normal, least, 100_000_000, lab.Text{En: "Segment size", Zh: "日志段大小"},
+		lab.Text{En: "After how many bytes a log goes on in a new segment.", Zh: "日志写满多少字节就换一个新的段。"})
+}
+
 func keysParam(normal int64) lab.Param {
 	return lab.IntParam("keys", normal, 0, 100, lab.Text{En: "Keys", Zh: "键的个数"},
 		lab.Text{En: "How many different keys the records have. 0: they have none.", Zh: "记录一共有多少种键。0 表示没有键。"})
@@ -87,23 +92,15 @@ func workParam(normal sim.Time) lab.Param {
 		lab.Text{En: "How long a consumer works on each record.", Zh: "消费者处理每条记录要多久。"})
 }
 
-func acksParam(normal client.Acks) lab.Param {
-	p := lab.Param{Name: "acks", Kind: lab.Choice, Label: lab.Text{En: "Acknowledgement", Zh: "确认方式（acks）"},
+func acksParam() lab.Param {
+	return lab.Param{Name: "acks", Kind: lab.Choice, Label: lab.Text{En: "Acknowledgement", Zh: "确认方式（acks）"},
 		Help: lab.Text{En: "What a producer waits for: all in-sync replicas, the leader alone, or nobody.", Zh: "生产者等谁确认：所有同步副本、只等主副本，或者谁也不等。"},
 		Choices: []lab.Option{
 			{Value: "all", Label: lab.Text{En: "all in-sync replicas", Zh: "所有同步副本"}},
 			{Value: "1", Label: lab.Text{En: "the leader", Zh: "主副本"}},
 			{Value: "0", Label: lab.Text{En: "nobody", Zh: "不等"}},
 		}}
-	for i, a := range acksValues {
-		if a == normal {
-			p.Default = int64(i)
-		}
-	}
-	return p
 }
-
-var acksValues = [...]client.Acks{client.AcksAll, client.AcksLeader, client.AcksNone}
 
 func acksOf(v lab.Values) client.Acks {
 	switch v.Choice("acks") {
@@ -115,8 +112,8 @@ func acksOf(v lab.Values) client.Acks {
 	return client.AcksAll
 }
 
-func commitParam(normal commitRule) lab.Param {
-	return lab.Param{Name: "commit", Kind: lab.Choice, Default: int64(normal), Label: lab.Text{En: "Commit", Zh: "提交时机"},
+func commitParam() lab.Param {
+	return lab.Param{Name: "commit", Kind: lab.Choice, Label: lab.Text{En: "Commit", Zh: "提交时机"},
 		Help: lab.Text{En: "When a consumer commits its offset: after its work on a record, before it, every second, or never.", Zh: "消费者何时提交偏移量：处理完一条之后、处理之前、每秒一次，或者从不。"},
 		Choices: []lab.Option{
 			commitAfter:  {Value: "after", Label: lab.Text{En: "after the work", Zh: "处理之后"}},

@@ -34,7 +34,7 @@ type plan struct {
 	joins      func(consumer int) sim.Time        // when it begins; nil: at once
 	fresh      func(consumer int) bool            // it begins with what comes after it has; nil: none does
 	static     bool                               // members have fixed names
-	consume    client.ConsumerConfig              // but for Group and Topics
+	consume    client.ConsumerConfig              // what all have in common; consumerNode.join adds each one's own
 	work       func(consumer int) (each sim.Time) // how long it works on a record
 	commit     commitRule
 	repeats    bool // the lab judges what groups work on, and how often, so a run waits for that
@@ -68,6 +68,6 @@ type commitRule uint8
 const (
 	commitAfter  commitRule = iota // each record, when its work is done
 	commitBefore                   // each record, before its work begins
-	commitAuto                     // as the client does by itself, from time to time
+	commitAuto                     // as the client does by itself, every second
 	commitNever
 )

@@ -25,7 +25,7 @@ var PTP = lab.Lab{
 		Zh: "队列让生产者和消费者解耦。几个消费者竞争，每条消息只有一个消费者取走；在每个分区内，先进先出。"},
 	Params: append([]lab.Param{
 		partitionsParam(2, 8), consumersParam(2, 8), producersParam(1), recordsParam(14), everyParam(400 * sim.Millisecond),
-		workParam(700 * sim.Millisecond), commitParam(commitAfter), sizeParam(20), scatteredKeysParam(),
+		workParam(700 * sim.Millisecond), commitParam(), sizeParam(20), scatteredKeysParam(),
 	}, lab.LinkParams(60*sim.Millisecond, 0, 0)...),
 	Moments: sharedOut(lab.Text{En: "The consumers have shared the work out: each message goes to one of them.", Zh: "消费者分好了工：每条消息只由其中一个处理。"}),
 	Presets: []lab.Preset{
@@ -58,7 +58,7 @@ func buildPTP(v lab.Values, seed uint64) (*lab.World, error) {
 		topics: []string{"queue"}, records: v.Int("records"), every: v.Time("every"), size: v.Int("size"), keys: v.Int("keys"),
 		produce: client.ProducerConfig{Acks: client.AcksAll, Idempotent: true, Partitioner: client.RoundRobin},
 		group:   func(int) string { return "workers" },
-		consume: quickConsumer(v), patience: quickPatience,
+		consume: quickConsumer(lab.Physics(v)), patience: quickPatience,
 		work: func(int) sim.Time { return v.Time("work") }, commit: commitOf(v), repeats: true,
 		idle: quickIdle, stall: lossStall(v), end: length(v),
 		settings:   quickBroker(broker.Settings{Partitions: int32(v.Int("partitions"))}),

@@ -46,24 +46,23 @@ var PubSub = lab.Lab{
 	Presets: []lab.Preset{
 		{ID: "away", Label: lab.Text{En: "Two are away: one durable, one not", Zh: "两个订阅者离开：一个持久，一个不持久"}, Fails: "all-read", Remedy: "durable=3",
 			Settings: lab.Settings("durable", "2", "records", "24", "slow", "100ms"),
-			Script: []lab.Action{
-				{At: 4 * sim.Second, Do: "crash consumer/1-2"},
-				{At: 6500 * sim.Millisecond, Do: "restart consumer/1-2"},
-			}},
+			Script:   twoAway},
 		{ID: "durable", Label: lab.Text{En: "Away, and durable", Zh: "离开，但都是持久的"},
 			Settings: lab.Settings("records", "24", "slow", "100ms"),
-			Script: []lab.Action{
-				{At: 4 * sim.Second, Do: "crash consumer/1-2"},
-				{At: 6500 * sim.Millisecond, Do: "restart consumer/1-2"},
-			}},
+			Script:   twoAway},
 	},
 	States: loneStates, Signs: topicSigns, Kinds: clusterKinds, Layout: "columns", SpeedPermille: 300,
 	Orders: []lab.Button{orderOneMore, orderToLeave, orderToJoin},
 	Build:  buildPubSub,
 }
 
+var twoAway = []lab.Action{
+	{At: 4 * sim.Second, Do: "crash consumer/1-2"},
+	{At: 6500 * sim.Millisecond, Do: "restart consumer/1-2"},
+}
+
 func buildPubSub(v lab.Values, seed uint64) (*lab.World, error) {
-	consume := quickConsumer(v)
+	consume := quickConsumer(lab.Physics(v))
 	durable := v.Int("durable")
 	w := newCluster(seed, plan{
 		brokers: 1, producers: v.Int("producers"), consumers: v.Int("consumers"),

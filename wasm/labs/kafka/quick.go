@@ -52,14 +52,8 @@ func keepOwn(s broker.Settings, brokers int) broker.Settings {
 	return s
 }
 
-func quickConsumer(v lab.Values) client.ConsumerConfig {
-	c := client.ConsumerConfig{Reset: client.ResetEarliest, SessionMicros: quickSession(lab.Physics(v)), HeartbeatMicros: int64(700 * sim.Millisecond), RebalanceMicros: int64(5 * sim.Second)}
-	for _, p := range v.Settings(true) {
-		if p.Name == "commit" && commitOf(v) == commitAuto {
-			c.AutoCommitMicros = int64(sim.Second)
-		}
-	}
-	return c
+func quickConsumer(link sim.Link) client.ConsumerConfig {
+	return client.ConsumerConfig{Reset: client.ResetEarliest, SessionMicros: quickSession(link), HeartbeatMicros: int64(700 * sim.Millisecond), RebalanceMicros: int64(5 * sim.Second)}
 }
 
 // awaitMembers has a rebalance wait for the slowest member: that hears of it with its next

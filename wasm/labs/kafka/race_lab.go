@@ -64,8 +64,7 @@ var Disk = lab.Lab{
 		lab.SpanParam("time", 400*sim.Millisecond, 60*sim.Second, lab.Text{En: "Length", Zh: "时长"},
 			lab.Text{En: "How long both write. Beyond 250 ms of delay: ten round trips at least.", Zh: "双方写多久。延迟超过 250 毫秒时，至少写十个来回。"}),
 		sizeParam(100),
-		lab.IntParam("segment", 100_000, 1_000, 100_000_000, lab.Text{En: "Segment size", Zh: "日志段大小"},
-			lab.Text{En: "After how many bytes a log goes on in a new segment.", Zh: "日志写满多少字节就换一个新的段。"}),
+		segmentParam(100_000, 1_000),
 	}, lab.LinkParams(raceDelay, 0, 0)...),
 	Moments: cachedMoments,
 	Presets: []lab.Preset{

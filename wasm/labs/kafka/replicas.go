@@ -53,7 +53,7 @@ var Replicas = lab.Lab{
 		brokersParam(3), partitionsParam(3, 12),
 		lab.IntParam("replicas", 3, 1, 9, lab.Text{En: "Replicas", Zh: "副本数"},
 			lab.Text{En: "On how many brokers each partition is kept.", Zh: "每个分区存放在几台代理上。"}),
-		acksParam(client.AcksAll),
+		acksParam(),
 		lab.IntParam("min-insync", 2, 1, 9, lab.Text{En: "Least in sync", Zh: "最少同步副本"},
 			lab.Text{En: "With fewer in-sync replicas, a leader refuses records that are to be acknowledged by all (min.insync.replicas). It asks for no more replicas than there are.", Zh: "同步副本少于这个数时，主副本拒收要求全部确认的记录（min.insync.replicas）。超过副本数时，按副本数算。"}),
 		lab.BoolParam("unclean", false, lab.Text{En: "Unclean election", Zh: "非同步副本当选（unclean 选举）"},

@@ -1,7 +1,6 @@
 package kafka
 
 import (
-	"fmt"
 	"strconv"
 
 	"grapevine/protocols/kafka/broker"
@@ -151,9 +150,6 @@ func replicaText(p *broker.PartitionState) lab.Text {
 	if p.Leads {
 		role = lab.Text{En: "leads", Zh: "主副本"}
 	}
-	numbers := []any{p.LeaderEpoch, p.Start, p.HighWatermark, p.End, list(p.InSync)}
-	return lab.Text{
-		En: role.En + fmt.Sprintf(", epoch %d; log start %d, high watermark %d, log end %d; in sync: %s", numbers...),
-		Zh: role.Zh + fmt.Sprintf("，纪元 %d；日志起点 %d，高水位 %d，日志末端 %d；同步副本：%s", numbers...),
-	}
+	return lab.Say("%s, epoch %d; log start %d, high watermark %d, log end %d; in sync: %s", "%s，纪元 %d；日志起点 %d，高水位 %d，日志末端 %d；同步副本：%s",
+		role, p.LeaderEpoch, p.Start, p.HighWatermark, p.End, list(p.InSync))
 }

@@ -43,9 +43,17 @@ func KeyColor(key int32) string {
 	return keyColors[int(key)%len(keyColors)]
 }
 
+// Name is "#12", or "?" for a message from outside, whose number is -1.
+func Name(number int) lab.Text {
+	if number < 0 {
+		return lab.Plain("?")
+	}
+	return lab.Plain(fmt.Sprintf("#%d", number))
+}
+
 // Cell is a message by its number.
 func Cell(number int, color string, look lab.Look) lab.Cell {
-	return lab.Cell{Text: lab.Plain(fmt.Sprintf("#%d", number)), Color: color, Look: look}
+	return lab.Cell{Text: Name(number), Color: color, Look: look}
 }
 
 // Last are the numbers of the last messages of a kind, oldest first.
@@ -112,7 +120,7 @@ func CrossedRow(label lab.Text, numbers []int) lab.Row {
 func (h *History) WorkCell(value []byte, group int, worked, needs sim.Time) lab.Cell {
 	cell := lab.Cell{Text: lab.Plain("?"), Color: lab.Orange, Look: lab.Lit, Value: int64(min(worked, needs)), Max: int64(max(needs, sim.Microsecond))}
 	if number, ok := h.Number(value); ok {
-		cell.Text = Cell(number, "", lab.Usual).Text
+		cell.Text = Name(number)
 		if h.All[number].ReadBy[group] > 0 {
 			cell.Color = lab.Pink // somebody has done this before
 		}

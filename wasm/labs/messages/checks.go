@@ -21,15 +21,7 @@ func (h *History) none(name string, kind lab.CheckKind, claim, claimZh, found, f
 
 // which names the messages of which is says yes.
 func (h *History) which(is func(*Message) bool) func() string {
-	return func() string {
-		var numbers []int
-		for i := range h.All {
-			if is(&h.All[i]) {
-				numbers = append(numbers, i)
-			}
-		}
-		return lab.Numbers(numbers)
-	}
+	return func() string { return lab.Numbers(h.Where(is)) }
 }
 
 // first names the first of count messages of a kind that a check allows none of.

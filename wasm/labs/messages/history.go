@@ -157,9 +157,14 @@ func (h *History) Forget(now sim.Time, producer int) {
 }
 
 // Unsettled are the messages of which their producer has heard nothing yet.
-func (h *History) Unsettled(producer int) (numbers []int) {
+func (h *History) Unsettled(producer int) []int {
+	return h.Where(func(m *Message) bool { return m.Fate == Waiting && int(m.Producer) == producer })
+}
+
+// Where are the numbers of the messages that pass a test, in order.
+func (h *History) Where(is func(*Message) bool) (numbers []int) {
 	for i := range h.All {
-		if m := &h.All[i]; m.Fate == Waiting && int(m.Producer) == producer {
+		if is(&h.All[i]) {
 			numbers = append(numbers, i)
 		}
 	}
@@ -280,10 +285,10 @@ func (h *History) Value(dst []byte, number, size int) []byte {
 	return dst
 }
 
-// Number reads a message's number out of its body; false: it is from outside.
+// Number reads a message's number out of its body; -1 and false: it is from outside.
 func (h *History) Number(value []byte) (int, bool) {
 	if len(value) < 2 || value[0] != '#' {
-		return 0, false
+		return -1, false
 	}
 	n := 0
 	for _, c := range value[1:] {
@@ -291,11 +296,14 @@ func (h *History) Number(value []byte) (int, bool) {
 			break
 		}
 		if c < '0' || c > '9' || n > len(h.All) {
-			return 0, false
+			return -1, false
 		}
 		n = n*10 + int(c-'0')
 	}
-	return n, n < len(h.All)
+	if n >= len(h.All) {
+		return -1, false
+	}
+	return n, true
 }
 
 // Key is the key of messages with this number of a key; nil: none.

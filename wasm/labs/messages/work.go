@@ -9,12 +9,6 @@ import (
 
 // What consumers do to whom a broker pushes messages.
 
-// WorkParam is how long a consumer works on each message.
-func WorkParam(normal sim.Time) lab.Param {
-	return lab.SpanParam("work", normal, 60*sim.Second, lab.Text{En: "Work", Zh: "处理用时"},
-		lab.Text{En: "How long a consumer works on each message.", Zh: "消费者处理每条消息要多久。"})
-}
-
 // WorkOf is how long a consumer works on a message, if the first one needs slow times as
 // long as the others; 0: as long.
 func WorkOf(work sim.Time, slow, member int) sim.Time {

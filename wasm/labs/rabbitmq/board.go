@@ -145,10 +145,8 @@ func (w *world) gatheredRow(b *rabbitmq.Broker) lab.Row {
 			continue
 		}
 		cell := signSent.Cell
-		cell.Text = lab.Plain("?")
-		if number, ok := w.Number(body); ok {
-			cell.Text = w.name(number)
-		}
+		number, _ := w.Number(body)
+		cell.Text = w.name(number)
 		row.Cells = append(row.Cells, cell)
 	}
 	return row

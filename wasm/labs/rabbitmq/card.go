@@ -146,10 +146,8 @@ func (w *world) heldCells(b *rabbitmq.Broker, vhost, queue string, mirrors bool)
 			sign = signAgain
 		}
 		cell := sign.Cell
-		cell.Text = lab.Plain("?")
-		if number, ok := w.Number(m.Body); ok {
-			cell.Text = w.name(number)
-		}
+		number, _ := w.Number(m.Body)
+		cell.Text = w.name(number)
 		cells = append(cells, cell)
 	}
 	return cells, more

@@ -70,10 +70,7 @@ func (c *consumer) heard(h *sim.Host, e *amqp.Event) {
 		c.ready = false
 		h.After(redialAfter, timerOwn)
 	case amqp.Delivered:
-		number, ok := c.w.Number(e.Message.Body)
-		if !ok {
-			number = -1
-		}
+		number, _ := c.w.Number(e.Message.Body)
 		c.w.served[c.member] = true
 		c.step(h, messages.Gets, number, e.Consumer)
 		c.queues(h, number)

@@ -10,6 +10,19 @@ import (
 
 // For the labs' Corrections: which runs each of them may have changed.
 
+// orOwn is a link's script or, where that is empty, the one that queue/rabbitmq-mirrors may play instead.
+func orOwn(script []lab.Action) []lab.Action {
+	if len(script) == 0 {
+		return masterCrashes
+	}
+	return script
+}
+
+// ofClients says whether an action names producers or consumers, and no broker.
+func ofClients(a lab.Action) bool {
+	return !strings.Contains(a.Do, "broker") && (strings.Contains(a.Do, "producer") || strings.Contains(a.Do, "consumer"))
+}
+
 // troublesBrokers says whether brokers may meet at other instants than in those of the lab's own runs that were right.
 func troublesBrokers(v lab.Values, script []lab.Action) bool {
 	if lab.IsRun(v, script, oneLate, lateMirror("crash broker/0")) || lab.IsRun(v, script, twoPaused, oneOfTwo) || lab.IsRun(v, script, quorumHalves, splits) {
@@ -31,8 +44,7 @@ func joinsInTrouble(v lab.Values, script []lab.Action) bool {
 		return true
 	}
 	return slices.ContainsFunc(script, func(a lab.Action) bool {
-		ofClients := !strings.Contains(a.Do, "broker") && (strings.Contains(a.Do, "producer") || strings.Contains(a.Do, "consumer"))
-		return !ofClients && !slices.Contains(masterCrashes, a)
+		return !ofClients(a) && !slices.Contains(masterCrashes, a)
 	})
 }
 
@@ -57,18 +69,14 @@ func inheritsUnseen(v lab.Values, script []lab.Action) bool {
 
 // mayNeverBegin says whether something may keep the brokers from finding one another at first.
 func mayNeverBegin(v lab.Values, script []lab.Action) bool {
-	if len(script) == 0 { // the lab may play its own
-		script = masterCrashes
-	}
+	script = orOwn(script)
 	delay := v.Time("delay")
 	return isUneven(v, script) || v.Time("tick") <= tickDelays*delay || script[0].At <= 10*delay
 }
 
 // declaresInTrouble says whether a fault may come while only some brokers know of a queue.
 func declaresInTrouble(v lab.Values, script []lab.Action) bool {
-	if len(script) == 0 { // the lab may play its own
-		script = masterCrashes
-	}
+	script = orOwn(script)
 	byHand := lab.Mentions("-queue")(v, script) || lab.Mentions(orderImport)(v, script)
 	return v.Int("brokers") > 2 && (byHand || script[0].At <= 25*v.Time("delay"))
 }
@@ -95,9 +103,7 @@ func meetsNewQueue(v lab.Values, script []lab.Action) bool {
 	if lab.IsRun(v, script, atOnce, nil) {
 		return false
 	}
-	if len(script) == 0 { // the lab may play its own
-		script = masterCrashes
-	}
+	script = orOwn(script)
 	delay, tick := v.Time("delay"), v.Time("tick")
 	soon := v.Time("from") < 2*tick+10*delay || v.Int("producers") > v.Int("brokers")
 	ordered := slices.ContainsFunc([]string{"producer", "-queue", "-exchange", "bind", orderImport}, func(word string) bool { return lab.Mentions(word)(v, script) })
@@ -148,7 +154,7 @@ func losesDeadLetters(v lab.Values, script []lab.Action) bool {
 // pausesLastBroker says whether a broker may be paused while no other one serves.
 func pausesLastBroker(v lab.Values, script []lab.Action) bool {
 	faults := slices.DeleteFunc(slices.Clone(script), func(a lab.Action) bool {
-		return strings.HasPrefix(a.Do, "resume ") || !strings.Contains(a.Do, "broker") && (strings.Contains(a.Do, "producer") || strings.Contains(a.Do, "consumer"))
+		return strings.HasPrefix(a.Do, "resume ") || ofClients(a)
 	})
 	if len(faults) == 1 && strings.HasPrefix(faults[0].Do, "pause broker/") && !strings.ContainsAny(faults[0].Do, "-,") {
 		return v.Choice("partitions") != "ignore" || mayNeverBegin(v, script)
@@ -213,9 +219,7 @@ func endsBroker(a lab.Action) bool {
 
 // troublesConsumers says whether a consumer of a cluster may lose its broker, or its queue's master, while it works.
 func troublesConsumers(v lab.Values, script []lab.Action) bool {
-	if len(script) == 0 { // the lab may play its own
-		script = masterCrashes
-	}
+	script = orOwn(script)
 	from, tick := v.Time("from"), v.Time("tick")
 	if mayFallSilent(v, script) || tick <= tickDelays*(v.Time("delay")+v.Time("jitter")) {
 		return true

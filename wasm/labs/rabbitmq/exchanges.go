@@ -118,7 +118,7 @@ var Exchanges = lab.Lab{
 				{Value: "headers", Label: lab.Text{En: "headers", Zh: "头部交换器（headers）"}},
 				{Value: "default", Label: lab.Text{En: "the default one", Zh: "默认交换器"}},
 			}},
-		lab.IntParam("producers", 1, 1, 10, lab.Text{En: "Producers", Zh: "生产者数"}, lab.Text{En: "How many programs publish.", Zh: "有几个程序发布消息。"}),
+		producersParam(),
 		consumersParam(), messagesParam(12), everyParam(400 * sim.Millisecond), messages.WorkParam(600 * sim.Millisecond), prefetchParam(1),
 		lab.BoolParam("ack", true, lab.Text{En: "Acknowledgements", Zh: "消费者确认"},
 			lab.Text{En: "Whether the broker keeps a message until its consumer is done. Otherwise it forgets what it has sent.", Zh: "代理是否把消息留到消费者处理完。否则一发出就忘掉。"}),
@@ -154,7 +154,7 @@ var Exchanges = lab.Lab{
 				{Value: "drop-head", Label: lab.Text{En: "throws its oldest message away", Zh: "丢掉最旧的消息"}},
 				{Value: "reject-publish", Label: lab.Text{En: "refuses the new one", Zh: "拒绝新消息"}},
 			}},
-		persistentParam(), lateParam(), heartbeatParam(), recoveryParam(), sizeParam(), urgentParam(), vhostsParam(),
+		persistentParam(), messages.LateParam(), heartbeatParam(), recoveryParam(), messages.SizeParam(), urgentParam(), vhostsParam(),
 	}, append(transactionParams(), lab.LinkParams(40*sim.Millisecond, 0, 0)...)...),
 	Moments: moments,
 	Presets: []lab.Preset{
@@ -295,11 +295,6 @@ func persistentParam() lab.Param {
 		lab.Text{En: "Whether messages outlast the broker (delivery mode 2).", Zh: "代理重启后消息是否还在（delivery mode 2）。"})
 }
 
-func lateParam() lab.Param {
-	return lab.SpanParam("late", 0, 60*sim.Second, lab.Text{En: "One after another", Zh: "先后到来"},
-		lab.Text{En: "How much later each consumer comes than the one before.", Zh: "每个消费者比前一个晚来多久。"})
-}
-
 func heartbeatParam() lab.Param {
 	return lab.SpanParam("heartbeat", 2*sim.Second, 60*sim.Second, lab.Text{En: "Heartbeats", Zh: "心跳"},
 		lab.Text{En: "After how long a silence client and broker ask themselves whether the other is there, in whole seconds, one at least. 0: never.", Zh: "客户端与代理多久没有动静就确认对方是否还在，取整秒，最少 1 秒。0 表示不管。"})
@@ -326,6 +321,6 @@ func recoveryParam() lab.Param {
 // neverRecovered is what the labs with recoveryParam did in version 1.
 var neverRecovered = []lab.OldDefault{{Version: 1, Setting: lab.Setting{Name: "recovery", Value: "false"}}}
 
-func sizeParam() lab.Param {
-	return lab.IntParam("size", 100, 10, 100_000, lab.Text{En: "Message size", Zh: "消息大小"}, lab.Text{En: "How many bytes a message has.", Zh: "一条消息有多少字节。"})
+func producersParam() lab.Param {
+	return lab.IntParam("producers", 1, 1, 10, lab.Text{En: "Producers", Zh: "生产者数"}, lab.Text{En: "How many programs publish.", Zh: "有几个程序发布消息。"})
 }

@@ -257,7 +257,7 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 			w.regrouped = h.Now()
 			h.Note(noteRuns, 0)
 		}
-		w.lose(h, s.member, noteLostDown)
+		w.lose(h, noteLostDown)
 	case rabbitmq.Stopped:
 		h.Note(noteStopped, 0)
 	case rabbitmq.Paused:
@@ -281,7 +281,7 @@ func (s *server) happened(h *sim.Host, e *rabbitmq.Event) {
 		w.push.Add(messages.Leads, h.Self(), sim.Nobody, 0, w.queue(e.Queue))
 		s.inherit(h, e.Queue)
 		if w.plan.brokers == 1 { // in a cluster, settle looks for losses
-			w.lose(h, s.member, noteLostMirror)
+			w.lose(h, noteLostMirror)
 		}
 	case rabbitmq.Synchronised:
 		if e.Node == s.member {
@@ -395,7 +395,7 @@ var reasons = map[rabbitmq.Reason]int64{rabbitmq.Rejected: 0, rabbitmq.Expired: 
 
 // lose looks, after a broker has done something that may cost messages, for those
 // that were confirmed, and that no queue has any more which is served, nor will get again.
-func (w *world) lose(h *sim.Host, member int, by uint16) {
+func (w *world) lose(h *sim.Host, by uint16) {
 	kept, serves := w.held()
 	if !serves {
 		return

@@ -125,11 +125,11 @@ var Mirrors = lab.Lab{
 			}},
 		lab.SpanParam("tick", 2*sim.Second, 600*sim.Second, lab.Text{En: "Patience", Zh: "判定失联"},
 			lab.Text{En: "After how long a silence a node counts as down (net_ticktime; RabbitMQ's default is 60 s).", Zh: "节点多久没有动静就算失联（net_ticktime，RabbitMQ 默认 60 秒）。"}),
-		lab.IntParam("producers", 1, 1, 10, lab.Text{En: "Producers", Zh: "生产者数"}, lab.Text{En: "How many programs publish.", Zh: "有几个程序发布消息。"}),
+		producersParam(),
 		consumersParam(), messagesParam(16), everyParam(200 * sim.Millisecond), messages.WorkParam(400 * sim.Millisecond), prefetchParam(1),
 		lab.SpanParam("from", 4500*sim.Millisecond, 600*sim.Second, lab.Text{En: "Consumers come after", Zh: "消费者多久后到来"},
 			lab.Text{En: "How long messages gather before anybody works on them.", Zh: "先攒多久的消息，消费者才开始处理。"}),
-		confirmsParam(), persistentParam(), heartbeatParam(), recoveryParam(), sizeParam(),
+		confirmsParam(), persistentParam(), heartbeatParam(), recoveryParam(), messages.SizeParam(),
 	}, lab.LinkParams(20*sim.Millisecond, 0, 0)...),
 	Moments: mirrorMoments,
 	Presets: []lab.Preset{

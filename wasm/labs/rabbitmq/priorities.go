@@ -27,13 +27,10 @@ func (w *world) isUrgent(number int) bool {
 
 // name is what a cell says of a message.
 func (w *world) name(number int) lab.Text {
-	switch {
-	case number < 0:
-		return lab.Plain("?")
-	case w.isUrgent(number):
-		return lab.Plain(messages.Cell(number, "", lab.Usual).Text.En + "!")
+	if number >= 0 && w.isUrgent(number) {
+		return lab.Plain(messages.Name(number).En + "!")
 	}
-	return messages.Cell(number, "", lab.Usual).Text
+	return messages.Name(number)
 }
 
 // sample is as long as most names.

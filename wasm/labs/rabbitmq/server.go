@@ -99,7 +99,7 @@ func (s *server) settle(h *sim.Host) {
 		}
 	}
 	if promoted && s.w.plan.brokers > 1 { // only now is it known what it has thrown away for the outboxes' messages
-		s.w.lose(h, s.member, noteLostMirror)
+		s.w.lose(h, noteLostMirror)
 	}
 	s.Arm(h)
 }
@@ -107,7 +107,7 @@ func (s *server) settle(h *sim.Host) {
 // again ends the broker, which begins anew after a while. Its disk keeps all.
 func (s *server) again(h *sim.Host) {
 	h.Note(noteAgain, 0)
-	s.w.lose(h, s.member, noteSurrendered)
+	s.w.lose(h, noteSurrendered)
 	s.replace(h)
 }
 

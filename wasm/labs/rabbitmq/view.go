@@ -53,6 +53,8 @@ const (
 	noteStarts   // broker
 )
 
+var restarted = lab.Moment{Kind: sim.KindStart, Every: true, Crashed: true, Slower: 2, Words: lab.Text{En: "{node} is back.", Zh: "{node} 恢复运行。"}}
+
 var moments = []lab.Moment{
 	{Note: noteSent, Words: lab.Text{En: "{node} publishes to an exchange. Its bindings decide which queues get the message.", Zh: "{node} 把消息发布到交换器，由绑定决定进哪些队列。"}},
 	{Note: noteTrouble, Every: true, Slower: 2},
@@ -70,7 +72,7 @@ var moments = []lab.Moment{
 	{Note: noteBuried},
 	{Note: noteDropped, Slower: 2},
 	{Note: noteLostDown, Slower: 2},
-	{Kind: sim.KindStart, Every: true, Crashed: true, Slower: 2, Words: lab.Text{En: "{node} is back.", Zh: "{node} 恢复运行。"}},
+	restarted,
 }
 
 var mirrorMoments = []lab.Moment{
@@ -87,7 +89,7 @@ var mirrorMoments = []lab.Moment{
 	{Note: noteMeets, Slower: 2},
 	{Note: noteStopped, Every: true},
 	{Note: noteStarts, Every: true},
-	{Kind: sim.KindStart, Every: true, Crashed: true, Slower: 2, Words: lab.Text{En: "{node} is back.", Zh: "{node} 恢复运行。"}},
+	restarted,
 }
 
 var whyDropped = [...]lab.Text{
@@ -132,8 +134,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteBuried:
 		return text("sends #%d to the dead letter exchange", "把 #%d 送到死信交换器")
 	case noteDropped:
-		what, why := text("throws #%d away: ", "丢掉 #%d："), whyDropped[e.Value>>32]
-		return lab.Text{En: what.En + why.En, Zh: what.Zh + why.Zh}
+		return lab.Say("throws #%d away: %s", "丢掉 #%d：%s", n, whyDropped[e.Value>>32])
 	case noteBack:
 		return text("puts #%d back into its queue, to deliver it again", "把 #%d 放回队列，准备重新投递")
 	case noteBlocks:

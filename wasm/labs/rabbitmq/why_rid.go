@@ -42,7 +42,7 @@ func (w *world) importedWith(past *lab.Past, argument string) lab.Causes {
 			return nil
 		}
 	}
-	return past.Told(past.Last(nil, func(e *sim.Event) bool { return e.Kind == sim.KindNote && e.Code == noteImports }))
+	return past.Told(past.Last(nil, lab.Noted(sim.Nobody, noteImports)))
 }
 
 // whyRid is why a queue has got rid of a message, for one of the reasons of whyDropped.

@@ -186,17 +186,11 @@ func (w *world) eachConsumer(visit func(member int, c *consumer)) {
 	}
 }
 
-// quiet is how long nothing has to happen before a run is over.
-const quiet = 1500 * sim.Millisecond
-
 // over says that the story is told: all messages are sent, and of those that are
 // left in queues none can be worked on.
 func (w *world) over() bool {
-	last := w.Changed
-	if script := w.net.Script(); len(script) > 0 {
-		last = max(last, script[len(script)-1].At)
-	}
-	if w.net.Now() < max(last, w.plan.arrives(w.plan.consumers-1))+quiet {
+	last := max(w.Changed, messages.LastAction(w.net))
+	if w.net.Now() < max(last, w.plan.arrives(w.plan.consumers-1))+messages.Quiet {
 		return false
 	}
 	for i := range w.plan.producers {
@@ -223,7 +217,7 @@ func (w *world) hasEnded() bool {
 // awaitsPromotion says whether two brokers were parted so lately that they have yet to miss one
 // another, to promote a mirror, and to hear from its consumers again.
 func (w *world) awaitsPromotion() bool {
-	before := max(0, w.net.Now()-sim.Time(w.plan.cluster.TickMicros)-quiet)
+	before := max(0, w.net.Now()-sim.Time(w.plan.cluster.TickMicros)-messages.Quiet)
 	for i := range w.plan.brokers {
 		for j := range i {
 			if a, b := w.broker(i), w.broker(j); !lab.Reaches(w.net, a, b) && !lab.Severed(w.net, a, b, before, before) {
@@ -293,7 +287,7 @@ func (w *world) elects() bool {
 // awaitsTakers says whether messages wait, and the cluster has changed so lately that consumers
 // may have yet to find their queue.
 func (w *world) awaitsTakers() bool {
-	if w.net.Now() < w.regrouped+quiet {
+	if w.net.Now() < w.regrouped+messages.Quiet {
 		for number := range w.All {
 			if w.fateSoFar(number) == inQueue {
 				return true
@@ -343,7 +337,7 @@ func (w *world) returns(c *consumer) bool {
 	}
 	served := false
 	w.eachBroker(func(_ int, b *rabbitmq.Broker) { served = served || b.Serves() })
-	return served && (!c.isOpen() || w.net.Now() < c.openedAt+quiet)
+	return served && (!c.isOpen() || w.net.Now() < c.openedAt+messages.Quiet)
 }
 
 // length bounds how long a run goes on.

@@ -25,7 +25,7 @@ func (g *group) trace(number int) lab.Trace {
 	if deaf > 0 {
 		fate = lab.Say("living nodes that do not have it: %d", "还没有收到的存活节点有 %d 个", deaf)
 	}
-	s := &story{g: g, number: plumtree.Number(number), has: make([]bool, len(g.nodes)), asked: make([]sim.NodeID, len(g.nodes))}
+	s := g.newStory(number)
 	return lab.Trace{Fate: fate, Tell: s.tell}
 }
 
@@ -53,7 +53,8 @@ func (g *group) traceTo(number int, to sim.NodeID) lab.Trace {
 			t.Fate = lab.Text{En: "unknown here", Zh: "这里还不知道有它"}
 		}
 	}
-	s := &story{g: g, number: plumtree.Number(number), has: make([]bool, len(g.nodes)), asked: make([]sim.NodeID, len(g.nodes)), to: to + 1}
+	s := g.newStory(number)
+	s.to = to + 1
 	t.Tell, t.Way = s.tell, func() []sim.NodeID { return s.path }
 	return t
 }
@@ -68,6 +69,10 @@ type story struct {
 	// The way to that node: those who passed this message on, and the one before it.
 	way, before []bool
 	path        []sim.NodeID // way, the sender first
+}
+
+func (g *group) newStory(number int) *story {
+	return &story{g: g, number: plumtree.Number(number), has: make([]bool, len(g.nodes)), asked: make([]sim.NodeID, len(g.nodes))}
 }
 
 func (s *story) tell(e *sim.Event) lab.Text {

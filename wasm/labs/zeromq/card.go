@@ -102,14 +102,3 @@ func (w *world) numbers(all []zeromq.Message) (numbers []int) {
 	}
 	return numbers
 }
-
-// unread are the numbers of messages that a socket has taken and not everybody who
-// should has worked on.
-func (w *world) unread() (numbers []int) {
-	for i := range w.All {
-		if m := &w.All[i]; m.Fate == messages.Acked && w.Missing(m) > 0 {
-			numbers = append(numbers, i)
-		}
-	}
-	return numbers
-}

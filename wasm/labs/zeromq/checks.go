@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 )
 
 func (w *world) checks() []lab.Check {
@@ -75,4 +76,9 @@ func (w *world) hanging() (names []string) {
 		}
 	}
 	return names
+}
+
+// unread are the messages that a socket has taken, and that some receiver has yet to work on.
+func (w *world) unread() []int {
+	return w.Where(func(m *messages.Message) bool { return m.Fate == messages.Acked && w.Missing(m) > 0 })
 }

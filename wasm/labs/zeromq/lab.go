@@ -48,7 +48,7 @@ var ZeroMQ = lab.Lab{
 		lab.SpanParam("work", 250*sim.Millisecond, 60*sim.Second, lab.Text{En: "Work", Zh: "处理用时"}, lab.Text{En: "How long a receiver works on each message.", Zh: "接收方处理每条消息要多久。"}),
 		lab.IntParam("hwm", 1000, 1, 100_000, lab.Text{En: "High-water mark", Zh: "高水位标记（HWM）"},
 			lab.Text{En: "How many messages may wait in a socket for each peer, on either side. 1,000 is the default.", Zh: "每个套接字为每个对端最多积压多少条消息，两边都是。默认 1000。"}),
-		lab.IntParam("size", 100, 10, 100_000, lab.Text{En: "Message size", Zh: "消息大小"}, lab.Text{En: "How many bytes a message has.", Zh: "一条消息有多少字节。"}),
+		messages.SizeParam(),
 		{Name: "subscribe", Kind: lab.Choice, Label: lab.Text{En: "SUB subscribes to", Zh: "SUB 订阅"},
 			Help: lab.Text{En: "A message goes to those who have subscribed to its beginning; an empty text means all. Who has subscribed to nothing gets nothing.", Zh: "消息只发给订阅了它开头文字的 SUB；订阅空文本表示全部。什么也没订阅，就什么也收不到。"},
 			Choices: []lab.Option{

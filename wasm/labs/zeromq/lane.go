@@ -48,9 +48,6 @@ func (w *world) worksOn(member int) (messages.Work, bool) {
 	if n == nil || !n.works {
 		return messages.Work{}, false
 	}
-	number, ok := w.Number(n.job)
-	if !ok {
-		number = -1
-	}
+	number, _ := w.Number(n.job)
 	return messages.Work{Number: number, Since: n.since, Until: n.since + messages.WorkOf(w.plan.work, w.plan.slow, member)}, true
 }

@@ -153,7 +153,7 @@ func (n *node) happened(h *sim.Host, e *end, event zeromq.Event) {
 			n.w.exited[n.member] = true
 			n.w.Changed = h.Now()
 			h.Note(noteExits, 0)
-			h.After(quiet, timerQuiet)
+			h.After(messages.Quiet, timerQuiet)
 		}
 	}
 }
@@ -178,7 +178,7 @@ func (n *node) Wake(h *sim.Host, t sim.Timer) {
 		n.next(h)
 	case timerWork:
 		n.done(h)
-		h.After(quiet, timerQuiet)
+		h.After(messages.Quiet, timerQuiet)
 	case timerQuiet:
 	default:
 		n.giveUp(h, int(t-timerPatience))

@@ -1,8 +1,6 @@
 package zeromq
 
 import (
-	"fmt"
-
 	"grapevine/protocols/field"
 	"grapevine/protocols/zeromq"
 	"grapevine/protocols/zmtp"
@@ -131,10 +129,9 @@ func (w *world) say(e *sim.Event) lab.Text {
 			peer = sim.Nobody
 		}
 		if peer != sim.Nobody && reason != zeromq.Late { // a late answer comes from that peer
-			to := w.net.Name(peer)
-			return lab.Text{En: fmt.Sprintf("throws #%d for %s away: %s", number, to, why.En), Zh: fmt.Sprintf("丢掉给 %s 的 #%d：%s", to, number, why.Zh)}
+			return lab.Say("throws #%d for %s away: %s", "丢掉给 %[2]s 的 #%[1]d：%[3]s", number, w.net.Name(peer), why)
 		}
-		return lab.Text{En: fmt.Sprintf("throws #%d away: %s", number, why.En), Zh: fmt.Sprintf("丢掉 #%d：%s", number, why.Zh)}
+		return lab.Say("throws #%d away: %s", "丢掉 #%d：%s", number, why)
 	case noteUnknown:
 		return lab.Say("sends #%d to a name that nobody has", "把 #%d 发给了一个不存在的名字", e.Value)
 	case noteUnreachable:

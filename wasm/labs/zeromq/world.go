@@ -3,6 +3,7 @@ package zeromq
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"grapevine/protocols/zeromq"
 	"grapevine/wasm/lab"
@@ -116,8 +117,7 @@ func join(net *sim.Network, p plan) *world {
 }
 
 func roleName(t zeromq.Type) string {
-	return map[zeromq.Type]string{zeromq.Push: "push", zeromq.Pull: "pull", zeromq.Pub: "pub", zeromq.Sub: "sub",
-		zeromq.Req: "req", zeromq.Rep: "rep", zeromq.Router: "router", zeromq.Dealer: "dealer"}[t]
+	return strings.ToLower(t.String())
 }
 
 // groupOf is whose messages a receiver's count as.
@@ -152,20 +152,14 @@ func (w *world) node(id sim.NodeID) *node {
 	return nil
 }
 
-// quiet is how long nothing has to happen before a run is over.
-const quiet = 1500 * sim.Millisecond
-
 // over says that all is sent, nobody works, and nothing has happened for a while.
 func (w *world) over() bool {
-	last := w.Changed
-	if script := w.net.Script(); len(script) > 0 {
-		last = max(last, script[len(script)-1].At)
-	}
-	if w.net.Now() < last+quiet {
+	last := max(w.Changed, messages.LastAction(w.net))
+	if w.net.Now() < last+messages.Quiet {
 		return false
 	}
 	// TCP doubles its pauses: it may find a node that is back only after as long as that was away.
-	if w.net.Now() < 2*w.started+quiet && len(w.hanging()) > 0 {
+	if w.net.Now() < 2*w.started+messages.Quiet && len(w.hanging()) > 0 {
 		return false
 	}
 	for i := range w.plan.senders {
