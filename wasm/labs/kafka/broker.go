@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"cmp"
+
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/wire"
 	"grapevine/protocols/machine"
@@ -32,7 +34,7 @@ func (b *brokerNode) Start(h *sim.Host) {
 	}
 	b.w.lives[b.member] = b
 	p := &b.w.plan
-	config := broker.Config{ID: int32(b.member), ClusterID: "grapevine", Rand: h.Rand, Wall: b.w.date.Wall, FromFirst: true, Settings: keepOwn(p.settings, p.brokers),
+	config := broker.Config{ID: int32(b.member), ClusterID: "grapevine", Rand: h.Rand, Wall: b.w.date.Wall, FromFirst: true, Settings: withInternalTopics(p.settings, p.brokers),
 		OnFenced:  b.w.outside != nil, // the recorded runs of links wait for all replicas
 		Listeners: []broker.Listener{{Name: "INSIDE", Host: host(b.member), Port: insidePort}}}
 	if len(b.w.outside) > 0 {
@@ -107,4 +109,14 @@ func (b *brokerNode) Wake(h *sim.Host, t sim.Timer) {
 		b.Tick(h)
 	}
 	b.settle(h)
+}
+
+// withInternalTopics configures the topics for committed offsets and for transaction state: one
+// partition each, and Kafka's default of three replicas unless the lab sets another number.
+// Transactions go on when one replica is missing.
+func withInternalTopics(s broker.Settings, brokers int) broker.Settings {
+	replicas := int16(min(cmp.Or(int(s.OffsetsReplication), 3), brokers))
+	s.OffsetsPartitions, s.OffsetsReplication = 1, replicas
+	s.TxnPartitions, s.TxnReplication, s.TxnMinInsync = 1, replicas, min(max(int32(replicas)-1, 1), 2)
+	return s
 }

@@ -17,10 +17,10 @@ import (
 func replicaRows(w *cluster, b *brokerNode) (rows []lab.Row) {
 	topic := w.plan.topics[0]
 	sample := "★ ISR"
-	for range w.copies() {
+	for range w.replicas() {
 		sample += " 0"
 	}
-	own, others := b.placed(maxReplicas)
+	own, others := b.placed(maxShownParts)
 	for _, part := range w.shownParts(own, len(others) > 0) {
 		line, log := lab.Row{Label: partName(part), Form: lab.Gauge}, lab.Row{Form: lab.Tail}
 		switch p, ok := b.broker.Partition(topic, part); {
@@ -37,17 +37,8 @@ func replicaRows(w *cluster, b *brokerNode) (rows []lab.Row) {
 		line.Sample, log.Room, log.Sample = lab.Plain(sample), replicaCells+1, lab.Plain("00")
 		rows = append(rows, line, log)
 	}
-	return append(append(rows, w.otherRows(b, others)...), w.officeRow(w.lives[b.member]), w.deviceLine(b))
+	return append(append(rows, w.otherRows(b, others)...), w.controllerRow(w.lives[b.member]), w.deviceLine(b))
 }
-
-// copies is how many replicas a partition has.
-func (w *cluster) copies() int {
-	return max(1, min(int(w.plan.settings.ReplicationFactor), w.plan.brokers))
-}
-
-// minInsync is how many of them have to be in sync. As Kafka does, brokers ask for no more
-// than there are.
-func (w *cluster) minInsync() int { return min(int(w.plan.settings.MinInsync), w.copies()) }
 
 // placed splits a broker's partitions for a card with so many places: those that have
 // one each, and the others, which share the last.
@@ -80,7 +71,7 @@ func (w *cluster) otherRows(b *brokerNode, others []broker.PartitionState) []lab
 // if they are few, else its own. -1 keeps the place of one that is still to come.
 func (w *cluster) shownParts(own []broker.PartitionState, full bool) (parts []int32) {
 	all := int(w.plan.settings.Partitions)
-	if all <= maxReplicas {
+	if all <= maxShownParts {
 		for part := range all {
 			parts = append(parts, int32(part))
 		}
@@ -89,7 +80,7 @@ func (w *cluster) shownParts(own []broker.PartitionState, full bool) (parts []in
 	for _, p := range own {
 		parts = append(parts, p.Part)
 	}
-	for !full && len(parts) < min(maxReplicas, all*w.copies()/w.plan.brokers) {
+	for !full && len(parts) < min(maxShownParts, all*w.replicas()/w.plan.brokers) {
 		parts = append(parts, -1)
 	}
 	return parts
@@ -151,8 +142,8 @@ func logRows(w *cluster, b *brokerNode) []lab.Row {
 	return append(rows, w.otherRows(b, others)...)
 }
 
-// maxReplicas is how many places for partitions the card of a replica's broker has.
-const maxReplicas = 5
+// maxShownParts is how many places for partitions the card of a replica's broker has.
+const maxShownParts = 5
 
 // list is brokers by their numbers.
 func list(brokers []int32) string {
@@ -166,8 +157,8 @@ func list(brokers []int32) string {
 	return text
 }
 
-// officeRow says who the active controller is, as far as the broker knows.
-func (w *cluster) officeRow(b *brokerNode) lab.Row {
+// controllerRow says who the active controller is, as far as the broker knows.
+func (w *cluster) controllerRow(b *brokerNode) lab.Row {
 	row := lab.Row{Label: lab.Text{En: "controller", Zh: "控制器"}, Form: lab.Gauge, Sample: lab.Text{En: "no. 0", Zh: "0 号"}}
 	if w.down(b) {
 		return row

@@ -150,8 +150,8 @@ func (w *cluster) checkDisjoint() lab.Check {
 		"partitions with two owners: %d", "同时分给两个消费者的分区：%d 个", func() int { return w.history.shared })
 }
 
-// whenNotBegun has a lab's first check, which makes its verdict, say that it holds of nothing
-// where the programs wait for a broker, one that is down before any other.
+// whenNotBegun wraps a lab's first check, whose detail is the verdict. While the programs still wait
+// for a broker, the detail says that nothing was sent and names that broker, by preference one that is down.
 func (w *cluster) whenNotBegun(c lab.Check) lab.Check {
 	found := c.Detail
 	c.Detail = func() lab.Text {
@@ -168,8 +168,8 @@ func (w *cluster) whenNotBegun(c lab.Check) lab.Check {
 	return c
 }
 
-// whenCutShort has a lab's first check, where it has found nothing, say that there was little to
-// find: a producer has stopped for good, or no record is acknowledged.
+// whenCutShort wraps a lab's first check. Where that has no detail, it says that a producer has
+// stopped for good, or that no record is acknowledged: the check then proves little.
 func (w *cluster) whenCutShort(c lab.Check) lab.Check {
 	found, l := c.Detail, &w.history
 	c.Detail = func() lab.Text {
@@ -214,8 +214,8 @@ func (w *cluster) checkCommitted() lab.Check {
 	return c
 }
 
-// whenAllRead has a lab's first check, which makes its verdict, say more than its claim where it
-// has found nothing and every group has read all.
+// whenAllRead wraps a lab's first check. Where that has no detail and every group has read all
+// records, says gives the detail.
 func (w *cluster) whenAllRead(c lab.Check, says func() lab.Text) lab.Check {
 	found := c.Detail
 	c.Detail = func() lab.Text {

@@ -124,7 +124,7 @@ func (w *cluster) consumerRows(r *consumerNode) []lab.Row {
 	if alone {
 		places.Label, places.Room = lab.Text{En: "next offset", Zh: "下一个偏移量"}, 2*int(w.plan.settings.Partitions)
 	}
-	rows := []lab.Row{w.membership(r)}
+	rows := []lab.Row{w.membershipRow(r)}
 	behind, known := int64(0), true
 	if r.consumer != nil {
 		for _, p := range r.consumer.Positions() {
@@ -191,8 +191,8 @@ func (w *cluster) workCells(r *consumerNode) []lab.Cell {
 	return []lab.Cell{w.history.WorkCell(r.value, r.group, w.net.Now()-r.began, w.plan.work(r.member))}
 }
 
-// membership says what a consumer is in its group.
-func (w *cluster) membership(r *consumerNode) lab.Row {
+// membershipRow says what a consumer is in its group.
+func (w *cluster) membershipRow(r *consumerNode) lab.Row {
 	group := w.plan.group(r.member)
 	row := lab.Row{Label: lab.Say("group %s", "消费者组 %s", group), Room: 1, Sample: lab.Text{En: "waits for its share", Zh: "★ 第 00 代"}}
 	if w.plan.fresh != nil {

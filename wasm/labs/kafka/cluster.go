@@ -35,11 +35,11 @@ type cluster struct {
 	inTxn      []txnRecords // of the producers
 	unplanned  []int        // records that each of them has made beyond the plan
 
-	unfenced []bool        // brokers that may lead, or might at some time
+	unfenced []bool        // by broker: it has been unfenced at least once
 	lives    []*brokerNode // of each broker, the last one that has begun
 	surveyed *survey       // the last one
 
-	race *race // of queue/kafka-disk. No snapshot would have it if only closures did
+	race *race // of queue/kafka-disk; a field, because snapshots do not reach what only closures hold
 
 	asked       bool  // the run is played to answer "why?"
 	lostRecords []int // as lost last found them
@@ -58,7 +58,7 @@ func join(net *sim.Network, p plan) *cluster {
 	}
 	if !p.table { // the race has timeouts of its own
 		p.awaitMembers()
-		p.bePatient()
+		p.lengthenTimeouts()
 	}
 	w := &cluster{plan: p, net: net, first: sim.NodeID(net.Nodes()), history: newHistory(p.producers), unfenced: make([]bool, p.brokers),
 		lives: make([]*brokerNode, p.brokers), inTxn: make([]txnRecords, p.producers), unplanned: make([]int, p.producers)}
@@ -119,22 +119,31 @@ func (w *cluster) producerID(member int) sim.NodeID {
 	return w.first + sim.NodeID(member)
 }
 
-// split says what a node is: the role's letter and its number there. It is
-// none of them if it is the bridge's.
-func (w *cluster) split(node sim.NodeID) (role byte, member int) {
+type nodeRole uint8
+
+const (
+	roleOutside nodeRole = iota // a node of the bridge
+	roleTable
+	roleProducer
+	roleBroker
+	roleConsumer
+)
+
+// split is a node's role, and its number in that role.
+func (w *cluster) split(node sim.NodeID) (role nodeRole, member int) {
 	p := &w.plan
 	n := int(node) - int(w.producerID(0))
 	switch {
 	case n < 0:
-		return 't', 0
+		return roleTable, 0
 	case n < p.producers:
-		return 'p', n
+		return roleProducer, n
 	case n < p.producers+p.brokers:
-		return 'b', n - p.producers
+		return roleBroker, n - p.producers
 	case n < p.producers+p.brokers+p.consumers:
-		return 'c', n - p.producers - p.brokers
+		return roleConsumer, n - p.producers - p.brokers
 	}
-	return 0, 0
+	return roleOutside, 0
 }
 
 // host is a broker's name in the network's own addresses.
@@ -179,25 +188,6 @@ func (w *cluster) open() bool { return !w.plan.whole || !slices.Contains(w.unfen
 // openPause is how long a client waits before it looks again.
 const openPause = 50 * sim.Millisecond
 
-// allLed says whether every partition has a leader.
-func (w *cluster) allLed() bool {
-	for _, topic := range w.plan.topics {
-		if w.plan.table && topic == w.plan.topics[len(w.plan.topics)-1] {
-			continue // the table's
-		}
-		for part := range w.plan.settings.Partitions {
-			b, state := w.leader(topic, part)
-			if b == nil {
-				return false
-			}
-			if w.plan.losses && w.net.Paused(w.brokerID(b.member)) && !w.deposed(b, &state) { // another may yet be elected
-				return false
-			}
-		}
-	}
-	return true
-}
-
 // topicsOf are the topics that a consumer reads.
 func (w *cluster) topicsOf(consumer int) []string {
 	if reads := w.plan.reads; reads != nil {
@@ -220,4 +210,32 @@ func (w *cluster) partitionsOf(consumer int) (all []client.TopicPartition) {
 		}
 	}
 	return all
+}
+
+// replicas is how many replicas a partition has.
+func (w *cluster) replicas() int {
+	return max(1, min(int(w.plan.settings.ReplicationFactor), w.plan.brokers))
+}
+
+// minInsync is how many of them have to be in sync. As Kafka does, brokers ask for no more
+// than there are.
+func (w *cluster) minInsync() int { return min(int(w.plan.settings.MinInsync), w.replicas()) }
+
+// members are the consumers of a group.
+func (w *cluster) members(group int) (nodes []sim.NodeID) {
+	for i := range w.plan.consumers {
+		if w.history.Group(w.groupName(i)) == group {
+			nodes = append(nodes, w.consumerID(i))
+		}
+	}
+	return nodes
+}
+
+func (w *cluster) groupOf(consumer sim.NodeID) int {
+	_, member := w.split(consumer)
+	return w.history.Group(w.groupName(member))
+}
+
+func (w *cluster) producerOf(number int) sim.NodeID {
+	return w.producerID(int(w.history.All[number].Producer))
 }

@@ -27,7 +27,7 @@ type consumerNode struct {
 	closing  bool // it takes no more, and leaves when that work is done
 	leaving  bool // it has said so, and waits for the answer
 	away     bool // its last order was to leave: it does not join when its time comes
-	rejoins  bool // when it has left
+	rejoins  bool // it joins again as soon as it has left
 	mine     bool // what it works on is still this member's to commit
 	leader   bool // of its group, in this generation
 	received messages.Received
@@ -113,7 +113,7 @@ func (r *consumerNode) heard(h *sim.Host, e client.ConsumerEvent) {
 		r.w.history.Changed = h.Now() // there may be something to read now
 		for _, p := range e.Partitions {
 			r.w.history.own(r.group, r.w.topic(p.Topic), p.Partition, r.member, r.consumer.Group().Generation)
-			h.Note(noteAssigned, note(r.w.topic(p.Topic), p.Partition, 0))
+			h.Note(noteAssigned, pack(r.w.topic(p.Topic), p.Partition, 0))
 		}
 		if len(e.Partitions) == 0 && len(r.consumer.Positions()) == 0 {
 			h.Note(noteIdle, 0)
@@ -139,7 +139,7 @@ func (r *consumerNode) heard(h *sim.Host, e client.ConsumerEvent) {
 		r.commits--
 		for _, o := range e.Offsets {
 			r.w.history.partition(r.w.topic(o.Topic), o.Partition).committed[r.group] = o.Offset
-			h.Note(noteCommitted, note(r.w.topic(o.Topic), o.Partition, o.Offset))
+			h.Note(noteCommitted, pack(r.w.topic(o.Topic), o.Partition, o.Offset))
 		}
 	case client.ConsumerFatal:
 		r.why = e.Err
@@ -149,7 +149,7 @@ func (r *consumerNode) heard(h *sim.Host, e client.ConsumerEvent) {
 // giveUp takes note that a partition is no longer this member's.
 func (r *consumerNode) giveUp(h *sim.Host, code uint16, topic string, partition int32) {
 	r.w.history.disown(r.group, r.w.topic(topic), partition, r.member)
-	h.Note(code, note(r.w.topic(topic), partition, 0))
+	h.Note(code, pack(r.w.topic(topic), partition, 0))
 	if r.taken.Topic == topic && r.taken.Partition == partition {
 		r.mine = false
 	}
@@ -185,7 +185,7 @@ func (r *consumerNode) take(h *sim.Host) bool {
 	r.taken = client.Records{Topic: got.Topic, Partition: got.Partition, Records: append(r.taken.Records[:0], record)}
 	r.busy, r.began = true, h.Now()
 	if number, ok := r.w.history.Number(r.value); ok {
-		h.Note(noteTaken, note(number, got.Partition, record.Offset))
+		h.Note(noteTaken, pack(number, got.Partition, record.Offset))
 	}
 	h.After(each, timerWorked)
 	return true
@@ -199,7 +199,7 @@ func (r *consumerNode) worked(h *sim.Host, got client.Records) {
 		if number, ok := r.w.history.Number(record.Value); ok {
 			r.received.Add(&r.w.history.History, number, r.group)
 			r.w.history.read(h.Now(), number, r.group, topic, got.Partition, record.Offset)
-			h.Note(noteRead, note(number, got.Partition, record.Offset))
+			h.Note(noteRead, pack(number, got.Partition, record.Offset))
 		}
 	}
 	if r.w.plan.commit == commitAfter {
@@ -234,7 +234,7 @@ func (r *consumerNode) sendCommit(h *sim.Host) {
 const (
 	orderClose = "close" // finish the record, commit it, and leave the group, or the topic
 	orderLeave = "leave" // at once: a record that it works on is not committed
-	orderJoin  = "join"  // it, after that
+	orderJoin  = "join"  // join again after either
 )
 
 func (*consumerNode) Accepts(args []string) error {
@@ -301,4 +301,13 @@ func (r *consumerNode) Wake(h *sim.Host, t sim.Timer) {
 		}
 	}
 	r.settle(h)
+}
+
+func (w *cluster) worksOn(member int) (messages.Work, bool) {
+	r := w.consumers.Member(member)
+	if r == nil || !r.busy {
+		return messages.Work{}, false
+	}
+	number, _ := w.history.Number(r.value)
+	return messages.Work{Number: number, Since: r.began, Until: r.began + w.plan.work(member)}, true
 }

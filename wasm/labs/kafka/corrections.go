@@ -8,8 +8,10 @@ import (
 	"grapevine/wasm/sim"
 )
 
+// For the labs' Corrections: which runs each of them may have changed.
+
 // waitsOrLeaves reports whether a run with one broker may differ from what it was up to Grapevine 1.7:
-// its clients wait longer (far.go), or a consumer leaves whom a fault may have cost its group.
+// its clients wait longer (slow_links.go), or a consumer leaves whom a fault may have cost its group.
 func waitsOrLeaves(v lab.Values, script []lab.Action) bool {
 	link := lab.Physics(v)
 	leaves := slices.ContainsFunc(script, func(a lab.Action) bool { return strings.HasSuffix(a.Do, " leave") })
@@ -17,7 +19,7 @@ func waitsOrLeaves(v lab.Values, script []lab.Action) bool {
 	return beyond(link, nearClients) > 0 || leaves && (faults || v.Ratio("loss") > 0)
 }
 
-// correctedCluster is the same where brokers may wait longer for one another.
+// correctedCluster is waitsOrLeaves for labs with several brokers, whose timeouts for one another have grown too.
 func correctedCluster(v lab.Values, script []lab.Action) bool {
 	return waitsOrLeaves(v, script) || v.Int("brokers") > 1 && beyond(lab.Physics(v), nearBrokers) > 0
 }
@@ -27,12 +29,12 @@ func reorderedBeyond(link sim.Link, near sim.Time) bool {
 	return link.Reorder > fewReordered && beyond(link, near) > 0
 }
 
-// Reordered is the Touches for that in runs with one broker.
+// Reordered is the Touches for runs with one broker whose timeouts have grown because their link reorders packets.
 func Reordered(v lab.Values, _ []lab.Action) bool {
 	return reorderedBeyond(lab.Physics(v), nearClients)
 }
 
-// reorderedCluster is the same where brokers may wait longer for one another.
+// reorderedCluster is Reordered for labs with several brokers.
 func reorderedCluster(v lab.Values, script []lab.Action) bool {
 	return Reordered(v, script) || v.Int("brokers") > 1 && reorderedBeyond(lab.Physics(v), nearBrokers)
 }
@@ -78,7 +80,8 @@ func lateRequests(v lab.Values, script []lab.Action) bool {
 	})
 }
 
-// busyUntil is such a time for labs whose records go to the partitions in turn, unless they have keys.
+// busyUntil is until when every partition has work to come, in labs whose records go to the
+// partitions in turn; 0 if records have keys.
 func busyUntil(v lab.Values, work sim.Time) sim.Time {
 	if v.Int("keys") > 0 {
 		return 0

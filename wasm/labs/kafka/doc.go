@@ -8,15 +8,17 @@
 //	labs.go      the labs: ptp.go, pubsub.go, kafka.go, groups.go, replicas.go, idempotence.go
 //	race*.go     the lab queue/kafka-disk, in which a log races a table
 //	params.go    the parameters and orders that they share; corrections.go: which older runs have changed
-//	plan.go      what a run is made of; quick.go: its timeouts; far.go: those on slow links
+//	plan.go      what a run is made of; timeouts.go: its timeouts; slow_links.go: those on slow links
 //	cluster.go   the nodes on their network; ending.go: when a run is over
 //	broker.go    the nodes, with producer.go, consumer.go and table.go
 //	client.go    joins a client to its node; transaction.go: a producer's transactions; disk.go: a broker's disk
 //	frames.go    finds the frames on a connection; kinds.go and marks.go name their packets; talk.go dissects them
 //	writes.go    where leaders have put records
-//	history.go   what became of each record; survey.go: what the logs hold; remains.go: what a crash leaves
+//	history.go   what became of each record; members.go: who was in each generation of a group
+//	look.go      reads logs without changing the run; survey.go: what they hold; leaders.go: who leads them
+//	remains.go   what a crash leaves; losses.go: the acknowledged records that it has cost
 //	view.go      the lab.World, and the states of nodes; notes.go, moments.go and trace.go: the words for what happens
-//	*card.go     the cards; signs.go: their legend; client_facts.go: what Inspect says of clients
+//	*card.go     the cards; signs.go: their legend; inspect.go: what Inspect says
 //	metrics.go   the figures; checks.go: the verdicts
 //	outside.go   settings and advice for programs that come by the bridge
 //	lane.go      Kafka's part in queue/compare

@@ -59,7 +59,7 @@ func (w *cluster) parted() bool {
 
 // knows says whether a broker has the other end of a producer's stream: after a crash it has not.
 func (w *cluster) knows(s *sim.Stream, producer int) (found bool) {
-	if role, member := w.split(s.Peer()); role == 'b' && w.brokers.Host(member) != nil {
+	if role, member := w.split(s.Peer()); role == roleBroker && w.brokers.Host(member) != nil {
 		w.brokers.Host(member).Streams(func(end *sim.Stream) bool {
 			found = end.Peer() == w.producerID(producer) && end.PeerPort() == s.LocalPort()
 			return !found
@@ -98,9 +98,6 @@ func (w *cluster) awaitsJoin() bool {
 	}
 	return false
 }
-
-// kafkaPatience is the request timeout of clients whose plan has none.
-const kafkaPatience = 30 * sim.Second
 
 // awaitsTimeout says whether records are left for a consumer whose request a broker's crash may have
 // swallowed, where clients give a request up later than a silence ends a run.
@@ -146,4 +143,17 @@ func (w *cluster) atLongWork() bool {
 		}
 	}
 	return false
+}
+
+// length bounds how long a run goes on: some time beyond all that its
+// producers send and its consumers work on.
+func length(v lab.Values) sim.Time {
+	each := sim.Time(0)
+	for _, p := range v.Settings(true) {
+		switch p.Name {
+		case "every", "work", "slow":
+			each += v.Time(p.Name)
+		}
+	}
+	return 120*sim.Second + sim.Time(v.Int("records")*v.Int("producers"))*each + 100*(v.Time("delay")+v.Time("jitter"))
 }

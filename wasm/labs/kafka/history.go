@@ -22,11 +22,11 @@ type history struct {
 	rebalances  int
 
 	writes []write // in their order
-	looked int     // records of the logs, to find those
+	looked int     // how many records were read from the logs to find the writes
 
-	generations []int32 // of the groups
-	members     int32   // of the group that began one last
-	rolls       []roll  // of all generations, in their order
+	generations []int32      // of the groups
+	members     int32        // the size of the group that rebalanced last
+	memberships []membership // of all generations, in their order
 	leaves      []leave
 
 	owners     map[owned]owner                // only looked up
@@ -50,7 +50,7 @@ type partitionPast struct {
 	epoch     int32                     // the highest leader epoch
 	leader    int                       // in that epoch
 	terms     int                       // how often somebody became its leader
-	searched  int                       // of them, the last one whose log was looked through for lost records
+	searched  int                       // the value of terms when the leader's log was last searched for lost records
 	disputed  int64                     // the offset behind what deposed leaders have written
 	lost      []int                     // that were found missing then
 	inSync    []inSync
@@ -194,17 +194,4 @@ func (h *history) leads(topic int, partition, epoch int32, broker int) {
 func (h *history) watermark(topic int, partition int32, at int64) {
 	p := h.partition(topic, partition)
 	p.watermark = max(p.watermark, at)
-}
-
-// note packs what a note is about: a record (or a topic) and where it is. Of
-// the partition it keeps 8 bits, of the offset 24: enough for the eye.
-func note(number int, partition int32, offset int64) int64 {
-	return int64(number)<<32 | int64(uint8(partition))<<24 | offset&unknownOffset
-}
-
-// unknownOffset is how a note keeps -1.
-const unknownOffset = 1<<24 - 1
-
-func unpack(value int64) (number int, partition int32, offset int64) {
-	return int(value >> 32), int32(uint8(value >> 24)), value & unknownOffset
 }

@@ -14,12 +14,12 @@ func TestNotes(t *testing.T) {
 		partition int32
 		offset    int64
 	}{{0, 0, 0}, {1 << 30, 255, 1<<24 - 2}, {7, 3, 12}} {
-		n, p, o := unpack(note(x.number, x.partition, x.offset))
+		n, p, o := unpack(pack(x.number, x.partition, x.offset))
 		if n != x.number || p != x.partition || o != x.offset {
 			t.Errorf("%v came back as %d, %d, %d", x, n, p, o)
 		}
 	}
-	if _, _, o := unpack(note(1, 0, -1)); o != unknownOffset {
+	if _, _, o := unpack(pack(1, 0, -1)); o != unknownOffset {
 		t.Errorf("an unknown offset is %d", o)
 	}
 }

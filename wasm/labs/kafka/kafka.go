@@ -3,7 +3,6 @@ package kafka
 import (
 	"fmt"
 
-	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/lab"
@@ -94,27 +93,6 @@ var Kafka = lab.Lab{
 	States: clusterStates, Signs: logSigns, Kinds: clusterKinds, Layout: "columns", SpeedPermille: 250,
 	Orders: []lab.Button{orderOneMore, orderToLeave, orderToJoin},
 	Build:  buildKafka,
-}
-
-var codecNames = [...]string{batch.None: "none", batch.Gzip: "gzip", batch.Snappy: "snappy", batch.LZ4: "lz4", batch.Zstd: "zstd"}
-
-func codecParam() lab.Param {
-	p := lab.Param{Name: "codec", Kind: lab.Choice, Label: lab.Text{En: "Compression", Zh: "压缩"},
-		Help: lab.Text{En: "How producers compress their batches. Brokers keep them as they are.", Zh: "生产者怎样压缩批次。代理原样保存，不解压。"}}
-	for _, name := range codecNames {
-		p.Choices = append(p.Choices, lab.Option{Value: name, Label: lab.Plain(name)})
-	}
-	p.Choices[0].Label = lab.Text{En: "none", Zh: "不压缩"}
-	return p
-}
-
-func codecOf(v lab.Values) batch.Codec {
-	for codec, name := range codecNames {
-		if v.Choice("codec") == name {
-			return batch.Codec(codec)
-		}
-	}
-	return batch.None
 }
 
 func buildKafka(v lab.Values, seed uint64) (*lab.World, error) {

@@ -74,7 +74,7 @@ func (w *cluster) kind(from, to sim.NodeID, api int16, answer bool) uint8 {
 		return kindAck
 	case api == apiProduce:
 		return kindProduce
-	case api == apiFetch && mine == 'b' && theirs == 'b':
+	case api == apiFetch && mine == roleBroker && theirs == roleBroker:
 		return kindCopy
 	case api == apiFetch && answer:
 		return kindRecords

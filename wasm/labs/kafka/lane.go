@@ -50,7 +50,7 @@ var laneStates = [...]uint8{stateIdle: messages.LaneIdle, stateBusy: messages.La
 // waitAt are the records that a broker has and the group has not committed.
 func (w *cluster) waitAt(node sim.NodeID) (numbers []int) {
 	role, member := w.split(node)
-	if role != 'b' {
+	if role != roleBroker {
 		return nil
 	}
 	b := w.brokers.Member(member)
@@ -70,13 +70,4 @@ func (w *cluster) waitAt(node sim.NodeID) (numbers []int) {
 		})
 	}
 	return numbers
-}
-
-func (w *cluster) worksOn(member int) (messages.Work, bool) {
-	r := w.consumers.Member(member)
-	if r == nil || !r.busy {
-		return messages.Work{}, false
-	}
-	number, _ := w.history.Number(r.value)
-	return messages.Work{Number: number, Since: r.began, Until: r.began + w.plan.work(member)}, true
 }

@@ -25,12 +25,3 @@ func (w *cluster) metrics() []lab.Metric {
 	}...)
 	return append(metrics, lab.Traffic(w.net)...)
 }
-
-// shownLost are the records that count as written and are lost. Those that nobody acknowledges
-// may be on their way until the run is over.
-func (w *cluster) shownLost() []int {
-	if w.unconfirmed() && w.over() {
-		return w.survey().unheld
-	}
-	return w.lost()
-}

@@ -9,7 +9,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// The notes of nodes. The value of most is what note packs.
+// The notes of nodes. The value of most is what pack makes.
 const (
 	noteSent      uint16 = iota // record
 	noteAcked                   // record, partition, offset
@@ -53,7 +53,7 @@ func (w *cluster) told(h *sim.Host, member int, e *broker.Event) {
 	}
 	// A lone broker agrees with itself: that goes without saying.
 	alone := w.plan.brokers == 1
-	say := func(code uint16, offset int64) { h.Note(code, note(topic, e.Part, offset)) }
+	say := func(code uint16, offset int64) { h.Note(code, pack(topic, e.Part, offset)) }
 	switch e.Kind {
 	case broker.Controller:
 		if !alone {
@@ -117,8 +117,8 @@ func (w *cluster) told(h *sim.Host, member int, e *broker.Event) {
 	case broker.Rebalanced:
 		if group := slices.Index(w.history.Groups, e.Group); group >= 0 && w.history.generation(group, e.Epoch) {
 			w.history.members = e.Count
-			h.Note(noteRebalanced, note(group, 0, int64(e.Epoch)))
-			w.callRoll(member, group)
+			h.Note(noteRebalanced, pack(group, 0, int64(e.Epoch)))
+			w.rememberMembers(member, group)
 		}
 	case broker.Failed:
 		say(noteBroken, 0)
@@ -217,8 +217,21 @@ func (w *cluster) say(e *sim.Event) lab.Text {
 // onRepetition is what a leader does with records that it has already. If it has followers,
 // the producer may have sent them again because these have not copied them.
 func (w *cluster) onRepetition() lab.Text {
-	if w.copies() > 1 {
+	if w.replicas() > 1 {
 		return lab.Text{En: "writes nothing, and acknowledges as soon as every replica in sync has it", Zh: "不再写，等所有同步副本都有了就确认"}
 	}
 	return lab.Text{En: "writes nothing, and acknowledges again", Zh: "不再写，只重新确认"}
+}
+
+// pack is the value of a note about a record (or a topic) and where it is. It keeps 8 bits of
+// the partition and 24 of the offset.
+func pack(number int, partition int32, offset int64) int64 {
+	return int64(number)<<32 | int64(uint8(partition))<<24 | offset&unknownOffset
+}
+
+// unknownOffset is how a note keeps -1.
+const unknownOffset = 1<<24 - 1
+
+func unpack(value int64) (number int, partition int32, offset int64) {
+	return int(value >> 32), int32(uint8(value >> 24)), value & unknownOffset
 }

@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -47,8 +48,8 @@ func consumersParam(normal, most int64) lab.Param {
 		lab.Text{En: "How many programs read.", Zh: "有几个程序读取记录。"})
 }
 
-// fewConsumersParam is for labs that can do without consumers.
-func fewConsumersParam(most int64) lab.Param {
+// optionalConsumersParam is for labs that can do without consumers.
+func optionalConsumersParam(most int64) lab.Param {
 	p := consumersParam(0, most)
 	p.Min = 0
 	return p
@@ -130,4 +131,25 @@ func commitOf(v lab.Values) commitRule {
 		}
 	}
 	return commitNever
+}
+
+var codecNames = [...]string{batch.None: "none", batch.Gzip: "gzip", batch.Snappy: "snappy", batch.LZ4: "lz4", batch.Zstd: "zstd"}
+
+func codecParam() lab.Param {
+	p := lab.Param{Name: "codec", Kind: lab.Choice, Label: lab.Text{En: "Compression", Zh: "压缩"},
+		Help: lab.Text{En: "How producers compress their batches. Brokers keep them as they are.", Zh: "生产者怎样压缩批次。代理原样保存，不解压。"}}
+	for _, name := range codecNames {
+		p.Choices = append(p.Choices, lab.Option{Value: name, Label: lab.Plain(name)})
+	}
+	p.Choices[0].Label = lab.Text{En: "none", Zh: "不压缩"}
+	return p
+}
+
+func codecOf(v lab.Values) batch.Codec {
+	for codec, name := range codecNames {
+		if v.Choice("codec") == name {
+			return batch.Codec(codec)
+		}
+	}
+	return batch.None
 }

@@ -20,7 +20,7 @@ type producerNode struct {
 	client   *client.Client
 	producer *client.Producer
 	value    []byte // of the record that is being made
-	due      bool   // a record is
+	due      bool   // it is time for the next record
 	extra    int    // records that the visitor asked for
 	more     int    // those of them that come on top of the plan
 	txn      transaction
@@ -126,7 +126,7 @@ func (s *producerNode) make(h *sim.Host) {
 		topic = s.member
 	}
 	number := l.Begin(h.Now(), s.member, which, topic)
-	h.Note(noteSent, note(number, 0, 0))
+	h.Note(noteSent, pack(number, 0, 0))
 	s.value = l.Value(s.value[:0], number, p.size)
 	err := s.producer.Send(int64(h.Now()), client.Message{Topic: p.topics[topic], Partition: client.AnyPartition,
 		Key: messages.Key(which), Value: s.value, ID: uint64(number)})
@@ -136,7 +136,7 @@ func (s *producerNode) make(h *sim.Host) {
 	}
 	if err != nil {
 		l.Settle(h.Now(), number, messages.Failed, -1, -1)
-		s.noteEnd(h, noteFailed, note(number, 0, 0))
+		s.noteEnd(h, noteFailed, pack(number, 0, 0))
 	}
 }
 
@@ -169,10 +169,10 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 		if s.w.unconfirmed() {
 			l.Assumed++ // as by Assume, which would not keep the partition
 		}
-		s.noteEnd(h, noteAcked, note(int(e.ID), e.Partition, e.Offset))
+		s.noteEnd(h, noteAcked, pack(int(e.ID), e.Partition, e.Offset))
 	case client.Failed:
 		l.Settle(h.Now(), int(e.ID), messages.Failed, -1, -1)
-		s.noteEnd(h, noteFailed, note(int(e.ID), 0, 0))
+		s.noteEnd(h, noteFailed, pack(int(e.ID), 0, 0))
 	case client.Fatal:
 		s.why, s.txn.timedOut = e.Err, s.overdue(h.Now())
 	default:

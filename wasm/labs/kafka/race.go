@@ -19,36 +19,36 @@ type race struct {
 }
 
 // acked is how many of a producer's records count as written.
-func (r *race) acked(sender int) int { return r.w.history.acks[sender] }
+func (r *race) acked(producer int) int { return r.w.history.acks[producer] }
 
 // hearsAck starts a producer's clock with its first acknowledgement.
-func (r *race) hearsAck(sender int) {
+func (r *race) hearsAck(producer int) {
 	now := r.w.net.Now()
-	if r.acked(sender) == 1 {
-		r.first[sender], r.setUp[sender] = now, r.worked(sender)
+	if r.acked(producer) == 1 {
+		r.first[producer], r.setUp[producer] = now, r.worked(producer)
 	}
-	if now == r.first[sender] {
-		r.before[sender] = min(r.acked(sender), r.batch)
+	if now == r.first[producer] {
+		r.before[producer] = min(r.acked(producer), r.batch)
 	}
 }
 
 // began is when a producer's first record was acknowledged; 0: it was not yet.
-func (r *race) began(sender int) sim.Time { return r.first[sender] }
+func (r *race) began(producer int) sim.Time { return r.first[producer] }
 
 // timed is how many of a producer's records were written since then.
-func (r *race) timed(sender int) int { return r.acked(sender) - r.before[sender] }
+func (r *race) timed(producer int) int { return r.acked(producer) - r.before[producer] }
 
 // rate is how many records a second a producer gets written. Batches are acknowledged whole, so
 // it holds from one to the next, until that one is overdue.
-func (r *race) rate(sender int) int64 {
-	began := r.began(sender)
+func (r *race) rate(producer int) int64 {
+	began := r.began(producer)
 	if began == 0 || r.w.net.Now() <= began {
 		return 0
 	}
 	over := func(records int, until sim.Time) int64 {
 		return int64(records) * int64(sim.Second) / int64(max(until-began, 1))
 	}
-	return min(over(r.timed(sender), r.w.history.lastAck[sender]), over(r.timed(sender)+r.batch-1, r.w.net.Now()))
+	return min(over(r.timed(producer), r.w.history.lastAck[producer]), over(r.timed(producer)+r.batch-1, r.w.net.Now()))
 }
 
 // over says that both have written for long enough, and nobody is down.
@@ -98,11 +98,11 @@ func (r *race) state(node sim.NodeID) uint8 {
 	role, i := w.split(node)
 	var busy bool
 	switch role {
-	case 't':
+	case roleTable:
 		busy = w.tableDisks.Member(i).BusyUntil() > w.net.Now()
-	case 'b':
+	case roleBroker:
 		busy = w.disks.Member(i).BusyUntil() > w.net.Now()
-	case 'p':
+	case roleProducer:
 		s := w.producers.Member(i)
 		busy = s != nil && s.producer != nil && s.producer.Pending() > 0
 	}

@@ -60,7 +60,7 @@ var Disk = lab.Lab{
 		partitionsParam(1, 200),
 		lab.IntParam("brokers", 1, 1, 9, lab.Text{En: "Brokers", Zh: "代理服务器（Broker）数"},
 			lab.Text{En: "How many brokers share the log's partitions, each with a disk of its own.", Zh: "日志的分区由几台代理服务器（Broker）分担；每台都有自己的磁盘。"}),
-		fewConsumersParam(4),
+		optionalConsumersParam(4),
 		lab.SpanParam("time", 400*sim.Millisecond, 60*sim.Second, lab.Text{En: "Length", Zh: "时长"},
 			lab.Text{En: "How long both write. Beyond 250 ms of delay: ten round trips at least.", Zh: "双方写多久。延迟超过 250 毫秒时，至少写十个来回。"}),
 		sizeParam(100),

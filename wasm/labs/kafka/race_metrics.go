@@ -35,18 +35,18 @@ func (r *race) metrics() []lab.Metric {
 }
 
 // busy is for how many percent of the time a side's disks have worked, since its rate is counted.
-func (r *race) busy(sender int) float64 {
-	began := r.began(sender)
+func (r *race) busy(producer int) float64 {
+	began := r.began(producer)
 	if began == 0 {
 		return 0
 	}
-	return 100 * min(float64(max(r.worked(sender)-r.setUp[sender], 0))/float64(max(r.w.net.Now()-began, 1)), 1)
+	return 100 * min(float64(max(r.worked(producer)-r.setUp[producer], 0))/float64(max(r.w.net.Now()-began, 1)), 1)
 }
 
 // worked is how long a side's disks have worked so far, on average: without what they have yet to do.
-func (r *race) worked(sender int) (all sim.Time) {
+func (r *race) worked(producer int) (all sim.Time) {
 	disks, count := r.w.disks, r.w.plan.brokers
-	if r.w.writesTable(sender) {
+	if r.w.writesTable(producer) {
 		disks, count = r.w.tableDisks, 1
 	}
 	for i := range count {

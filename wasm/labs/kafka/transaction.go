@@ -98,8 +98,8 @@ type txnRecords struct {
 // forgetTransaction ends the transaction that a producer's last life left open:
 // the coordinator takes it back when the new life begins, unless the commit was
 // under way.
-func (w *cluster) forgetTransaction(now sim.Time, sender int) {
-	in := &w.inTxn[sender]
+func (w *cluster) forgetTransaction(now sim.Time, producer int) {
+	in := &w.inTxn[producer]
 	for _, number := range in.records {
 		if in.committing {
 			w.history.Doubt(number)

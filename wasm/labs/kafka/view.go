@@ -3,7 +3,6 @@ package kafka
 import (
 	"strconv"
 
-	"grapevine/protocols/kafka/broker"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -56,7 +55,7 @@ var clusterStates = []lab.State{
 // state is what a node is doing.
 func (w *cluster) state(node sim.NodeID) uint8 {
 	switch role, i := w.split(node); role {
-	case 'p':
+	case roleProducer:
 		if s := w.producers.Member(i); s != nil && s.producer != nil {
 			switch {
 			case s.why != nil:
@@ -65,7 +64,7 @@ func (w *cluster) state(node sim.NodeID) uint8 {
 				return stateBusy
 			}
 		}
-	case 'b':
+	case roleBroker:
 		b := w.brokers.Member(i)
 		if b == nil || b.broker == nil || !b.unfenced {
 			return stateApart
@@ -81,7 +80,7 @@ func (w *cluster) state(node sim.NodeID) uint8 {
 			}
 		}
 		return state
-	case 'c':
+	case roleConsumer:
 		r := w.consumers.Member(i)
 		switch {
 		case r == nil || r.consumer == nil || r.why != nil:
@@ -106,50 +105,4 @@ func (w *cluster) doing(e *sim.Event) lab.Doing {
 		return lab.Waiting
 	}
 	return lab.Unsaid
-}
-
-// inspect says what a node holds in its memory.
-func (w *cluster) inspect(node sim.NodeID) (facts []lab.Fact) {
-	add := func(label, value lab.Text) { facts = append(facts, lab.Fact{Label: label, Value: value}) }
-	switch role, i := w.split(node); role {
-	case 'p':
-		return w.producers.Member(i).facts()
-	case 'b':
-		b := w.brokers.Member(i)
-		if b.broker == nil {
-			add(lab.Text{En: "no broker, because", Zh: "没有代理，原因"}, lab.Plain(b.why.Error()))
-			break
-		}
-		controller, epoch := b.broker.Controller()
-		active := lab.Say("broker/%d, epoch %d", "broker/%d，纪元 %d", controller, epoch)
-		if controller < 0 {
-			active = lab.Say("none known, epoch %d", "还不知道，纪元 %d", epoch)
-		}
-		add(lab.Text{En: "active controller", Zh: "活动控制器"}, active)
-		for _, p := range b.broker.Partitions() {
-			if !internal(p.Topic) {
-				add(lab.Plain(p.Topic+"-"+itoa(p.Part)), replicaText(&p))
-			}
-		}
-		facts = append(facts, diskFacts(w.disks.Member(i))...)
-	case 't':
-		if t := w.tables.Member(i).table; t != nil {
-			add(lab.Text{En: "rows of the table", Zh: "表的行数"}, lab.Plain(strconv.Itoa(tableBytes/w.plan.size)))
-			add(lab.Text{En: "rows taken since it started", Zh: "启动以来收下的行"}, lab.Plain(strconv.FormatInt(t.Count(), 10)))
-			facts = append(facts, diskFacts(w.tableDisks.Member(i))...)
-		}
-	case 'c':
-		return w.consumers.Member(i).facts()
-	}
-	return facts
-}
-
-// replicaText is a replica in one line.
-func replicaText(p *broker.PartitionState) lab.Text {
-	role := lab.Text{En: "follows", Zh: "次级副本"}
-	if p.Leads {
-		role = lab.Text{En: "leads", Zh: "主副本"}
-	}
-	return lab.Say("%s, epoch %d; log start %d, high watermark %d, log end %d; in sync: %s", "%s，纪元 %d；日志起点 %d，高水位 %d，日志末端 %d；同步副本：%s",
-		role, p.LeaderEpoch, p.Start, p.HighWatermark, p.End, list(p.InSync))
 }

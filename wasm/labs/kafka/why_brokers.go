@@ -10,7 +10,7 @@ import (
 )
 
 // Why brokers do what they do: who leads, and who is in sync. The causes of what happens
-// to records are in why_records.go, those of what groups do in why_groups.go.
+// to records are in why_records.go, those of what groups do in why_groups.go and why_members.go.
 
 // whyEvent knows the causes of the notes that follow from a rule of Kafka's, and not simply
 // from the packet before them.
@@ -223,7 +223,7 @@ func (w *cluster) leaderless(past *lab.Past, at partitionID) lab.Causes {
 	case len(sets) == 0: // a lone broker
 	case 2*len(down) >= voters:
 		causes = lab.All(causes, lab.At(0, "too few controllers run to elect another", "运行中的控制器不过半，选不出新的主副本").Because(down))
-	case w.copies() == 1:
+	case w.replicas() == 1:
 		causes = lab.All(causes, lab.At(0, "the partition has no other replica", "这个分区没有别的副本").Because(past.Setting("replicas")))
 	case w.divided(past) != nil:
 		causes = lab.All(causes, lab.At(0, "too few controllers reach one another to elect another", "能互相联系的控制器不过半，选不出新的主副本").Because(w.divided(past)))
@@ -351,7 +351,7 @@ func programsWait() lab.Causes {
 // whyNode is why a node is in its state, where its last change does not say.
 func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.Causes {
 	role, member := w.split(node)
-	if awaited := w.awaited(past); awaited != nil && role != 'b' {
+	if awaited := w.awaited(past); awaited != nil && role != roleBroker {
 		return awaited
 	}
 	switch state := w.state(node); {
@@ -363,11 +363,11 @@ func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab
 		}
 	case state == stateFollows:
 		return past.Event(past.Last(nil, lab.Noted(node, noteFollows)))
-	case role == 'b' && state == stateIdle:
+	case role == roleBroker && state == stateIdle:
 		return lab.At(0, "it neither leads nor copies a partition that the lab's programs use", "实验里的程序用到的分区，它既不做主副本，也不复制")
-	case role == 'b' && state == stateApart:
+	case role == roleBroker && state == stateApart:
 		return lab.At(since.At, "it is fenced until the controller has its registration and its heartbeats", "控制器收到它的注册和心跳之前，它是被隔离的").Because(w.unheard(past, node, since.At, past.Now()))
-	case role == 'p' && state == stateApart:
+	case role == roleProducer && state == stateApart:
 		s, in := w.producers.Member(member), w.inTxn[member].records
 		causes := lab.At(since.At, "its client has given up for good: %s", "它的客户端彻底放弃了：%s", s.whyStopped())
 		switch {
@@ -377,7 +377,7 @@ func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab
 			return causes.Because(w.whyOverdue(past, node, w.history.All[in[0]].Sent, since.At))
 		}
 		return causes
-	case role == 'p' && state == stateBusy:
+	case role == roleProducer && state == stateBusy:
 		if waiting := w.history.Unsettled(member); waiting != nil {
 			en, zh := "it waits for the acknowledgement of #%d", "它在等 #%d 的确认"
 			if w.unconfirmed() {
@@ -385,13 +385,13 @@ func (w *cluster) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab
 			}
 			return lab.At(w.history.All[waiting[0]].Sent, en, zh, waiting[0]).Because(w.whyWaiting(past, waiting[0]))
 		}
-	case role == 'c' && state == stateBusy:
+	case role == roleConsumer && state == stateBusy:
 		return past.Event(past.Last(nil, lab.Noted(node, noteTaken)))
-	case role == 'p' && state == stateIdle:
+	case role == roleProducer && state == stateIdle:
 		return lab.At(0, "it waits for no acknowledgement, and has no record to send now", "它没有在等的确认，现在也没有要发的记录").Because(past.Told(past.Last(nil, lab.Noted(node, noteAcked, noteFailed))))
-	case role == 'c' && state == stateIdle:
+	case role == roleConsumer && state == stateIdle:
 		return w.whyIdle(past, node, w.consumers.Member(member))
-	case role == 'c' && past.Last(nil, lab.Noted(node, noteLeft)) == nil && w.consumers.Member(member).why == nil:
+	case role == roleConsumer && past.Last(nil, lab.Noted(node, noteLeft)) == nil && w.consumers.Member(member).why == nil:
 		causes := lab.At(0, "its program has not begun to read yet", "它的程序还没开始读")
 		if w.consumers.Member(member).away {
 			return causes.Because(w.left(past, node, past.Now()))

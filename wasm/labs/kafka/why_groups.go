@@ -10,21 +10,6 @@ import (
 
 // Why members get partitions or give them up, and why groups read a record twice, not yet, or never.
 
-// members are the consumers of a group.
-func (w *cluster) members(group int) (nodes []sim.NodeID) {
-	for i := range w.plan.consumers {
-		if w.history.Group(w.groupName(i)) == group {
-			nodes = append(nodes, w.consumerID(i))
-		}
-	}
-	return nodes
-}
-
-func (w *cluster) groupOf(consumer sim.NodeID) int {
-	_, member := w.split(consumer)
-	return w.history.Group(w.groupName(member))
-}
-
 // apart is what has kept a consumer from the brokers for some time.
 func (w *cluster) apart(past *lab.Past, consumer sim.NodeID, from, until sim.Time) (causes lab.Causes) {
 	for i := range w.plan.brokers {
@@ -64,23 +49,23 @@ func (w *cluster) whyForfeited(past *lab.Past, e *sim.Event) lab.Causes {
 	if joined == nil {
 		return nil
 	}
-	rolls := w.rollsOf(w.groupOf(e.Node), e)
-	for i := len(rolls) - 1; i > 0 && rolls[i].at > joined.At; i-- {
-		if causes := w.outwaited(past, e.Node, rolls[i-1], rolls[i]); causes != nil {
+	memberships := w.membershipsOf(w.groupOf(e.Node), e)
+	for i := len(memberships) - 1; i > 0 && memberships[i].at > joined.At; i-- {
+		if causes := w.outwaited(past, e.Node, memberships[i-1], memberships[i]); causes != nil {
 			return causes
 		}
 	}
 	hindered := lab.Or(w.apart(past, e.Node, joined.At, e.At), w.slowDisks(past, joined.At, e.At))
-	if n := len(rolls); w.plan.static && n > 0 && rolls[n-1].at > joined.At && rolls[n-1].has(e.Node) { // a static member stays one though it is late
-		return lab.At(rolls[n-1].at, "its group has begun a generation that it has missed", "消费者组进入了新的一代，它没有赶上").OnlyBecause(hindered, w.shortSession(past))
+	if n := len(memberships); w.plan.static && n > 0 && memberships[n-1].at > joined.At && memberships[n-1].has(e.Node) { // a static member stays one though it is late
+		return lab.At(memberships[n-1].at, "its group has begun a generation that it has missed", "消费者组进入了新的一代，它没有赶上").OnlyBecause(hindered, w.shortSession(past))
 	}
 	return lab.At(e.At, "its session with the coordinator has run out", "它与协调者的会话已超时").OnlyBecause(hindered, w.shortSession(past))
 }
 
 // whyNoShare is why a generation has given a member no partition.
 func (w *cluster) whyNoShare(past *lab.Past, e *sim.Event) lab.Causes {
-	rolls := w.rollsOf(w.groupOf(e.Node), e)
-	if n := len(rolls); n > 0 && len(rolls[n-1].members) <= int(w.plan.settings.Partitions) && slices.Contains(w.plan.consume.Assignors, client.CooperativeSticky) {
+	memberships := w.membershipsOf(w.groupOf(e.Node), e)
+	if n := len(memberships); n > 0 && len(memberships[n-1].members) <= int(w.plan.settings.Partitions) && slices.Contains(w.plan.consume.Assignors, client.CooperativeSticky) {
 		return lab.At(0, "others have to give up its partitions first: it gets them in a second round", "该归它的分区要先由别人交出来，下一轮才分给它").Because(past.Setting("assignor"))
 	}
 	return lab.At(0, "a partition has one owner in a group, and none is left", "一个分区在组里只归一个消费者，已经没有剩下的了").Because(past.Setting("partitions"))
@@ -180,7 +165,7 @@ func (w *cluster) whyAgain(past *lab.Past, e *sim.Event) lab.Causes {
 		until = max(first.At, other.At) // a commit that came later would have come too late
 	}
 	hindered := lab.Or(lab.All(w.apart(past, first.Node, began, until), w.leftRejoining(first.Node, first.At, until)), w.slowDisks(past, began, until),
-		w.dropped(past, first.Node, w.rollsOf(w.groupOf(first.Node), first)))
+		w.dropped(past, first.Node, w.membershipsOf(w.groupOf(first.Node), first)))
 	rule := past.Setting("commit")
 	if w.plan.commit == commitBefore {
 		rule = lab.At(0, "it commits before the work, but does not wait to hear that the commit has succeeded", "它在处理之前提交，但不等提交成功就开始处理")
@@ -404,7 +389,7 @@ func (w *cluster) whyBehind(past *lab.Past, at write, group int, leader sim.Node
 		number, _, _ := unpack(work.Value)
 		return lab.At(work.At, "%s, which reads partition %s, is still at work on #%d", "负责分区 %[2]s 的 %[1]s 还在处理 #%[3]d", name, where, number)
 	}
-	if dropped := w.dropped(past, owner, w.rollsOf(group, nil)); dropped != nil {
+	if dropped := w.dropped(past, owner, w.membershipsOf(group, nil)); dropped != nil {
 		return lab.At(0, "%s, which had partition %s, is no longer in the group", "原来负责分区 %[2]s 的 %[1]s 已经不在组里了", name, where).Because(dropped)
 	}
 	return lab.At(0, "%s, which reads partition %s, has not fetched it yet", "负责分区 %[2]s 的 %[1]s 还没有拉取到它", name, where).

@@ -1,7 +1,6 @@
 package kafka
 
 import (
-	"cmp"
 	"slices"
 
 	"grapevine/protocols/kafka/client"
@@ -11,78 +10,13 @@ import (
 
 // Why groups share their partitions out anew: who has come, and who has gone.
 
-// roll says who is in a generation of a group. The coordinator's note has only its number.
-type roll struct {
-	note    sim.EventID
-	at      sim.Time
-	group   int
-	members []groupMember
-	late    []string // ids of the members for which the rebalance has waited in vain
-}
-
-// groupMember is a consumer as a coordinator knows it: one that it has given up comes back as another.
-type groupMember struct {
-	node sim.NodeID
-	id   string
-}
-
-// leave is when a consumer began to leave, as it was told to.
-type leave struct {
-	node      sim.NodeID
-	at        sim.Time
-	rejoining bool     // it had asked for its group's next generation
-	back      sim.Time // when it began to read anew; 0 if it has not
-}
-
-// cameBack writes down that a consumer begins to read anew, if it had left.
-func (w *cluster) cameBack(node sim.NodeID) {
-	for i, l := range w.history.leaves {
-		if l.node == node && l.back == 0 {
-			w.history.leaves[i].back = w.net.Now()
-		}
-	}
-}
-
-// callRoll writes down who is in the generation that a broker has just made a note of.
-func (w *cluster) callRoll(coordinator, group int) {
-	r := roll{note: sim.EventID(w.net.Journal.Total()), at: w.net.Now(), group: group}
-	for _, g := range w.brokers.Member(coordinator).broker.Groups() {
-		if g.ID != w.history.Groups[group] {
-			continue
-		}
-		r.late = slices.Clone(g.Late)
-		for i := range w.plan.consumers {
-			for _, m := range g.Members {
-				if m.ClientID == clientID(i) {
-					r.members = append(r.members, groupMember{w.consumerID(i), cmp.Or(m.Instance, m.ID)})
-				}
-			}
-		}
-	}
-	w.history.rolls = append(w.history.rolls, r)
-}
-
-// rollsOf are a group's generations up to and including an event, or until now if that is nil.
-func (w *cluster) rollsOf(group int, until *sim.Event) (rolls []roll) {
-	for _, r := range w.history.rolls {
-		if r.group == group && (until == nil || r.note <= until.ID) {
-			rolls = append(rolls, r)
-		}
-	}
-	return rolls
-}
-
-func (r *roll) has(node sim.NodeID) bool {
-	return slices.ContainsFunc(r.members, func(m groupMember) bool { return m.node == node })
-}
-
 // whyRebalanced is who has come or gone since a group's last generation.
 func (w *cluster) whyRebalanced(past *lab.Past, e *sim.Event, group int) (causes lab.Causes) {
-	rolls := w.rollsOf(group, e)
-	if len(rolls) < 2 {
+	memberships := w.membershipsOf(group, e)
+	if len(memberships) < 2 {
 		return lab.At(e.At, "the group's first members have joined", "组里的第一批成员加入了")
 	}
-	before, now := rolls[len(rolls)-2], rolls[len(rolls)-1]
+	before, now := memberships[len(memberships)-2], memberships[len(memberships)-1]
 	for _, m := range before.members {
 		if !slices.Contains(now.members, m) {
 			causes = lab.All(causes, w.whyOut(past, m.node, before, now))
@@ -90,7 +24,7 @@ func (w *cluster) whyRebalanced(past *lab.Past, e *sim.Event, group int) (causes
 	}
 	for _, m := range now.members {
 		if !slices.Contains(before.members, m) {
-			causes = lab.All(causes, lab.At(e.At, "%s joins the group", "%s 加入消费者组", w.net.Name(m.node)).Because(w.dropped(past, m.node, rolls[:len(rolls)-1])))
+			causes = lab.All(causes, lab.At(e.At, "%s joins the group", "%s 加入消费者组", w.net.Name(m.node)).Because(w.dropped(past, m.node, memberships[:len(memberships)-1])))
 		}
 	}
 	if causes == nil && slices.Contains(w.plan.consume.Assignors, client.CooperativeSticky) {
@@ -109,17 +43,17 @@ func (w *cluster) whyRebalanced(past *lab.Past, e *sim.Event, group int) (causes
 }
 
 // dropped is why a consumer is not in the last of some generations; nil if it is, or never was in one.
-func (w *cluster) dropped(past *lab.Past, node sim.NodeID, rolls []roll) lab.Causes {
-	for i := len(rolls) - 1; i > 0 && !rolls[i].has(node); i-- {
-		if rolls[i-1].has(node) {
-			return w.whyOut(past, node, rolls[i-1], rolls[i])
+func (w *cluster) dropped(past *lab.Past, node sim.NodeID, memberships []membership) lab.Causes {
+	for i := len(memberships) - 1; i > 0 && !memberships[i].has(node); i-- {
+		if memberships[i-1].has(node) {
+			return w.whyOut(past, node, memberships[i-1], memberships[i])
 		}
 	}
 	return nil
 }
 
 // whyOut is why a member of one generation is not in the next.
-func (w *cluster) whyOut(past *lab.Past, node sim.NodeID, before, next roll) lab.Causes {
+func (w *cluster) whyOut(past *lab.Past, node sim.NodeID, before, next membership) lab.Causes {
 	if left := w.left(past, node, next.at); left != nil {
 		return left
 	}
@@ -130,7 +64,7 @@ func (w *cluster) whyOut(past *lab.Past, node sim.NodeID, before, next roll) lab
 
 // outwaited says that a rebalance has waited in vain for a member of one generation, and begun the
 // next without it; nil if not.
-func (w *cluster) outwaited(past *lab.Past, node sim.NodeID, before, next roll) lab.Causes {
+func (w *cluster) outwaited(past *lab.Past, node sim.NodeID, before, next membership) lab.Causes {
 	if !slices.ContainsFunc(before.members, func(m groupMember) bool { return m.node == node && slices.Contains(next.late, m.id) }) {
 		return nil
 	}

@@ -112,9 +112,9 @@ func (r *race) fullSegments() (n int) {
 // whyNode is why a server is at its disk, or is not. That ends by the clock, without an event.
 func (r *race) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
 	switch role, _ := r.w.split(node); {
-	case role == 'p':
+	case role == roleProducer:
 		return lab.At(0, "it keeps as many records under way as it may", "它总让尽可能多的记录在途").Because(past.Setting("batch"))
-	case role == 'c':
+	case role == roleConsumer:
 		return lab.At(0, "reading takes it no time", "它读记录不花时间")
 	case r.state(node) == stateIdle:
 		return lab.At(0, "its disk has done all that it was given", "交给磁盘的事都做完了")

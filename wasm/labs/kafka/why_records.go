@@ -73,18 +73,12 @@ func (w *cluster) ofRecord(number int, codes ...uint16) func(*sim.Event) bool {
 	return func(e *sim.Event) bool { return is(e) && int(e.Value>>32) == number }
 }
 
-func (at *write) where() partitionID { return partitionID{uint8(at.topic), at.partition} }
-
 // instant is when a record was written; 0 if that is not known.
 func (w *cluster) instant(past *lab.Past, at write) sim.Time {
 	if note := past.Find(at.note); note != nil {
 		return note.At
 	}
 	return 0
-}
-
-func (w *cluster) producerOf(number int) sim.NodeID {
-	return w.producerID(int(w.history.All[number].Producer))
 }
 
 // whyRecordNote is why a client says something of a record.
@@ -196,22 +190,6 @@ func (w *cluster) whyLost(past *lab.Past, at write) lab.Causes {
 		lab.At(note.At, "%s writes #%d, and %s does not copy it in time", "%s 写下了 #%d，%s 却没来得及复制", w.net.Name(note.Node), at.number, name).
 			Because(past.Between(note.Node, without.Node, note.At, without.At)),
 		past.WhyEvent(without))
-}
-
-// lacks says whether a partition's leader has another record where one was written, or none.
-func (w *cluster) lacks(at write) bool {
-	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
-	lacks := leader != nil && at.offset >= state.Start
-	if lacks && at.offset < state.End {
-		leader.look(&state, at.offset, at.offset+1, func(r logRecord) { lacks = r.number != at.number })
-	}
-	return lacks
-}
-
-// holds says whether a partition's leader has a record where it was written: a later election may bring back what one has lost.
-func (w *cluster) holds(at write) bool {
-	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
-	return leader != nil && at.offset >= state.Start && !w.lacks(at)
 }
 
 // sentAgain is why a record came to a leader once more.

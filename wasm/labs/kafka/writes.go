@@ -20,9 +20,9 @@ type write struct {
 	deposed   bool // another had taken its place, of which it did not know
 }
 
-// Of how many records a run writes that down, and one that is played to answer "why?": to
-// read the logs doubles the time that a record takes. Of later ones a run knows what their
-// producers are told.
+// For how many records a run keeps writes: an ordinary run, and one that is played to answer "why?".
+// Reading the logs doubles the time that a record takes. Of later records, a run knows only
+// what their producers are told.
 const (
 	maxLooked      = 1000
 	maxLookedAsked = 200_000
@@ -72,4 +72,22 @@ func (w *cluster) superseded(at write) bool {
 	return at.deposed && slices.ContainsFunc(w.writesOf(at.number), func(other write) bool {
 		return !other.deposed && !other.repeated && (acked < 0 || other.offset == acked)
 	})
+}
+
+func (at *write) where() partitionID { return partitionID{uint8(at.topic), at.partition} }
+
+// lacks says whether a partition's leader has another record where one was written, or none.
+func (w *cluster) lacks(at write) bool {
+	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
+	lacks := leader != nil && at.offset >= state.Start
+	if lacks && at.offset < state.End {
+		leader.look(&state, at.offset, at.offset+1, func(r logRecord) { lacks = r.number != at.number })
+	}
+	return lacks
+}
+
+// holds says whether a partition's leader has a record where it was written: a later election may bring back what one has lost.
+func (w *cluster) holds(at write) bool {
+	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
+	return leader != nil && at.offset >= state.Start && !w.lacks(at)
 }

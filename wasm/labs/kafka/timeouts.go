@@ -1,11 +1,8 @@
 package kafka
 
 import (
-	"cmp"
-
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/client"
-	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -41,17 +38,6 @@ func quickBroker(s broker.Settings) broker.Settings {
 	return s
 }
 
-// keepOwn says how a cluster of that many brokers keeps Kafka's own topics:
-// what groups have committed, and what becomes of transactions. A partition of
-// each is enough for a lab. There are three replicas, as by default in Kafka,
-// if the lab says nothing else; and transactions go on without one of them.
-func keepOwn(s broker.Settings, brokers int) broker.Settings {
-	replicas := int16(min(cmp.Or(int(s.OffsetsReplication), 3), brokers))
-	s.OffsetsPartitions, s.OffsetsReplication = 1, replicas
-	s.TxnPartitions, s.TxnReplication, s.TxnMinInsync = 1, replicas, min(max(int32(replicas)-1, 1), 2)
-	return s
-}
-
 func quickConsumer(link sim.Link) client.ConsumerConfig {
 	return client.ConsumerConfig{Reset: client.ResetEarliest, SessionMicros: quickSession(link), HeartbeatMicros: int64(700 * sim.Millisecond), RebalanceMicros: int64(5 * sim.Second)}
 }
@@ -67,15 +53,5 @@ func (p *plan) awaitMembers() {
 	}
 }
 
-// length bounds how long a run goes on: some time beyond all that its
-// producers send and its consumers work on.
-func length(v lab.Values) sim.Time {
-	each := sim.Time(0)
-	for _, p := range v.Settings(true) {
-		switch p.Name {
-		case "every", "work", "slow":
-			each += v.Time(p.Name)
-		}
-	}
-	return 120*sim.Second + sim.Time(v.Int("records")*v.Int("producers"))*each + 100*(v.Time("delay")+v.Time("jitter"))
-}
+// kafkaPatience is the request timeout of clients whose plan has none.
+const kafkaPatience = 30 * sim.Second

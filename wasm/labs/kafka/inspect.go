@@ -4,10 +4,56 @@ import (
 	"cmp"
 	"strconv"
 
+	"grapevine/protocols/kafka/broker"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
 )
 
-// What the inspector says of producers and consumers.
+// inspect says what a node holds in its memory.
+func (w *cluster) inspect(node sim.NodeID) (facts []lab.Fact) {
+	add := func(label, value lab.Text) { facts = append(facts, lab.Fact{Label: label, Value: value}) }
+	switch role, i := w.split(node); role {
+	case roleProducer:
+		return w.producers.Member(i).facts()
+	case roleBroker:
+		b := w.brokers.Member(i)
+		if b.broker == nil {
+			add(lab.Text{En: "no broker, because", Zh: "没有代理，原因"}, lab.Plain(b.why.Error()))
+			break
+		}
+		controller, epoch := b.broker.Controller()
+		active := lab.Say("broker/%d, epoch %d", "broker/%d，纪元 %d", controller, epoch)
+		if controller < 0 {
+			active = lab.Say("none known, epoch %d", "还不知道，纪元 %d", epoch)
+		}
+		add(lab.Text{En: "active controller", Zh: "活动控制器"}, active)
+		for _, p := range b.broker.Partitions() {
+			if !internal(p.Topic) {
+				add(lab.Plain(p.Topic+"-"+itoa(p.Part)), replicaText(&p))
+			}
+		}
+		facts = append(facts, diskFacts(w.disks.Member(i))...)
+	case roleTable:
+		if t := w.tables.Member(i).table; t != nil {
+			add(lab.Text{En: "rows of the table", Zh: "表的行数"}, lab.Plain(strconv.Itoa(tableBytes/w.plan.size)))
+			add(lab.Text{En: "rows taken since it started", Zh: "启动以来收下的行"}, lab.Plain(strconv.FormatInt(t.Count(), 10)))
+			facts = append(facts, diskFacts(w.tableDisks.Member(i))...)
+		}
+	case roleConsumer:
+		return w.consumers.Member(i).facts()
+	}
+	return facts
+}
+
+// replicaText is a replica in one line.
+func replicaText(p *broker.PartitionState) lab.Text {
+	role := lab.Text{En: "follows", Zh: "次级副本"}
+	if p.Leads {
+		role = lab.Text{En: "leads", Zh: "主副本"}
+	}
+	return lab.Say("%s, epoch %d; log start %d, high watermark %d, log end %d; in sync: %s", "%s，纪元 %d；日志起点 %d，高水位 %d，日志末端 %d；同步副本：%s",
+		role, p.LeaderEpoch, p.Start, p.HighWatermark, p.End, list(p.InSync))
+}
 
 func fact(label, value lab.Text) lab.Fact { return lab.Fact{Label: label, Value: value} }
 
@@ -79,4 +125,19 @@ func translated(state string) lab.Text {
 		}
 	}
 	return lab.Plain(state)
+}
+
+// diskFacts is what the inspector says of a disk.
+func diskFacts(d *sim.Disk) (facts []lab.Fact) {
+	s := d.Begun()
+	add := func(label, value lab.Text) { facts = append(facts, lab.Fact{Label: label, Value: value}) }
+	add(lab.Text{En: "disk: writes", Zh: "磁盘：写"}, lab.Say("%d, of %d bytes", "%d 次，共 %d 字节", s.Writes, s.WriteBytes))
+	add(lab.Text{En: "disk: reads", Zh: "磁盘：读"}, lab.Say("%d, of %d bytes", "%d 次，共 %d 字节", s.Reads, s.ReadBytes))
+	add(lab.Text{En: "disk: moves of the head", Zh: "磁盘：磁头移动"}, lab.Say("%d", "%d 次", s.Seeks))
+	add(lab.Text{En: "disk: busy for", Zh: "磁盘：工作时间"}, lab.Plain(s.Busy.String()))
+	add(lab.Text{En: "disk: not written yet", Zh: "磁盘：还没写的"}, lab.Say("%d bytes", "%d 字节", unwritten(d)))
+	if d.Slow() > 1 {
+		add(lab.Text{En: "disk: slowed down", Zh: "磁盘：变慢"}, lab.Say("%d times", "%d 倍", d.Slow()))
+	}
+	return facts
 }

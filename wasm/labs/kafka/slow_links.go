@@ -5,7 +5,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// The timeouts of quick.go are made for short links. Over longer ones no vote and no answer would
+// The timeouts of timeouts.go are made for short links. Over longer ones no vote and no answer would
 // come in time, where Kafka's own timeouts would do; so they grow with the delay, and with
 // what a link has to carry.
 
@@ -18,7 +18,7 @@ const (
 // A packet that is reordered takes twice as long. The timeouts allow for this share of such packets.
 const fewReordered = sim.Certain / 5
 
-// beyond is how much longer than such a delay packets may take.
+// beyond is by how much a link's packets may take longer than near; 0 if they do not.
 func beyond(link sim.Link, near sim.Time) sim.Time {
 	takes := link.Delay + link.Jitter
 	if link.Reorder > fewReordered {
@@ -37,9 +37,9 @@ func lossStall(v lab.Values) sim.Time {
 	return 200 * sim.Second * sim.Time(lab.Physics(v).Loss) / sim.Time(sim.Certain)
 }
 
-// bePatient lengthens the other timeouts. To open a connection and ask twice takes six delays; a
-// decision of the controller eight, for which a broker waits half a session.
-func (p *plan) bePatient() {
+// lengthenTimeouts fits the plan's timeouts to its link. To open a connection and ask twice takes six
+// delays. A decision of the controller takes eight, and a broker waits half a session for it.
+func (p *plan) lengthenTimeouts() {
 	if p.brokers > 1 {
 		more := int64(beyond(p.link, nearBrokers))
 		p.settings.ElectionMicros += 6 * more
