@@ -9,22 +9,6 @@ import (
 	"grapevine/wasm/labs/messages"
 )
 
-// brokerCard shows a broker alone with its exchanges, and one of a cluster with what
-// it has of each queue. So does one where it counts what waits before what, or together.
-func (w *world) brokerCard(member int, b *rabbitmq.Broker, up bool) lab.Card {
-	p := &w.plan
-	card := lab.Card{}
-	if p.brokers > 1 || p.topology.exchange == "" && len(p.vhosts) == 1 && (p.urgent > 0 || p.together > 1 || p.transacting > 0) {
-		card.Rows = w.brokerRows(member, b, up)
-	} else {
-		card.Board = w.board(b, up)
-	}
-	if p.transacting > 0 {
-		card.Rows = append(card.Rows, w.gatheredRow(b))
-	}
-	return card
-}
-
 // board is exchanges on the left and queues on the right, as one draws them. What the
 // latest message went along is lit.
 func (w *world) board(b *rabbitmq.Broker, up bool) *lab.Board {
@@ -134,20 +118,4 @@ func (d *drawing) draw(lights bool) {
 			d.line(d.queues[q.Name], to, "", false)
 		}
 	}
-}
-
-// gatheredRow shows what was published in transactions, and is in no queue yet.
-func (w *world) gatheredRow(b *rabbitmq.Broker) lab.Row {
-	row := lab.Row{Label: lab.Text{En: "not committed", Zh: "还没提交"}, Room: min(w.plan.together, messages.Shown), Sample: w.sample()}
-	for _, body := range b.Gathered() {
-		if len(row.Cells) == messages.Shown {
-			row.More++
-			continue
-		}
-		cell := signSent.Cell
-		number, _ := w.Number(body)
-		cell.Text = w.name(number)
-		row.Cells = append(row.Cells, cell)
-	}
-	return row
 }

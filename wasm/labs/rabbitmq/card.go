@@ -36,8 +36,7 @@ func (w *world) card(node sim.NodeID) lab.Card {
 	return lab.Card{}
 }
 
-// producerRow shows what became of a producer's messages, as nobody knows who does
-// not see all nodes.
+// producerRow shows what became of a producer's messages, which is more than the producer knows.
 func (w *world) producerRow(p *producer) lab.Row {
 	row := w.SentRow(p.member)
 	row.Label, row.Sample = w.in(p.vhost, row.Label), w.sample()
@@ -131,8 +130,8 @@ func roleIn(q *rabbitmq.QueueState, member int, up bool) lab.Text {
 	return lab.Text{En: "mirror, lacks older ones", Zh: "镜像队列，缺较早的消息"}
 }
 
-// heldCells are the messages of a queue, the next one first.
-// A mirror has those that consumers have as its master has them.
+// heldCells are the messages of a queue, the next one first. A mirror marks as Again what
+// its master has given to a consumer, so these are shown as unacknowledged.
 func (w *world) heldCells(b *rabbitmq.Broker, vhost, queue string, mirrors bool) (cells []lab.Cell, more int) {
 	front, more := b.Front(vhost, queue, messages.Shown)
 	for _, m := range front {
@@ -188,55 +187,50 @@ func (w *world) consumerRows(c *consumer, up bool) []lab.Row {
 	return []lab.Row{row}
 }
 
-func (w *world) inspect(node sim.NodeID) (facts []lab.Fact) {
-	p, s, c := w.split(node)
-	add := func(en, zh string, n int) { facts = append(facts, lab.NumberFact(lab.Text{En: en, Zh: zh}, n)) }
-	session := func(c *client) {
-		at := lab.Plain("-")
-		if c.isOpen() {
-			at = lab.Say("to broker/%d", "连到 broker/%d", c.at)
-		}
-		facts = append(facts, lab.Fact{Label: lab.Text{En: "connection", Zh: "连接"}, Value: at})
-		if c.closedFor != "" {
-			facts = append(facts, lab.Fact{Label: lab.Text{En: "the broker closed its channel", Zh: "代理关闭信道的原因"}, Value: lab.Plain(c.closedFor)})
-		}
+// brokerCard shows a lone broker as a board of exchanges and queues. It has a row for each queue instead
+// in a cluster, and where a run on the default exchange is about priorities or transactions.
+func (w *world) brokerCard(member int, b *rabbitmq.Broker, up bool) lab.Card {
+	p := &w.plan
+	card := lab.Card{}
+	if p.brokers > 1 || p.topology.exchange == "" && len(p.vhosts) == 1 && (p.urgent > 0 || p.together > 1 || p.transacting > 0) {
+		card.Rows = w.brokerRows(member, b, up)
+	} else {
+		card.Board = w.board(b, up)
 	}
-	switch {
-	case p != nil:
-		session(&p.client)
-		add("messages published", "已发布的消息", w.Made[p.member]+w.Ordered[p.member])
-		add("not confirmed yet", "尚未确认的消息", w.Waiting[p.member])
-	case s != nil && s.broker != nil:
-		w.eachQueue(s.broker, func(vhost string, q *rabbitmq.QueueState) {
-			facts = append(facts, lab.Fact{Label: w.in(vhost, lab.Plain(q.Name)), Value: s.has(vhost, q)})
-		})
-		if kept := w.outboxOf(s.broker); len(kept) > 0 && w.net.Up(node) {
-			facts = append(facts, lab.Fact{Label: lab.Text{En: "kept until the queue confirms", Zh: "留着等队列确认的消息"}, Value: lab.Plain(lab.Numbers(kept))})
-		}
-		for _, vhost := range w.plan.vhosts {
-			for _, x := range s.broker.Exchanges(vhost) {
-				for _, b := range x.Bindings {
-					facts = append(facts, lab.Fact{Label: w.in(vhost, lab.Say("%s (%s)", "%s（%s）", x.Name, x.Type)), Value: lab.Plain("→ " + b.To + " " + b.Key)})
-				}
-			}
-		}
-	case c != nil:
-		session(&c.client)
-		add("prefetched", "预取的消息", len(c.inbox))
+	if p.transacting > 0 {
+		card.Rows = append(card.Rows, w.gatheredRow(b))
 	}
-	return facts
+	return card
 }
 
-// has says what a broker has of a queue. Only the one that serves it knows of its consumers.
-func (s *server) has(vhost string, q *rabbitmq.QueueState) lab.Text {
-	_, copies := s.broker.Front(vhost, q.Name, 0)
-	switch {
-	case q.Unread:
-		return onDisk
-	case q.Leader != s.member:
-		return lab.Say("led by broker/%d; copies here: %d", "由 broker/%d 负责；这里存有 %d 条", q.Leader, copies)
-	case !q.Serves:
-		return lab.Say("is not served; copies here: %d", "不提供服务；这里存有 %d 条", copies)
+// gatheredRow shows what was published in transactions, and is in no queue yet.
+func (w *world) gatheredRow(b *rabbitmq.Broker) lab.Row {
+	row := lab.Row{Label: lab.Text{En: "not committed", Zh: "还没提交"}, Room: min(w.plan.together, messages.Shown), Sample: w.sample()}
+	for _, body := range b.Gathered() {
+		if len(row.Cells) == messages.Shown {
+			row.More++
+			continue
+		}
+		cell := signSent.Cell
+		number, _ := w.Number(body)
+		cell.Text = w.name(number)
+		row.Cells = append(row.Cells, cell)
 	}
-	return lab.Say("%d ready, %d unacknowledged, consumers: %d", "%d 条就绪，%d 条未确认，消费者 %d 个", q.Ready, q.Unacked, q.Consumers)
+	return row
+}
+
+// name is what a cell says of a message.
+func (w *world) name(number int) lab.Text {
+	if number >= 0 && w.isUrgent(number) {
+		return lab.Plain(messages.Name(number).En + "!")
+	}
+	return messages.Name(number)
+}
+
+// sample is as long as most names.
+func (w *world) sample() lab.Text {
+	if w.plan.urgent > 0 {
+		return lab.Plain(messages.Sample.En + "!")
+	}
+	return messages.Sample
 }

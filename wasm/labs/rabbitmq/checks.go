@@ -48,7 +48,7 @@ func (w *world) checkKept() lab.Check {
 			case allDropped && unconfirmed:
 				return lab.Say("the broker had taken %s and then threw "+them+" away: %d of %d messages (#%d: %s)", "代理收下了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
 					list, n, len(w.All), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
-			case allDropped && all(func(b *became) bool { return b.droppedFor == reasons[rabbitmq.TooMany] }):
+			case allDropped && all(func(b *became) bool { return b.droppedFor == dropCodes[rabbitmq.TooMany] }):
 				return lab.Say("the broker had confirmed %s and then threw "+them+" away, as the queue was full: %d of %d messages", "代理确认了 %s，后来因为队列满了又把它们丢掉：%[3]d 条消息里有 %[2]d 条", list, n, len(w.All))
 			case allDropped:
 				return lab.Say("the broker had confirmed %s and then threw "+them+" away: %d of %d messages (#%d: %s)", "代理确认了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
@@ -73,7 +73,7 @@ func byCount(n int, one, many string) string {
 // isPutAside says whether a message was dropped because it is a bad one, and not for want of room or time.
 func (w *world) isPutAside(number int) bool {
 	reason := w.became[number].droppedFor
-	return w.plan.bad > 0 && (reason == reasons[rabbitmq.Rejected] || reason == reasons[rabbitmq.DeliveryLimit])
+	return w.plan.bad > 0 && (reason == dropCodes[rabbitmq.Rejected] || reason == dropCodes[rabbitmq.DeliveryLimit])
 }
 
 // ended says what became of the messages of a run that has lost none.
@@ -110,7 +110,7 @@ func (w *world) ended() lab.Text {
 	return text
 }
 
-// fromEveryQueue follows the count of messages that were worked on, where it leaves out some that
+// fromEveryQueue qualifies the count of messages that were worked on, if that leaves out some which
 // were worked on from one queue and not from another.
 func (w *world) fromEveryQueue(done int) lab.Text {
 	if !slices.ContainsFunc(w.became, func(b became) bool { return b.read != 0 && b.queues&^b.read != 0 }) {
@@ -155,7 +155,7 @@ func (w *world) checkRouted() lab.Check {
 		}}
 }
 
-// checkOnce: acknowledged is acknowledged.
+// checkOnce: no queue's consumers work on a message twice.
 func (w *world) checkOnce() lab.Check {
 	return lab.Check{Name: "once", Kind: lab.Always,
 		Claim: lab.Text{En: "No message is worked on twice.", Zh: "没有消息被处理两次。"},
@@ -177,8 +177,8 @@ type copyIn struct {
 	queue  string
 }
 
-// cannot counts that a queue's copy of a message could not be worked on.
-func (w *world) cannot(number int, queue string) {
+// countRefusal counts that a queue's copy of a message could not be worked on.
+func (w *world) countRefusal(number int, queue string) {
 	b, it := &w.became[number], copyIn{number, queue}
 	w.rounds[it]++
 	b.rounds = max(b.rounds, w.rounds[it])

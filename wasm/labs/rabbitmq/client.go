@@ -27,7 +27,7 @@ type client struct {
 	connected bool   // as the trail has it
 	closedFor string // why it did so last
 	hears     func(h *sim.Host, e *amqp.Event)
-	event     amqp.Event // which it hears now
+	event     amqp.Event // the current one; a field, so that passing it on allocates nothing
 }
 
 const (
@@ -139,4 +139,9 @@ func (c *client) tick(h *sim.Host) {
 func errOrder(who, whoZh string, known ...string) error {
 	list := `"` + strings.Join(known, `", "`) + `"`
 	return lab.Say(who+" take the orders %s", whoZh+"只接受命令 %s", list)
+}
+
+// resigned says whether a client has hung up for good.
+func (c *client) resigned() bool {
+	return c.conn != nil && c.amqp.State() == amqp.Ended && !c.w.plan.recovers
 }

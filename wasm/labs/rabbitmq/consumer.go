@@ -64,7 +64,7 @@ func (c *consumer) heard(h *sim.Host, e *amqp.Event) {
 	case amqp.Answered:
 		if _, ok := e.Method.(*amqp.BasicConsumeOk); ok {
 			c.ready, c.asking = true, c.asking-1
-			c.begins(h)
+			c.noteVhost(h)
 		}
 	case amqp.Cancelled: // the queue has no master for a while
 		c.ready = false
@@ -73,7 +73,7 @@ func (c *consumer) heard(h *sim.Host, e *amqp.Event) {
 		number, _ := c.w.Number(e.Message.Body)
 		c.w.served[c.member] = true
 		c.step(h, messages.Gets, number, e.Consumer)
-		c.queues(h, number)
+		c.noteIfBehind(h, number)
 		c.inbox = append(c.inbox, delivery{c.amqp, e.Tag, e.Consumer, number, e.Again})
 		c.begin(h)
 	case amqp.Closed, amqp.Over:
@@ -102,7 +102,7 @@ func (c *consumer) begin(h *sim.Host) {
 	for len(c.inbox) > 0 && len(c.jobs) == 0 {
 		d := c.inbox[0]
 		c.inbox = slices.Delete(c.inbox, 0, 1)
-		c.hastens(&d)
+		c.countOvertaking(&d)
 		work := messages.WorkOf(c.w.plan.work, c.w.plan.slow, c.member)
 		if work == 0 {
 			c.answer(h, &d)
@@ -132,7 +132,7 @@ func (c *consumer) answer(h *sim.Host, j *delivery) {
 	w, now := c.w, int64(h.Now())
 	answers := !w.plan.noAck && c.isOpen() && j.by == c.amqp
 	if bad := w.plan.bad; bad > 0 && j.number >= 0 && j.number%bad == bad-1 {
-		w.cannot(j.number, j.queue)
+		w.countRefusal(j.number, j.queue)
 		h.Note(noteCannot, int64(j.number))
 		if answers {
 			c.amqp.Nack(now, j.tag, false, w.plan.requeue)

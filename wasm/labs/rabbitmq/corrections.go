@@ -23,7 +23,7 @@ func ofClients(a lab.Action) bool {
 	return !strings.Contains(a.Do, "broker") && (strings.Contains(a.Do, "producer") || strings.Contains(a.Do, "consumer"))
 }
 
-// troublesBrokers says whether brokers may meet at other instants than in those of the lab's own runs that were right.
+// troublesBrokers says whether brokers may leave or come back otherwise than in three presets, whose runs were right.
 func troublesBrokers(v lab.Values, script []lab.Action) bool {
 	if lab.IsRun(v, script, oneLate, lateMirror("crash broker/0")) || lab.IsRun(v, script, twoPaused, oneOfTwo) || lab.IsRun(v, script, quorumHalves, splits) {
 		return false
@@ -180,6 +180,32 @@ func endsUnserved(v lab.Values, script []lab.Action) bool {
 		return 2*gone >= v.Int("brokers") && !lab.IsRun(v, script, twoPaused, oneOfTwo)
 	}
 	return gone >= v.Int("brokers") && (heartbeatOf(v) == 0 || lab.Mentions(" stop")(v, script) || lab.Mentions("crash consumer")(v, script))
+}
+
+// forgottenUnseen says whether a broker may have stayed down with messages that were in its memory
+// alone: they counted as lying in a queue.
+func forgottenUnseen(v lab.Values, script []lab.Action) bool {
+	return !v.Bool("persistent") && lab.Mentions("broker")(v, script)
+}
+
+// beatsBriefly says whether the heartbeat is below a second: older versions of the labs had none then.
+func beatsBriefly(v lab.Values, _ []lab.Action) bool {
+	return v.Time("heartbeat") > 0 && v.Time("heartbeat") < sim.Second
+}
+
+// importsCorrected reports whether a script imports queues that older versions of the labs served
+// in another way: those with a limit, or with a single active consumer.
+func importsCorrected(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions("max-length")(v, script) || lab.Mentions("single-active-consumer")(v, script)
+}
+
+// importsQuorum reports whether a script may import a quorum queue.
+var importsQuorum = lab.Mentions("quorum")
+
+// dropsExchange reports whether a script may have an imported exchange go with its last binding,
+// of which the disk did not hear in older versions of the labs.
+func dropsExchange(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions(`"auto_delete":true`)(v, script)
 }
 
 // The rest finds the runs in which a consumer may subscribe while it works. Older versions

@@ -97,18 +97,3 @@ func (s *server) importAll(h *sim.Host, args []string) {
 		h.Note(noteImports, 0)
 	}
 }
-
-// importsCorrected reports whether a script imports queues that older versions of the labs served
-// in another way: those with a limit, or with a single active consumer.
-func importsCorrected(v lab.Values, script []lab.Action) bool {
-	return lab.Mentions("max-length")(v, script) || lab.Mentions("single-active-consumer")(v, script)
-}
-
-// importsQuorum reports whether a script may import a quorum queue.
-var importsQuorum = lab.Mentions("quorum")
-
-// dropsExchange reports whether a script may have an imported exchange go with its last binding,
-// of which the disk did not hear in older versions of the labs.
-func dropsExchange(v lab.Values, script []lab.Action) bool {
-	return lab.Mentions(`"auto_delete":true`)(v, script)
-}

@@ -2,11 +2,16 @@
 // exchanges of virtual brokers, and consumers work on what comes into queues.
 // protocols/rabbitmq is the broker, protocols/amqp the client.
 //
-// world.go makes a run of its plan, server.go, producer.go and consumer.go are what
-// runs on the nodes. fates.go keeps what became of each message, as somebody knows
-// who sees all nodes: checks and cards ask it, and why.go says how it came to that.
-//
-// exchanges.go is the lab queue/rabbitmq, mirrors.go queue/rabbitmq-mirrors, and lane.go
-// RabbitMQ's part in queue/compare. topology.go has what clients declare, hands.go what
-// visitors declare by hand, and definitions.go what they import. outside.go prepares for the bridge.
+//	labs.go          the labs: exchanges.go is queue/rabbitmq, mirrors.go queue/rabbitmq-mirrors
+//	params.go        the parameters that they share; corrections.go: which older runs have changed
+//	world.go         a run's plan, and its nodes on their network; ending.go: when it is over
+//	server.go        the nodes, with producer.go and consumer.go; client.go: what these two share
+//	topology.go      what clients declare; by_hand.go: what visitors do; definitions.go: what they import
+//	priorities.go    urgent messages, from the parameter to the check; transactions.go and vhosts.go likewise
+//	events.go        writes down what brokers do; fates.go: what became of each message by that
+//	view.go          the lab.World, and the states of nodes; notes.go: the words; marks.go: the kinds of packets
+//	card.go          the cards, with board.go; remains.go: what a crash leaves; inspect.go: what Inspect says
+//	metrics.go       the figures; checks.go: the verdicts; why*.go: the answers to "why?"
+//	outside.go       settings and advice for programs that come by the bridge
+//	lane.go          RabbitMQ's part in queue/compare
 package rabbitmq

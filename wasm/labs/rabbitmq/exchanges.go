@@ -2,7 +2,6 @@ package rabbitmq
 
 import (
 	"grapevine/protocols/amqp"
-	"grapevine/protocols/rabbitmq"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
@@ -242,21 +241,6 @@ var Exchanges = lab.Lab{
 	},
 }
 
-// forgottenUnseen says whether a broker may have stayed down with messages that were in its memory
-// alone: they counted as lying in a queue.
-func forgottenUnseen(v lab.Values, script []lab.Action) bool {
-	return !v.Bool("persistent") && lab.Mentions("broker")(v, script)
-}
-
-// planOf reads the parameters that both labs have.
-func planOf(v lab.Values) plan {
-	return plan{
-		producers: v.Int("producers"), consumers: v.Int("consumers"), messages: v.Int("messages"), every: v.Time("every"), work: v.Time("work"),
-		heartbeat: heartbeatOf(v), size: v.Int("size"), prefetch: v.Int("prefetch"), confirms: v.Bool("confirms"), persistent: v.Bool("persistent"), recovers: v.Bool("recovery"),
-		link: lab.Physics(v), cluster: rabbitmq.Config{Name: "rabbit@broker-0"},
-	}
-}
-
 // takeRefusals reads the parameters that say what becomes of bad messages.
 func (p *plan) takeRefusals(v lab.Values) {
 	p.bad, p.requeue, p.noAck, p.quorum = v.Int("bad"), v.Choice("refusal") == "requeue", !v.Bool("ack"), v.Choice("type") != "classic"
@@ -266,61 +250,3 @@ var (
 	restarts   = []lab.Action{{At: 2 * sim.Second, Do: "crash broker/0"}, {At: 3 * sim.Second, Do: "restart broker/0"}}
 	buttonMore = lab.Button{Role: "producer", Form: "send {a} " + orderMore, Label: lab.Text{En: "Publish one more message", Zh: "再发布一条消息"}}
 )
-
-func consumersParam() lab.Param {
-	return lab.IntParam("consumers", 2, 1, 8, lab.Text{En: "Consumers", Zh: "消费者数"}, lab.Text{En: "How many programs consume; the queues have them in turn.", Zh: "有几个程序消费消息，依次分给各个队列。"})
-}
-
-func messagesParam(normal int64) lab.Param {
-	return lab.IntParam("messages", normal, 1, 100_000, lab.Text{En: "Messages", Zh: "消息数"}, lab.Text{En: "How many messages each producer publishes.", Zh: "每个生产者发布多少条消息。"})
-}
-
-func everyParam(normal sim.Time) lab.Param {
-	return lab.SpanParam("every", normal, 60*sim.Second, lab.Text{En: "Pause", Zh: "间隔"},
-		lab.Text{En: "How long a producer waits from one message to the next. 0: as fast as confirms come, with 1,000 messages on their way.", Zh: "生产者发布一条消息后隔多久再发下一条。0 表示跟着确认尽快发，最多 1000 条在途。"})
-}
-
-func prefetchParam(normal int64) lab.Param {
-	return lab.IntParam("prefetch", normal, 0, 65535, lab.Text{En: "Prefetch", Zh: "预取数（Prefetch）"},
-		lab.Text{En: "How many messages a consumer may have that it has not acknowledged. 0: any number.", Zh: "消费者手上最多有几条尚未确认的消息。0 表示不限。"})
-}
-
-func confirmsParam() lab.Param {
-	return lab.BoolParam("confirms", true, lab.Text{En: "Publisher confirms", Zh: "生产者确认（Publisher Confirm）"},
-		lab.Text{En: "Whether producers hear when the broker has a message safe, and publish again what they hear nothing of.", Zh: "代理存好消息后是否告知生产者；没有回音的，生产者会重新发布。"})
-}
-
-func persistentParam() lab.Param {
-	return lab.BoolParam("persistent", true, lab.Text{En: "Persistent", Zh: "持久消息"},
-		lab.Text{En: "Whether messages outlast the broker (delivery mode 2).", Zh: "代理重启后消息是否还在（delivery mode 2）。"})
-}
-
-func heartbeatParam() lab.Param {
-	return lab.SpanParam("heartbeat", 2*sim.Second, 60*sim.Second, lab.Text{En: "Heartbeats", Zh: "心跳"},
-		lab.Text{En: "After how long a silence client and broker ask themselves whether the other is there, in whole seconds, one at least. 0: never.", Zh: "客户端与代理多久没有动静就确认对方是否还在，取整秒，最少 1 秒。0 表示不管。"})
-}
-
-// heartbeatOf is one second at least, unless it is none: AMQP counts in whole seconds.
-func heartbeatOf(v lab.Values) sim.Time {
-	if beatsBriefly(v, nil) {
-		return sim.Second
-	}
-	return v.Time("heartbeat")
-}
-
-// beatsBriefly says whether the heartbeat is below a second: older versions of the labs had none then.
-func beatsBriefly(v lab.Values, _ []lab.Action) bool {
-	return v.Time("heartbeat") > 0 && v.Time("heartbeat") < sim.Second
-}
-
-func recoveryParam() lab.Param {
-	return lab.BoolParam("recovery", true, lab.Text{En: "Automatic recovery", Zh: "自动恢复连接"},
-		lab.Text{En: "Whether a client connects again after its broker has stopped answering heartbeats. Off: it hangs up and stays away.", Zh: "代理不再应答心跳后，客户端是否重新连接。关闭时，它断开后就不再回来。"})
-}
-
-// neverRecovered is what the labs with recoveryParam did in version 1.
-var neverRecovered = []lab.OldDefault{{Version: 1, Setting: lab.Setting{Name: "recovery", Value: "false"}}}
-
-func producersParam() lab.Param {
-	return lab.IntParam("producers", 1, 1, 10, lab.Text{En: "Producers", Zh: "生产者数"}, lab.Text{En: "How many programs publish.", Zh: "有几个程序发布消息。"})
-}

@@ -35,8 +35,8 @@ type frameMarks struct {
 
 func marksOf(*sim.Stream) driver.Marks { return &frameMarks{broker: true} }
 
-// around is how many bytes a frame has besides its payload.
-const around = 8
+// frameOverhead is how many bytes a frame has besides its payload.
+const frameOverhead = 8
 
 // Mark is told whole frames, or the protocol's header. Frames in a row that are alike
 // are one.
@@ -53,15 +53,15 @@ func (m *frameMarks) Mark(b []byte) (kind uint8, bytes int) {
 }
 
 func (m *frameMarks) frame(b []byte) (kind uint8, bytes int) {
-	if len(b) < around+4 && b[0] != byte(amqp.HeartbeatFrame) || b[0] == amqp.Header[0] {
+	if len(b) < frameOverhead+4 && b[0] != byte(amqp.HeartbeatFrame) || b[0] == amqp.Header[0] {
 		return kindControl, min(len(b), len(amqp.Header))
 	}
-	bytes = around + int(binary.BigEndian.Uint32(b[3:]))
+	bytes = frameOverhead + int(binary.BigEndian.Uint32(b[3:]))
 	switch amqp.FrameType(b[0]) {
 	case amqp.HeartbeatFrame:
 		return kindBeat, bytes
 	case amqp.MethodFrame:
-		m.kind = m.kindOf(amqp.ID(binary.BigEndian.Uint32(b[around-1:])))
+		m.kind = m.kindOf(amqp.ID(binary.BigEndian.Uint32(b[frameOverhead-1:])))
 	}
 	return m.kind, bytes
 }

@@ -5,7 +5,6 @@ import (
 
 	"grapevine/protocols/rabbitmq"
 	"grapevine/wasm/lab"
-	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
@@ -25,36 +24,20 @@ func (w *world) isUrgent(number int) bool {
 	return n > 0 && number%n == n-1
 }
 
-// name is what a cell says of a message.
-func (w *world) name(number int) lab.Text {
-	if number >= 0 && w.isUrgent(number) {
-		return lab.Plain(messages.Name(number).En + "!")
-	}
-	return messages.Name(number)
-}
-
-// sample is as long as most names.
-func (w *world) sample() lab.Text {
-	if w.plan.urgent > 0 {
-		return lab.Plain(messages.Sample.En + "!")
-	}
-	return messages.Sample
-}
-
-// hurry is an urgent message that waits in a queue, or at a consumer.
-type hurry struct {
+// urgentMessage is an urgent message that waits in a queue, or at a consumer.
+type urgentMessage struct {
 	number       int
 	vhost, queue string
 	others       int // that were begun since
 }
 
-// hurry notes how many an urgent message overtakes. The dead letters' queue heeds no priority,
+// watchUrgent notes how many an urgent message overtakes. The dead letters' queue heeds no priority,
 // nor does one that a visitor has declared.
-func (s *server) hurry(h *sim.Host, e *rabbitmq.Event, number int) {
+func (s *server) watchUrgent(h *sim.Host, e *rabbitmq.Event, number int) {
 	if !slices.Contains(s.w.plan.topology.consumed(), e.Queue) {
 		return
 	}
-	s.w.hurries = append(s.w.hurries, hurry{number: number, vhost: e.VirtualHost, queue: e.Queue})
+	s.w.urgents = append(s.w.urgents, urgentMessage{number: number, vhost: e.VirtualHost, queue: e.Queue})
 	behind := 0
 	for _, m := range s.broker.Queue(e.VirtualHost, e.Queue) {
 		if other, ok := s.w.Number(m.Body); ok && !m.Given && !s.w.isUrgent(other) {
@@ -67,26 +50,27 @@ func (s *server) hurry(h *sim.Host, e *rabbitmq.Event, number int) {
 	}
 }
 
-// queues notes behind how many others an urgent message waits at a consumer.
-func (c *consumer) queues(h *sim.Host, number int) {
+// noteIfBehind notes behind how many others an urgent message waits at a consumer.
+func (c *consumer) noteIfBehind(h *sim.Host, number int) {
 	if n := len(c.inbox); n > 0 && number >= 0 && c.w.isUrgent(number) {
 		h.Note(noteBehind, int64(n)<<32|int64(number))
 	}
 }
 
-// hastens writes down that it begins to work on a message.
-func (c *consumer) hastens(d *delivery) {
+// countOvertaking is called when work on a message begins. It counts that against the urgent
+// messages that still wait in the same queue.
+func (c *consumer) countOvertaking(d *delivery) {
 	w := c.w
-	for i := range w.hurries {
-		u := &w.hurries[i]
+	for i := range w.urgents {
+		u := &w.urgents[i]
 		switch {
 		case u.vhost != c.vhost || u.queue != d.queue:
 		case u.number == d.number:
-			w.hurries = slices.Delete(w.hurries, i, i+1)
+			w.urgents = slices.Delete(w.urgents, i, i+1)
 			return
 		case !w.isUrgent(d.number) && w.isAhead(d.number, u.number):
-			if u.others++; u.others > w.consumersOf(u.vhost, u.queue) && w.hurried < 0 {
-				w.hurried = u.number
+			if u.others++; u.others > w.consumersOf(u.vhost, u.queue) && w.delayedUrgent < 0 {
+				w.delayedUrgent = u.number
 			}
 		}
 	}
@@ -114,11 +98,11 @@ func (w *world) isAhead(number, urgent int) bool {
 func (w *world) checkUrgent() lab.Check {
 	return lab.Check{Name: "urgent", Kind: lab.Always,
 		Claim: lab.Text{En: "An urgent message is begun before those that wait.", Zh: "紧急消息先于等待的消息处理。"},
-		Holds: func() bool { return w.hurried < 0 },
+		Holds: func() bool { return w.delayedUrgent < 0 },
 		Detail: func() lab.Text {
 			switch {
-			case w.hurried >= 0:
-				return lab.Say("#%d is urgent, and has to wait for others: a consumer had them already", "#%d 是紧急消息，却要等别的消息：它们早已在消费者手里", w.hurried)
+			case w.delayedUrgent >= 0:
+				return lab.Say("#%d is urgent, and has to wait for others: a consumer had them already", "#%d 是紧急消息，却要等别的消息：它们早已在消费者手里", w.delayedUrgent)
 			case len(w.All) < w.plan.urgent:
 				return lab.Say("no message was urgent: one in %d is, and only %d "+byCount(len(w.All), "was", "were")+" published",
 					"没有紧急消息：每 %d 条里才有一条，而一共只发布了 %d 条", w.plan.urgent, len(w.All))

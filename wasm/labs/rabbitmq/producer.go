@@ -65,7 +65,7 @@ func (p *producer) settled(h *sim.Host, e amqp.Event) {
 	case amqp.Confirmed:
 		p.w.Settle(h.Now(), number, messages.Acked, 0, -1)
 		h.Note(noteConfirmed, int64(number))
-		p.safe(h)
+		p.noteIfAllAnswered(h)
 	case amqp.Returned:
 		p.returned(h, number)
 	default:
@@ -134,13 +134,13 @@ func (w *world) properties(headers amqp.Table, priority uint8) []byte {
 }
 
 // send publishes a message, by hand to where a visitor wants it.
-func (p *producer) send(h *sim.Host, byHand *letterTo) {
+func (p *producer) send(h *sim.Host, byHand *route) {
 	w, t, now := p.w, &p.w.plan.topology, int64(h.Now())
 	turn := max(w.Made[p.member], 0) // one that is ordered before the first is like the first
 	number := w.begin(h.Now(), p.member)
 	exchange, to := t.exchange, t.keys[turn%len(t.keys)]
 	if n := w.plan.unroutable; n > 0 && turn%n == n-1 {
-		to = letterTo{key: t.lost}
+		to = route{key: t.lost}
 		w.became[number].stray = byHand == nil
 	}
 	if byHand != nil {
@@ -193,11 +193,11 @@ func (p *producer) Wake(h *sim.Host, t sim.Timer) {
 const orderMore = "message"
 
 func (*producer) Accepts(args []string) error {
-	if len(args) == 1 && args[0] == orderMore || len(args) > 1 && len(args) <= 3 && args[0] == orderPublish || handedBy(args) != nil {
+	if len(args) == 1 && args[0] == orderMore || len(args) > 1 && len(args) <= 3 && args[0] == orderPublish || declarationOf(args) != nil {
 		return nil
 	}
 	known := []string{orderMore, orderPublish + " EXCHANGE KEY"}
-	for _, h := range byHand {
+	for _, h := range declarations {
 		known = append(known, h.usage())
 	}
 	return errOrder("producers", "生产者", known...)
@@ -207,12 +207,12 @@ func (*producer) Accepts(args []string) error {
 const maxMessages = 2_000_000
 
 func (p *producer) Order(h *sim.Host, args []string) {
-	var to *letterTo
+	var to *route
 	switch args[0] {
 	case orderMore:
 	case orderPublish:
 		names := named(args[1:])
-		to = &letterTo{exchange: names[0], key: names[1]}
+		to = &route{exchange: names[0], key: names[1]}
 		if to.exchange == defaultExchange {
 			to.exchange = ""
 		}

@@ -16,7 +16,7 @@ type server struct {
 	broker *rabbitmq.Broker // nil: its disk cannot be used, or it is about to begin anew
 	next   *rabbitmq.Broker // see heir
 	stops  bool             // it was told to shut down
-	ended  bool             // and has
+	ended  bool             // it has shut down
 	starts bool             // it was told to start again
 }
 
@@ -99,7 +99,7 @@ func (s *server) settle(h *sim.Host) {
 		}
 	}
 	if promoted && s.w.plan.brokers > 1 { // only now is it known what it has thrown away for the outboxes' messages
-		s.w.lose(h, noteLostMirror)
+		s.w.findLosses(h, noteLostMirror)
 	}
 	s.Arm(h)
 }
@@ -107,7 +107,7 @@ func (s *server) settle(h *sim.Host) {
 // again ends the broker, which begins anew after a while. Its disk keeps all.
 func (s *server) again(h *sim.Host) {
 	h.Note(noteAgain, 0)
-	s.w.lose(h, noteSurrendered)
+	s.w.findLosses(h, noteSurrendered)
 	s.replace(h)
 }
 

@@ -5,15 +5,15 @@ import "grapevine/protocols/amqp"
 // topology is what clients declare, and where they publish.
 type topology struct {
 	exchange, kind string // "": the default exchange
-	keys           []letterTo
+	keys           []route
 	lost           string // a key that no binding has
 	queues         []queuePlan
 }
 
-// letterTo is a routing key that producers use in turn, with what the message's
+// route is a routing key that producers use in turn, with what the message's
 // headers say.
-type letterTo struct {
-	exchange string // of one by hand
+type route struct {
+	exchange string // only where a visitor has chosen it
 	key      string
 	headers  amqp.Table
 }
@@ -30,7 +30,7 @@ type queuePlan struct {
 
 const exchangeName = "orders"
 
-// The exchange is that of a café: its orders go to the bar and to the kitchen.
+// topologyOf is a café's exchange of one type: its orders go to the bar and to the kitchen.
 func topologyOf(kind string, arguments amqp.Table) topology {
 	t := topology{exchange: exchangeName, kind: kind, lost: "gift"}
 	bar, kitchen := queuePlan{name: "bar", arguments: arguments}, queuePlan{name: "kitchen", arguments: arguments}
@@ -38,19 +38,19 @@ func topologyOf(kind string, arguments amqp.Table) topology {
 	hot, cold := amqp.Entry{Name: "hot", Value: true}, amqp.Entry{Name: "hot", Value: false}
 	switch kind {
 	case "direct":
-		t.keys = []letterTo{{key: "drink"}, {key: "food"}}
+		t.keys = []route{{key: "drink"}, {key: "food"}}
 		bar.key, kitchen.key = "drink", "food"
 	case "topic":
-		t.keys = []letterTo{{key: "drink.cold"}, {key: "food.hot"}, {key: "drink.hot"}}
+		t.keys = []route{{key: "drink.cold"}, {key: "food.hot"}, {key: "drink.hot"}}
 		t.lost = "gift.card"
 		bar.key, kitchen.key = "drink.*", "*.hot"
 	case "headers":
-		t.keys = []letterTo{{headers: amqp.Table{drink, cold}}, {headers: amqp.Table{food, hot}}, {headers: amqp.Table{drink, hot}}}
+		t.keys = []route{{headers: amqp.Table{drink, cold}}, {headers: amqp.Table{food, hot}}, {headers: amqp.Table{drink, hot}}}
 		bar.match, kitchen.match = amqp.Table{drink}, amqp.Table{hot}
 	case "fanout":
-		t.keys = []letterTo{{}}
+		t.keys = []route{{}}
 	default:
-		return topology{keys: []letterTo{{key: "orders"}}, lost: "gift", queues: []queuePlan{{name: "orders", arguments: arguments}}}
+		return topology{keys: []route{{key: "orders"}}, lost: "gift", queues: []queuePlan{{name: "orders", arguments: arguments}}}
 	}
 	t.queues = []queuePlan{bar, kitchen}
 	return t

@@ -133,13 +133,13 @@ func (p *producer) settleFirst(h *sim.Host, fate messages.Fate) {
 		}
 	}
 	p.ending = p.ending[1:]
-	p.safe(h)
+	p.noteIfAllAnswered(h)
 	p.next(h)
 }
 
-// safe notes how long it took until a producer has heard of all its messages, where one
-// with transactions can be compared with others.
-func (p *producer) safe(h *sim.Host) {
+// noteIfAllAnswered notes how long a producer took to get an answer for all its messages. It does so
+// only where some producers use transactions and others do not, so that the two can be compared.
+func (p *producer) noteIfAllAnswered(h *sim.Host) {
 	if w := p.w; w.plan.transacting > 0 && w.plan.transacting < w.plan.producers && w.Made[p.member] == w.plan.messages && w.Waiting[p.member] == 0 {
 		h.Note(noteSafe, int64(h.Now()-p.began))
 	}

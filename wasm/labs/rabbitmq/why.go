@@ -14,17 +14,11 @@ import (
 )
 
 // Why messages have their fates, and clients do what they do. What brokers do among
-// themselves is in why_cluster.go, why queues get rid of messages in why_rid.go, and which
+// themselves is in why_cluster.go, why queues get rid of messages in why_dropped.go, and which
 // order is to blame in why_orders.go.
 
 func (w *world) reasons() lab.Reasons {
 	return lab.Reasons{Begin: w.push.Begin, Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
-}
-
-func (w *world) consumerID(member int) sim.NodeID { return w.broker(w.plan.brokers + member) }
-
-func (w *world) producerOf(number int) sim.NodeID {
-	return w.first + sim.NodeID(w.All[number].Producer)
 }
 
 // client is what messages.Push asks of a node.
@@ -425,11 +419,6 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 	return lab.Or(held, lab.At(0, "it holds messages that are not committed or not acknowledged yet", "它手里有还没提交或还没被确认的消息"))
 }
 
-// resigned says whether a client has hung up for good.
-func (c *client) resigned() bool {
-	return c.conn != nil && c.amqp.State() == amqp.Ended && !c.w.plan.recovers
-}
-
 // turnedAway is why an idle consumer has to ask for its queue once more; nil if it has not.
 func (w *world) turnedAway(past *lab.Past, c *consumer) lab.Causes {
 	lastTry := past.Now() - redialAfter - 2*w.push.AnswerTime()
@@ -449,7 +438,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "once":
 		return w.whyTwice(past, w.twice)
 	case "urgent":
-		return past.Event(w.about(past, nil, w.hurried, noteBehind))
+		return past.Event(w.about(past, nil, w.delayedUrgent, noteBehind))
 	case "shared":
 		return w.push.Hoarded(past, w.consumerID(w.sharing.Full), w.consumerID(w.sharing.Idle), w.sharing.Since)
 	case "served":
@@ -471,25 +460,4 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		})
 	}
 	return nil
-}
-
-// whyTorn is why queues have a part of an order only.
-func (w *world) whyTorn(past *lab.Past) lab.Causes {
-	order, came := w.torn()
-	if order == 0 {
-		return nil
-	}
-	last, producer := came[len(came)-1], w.producerOf(came[0])
-	causes := lab.At(0, "%s has not published the rest of the order yet", "%s 还没有发布订单的其余部分", w.net.Name(producer)).Because(w.push.Apart(past, producer))
-	if crash := messages.Crash(past, producer, w.All[last].Sent, past.Now()); crash != nil {
-		causes = lab.At(w.All[last].Sent, "%s publishes #%d, and never the rest of the order", "%s 发布了 #%d，订单的其余部分再也没有发布", w.net.Name(producer), last).Because(past.Told(crash))
-	}
-	if missing := slices.IndexFunc(w.became, func(b became) bool { return b.order == order && b.queues == 0 }); missing >= 0 {
-		causes = w.whyMessage(past, missing)
-		if w.became[missing].unroutable || w.fate(missing) == refused && w.about(past, nil, missing, noteRefused) != nil {
-			return causes // of a transaction, too, queues take what they can
-		}
-	}
-	return lab.All(causes, lab.If(int(producer-w.first) >= w.plan.transacting,
-		lab.At(0, "without a transaction, queues get each message as it comes", "不用事务时，消息来一条，队列就收一条").Because(past.Setting("transactions"))))
 }

@@ -71,7 +71,7 @@ func byOrder(past *lab.Past, until sim.Time, is func(*sim.Action) bool) lab.Caus
 	}))
 }
 
-// misses is the test for orders that need or delete the queue or exchange that a broker's complaint misses.
+// misses is the test for orders that need or delete the queue or exchange named in a broker's NOT_FOUND.
 func (w *world) misses(complaint string) func(*sim.Action) bool {
 	return func(a *sim.Action) bool {
 		args := a.Args()

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 )
 
 // A broker may have a message long before any queue does: until its transaction is committed.
@@ -34,4 +35,25 @@ func (w *world) uncommitted(past *lab.Past, number int) lab.Causes {
 	}
 	return lab.At(asked, "#%d belongs to a transaction whose %s has had no answer", "#%d 所在的事务，%s 还没有得到应答", number, method).
 		Because(lab.Or(w.tooSlow(past), w.push.Apart(past, node), w.push.Hindered(past, node, w.broker(p.at), asked, past.Now())))
+}
+
+// whyTorn is why queues have a part of an order only.
+func (w *world) whyTorn(past *lab.Past) lab.Causes {
+	order, came := w.torn()
+	if order == 0 {
+		return nil
+	}
+	last, producer := came[len(came)-1], w.producerOf(came[0])
+	causes := lab.At(0, "%s has not published the rest of the order yet", "%s 还没有发布订单的其余部分", w.net.Name(producer)).Because(w.push.Apart(past, producer))
+	if crash := messages.Crash(past, producer, w.All[last].Sent, past.Now()); crash != nil {
+		causes = lab.At(w.All[last].Sent, "%s publishes #%d, and never the rest of the order", "%s 发布了 #%d，订单的其余部分再也没有发布", w.net.Name(producer), last).Because(past.Told(crash))
+	}
+	if missing := slices.IndexFunc(w.became, func(b became) bool { return b.order == order && b.queues == 0 }); missing >= 0 {
+		causes = w.whyMessage(past, missing)
+		if w.became[missing].unroutable || w.fate(missing) == refused && w.about(past, nil, missing, noteRefused) != nil {
+			return causes // of a transaction, too, queues take what they can
+		}
+	}
+	return lab.All(causes, lab.If(int(producer-w.first) >= w.plan.transacting,
+		lab.At(0, "without a transaction, queues get each message as it comes", "不用事务时，消息来一条，队列就收一条").Because(past.Setting("transactions"))))
 }

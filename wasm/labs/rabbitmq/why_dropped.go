@@ -49,15 +49,15 @@ func (w *world) importedWith(past *lab.Past, argument string) lab.Causes {
 func (w *world) whyRid(past *lab.Past, e *sim.Event, number int, reason int64) lab.Causes {
 	cannot := past.Event(w.about(past, e, number, noteCannot))
 	switch reason {
-	case reasons[rabbitmq.Rejected]:
+	case dropCodes[rabbitmq.Rejected]:
 		return lab.All(cannot, past.Setting("refusal"), lab.If(e.Code == noteDropped && w.argument("x-dead-letter-exchange") == nil, past.Setting("dead")))
-	case reasons[rabbitmq.Expired]:
+	case dropCodes[rabbitmq.Expired]:
 		return w.expired(past, e, number).Because(w.untaken(past, number, w.became[number].expired, e.At), lab.Or(w.importedWith(past, "x-message-ttl"), past.Setting("ttl")))
-	case reasons[rabbitmq.TooMany]:
+	case dropCodes[rabbitmq.TooMany]:
 		front := lab.At(e.At, "a queue drops the message at its front, and with priorities that is not always the oldest", "队列丢掉的是排在最前面的消息；有了优先级，它不一定是最旧的").
 			OnlyBecause(past.Event(w.about(past, e, number, noteOvertakes)))
 		return lab.All(w.untaken(past, number, w.became[number].dropped, e.At), w.full(past, e.At), front)
-	case reasons[rabbitmq.DeliveryLimit]:
+	case dropCodes[rabbitmq.DeliveryLimit]:
 		return lab.At(e.At, "#%d has come back more often than its queue allows", "#%d 重新入队的次数超过了队列的限制", number).Because(cannot, lab.Or(w.importedWith(past, "x-delivery-limit"), past.Setting("type")))
 	case noDeadQueue:
 		return lab.All(past.Event(w.about(past, e, number, noteBuried)), w.removals(past, e.At))

@@ -35,7 +35,7 @@ func (w *world) eachQueue(b *rabbitmq.Broker, visit func(vhost string, q *rabbit
 	}
 }
 
-// in adds to what something is called where it is, if there is a choice.
+// in adds the virtual host to a label, if the run has several.
 func (w *world) in(vhost string, name lab.Text) lab.Text {
 	switch {
 	case len(w.plan.vhosts) == 1:
@@ -46,8 +46,8 @@ func (w *world) in(vhost string, name lab.Text) lab.Text {
 	return lab.Text{En: name.En + ", vhost " + vhost, Zh: name.Zh + "，vhost " + vhost}
 }
 
-// begins notes where a consumer gets its messages.
-func (c *consumer) begins(h *sim.Host) {
+// noteVhost notes where a consumer gets its messages.
+func (c *consumer) noteVhost(h *sim.Host) {
 	if len(c.w.plan.vhosts) > 1 {
 		h.Note(noteConsumes, int64(slices.Index(vhosts, c.vhost))<<32|int64(c.w.queue(c.queue())))
 	}

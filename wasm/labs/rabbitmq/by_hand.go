@@ -16,8 +16,8 @@ import (
 // defaultExchange is what RabbitMQ's management calls the exchange without a name.
 const defaultExchange = "amq.default"
 
-// handed is an order that a client carries out by a method.
-type handed struct {
+// declaration is an order that a client carries out by one AMQP method.
+type declaration struct {
 	word   string
 	fields []lab.Field // the last one may be left out
 	label  lab.Text
@@ -40,7 +40,7 @@ var (
 	fieldsOfBinding = []lab.Field{fieldExchange(exchangeName), fieldQueue, fieldKey("drink.#")}
 )
 
-var byHand = []handed{
+var declarations = []declaration{
 	{"declare-queue", []lab.Field{fieldQueue}, lab.Text{En: "Declare a queue", Zh: "声明队列"},
 		func(args [3]string) amqp.Method { return &amqp.QueueDeclare{Queue: args[0], Durable: true} }},
 	{"bind", fieldsOfBinding, lab.Text{En: "Bind a queue", Zh: "绑定队列"},
@@ -68,9 +68,9 @@ const (
 	orderConsume = "consume"
 )
 
-// handButtons are the buttons for all that. A broker has those that change what it
-// has: the first producer says it. Their examples name the lab's exchange, "" for the
-// default one, and a key that leads from there to a queue.
+// handButtons are the buttons for these orders. Those for declarations stand at the brokers, though
+// producer/0 carries them out. Their examples name the lab's exchange, "" for the default one, and
+// a key that leads from there to a queue.
 func handButtons(exchange, key string) []lab.Button {
 	button := func(role, form string, label lab.Text, fields ...lab.Field) lab.Button {
 		for _, f := range fields {
@@ -83,7 +83,7 @@ func handButtons(exchange, key string) []lab.Button {
 			fieldExchange(cmp.Or(exchange, defaultExchange)), fieldKey(key)),
 		button("consumer", "send {a} "+orderConsume, lab.Text{En: "Consume another queue", Zh: "改为消费另一个队列"}, fieldQueue),
 	}
-	for _, h := range byHand {
+	for _, h := range declarations {
 		if exchange == "" && slices.Equal(h.fields, fieldsOfBinding) { // the default exchange takes no bindings
 			h.fields = append([]lab.Field{fieldExchange("amq.topic")}, h.fields[1:]...)
 		}
@@ -93,7 +93,7 @@ func handButtons(exchange, key string) []lab.Button {
 }
 
 // usage is how the order is written.
-func (h *handed) usage() string {
+func (h *declaration) usage() string {
 	text := h.word
 	for _, f := range h.fields {
 		text += " " + strings.ToUpper(f.Name)
@@ -101,10 +101,10 @@ func (h *handed) usage() string {
 	return text
 }
 
-// handedBy finds the order that the words are; nil: they are none.
-func handedBy(args []string) *handed {
-	for i := range byHand {
-		h := &byHand[i]
+// declarationOf finds the order that the words are; nil: they are none.
+func declarationOf(args []string) *declaration {
+	for i := range declarations {
+		h := &declarations[i]
 		if n := len(args) - 1; n >= 0 && args[0] == h.word && n <= len(h.fields) && n >= max(len(h.fields)-1, 1) {
 			return h
 		}
@@ -136,7 +136,7 @@ func named(args []string) (names [3]string) {
 // declare carries an order out.
 func (c *client) declare(h *sim.Host, args []string) {
 	if c.isOpen() {
-		method := handedBy(args).method(named(args[1:]))
+		method := declarationOf(args).method(named(args[1:]))
 		if c.w.push.On() && c.removes(method) {
 			c.w.removed = append(c.w.removed, removal{h.Now(), args})
 		}
