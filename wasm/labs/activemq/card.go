@@ -36,8 +36,8 @@ func (w *world) card(node sim.NodeID) lab.Card {
 	return lab.Card{}
 }
 
-// producerRows show what became of a producer's messages, as nobody knows who does
-// not see all nodes. That one is lost is said when nothing moves any more.
+// producerRows show what became of a producer's messages, which is more than the producer knows.
+// A message is shown as lost only when the run is over.
 func (w *world) producerRows(p *producer) []lab.Row {
 	if w.plan.both() {
 		return []lab.Row{w.sentTo(p, queueName, false), w.sentTo(p, topicName, true)}
@@ -209,31 +209,4 @@ func (w *world) consumerRows(c *consumer, up bool) []lab.Row {
 		read.Cells, read.More = read.Cells[over:], read.More+over
 	}
 	return []lab.Row{read}
-}
-
-func (w *world) inspect(node sim.NodeID) (facts []lab.Fact) {
-	p, s, c := w.split(node)
-	add := func(en, zh string, n int) { facts = append(facts, lab.NumberFact(lab.Text{En: en, Zh: zh}, n)) }
-	session := func(c *client) {
-		version := lab.Plain("-")
-		if c.IsOpen() {
-			version = lab.Plain("STOMP " + c.Machine.Version().String())
-		}
-		facts = append(facts, lab.Fact{Label: lab.Text{En: "connection", Zh: "连接"}, Value: version})
-	}
-	switch {
-	case p != nil:
-		session(&p.client)
-		add("messages sent", "已发送的消息", w.Made[p.member]+w.Ordered[p.member])
-	case s != nil && s.broker != nil:
-		for _, q := range s.broker.Queues() {
-			facts = append(facts, lab.Fact{Label: lab.Plain(q.Name),
-				Value: lab.Say("%d wait, %d are with consumers, of whom there are %d", "%d 条在等待，%d 条在消费者手里；消费者 %d 个", q.Waiting, q.Given, q.Consumers)})
-		}
-	case c != nil:
-		session(&c.client)
-		add("prefetched", "预取的消息", len(c.inbox))
-		add("under work", "正在处理的消息", len(c.jobs))
-	}
-	return facts
 }

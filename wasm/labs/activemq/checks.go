@@ -38,7 +38,7 @@ func (w *world) uncopied() []int {
 	})
 }
 
-// checkLost is a check that there are no such messages.
+// checkLost is a check that holds if find returns no message.
 func (w *world) checkLost(name string, claim lab.Text, find func() []int) lab.Check {
 	return lab.Check{Name: name, Kind: lab.Finally, Claim: claim,
 		Holds: func() bool { return len(find()) == 0 },
@@ -53,8 +53,8 @@ func (w *world) checkLost(name string, claim lab.Text, find func() []int) lab.Ch
 		}}
 }
 
-// andHangsUp goes on with a sentence if no connection can last: the broker waits two heart-beats
-// for a client's first word, which takes a round trip.
+// andHangsUp appends a clause if no connection can last: the broker waits two heart-beats for
+// a client's first frame, which takes a round trip.
 func (w *world) andHangsUp(text lab.Text) lab.Text {
 	if beat := w.plan.heartbeat; beat < sim.Millisecond || beat >= w.plan.link.Delay {
 		return text
@@ -140,7 +140,7 @@ func (w *world) unheard() (n int) {
 	return n
 }
 
-// and goes on with a sentence if there is something to count.
+// and appends a clause with a count to a sentence, unless the count is 0.
 func and(text lab.Text, n int, en, zh string) lab.Text {
 	if n == 0 {
 		return text

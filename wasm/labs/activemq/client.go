@@ -2,7 +2,6 @@ package activemq
 
 import (
 	"grapevine/protocols/stomp"
-	"grapevine/wasm/driver"
 	"grapevine/wasm/labs/stompclient"
 	"grapevine/wasm/sim"
 )
@@ -29,24 +28,3 @@ func (c *client) follow(h *sim.Host, e *stomp.Event) {
 		c.w.push.Connected(h.Self(), c.w.broker(), &c.connected, e.Kind == stomp.Connected)
 	}
 }
-
-// The kinds of packets, for the eye.
-const (
-	kindSend uint8 = iota
-	kindMessage
-	kindAck
-	kindNack
-	kindReceipt
-	kindError
-	kindControl
-	kindBeat
-	kindTransport
-	kindTransaction
-)
-
-var frameKinds = stompclient.Kinds{
-	"SEND": kindSend, "MESSAGE": kindMessage, "ACK": kindAck, "NACK": kindNack, "RECEIPT": kindReceipt, "ERROR": kindError,
-	"BEGIN": kindTransaction, "COMMIT": kindTransaction, "ABORT": kindTransaction, "CONNECT": kindControl, "": kindBeat,
-}
-
-func marksOf(*sim.Stream) driver.Marks { return frameKinds }

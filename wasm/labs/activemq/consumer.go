@@ -27,7 +27,7 @@ type consumer struct {
 	turns  int
 }
 
-// delivery is a message that has come, the turn-th; number -1: from outside.
+// delivery is a message that has come. turn counts a consumer's deliveries; number is -1 for one from outside.
 type delivery struct {
 	by     *stomp.Client // the connection
 	frame  stomp.Frame

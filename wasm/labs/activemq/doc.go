@@ -1,11 +1,15 @@
 // Package activemq holds the labs in which ActiveMQ runs: clients that speak
 // STOMP to one broker.
 //
-// lab.go and patterns.go have their parameters and presets, world.go the network
-// and what is known of each message, server.go the broker's node, client.go what
-// producers and consumers share, producer.go and consumer.go the rest of them.
-// view.go and card.go put into words and pictures what happens, copies.go what the
-// topic has for whom, remains.go what a crash leaves; checks.go judges it, and
-// why.go explains it. answers.go has consumers answer, metrics.go counts, and lane.go is
-// ActiveMQ's part in queue/compare.
+//	labs.go      the labs: patterns.go is queue/patterns, lab.go queue/activemq
+//	params.go    the parameters that they share; corrections.go: which older runs have changed
+//	world.go     a run's plan, its nodes, and what is known of each message; ending.go: when it is over
+//	server.go    the nodes, with producer.go and consumer.go; client.go: what these two share
+//	answers.go   consumers that answer, from the parameter to the check
+//	copies.go    what the topic has for whom; remains.go: what a crash leaves
+//	view.go      the lab.World, and the states of nodes; notes.go: the words; kinds.go: the kinds of packets
+//	card.go      the cards; inspect.go: what Inspect says
+//	metrics.go   the figures; checks.go: the verdicts; why*.go: the answers to "why?"
+//	outside.go   settings and advice for programs that come by the bridge
+//	lane.go      ActiveMQ's part in queue/compare
 package activemq

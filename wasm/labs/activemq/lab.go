@@ -181,29 +181,3 @@ var (
 	leaves   = []lab.Action{{At: 1500 * sim.Millisecond, Do: "crash subscriber/0"}, {At: 4 * sim.Second, Do: "restart subscriber/0"}}
 	restarts = []lab.Action{{At: 2 * sim.Second, Do: "crash broker/0"}, {At: 3 * sim.Second, Do: "restart broker/0"}}
 )
-
-func consumersParam() lab.Param {
-	return lab.IntParam("consumers", 2, 1, 8, lab.Text{En: "Consumers", Zh: "消费者数"}, lab.Text{En: "How many programs receive.", Zh: "有几个程序接收消息。"})
-}
-
-func messagesParam(normal int64) lab.Param {
-	return lab.IntParam("messages", normal, 1, 100_000, lab.Text{En: "Messages", Zh: "消息数"}, lab.Text{En: "How many messages each producer sends.", Zh: "每个生产者发送多少条消息。"})
-}
-
-// mayFill says whether a run's messages can reach the broker's limit. Each action may order one more.
-func mayFill(v lab.Values, script []lab.Action) bool {
-	return mostBytes(v.Int("producers")*(v.Int("messages")+len(script)), v.Int("size")) >= int64(v.Int("memory"))<<10
-}
-
-// mostBytes is what messages may come to at the broker: with what it adds to each, and an answer or a copy for a topic.
-func mostBytes(count, size int) int64 { return 2 * int64(count) * int64(size+1024) }
-
-// partsFromBroker is the Touches of the versions since which a client resets the connection to a broker that stays silent.
-func partsFromBroker(v lab.Values, script []lab.Action) bool {
-	return lab.Mentions("cut")(v, script) || lab.Mentions("crash broker")(v, script) || lab.Mentions("pause broker")(v, script)
-}
-
-func durableParam(normal bool) lab.Param {
-	return lab.BoolParam("durable", normal, lab.Text{En: "Durable subscription", Zh: "持久订阅"},
-		lab.Text{En: "Whether the broker keeps a topic's messages for subscribers that are away.", Zh: "订阅者不在时，代理是否替它保留主题的消息。"})
-}

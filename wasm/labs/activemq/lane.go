@@ -25,9 +25,6 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 		Sent:  func() (packets, bytes int) { return messages.Sum(w.producers.Sent, w.servers.Sent, w.consumers.Sent) }}
 }
 
-// MayFillLane says whether so many messages of a size can reach the limit of the broker in a lane.
-func MayFillLane(count, size int) bool { return mostBytes(count, size) >= laneMemory }
-
 var laneKinds = [...]uint8{
 	kindSend: messages.LaneMessage, kindMessage: messages.LaneMessage, kindAck: messages.LaneAck, kindNack: messages.LaneAck, kindReceipt: messages.LaneConfirm,
 	kindError: messages.LaneConfirm, kindControl: messages.LaneControl, kindBeat: messages.LaneControl, kindTransport: messages.LaneTransport, kindTransaction: messages.LaneControl,

@@ -15,7 +15,7 @@ import (
 type producer struct {
 	client
 	member int
-	errors int // that spoke of no receipt
+	errors int // ERROR frames without a receipt-id
 	due    sim.Time
 	owed   []int // messages that are to be sent again
 }

@@ -18,7 +18,7 @@ type server struct {
 	next    *activemq.Broker // see heir
 	readers []reader
 	born    sim.Time
-	begun   bool // what it has found on its disk is told
+	begun   bool // Start has returned: events no longer come from reading the disk
 }
 
 func (s *server) Start(h *sim.Host) {
@@ -53,12 +53,11 @@ func (w *world) config() activemq.Config {
 }
 
 const (
-	// usualMemory is the lab's, where nobody asks for another, and laneMemory that of labs in
-	// which nobody can: they have few messages.
+	// usualMemory is the default of queue/activemq. laneMemory is the limit in queue/patterns and
+	// queue/compare, which have no parameter for it.
 	usualMemory = 1 << 20
 	laneMemory  = 64 << 20
-	// outsideMemory is what programs outside may fill then. The real broker has more room than
-	// they bring.
+	// outsideMemory takes the place of either at the bridge, where programs expect a real broker's room.
 	outsideMemory = 400_000_000
 )
 
@@ -148,5 +147,5 @@ const (
 	queueName   = "/queue/orders"
 	topicName   = "/topic/orders"
 	deadLetters = "/queue/ActiveMQ.DLQ"
-	advisories  = "/topic/ActiveMQ.Advisory." // begins the names of those by which the real broker tells of itself
+	advisories  = "/topic/ActiveMQ.Advisory." // the prefix of the real broker's advisory topics
 )

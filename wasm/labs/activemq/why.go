@@ -17,6 +17,7 @@ func (w *world) reasons() lab.Reasons {
 	return lab.Reasons{Begin: w.push.Begin, Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
 }
 
+// queue is the number in the trail of what a consumer reads.
 func (c *consumer) queue() int {
 	if c.topic {
 		return 1 + c.member
@@ -32,10 +33,6 @@ func (w *world) takers(queue int) (nodes []sim.NodeID) {
 		}
 	})
 	return nodes
-}
-
-func (w *world) producerOf(number int) sim.NodeID {
-	return w.first + sim.NodeID(w.All[number].Producer)
 }
 
 // step writes into the trail what the broker has done.

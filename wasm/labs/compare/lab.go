@@ -82,7 +82,7 @@ var Compare = lab.Lab{
 // then, the last of all to be ready.
 const begins = 1500 * sim.Millisecond
 
-// dies is when something does: the first consumer of each system then works on message 12.
+// dies is when the presets' faults begin: the first consumer of each system then works on message 12.
 const dies = 4100 * sim.Millisecond
 
 var (

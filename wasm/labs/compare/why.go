@@ -39,7 +39,7 @@ func (w *world) reasons() lab.Reasons {
 	}
 }
 
-// uncommitted is why Kafka's broker is at work or not: here that is not whether it leads.
+// uncommitted is why Kafka's broker is busy or idle. In this lab that depends on its uncommitted records, not on whether it leads.
 func uncommitted(numbers []int) lab.Causes {
 	if numbers == nil {
 		return lab.At(0, "it has no record that its consumers have not committed", "它那里没有等着消费者提交的记录")

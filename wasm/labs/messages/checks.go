@@ -19,12 +19,12 @@ func (h *History) none(name string, kind lab.CheckKind, claim, claimZh, found, f
 	return lab.None(name, kind, h.text(claim, claimZh), counted.En, counted.Zh, count)
 }
 
-// which names the messages of which is says yes.
+// which names the messages that pass a test.
 func (h *History) which(is func(*Message) bool) func() string {
 	return func() string { return lab.Numbers(h.Where(is)) }
 }
 
-// first names the first of count messages of a kind that a check allows none of.
+// first names the first message that a check objects to, with an ellipsis if there are more.
 func first(number, count *int) func() string {
 	return func() string {
 		if *count > 1 {
@@ -59,8 +59,8 @@ func (h *History) CheckOnce() lab.Check {
 		"{message}s worked on again: %d", "被再次处理的{message}：%d 条", func() int { return h.repeated }).Naming(h.which(func(m *Message) bool { return m.Again }))
 }
 
-// CheckAllRead: every group reads every message that was acknowledged; none is
-// asked for of which known says false.
+// CheckAllRead: every group reads every message that was acknowledged. Only those count
+// for which known is true.
 func (h *History) CheckAllRead(known func(*Message) bool) lab.Check {
 	missing := func() (n int) {
 		for i := range h.All {

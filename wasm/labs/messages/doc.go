@@ -13,4 +13,12 @@
 // It knows no broker. What a broker keeps, and whether that is still there, is
 // for the lab to find out. A lab whose broker pushes writes that into a Trail, from
 // which Push answers "why?".
+//
+//	history.go   the History; body.go: a message's bytes; fate.go: where one is, in words
+//	cards.go     what the page shows of it, with checks.go and metrics.go
+//	params.go    parameters; work.go: a consumer's work; sharing.go: whether consumers share it evenly
+//	disk.go      brokers' disks; date.go: their clock; ending.go: what a run waits for
+//	why.go       causes that all queues have; trail.go and why_push.go: those of brokers that push
+//	outside.go   limits and advice for programs that come by the bridge
+//	lane.go      what a system has to offer in queue/compare
 package messages

@@ -5,14 +5,6 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// BrokerDisk is what a broker writes its journal to. It is full later than the broker's
-// memory, which programs outside may fill: a new journal is written beside the old one.
-func BrokerDisk() sim.DiskPhysics {
-	p := sim.SolidState()
-	p.CapacityBytes = 2 << 30
-	return p
-}
-
 // Widen lets the brokers of a cluster copy what programs outside write, which is more than
 // a lab's own. By a host's usual window a link of 60 ms carries half a megabyte a second, and
 // what takes longer than a follower waits is never copied. 4 MiB are Linux's. Segments grow
@@ -20,7 +12,7 @@ func BrokerDisk() sim.DiskPhysics {
 func Widen(l *sim.Limits) { l.SendBytes, l.ReceiveBytes, l.SegmentBytes = 4<<20, 4<<20, 64_000 }
 
 // TellFull says to whoever runs the bridge why programs outside can send no more: many of
-// them wait without a word. outside is nil if there are none.
+// them wait without a word.
 func TellFull(world *lab.World, broker string) {
 	world.Advise(broker + " takes no more messages until some are consumed: they fill all the room that it has")
 }

@@ -5,18 +5,18 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// Tolerated is how long something may last that should not be.
+// Tolerated is how long checks allow an idle consumer, a full broker or an outage to last.
 const Tolerated = 1500 * sim.Millisecond
 
-// Rounded is a time as a sentence has it.
+// Rounded is a time rounded down to 10 ms, for texts.
 func Rounded(t sim.Time) sim.Time { return t - t%(10*sim.Millisecond) }
 
 // Sharing watches how evenly a broker that pushes shares a queue out among its consumers.
 type Sharing struct {
 	Idle, Full int      // the first consumer with nothing to do, and the one at which most messages wait; -1: none
-	Since      sim.Time // there have been both; sim.Forever: there are not
+	Since      sim.Time // when there began to be both; sim.Forever: there are not now
 	waiting    int      // at Full
-	longest    sim.Time // that there were both
+	longest    sim.Time // the longest time for which there were both
 }
 
 // Hands says how many messages a consumer works on, and how many more it has and has not

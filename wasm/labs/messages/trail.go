@@ -80,7 +80,7 @@ func (t *Trail) Step(is Turn, number, queue int, until sim.Time) *Step {
 	return t.Latest(until, func(s *Step) bool { return s.Is == is && s.Number == number && s.Queue == queue })
 }
 
-// Latest is the last step until an instant of which is says yes; nil if there is none.
+// Latest is the last step until an instant that passes a test; nil if there is none.
 func (t *Trail) Latest(until sim.Time, is func(*Step) bool) *Step {
 	for i := range slices.Backward(t.steps) {
 		if s := &t.steps[i]; s.At <= until && is(s) {
@@ -90,7 +90,7 @@ func (t *Trail) Latest(until sim.Time, is func(*Step) bool) *Step {
 	return nil
 }
 
-// Connection is the last time until an instant that a client's opened or closed; nil if none has.
+// Connection is a client's last Opens or Closes until an instant; nil if there is none.
 func (t *Trail) Connection(client sim.NodeID, until sim.Time) *Step {
 	return t.Latest(until, func(s *Step) bool { return s.Node == client && s.Is <= Closes })
 }

@@ -30,7 +30,7 @@ func About(first, end sim.NodeID, number int, codes ...uint16) func(*sim.Event) 
 	}
 }
 
-// Crash is a node's first from one instant until another; nil if there is none.
+// Crash is a node's first crash from one instant until another; nil if there is none.
 func Crash(past *lab.Past, node sim.NodeID, from, until sim.Time) *sim.Event {
 	return past.First(nil, lab.During(from, until, lab.OfKind(node, sim.KindCrash)))
 }

@@ -152,8 +152,8 @@ func (p *Push) Closed(past *lab.Past, s *Step) lab.Causes {
 		Because(lab.Or(p.shut(past, s.Peer, s.At), p.orGoodbye(past, past.Between(s.Node, s.Peer, from, s.At), s.Node, s.At, s.At), left(past, s.Node, from, s.At)))
 }
 
-// orGoodbye is the order on which a client has left the connection that it had just before an instant,
-// until another; if it has not left, the faults. Those that may have broken the connection stay beside the order.
+// orGoodbye is the order that made a client end the connection that it had just before at, if it did
+// so by the later instant. The faults are added if they may have broken that connection. Without such an order, it is the faults.
 func (p *Push) orGoodbye(past *lab.Past, faults lab.Causes, client sim.NodeID, at, until sim.Time) lab.Causes {
 	opened := p.Connection(client, at-1)
 	leaves := p.Latest(until, func(s *Step) bool {

@@ -7,7 +7,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// What consumers do to whom a broker pushes messages.
+// A consumer's work on a message.
 
 // WorkOf is how long a consumer works on a message, if the first one needs slow times as
 // long as the others; 0: as long.
@@ -24,7 +24,7 @@ type Work struct {
 	Since, Until sim.Time
 }
 
-// Job is that with what the consumer needs to answer its broker.
+// Job is a Work with what the consumer needs to answer its broker.
 type Job[D any] struct {
 	Work
 	Delivery D

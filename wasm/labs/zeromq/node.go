@@ -1,6 +1,8 @@
 package zeromq
 
 import (
+	"slices"
+
 	"grapevine/protocols/zeromq"
 	"grapevine/protocols/zmtp"
 	"grapevine/wasm/driver"
@@ -61,7 +63,7 @@ const (
 	timerSend = driver.TimersOwn + iota
 	timerWork
 	timerQuiet    // does nothing: the run may be over
-	timerPatience // the first of those of the questions
+	timerPatience // plus a question's turn: its program waits for the answer no longer
 )
 
 // open makes a socket that binds to a port, or connects.
@@ -158,16 +160,6 @@ func (n *node) happened(h *sim.Host, e *end, event zeromq.Event) {
 	}
 }
 
-// packDrop is the value of noteDrops: why a socket threw a message away, for which
-// peer, if for one, and which message.
-func packDrop(why zeromq.Reason, to *sim.Stream, number int) int64 {
-	peer := int64(0)
-	if to != nil {
-		peer = int64(to.Peer()) + 1
-	}
-	return int64(why)<<56 | peer<<32 | int64(number)
-}
-
 func (n *node) Wake(h *sim.Host, t sim.Timer) {
 	switch t {
 	case driver.TimerMachine:
@@ -193,4 +185,18 @@ func markFrame(b []byte) (kind uint8, bytes int) {
 		return kindControl, bytes
 	}
 	return kindMessage, bytes
+}
+
+// rememberIgnored writes down a message that a ROUTER cannot deliver, if its DEALER is connected all the same. No event says so.
+func (n *node) rememberIgnored(number int) {
+	w := n.w
+	if w.plan.pattern != routerDealer || n.place != sender || !w.net.Up(w.dealerOf(number)) {
+		return
+	}
+	name := workerName(number % w.plan.receivers)
+	if slices.ContainsFunc(n.ends[0].socket.Look(), func(p zeromq.Pipe) bool {
+		return p.State == zeromq.Up && p.Name == "" && string(p.Peer.Identity) == name
+	}) {
+		w.ignored = append(w.ignored, number)
+	}
 }

@@ -16,18 +16,10 @@ func (w *world) reasons() lab.Reasons {
 	return lab.Reasons{Event: w.whyEvent, Node: w.whyNode, Message: w.whyMessage, Check: w.whyCheck}
 }
 
-func (w *world) senderOf(number int) sim.NodeID { return w.senderID(int(w.All[number].Producer)) }
-
-// dealerOf is whom a ROUTER's message is for, unless it is for nobody.
-func (w *world) dealerOf(number int) sim.NodeID { return w.receiverID(number % w.plan.receivers) }
-
 // about is the last of these notes about a message before an event, or of all if that is nil.
 func (w *world) about(past *lab.Past, before *sim.Event, number int, codes ...uint16) *sim.Event {
 	return past.Last(before, messages.About(w.first, w.receiverID(w.plan.receivers), number, codes...))
 }
-
-// has says whether a node is one of these programs: others may share the network.
-func (w *world) has(id sim.NodeID) bool { return id >= w.first && id < w.receiverID(w.plan.receivers) }
 
 // readers are the receivers of a group, or all if that is negative.
 func (w *world) readers(group int) (ids []sim.NodeID) {
@@ -106,12 +98,6 @@ func (w *world) queued(number int, id sim.NodeID) lab.Causes {
 	return lab.At(0, "#%d waits in the socket of %s", "#%d 在 %s 的套接字里排队", number, w.net.Name(id))
 }
 
-// peerOf is whom a socket has a queue for; false: nobody that is known.
-func (w *world) peerOf(e *end, p zeromq.Pipe) (sim.NodeID, bool) {
-	id, known := w.net.Named(w.peer(e, p))
-	return id, known && w.has(id)
-}
-
 // atWork says what keeps a receiver from taking a message now; nil if nothing does.
 func (w *world) atWork(past *lab.Past, id sim.NodeID) lab.Causes {
 	n, stopped := w.node(id), past.StoppedNow(id)
@@ -156,7 +142,7 @@ func (w *world) whyGone(past *lab.Past, number int, readers []sim.NodeID) lab.Ca
 	m, now, from := &w.All[number], past.Now(), w.senderOf(number)
 	drops := messages.About(w.first, w.receiverID(w.plan.receivers), number, noteDrops)
 	if drop := past.First(nil, func(e *sim.Event) bool {
-		peer, reason := dropped(e)
+		peer, reason := unpackDrop(e)
 		return drops(e) && reason != zeromq.Late && (!w.has(peer) || w.node(peer).place != receiver || slices.Contains(readers, peer))
 	}); drop != nil {
 		return past.Event(drop)
@@ -330,8 +316,8 @@ func (w *world) whyBlocked(past *lab.Past, e *sim.Event, until sim.Time) lab.Cau
 	return lab.At(e.At, "this socket waits rather than drop, and no peer has room", "这种套接字宁可等也不丢，而没有哪个对端还有空间").Because(past.Setting("hwm"), lab.Or(causes, w.slower(past, e, w.readers(-1))))
 }
 
-// slower is what the queues for some peers fill behind: their work, once a socket of theirs has stopped
-// reading, and before that the connection. It adds the faults since the last message that they finished was sent.
+// slower is why the queues for some peers fill: their work is too slow, if a socket of theirs has stopped
+// reading, or else the connection is. It adds the faults since the last message that they finished was sent.
 func (w *world) slower(past *lab.Past, e *sim.Event, peers []sim.NodeID) lab.Causes {
 	reads := lab.Noted(sim.Nobody, noteReads)
 	read := past.Last(e, func(b *sim.Event) bool { return reads(b) && slices.Contains(peers, b.Node) })
@@ -371,29 +357,10 @@ func (w *world) nameless(past *lab.Past, e *sim.Event, number int) lab.Causes {
 	return lab.At(e.At, "%s is not connected", "%s 没有连上", w.net.Name(dealer)).Because(lab.Or(w.unaware(past, e.Node, dealer, e.At), past.Between(e.Node, dealer, 0, e.At), w.early(past)))
 }
 
-// rememberIgnored writes down a message that a ROUTER cannot deliver, if its DEALER is connected all the same. No event says so.
-func (n *node) rememberIgnored(number int) {
-	w := n.w
-	if w.plan.pattern != routerDealer || n.place != sender || !w.net.Up(w.dealerOf(number)) {
-		return
-	}
-	name := workerName(number % w.plan.receivers)
-	if slices.ContainsFunc(n.ends[0].socket.Look(), func(p zeromq.Pipe) bool {
-		return p.State == zeromq.Up && p.Name == "" && string(p.Peer.Identity) == name
-	}) {
-		w.ignored = append(w.ignored, number)
-	}
-}
-
-// dropped is what a noteDrops says beside the message's number: for whom it was, and why it went.
-func dropped(note *sim.Event) (peer sim.NodeID, reason zeromq.Reason) {
-	return sim.NodeID(note.Value>>32&0xffffff) - 1, zeromq.Reason(note.Value >> 56)
-}
-
 // whyDropped is why a socket throws a message away.
 func (w *world) whyDropped(past *lab.Past, e *sim.Event, number int) lab.Causes {
 	peers := w.readers(-1)
-	peer, reason := dropped(e)
+	peer, reason := unpackDrop(e)
 	if w.has(peer) {
 		peers = []sim.NodeID{peer}
 	}

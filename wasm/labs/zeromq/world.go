@@ -2,7 +2,6 @@ package zeromq
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"grapevine/protocols/zeromq"
@@ -120,7 +119,7 @@ func roleName(t zeromq.Type) string {
 	return strings.ToLower(t.String())
 }
 
-// groupOf is whose messages a receiver's count as.
+// groupOf is a receiver's group in the History.
 func (w *world) groupOf(member int) string {
 	if w.plan.pattern == pubSub || w.plan.pattern == proxied {
 		return fmt.Sprintf("sub-%d", member)
@@ -152,62 +151,28 @@ func (w *world) node(id sim.NodeID) *node {
 	return nil
 }
 
-// over says that all is sent, nobody works, and nothing has happened for a while.
-func (w *world) over() bool {
-	last := max(w.Changed, messages.LastAction(w.net))
-	if w.net.Now() < last+messages.Quiet {
-		return false
-	}
-	// TCP doubles its pauses: it may find a node that is back only after as long as that was away.
-	if w.net.Now() < 2*w.started+messages.Quiet && len(w.hanging()) > 0 {
-		return false
-	}
-	for i := range w.plan.senders {
-		if n := w.senders.Member(i); w.net.Up(w.senderID(i)) && n != nil && !n.closed && (!n.blocked || w.connects(n)) {
-			return false
+func (w *world) senderOf(number int) sim.NodeID { return w.senderID(int(w.All[number].Producer)) }
+
+// dealerOf is whom a ROUTER's message is for, unless it is for nobody.
+func (w *world) dealerOf(number int) sim.NodeID { return w.receiverID(number % w.plan.receivers) }
+
+// has says whether a node is one of these programs: others may share the network.
+func (w *world) has(id sim.NodeID) bool { return id >= w.first && id < w.receiverID(w.plan.receivers) }
+
+// peer names whom a socket has a queue for.
+func (w *world) peer(e *end, p zeromq.Pipe) string {
+	if p.Accepted {
+		if s := e.Stream(p.ID); s != nil {
+			return w.net.Name(s.Peer())
 		}
+	} else if to := e.to[p.Endpoint]; to.port < absentPort {
+		return w.net.Name(to.node)
 	}
-	for i := range w.plan.receivers {
-		if n := w.receivers.Member(i); w.net.Up(w.receiverID(i)) && n != nil && n.works {
-			return false
-		}
-	}
-	return w.Unread == 0 || !w.underWay()
+	return "?"
 }
 
-// connects says whether a sender has yet to meet a program that it reaches, and until then no queue for it.
-func (w *world) connects(n *node) bool {
-	e := n.ends[0]
-	return w.plan.options.Immediate && slices.ContainsFunc(e.socket.Look(), func(p zeromq.Pipe) bool {
-		peer, known := w.peerOf(e, p)
-		return known && p.State != zeromq.Up && lab.Reaches(w.net, w.senderID(n.member), peer)
-	})
-}
-
-// underWay says whether a sender or the proxy has something left for a program that it reaches.
-func (w *world) underWay() bool {
-	for id := w.first; id < w.receiverID(0); id++ {
-		n := w.node(id)
-		if n == nil || !w.net.Up(id) {
-			continue
-		}
-		if messages.UnderWay(w.net, id, n.host) {
-			return true
-		}
-		for _, e := range n.ends {
-			for _, p := range e.socket.Look() {
-				if peer, known := w.peerOf(e, p); known && len(p.Out) > 0 && lab.Reaches(w.net, id, peer) {
-					return true
-				}
-			}
-		}
-	}
-	return false
-}
-
-// length bounds how long a run goes on.
-func (w *world) length() sim.Time {
-	p := &w.plan
-	each := max(p.every, p.work*sim.Time(p.senders)) + p.patience + 4*(p.link.Delay+p.link.Jitter)
-	return p.wait + sim.Time(p.messages)*each + 30*sim.Second
+// peerOf is whom a socket has a queue for; false: nobody that is known.
+func (w *world) peerOf(e *end, p zeromq.Pipe) (sim.NodeID, bool) {
+	id, known := w.net.Named(w.peer(e, p))
+	return id, known && w.has(id)
 }

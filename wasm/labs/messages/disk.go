@@ -2,8 +2,8 @@ package messages
 
 import "grapevine/wasm/sim"
 
-// Glance is a broker's disk for somebody who only looks: reading takes no time, and what
-// is written is not. A broker made of it shows what a dead one is going to find.
+// Glance is a read-only view of a broker's disk: reads take no time, and writes are dropped.
+// A broker opened on it shows what a crashed one is going to find.
 type Glance struct{ *sim.Disk }
 
 // ReadAt reads from an offset on.
@@ -20,3 +20,11 @@ func (Glance) Sync(int64, string) (at int64, err error) { return 0, nil }
 
 // Delete does nothing.
 func (Glance) Delete(int64, string) error { return nil }
+
+// BrokerDisk is what a broker writes its journal to. It has room for the most that programs outside
+// may put into the broker's memory, and for a new journal beside the old one.
+func BrokerDisk() sim.DiskPhysics {
+	p := sim.SolidState()
+	p.CapacityBytes = 2 << 30
+	return p
+}

@@ -1,0 +1,70 @@
+package zeromq
+
+import (
+	"slices"
+
+	"grapevine/protocols/zeromq"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/sim"
+)
+
+// over says that all is sent, nobody works, and nothing has happened for a while.
+func (w *world) over() bool {
+	last := max(w.Changed, messages.LastAction(w.net))
+	if w.net.Now() < last+messages.Quiet {
+		return false
+	}
+	// TCP doubles its pauses: it may find a node that is back only after as long as that was away.
+	if w.net.Now() < 2*w.started+messages.Quiet && len(w.hanging()) > 0 {
+		return false
+	}
+	for i := range w.plan.senders {
+		if n := w.senders.Member(i); w.net.Up(w.senderID(i)) && n != nil && !n.closed && (!n.blocked || w.connects(n)) {
+			return false
+		}
+	}
+	for i := range w.plan.receivers {
+		if n := w.receivers.Member(i); w.net.Up(w.receiverID(i)) && n != nil && n.works {
+			return false
+		}
+	}
+	return w.Unread == 0 || !w.underWay()
+}
+
+// connects says whether a sender with IMMEDIATE is still connecting to a peer that it reaches.
+func (w *world) connects(n *node) bool {
+	e := n.ends[0]
+	return w.plan.options.Immediate && slices.ContainsFunc(e.socket.Look(), func(p zeromq.Pipe) bool {
+		peer, known := w.peerOf(e, p)
+		return known && p.State != zeromq.Up && lab.Reaches(w.net, w.senderID(n.member), peer)
+	})
+}
+
+// underWay says whether a sender or the proxy has something left for a program that it reaches.
+func (w *world) underWay() bool {
+	for id := w.first; id < w.receiverID(0); id++ {
+		n := w.node(id)
+		if n == nil || !w.net.Up(id) {
+			continue
+		}
+		if messages.UnderWay(w.net, id, n.host) {
+			return true
+		}
+		for _, e := range n.ends {
+			for _, p := range e.socket.Look() {
+				if peer, known := w.peerOf(e, p); known && len(p.Out) > 0 && lab.Reaches(w.net, id, peer) {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+// length bounds how long a run goes on.
+func (w *world) length() sim.Time {
+	p := &w.plan
+	each := max(p.every, p.work*sim.Time(p.senders)) + p.patience + 4*(p.link.Delay+p.link.Jitter)
+	return p.wait + sim.Time(p.messages)*each + 30*sim.Second
+}
