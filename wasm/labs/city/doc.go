@@ -8,9 +8,9 @@
 //
 //	lab.go        the lab: parameters, presets, the story; corrections.go: which older runs have changed
 //	node.go       a node, and its agent
-//	customer.go   shop.go  warehouse.go  queue.go: the trades
-//	order.go      an order's ways, as somebody knows them who sees all nodes
+//	customer.go   the trades, with shop.go, queue.go and warehouse.go; queue_client.go: a connection to the queue
+//	order.go      what became of each order; detection.go: how soon customers hear of a crash
 //	why.go        how it came to that
-//	world.go      the network
-//	view.go       the words; card.go, metrics.go and checks.go: the pictures, figures and verdicts
+//	world.go      the network; ending.go: when a run is over
+//	view.go       the lab.World; notes.go: the words; card.go, metrics.go and checks.go: the pictures, figures and verdicts
 package city

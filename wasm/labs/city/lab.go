@@ -99,7 +99,7 @@ var Shop = lab.Lab{
 // begins is when the first order is placed: all have found one another by then.
 const begins = 1500 * sim.Millisecond
 
-// dies is when something happens; shop/1 then has an order in hand.
+// dies is when most scripts' first action comes; shop/1 then has an order in hand.
 const dies = 2900 * sim.Millisecond
 
 func shopCrash(at sim.Time) []lab.Action {

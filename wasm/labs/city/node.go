@@ -169,7 +169,7 @@ const (
 	orderJoin  = "join"
 )
 
-// Accepts is asked of the role, which knows more: see role.
+// Accepts is not asked: role.Accepts checks the orders, as they differ by role.
 func (*node) Accepts([]string) error { return nil }
 
 // Order carries out an order, if it makes sense now.

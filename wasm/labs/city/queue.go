@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"grapevine/protocols/activemq"
-	"grapevine/protocols/stomp"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/labs/stompclient"
 	"grapevine/wasm/sim"
@@ -19,7 +18,7 @@ type queue struct {
 	driver.Process[activemq.Conn]
 	w      *world
 	broker *activemq.Broker // nil: its disk cannot be used
-	begun  bool             // what it has found on its disk is told
+	begun  bool             // Start has returned: events no longer come from reading the disk
 }
 
 func (q *queue) Start(h *sim.Host) {
@@ -76,36 +75,9 @@ func (w *world) written(body []byte) int {
 	}
 	order := w.book.Find(number)
 	if order >= 0 && !bytes.Contains(rest, fmt.Appendf(nil, `"customer":%q`, w.net.Name(sim.NodeID(w.book.All[order].Client)))) {
-		return -1 // somebody else counts, too
+		return -1 // a program outside has used the same number
 	}
 	return order
-}
-
-// mailer is the part of a trade that has to do with the queue: it finds it by its agent.
-type mailer struct {
-	stompclient.Client
-	node      *node
-	w         *world
-	connected bool // as the trail has it
-}
-
-const heartBeatMillis = 1000
-
-func (m *mailer) connect(h *sim.Host) {
-	found := m.node.find(serviceQueue)
-	if len(found) == 0 {
-		h.After(askAgainAfter, stompclient.TimerDial)
-		return
-	}
-	m.Net, m.Link, m.Marks = m.w.net, m.w.plan.link, frameKinds
-	m.Dial(h, found[0], stomp.ClientConfig{Host: "queue", HeartBeat: stomp.HeartBeat{SendMillis: heartBeatMillis, WantMillis: heartBeatMillis}})
-}
-
-// follow writes into the trail when a connection opens or ends.
-func (m *mailer) follow(h *sim.Host, e *stomp.Event) {
-	if e.Kind == stomp.Connected || e.Kind == stomp.Over {
-		m.w.push.Connected(h.Self(), m.w.queue(), &m.connected, e.Kind == stomp.Connected)
-	}
 }
 
 // holds are the orders that are in the queue, the oldest first; -1: from outside.

@@ -25,7 +25,7 @@ const grpcPort = 50051
 
 // shop takes orders, prepares each for a while, and writes it into the queue.
 type shop struct {
-	mailer
+	queueClient
 	conns  []*callConn
 	jobs   []*job
 	next   int // numbers the jobs, and so their receipts
@@ -67,7 +67,7 @@ func (s *shop) Opened(h *sim.Host, stream *sim.Stream) {
 		stream.User = conn
 		s.conns = append(s.conns, conn)
 	} else {
-		s.mailer.Opened(h, stream)
+		s.queueClient.Opened(h, stream)
 	}
 	s.settle(h)
 }
@@ -76,7 +76,7 @@ func (s *shop) Data(h *sim.Host, stream *sim.Stream) {
 	if conn, ok := stream.User.(*callConn); ok {
 		conn.Read(h)
 	} else {
-		s.mailer.Data(h, stream)
+		s.queueClient.Data(h, stream)
 	}
 	s.settle(h)
 }
@@ -85,7 +85,7 @@ func (s *shop) Writable(h *sim.Host, stream *sim.Stream) {
 	if conn, ok := stream.User.(*callConn); ok {
 		conn.Flush(h)
 	} else {
-		s.mailer.Writable(h, stream)
+		s.queueClient.Writable(h, stream)
 	}
 }
 
@@ -94,7 +94,7 @@ func (s *shop) Closed(h *sim.Host, stream *sim.Stream) {
 		conn.Machine.Closed(int64(h.Now()))
 		conn.gone = true
 	} else {
-		s.mailer.Closed(h, stream)
+		s.queueClient.Closed(h, stream)
 	}
 	s.settle(h)
 }
@@ -210,7 +210,7 @@ func (s *shop) write(h *sim.Host, j *job) {
 		stomp.Header{Name: "receipt", Value: strconv.Itoa(j.id)}) // without a connection it is written again
 }
 
-// printable has a space for each sign that Go and JSON would write differently.
+// printable has a space for each character that Go and JSON would write differently.
 func printable(s string) string {
 	return strings.Map(func(r rune) rune {
 		if strconv.IsPrint(r) {
@@ -230,7 +230,7 @@ func (s *shop) heard(h *sim.Host, e *stomp.Event) {
 			s.answer(s.jobs[i])
 			s.jobs = slices.Delete(s.jobs, i, i+1)
 		}
-	case stomp.Over: // whether it has those, nobody knows: they are sent again
+	case stomp.Over: // the queue may or may not have the unconfirmed orders: they are sent again
 		for _, j := range s.jobs {
 			j.written = false
 		}

@@ -12,7 +12,7 @@ import (
 
 // warehouse takes orders out of the queue, one after the other, and packs them.
 type warehouse struct {
-	mailer
+	queueClient
 	inbox  []stomp.Frame
 	parcel *parcel // nil: there is nothing to do
 	packed []int   // in this life

@@ -2,8 +2,8 @@ package swim
 
 import (
 	"encoding/binary"
+	"fmt"
 	"slices"
-	"strings"
 
 	"grapevine/protocols/swim"
 	"grapevine/wasm/lab"
@@ -34,7 +34,7 @@ type group struct {
 	programs
 }
 
-// seen is how many take a node for what.
+// seen is how many members take a node for suspect, and how many for faulty.
 type seen struct{ suspect, faulty int }
 
 // memberTally is what the metrics are made of.
@@ -47,7 +47,45 @@ type memberTally struct {
 	fellAt                       sim.Time   // the latest crash of a member
 	fell                         sim.NodeID // sim.Nobody: none has
 	suspected, declared, known   sim.Time   // how long after it
-	served                       sim.Time   // the instants at which members have gone, less those at which they came
+	served                       sim.Time   // for load: the sum of the instants at which members went, less the sum of those at which they came
+}
+
+func newGroup(v lab.Values, seed uint64, guest sim.Role) *group {
+	n := v.Int("n")
+	names := append(memberNames(n), "newcomer/0")
+	addrs := make([]swim.Addr, n+1)
+	for i := range addrs {
+		addrs[i] = swim.Addr{IP: swim.Bytes(binary.BigEndian.AppendUint32(nil, 10<<24+uint32(i)+1)), Port: swimPort}
+	}
+	g := &group{net: sim.New(seed), n: n, lag: v.Time("lag"), names: names, addrs: addrs, seen: make([]seen, n+1), latest: make([]int, n+1), joined: make([]bool, n+1)}
+	g.link = lab.Physics(v)
+	g.config, g.tally.fell = configOf(v), sim.Nobody
+	g.config.Roster = swim.NewRoster(names[:n:n], addrs[:n])
+	g.names = append([]string(nil), names...) // the roster keeps its own
+	var roles [2]sim.RoleID
+	for i, count := range []int{n, 1} {
+		g.hosts[i] = sim.NewHosts(count, func(int) *member { return &member{group: g} })
+		g.hosts[i].Marks = lab.TransportMarks(kindStream)
+		role := sim.Role(memberHosts{g.hosts[i], g, sim.NodeID(i * n)})
+		if i == 1 && guest != nil {
+			role = guest
+		}
+		roles[i] = g.net.AddRole([]string{"member", "newcomer"}[i], count, role)
+	}
+	for _, from := range roles {
+		for _, to := range roles {
+			g.net.Connect(from, to, g.link)
+		}
+	}
+	g.net.Finished = g.over
+	return g
+}
+
+func memberNames(n int) (names []string) {
+	for i := range n {
+		names = append(names, fmt.Sprint("member/", i))
+	}
+	return names
 }
 
 // memberHosts tells the group of crashes.
@@ -69,7 +107,7 @@ func (r memberHosts) Crash(i int) {
 	}
 }
 
-// part counts a node out.
+// part takes a node that has left or crashed, and its opinions, out of the counts.
 func (g *group) part(node sim.NodeID, s *swim.Member) {
 	s.Changes(func(e swim.Entry) { g.count(g.nodeAt(e.Addr), e.State, -1) })
 	g.joined[node] = false
@@ -81,7 +119,7 @@ func (g *group) part(node sim.NodeID, s *swim.Member) {
 // change notes that a list has changed, or that somebody is gone.
 func (g *group) change() { g.changed, g.compared, g.searched = g.net.Now(), false, false }
 
-// count counts who takes a node for what, and when that begins and ends.
+// count adds to what is seen of a node. A suspicion begins when that leaves zero, and ends when it returns there.
 func (g *group) count(node sim.NodeID, s swim.State, by int) {
 	if node == sim.Nobody {
 		return
@@ -198,14 +236,6 @@ func (g *group) wasCut(s *suspicion, member sim.NodeID) bool {
 	from, now := s.from-illPeriods*sim.Time(g.config.PeriodMicros), g.net.Now()
 	faults := slices.Concat(g.net.FaultsBetween(member, s.node, from, now), g.net.FaultsBetween(s.node, member, from, now))
 	return slices.ContainsFunc(faults, func(a sim.Action) bool { return a.Verb() == "cut" || a.Verb() == "cut udp" })
-}
-
-// misjudged reports whether a script stops a member in a way that version 2 got wrong: it took one
-// that came back for well at once, could end before a pause was noticed, and overlooked a crash at 0.
-func misjudged(_ lab.Values, script []lab.Action) bool {
-	return slices.ContainsFunc(script, func(a lab.Action) bool {
-		return strings.Contains(a.Do, "restart") || strings.Contains(a.Do, "pause") || a.At == 0 && strings.Contains(a.Do, "crash")
-	})
 }
 
 // agreed says whether all who take part have the same list: that of all who do.

@@ -2,7 +2,6 @@ package swim
 
 import (
 	"slices"
-	"strings"
 
 	"grapevine/protocols/swim"
 	"grapevine/wasm/driver"
@@ -38,14 +37,14 @@ const (
 type member struct {
 	driver.Process[swim.Conn]
 	group *group
-	swim  *swim.Member // nil: outside
+	swim  *swim.Member // nil: it has not joined in this life
 	busy  bool
 	illAt sim.Time // when it was last overloaded
-	inbox []letter
+	inbox []datagram
 	next  string // the name under which it joins again once it has gone; "": it stays away
 }
 
-type letter struct {
+type datagram struct {
 	from  swim.Addr
 	bytes []byte
 }
@@ -144,23 +143,13 @@ func (m *member) Order(h *sim.Host, args []string) {
 	}
 }
 
-// rejoins reports whether a member may be told to join after it has said goodbye. Version 3 ignored that
-// until it had gone, and then asked only one seed.
-func rejoins(_ lab.Values, script []lab.Action) bool {
-	return slices.ContainsFunc(script, func(join lab.Action) bool {
-		return strings.Contains(join.Do, " join") && slices.ContainsFunc(script, func(leave lab.Action) bool {
-			return strings.Contains(leave.Do, " leave") && leave.At <= join.At
-		})
-	})
-}
-
 // Datagram reads a packet, at once or, when overloaded, much later: its clock goes
 // on, and the answers that it waits for lie in the queue.
 func (m *member) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, b []byte) {
 	if m.swim == nil || port != swimPort {
 		return
 	}
-	m.inbox = append(m.inbox, letter{m.group.addrOf(from, fromPort), b})
+	m.inbox = append(m.inbox, datagram{m.group.addrOf(from, fromPort), b})
 	if m.busy {
 		m.inbox[len(m.inbox)-1].bytes = append([]byte(nil), b...)
 		h.After(m.group.lag, timerRead)

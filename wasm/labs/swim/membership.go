@@ -1,7 +1,6 @@
 package swim
 
 import (
-	"encoding/binary"
 	"fmt"
 
 	"grapevine/protocols/swim"
@@ -159,48 +158,10 @@ func WithGuest(v lab.Values, seed uint64, guest sim.Role) *lab.World {
 	return w
 }
 
-func newGroup(v lab.Values, seed uint64, guest sim.Role) *group {
-	n := v.Int("n")
-	names := append(memberNames(n), "newcomer/0")
-	addrs := make([]swim.Addr, n+1)
-	for i := range addrs {
-		addrs[i] = swim.Addr{IP: swim.Bytes(binary.BigEndian.AppendUint32(nil, 10<<24+uint32(i)+1)), Port: swimPort}
-	}
-	g := &group{net: sim.New(seed), n: n, lag: v.Time("lag"), names: names, addrs: addrs, seen: make([]seen, n+1), latest: make([]int, n+1), joined: make([]bool, n+1)}
-	g.link = lab.Physics(v)
-	g.config, g.tally.fell = configOf(v), sim.Nobody
-	g.config.Roster = swim.NewRoster(names[:n:n], addrs[:n])
-	g.names = append([]string(nil), names...) // the roster keeps its own
-	var roles [2]sim.RoleID
-	for i, count := range []int{n, 1} {
-		g.hosts[i] = sim.NewHosts(count, func(int) *member { return &member{group: g} })
-		g.hosts[i].Marks = lab.TransportMarks(kindStream)
-		role := sim.Role(memberHosts{g.hosts[i], g, sim.NodeID(i * n)})
-		if i == 1 && guest != nil {
-			role = guest
-		}
-		roles[i] = g.net.AddRole([]string{"member", "newcomer"}[i], count, role)
-	}
-	for _, from := range roles {
-		for _, to := range roles {
-			g.net.Connect(from, to, g.link)
-		}
-	}
-	g.net.Finished = g.over
-	return g
-}
-
 // configOf is what all members have in common, but for the roster.
 func configOf(v lab.Values) swim.Config {
 	return swim.Config{PeriodMicros: int64(v.Time("period")), TimeoutMicros: int64(v.Time("timeout")),
 		Helpers: v.Int("helpers"), Random: v.Choice("order") == "random", Insert: v.Bool("insert"), SuspicionMult: v.Int("suspicion"), RepeatMult: 4,
 		Lifeguard: v.Bool("lifeguard"), ReconnectMicros: int64(v.Time("reconnect")), ReclaimMicros: int64(v.Time("reclaim")),
 		StreamPing: v.Bool("tcp"), ExchangeMicros: int64(v.Time("exchange"))}
-}
-
-func memberNames(n int) (names []string) {
-	for i := range n {
-		names = append(names, fmt.Sprint("member/", i))
-	}
-	return names
 }

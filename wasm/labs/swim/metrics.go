@@ -2,7 +2,6 @@ package swim
 
 import (
 	"math"
-	"strings"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -30,21 +29,6 @@ func (g *group) load() float64 {
 		return 0
 	}
 	return float64(g.net.Journal.Count(sim.KindSend)) / (float64(served) / float64(period))
-}
-
-// comeAndGo reports whether more than one member in thirty may come or go. Version 5 shared the load among
-// those of the beginning; in the lab's own story that comes to nearly the same.
-func comeAndGo(v lab.Values, script []lab.Action) bool {
-	moves := 0
-	for _, a := range script {
-		if strings.Contains(a.Do, "crash ") || strings.Contains(a.Do, " leave") || strings.Contains(a.Do, " join") {
-			if strings.Contains(a.Do, "-") || !strings.Contains(a.Do, "/") {
-				return true // several at once
-			}
-			moves++
-		}
-	}
-	return 30*moves > v.Int("n")
 }
 
 // span is how long something took; NaN: it has not happened.

@@ -12,8 +12,8 @@ const luckGather = 1
 // gatherPeriods is how long all shuffle before the run begins.
 const gatherPeriods = 3
 
-// letter is a message of that time, which is there at once.
-type letter struct {
+// packet is a message from before the run begins. It arrives at once, without the network.
+type packet struct {
 	from, to hyparview.ID
 	bytes    []byte
 }
@@ -25,19 +25,19 @@ func (g *group) newNode(now int64, id sim.NodeID, seed uint64) node {
 	return node{views: hyparview.New(now, c), tree: plumtree.New(g.config.tree)}
 }
 
-// gather lets one after the other join, by somebody who is there, and all shuffle.
-// Their clocks show the time before the run's beginning.
+// gather has the nodes join one by one, each by a random earlier one, and then shuffle.
+// Their clocks are negative meanwhile: the run begins at 0.
 func (g *group) gather(seed uint64) {
 	luck := sim.NewLuck(seed, luckGather)
 	period := g.config.views.PeriodMicros
 	now := -gatherPeriods * period
-	var letters []letter
+	var packets []packet
 	for i := range g.nodes {
 		n := &g.nodes[i]
 		*n = g.newNode(now, sim.NodeID(i), luck.Uint64())
 		if i > 0 {
 			n.views.Join(hyparview.ID(luck.Intn(i)))
-			letters = g.talk(now, i, letters)
+			packets = g.talk(now, i, packets)
 		}
 	}
 	for now < 0 {
@@ -45,30 +45,30 @@ func (g *group) gather(seed uint64) {
 		for i := range g.nodes {
 			for v := g.nodes[i].views; v.Deadline() <= now; {
 				v.Tick(v.Deadline())
-				letters = g.talk(now, i, letters)
+				packets = g.talk(now, i, packets)
 			}
 		}
 	}
 }
 
 // talk passes on what a node has to say, and all that follows from it.
-func (g *group) talk(now int64, i int, letters []letter) []letter {
-	letters = g.take(now, i, letters[:0])
-	for next := 0; next < len(letters); next++ {
-		l := letters[next]
+func (g *group) talk(now int64, i int, packets []packet) []packet {
+	packets = g.take(now, i, packets[:0])
+	for next := 0; next < len(packets); next++ {
+		l := packets[next]
 		g.nodes[l.to].views.Receive(now, l.from, l.bytes)
-		letters = g.take(now, int(l.to), letters)
+		packets = g.take(now, int(l.to), packets)
 	}
-	return letters
+	return packets
 }
 
-func (g *group) take(now int64, i int, letters []letter) []letter {
+func (g *group) take(now int64, i int, packets []packet) []packet {
 	n := &g.nodes[i]
 	for e, ok := n.views.Poll(); ok; e, ok = n.views.Poll() {
 		switch e.Kind {
 		case hyparview.Send:
 			b := n.views.Output(e.Peer)
-			letters = append(letters, letter{hyparview.ID(i), e.Peer, b})
+			packets = append(packets, packet{hyparview.ID(i), e.Peer, b})
 			n.views.Sent(e.Peer, len(b))
 		case hyparview.Up:
 			n.tree.Open(plumtree.ID(e.Peer))
@@ -76,5 +76,5 @@ func (g *group) take(now int64, i int, letters []letter) []letter {
 			n.tree.Closed(now, plumtree.ID(e.Peer))
 		}
 	}
-	return letters
+	return packets
 }

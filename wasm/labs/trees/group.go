@@ -227,33 +227,3 @@ func (g *group) missed(id sim.NodeID) (bits uint64) {
 func (b *broadcast) excuses(id sim.NodeID) bool {
 	return slices.ContainsFunc(b.beyond, func(s sim.Span) bool { return s.Has(id) })
 }
-
-// over ends a run some time after its last message, or the script's last action, once
-// no message is still making its way.
-func (g *group) over() bool {
-	last := g.config.first + sim.Time(g.config.count-1)*g.config.interval
-	last = max(last, g.messages[len(g.messages)-1].at)
-	if script := g.net.Script(); len(script) > 0 {
-		last = max(last, script[len(script)-1].At)
-	}
-	return g.net.Now() >= last+g.config.rest() && !slices.ContainsFunc(g.messages, g.underWay)
-}
-
-// underWay says whether a message that some lack may get further: who is told of it waits, and then asks.
-func (g *group) underWay(b broadcast) bool {
-	c := &g.config
-	return b.reached < b.living && g.net.Now() <= b.spoken+c.trip+sim.Time(max(c.tree.WaitMicros, c.tree.AgainMicros))
-}
-
-// endedEarly reports whether a message may have to pass several gaps or very many nodes when the
-// run's rest is over. Version 1 did not wait for it.
-func endedEarly(v lab.Values, script []lab.Action) bool {
-	link, c := lab.Physics(v), configOf(v)
-	return len(script) > 0 || link.Loss > 0 || link.Duplicate > 0 || c.views.Active < 5 || c.count < 5 ||
-		c.interval < max(8*c.trip, 3*v.Time("graft"))
-}
-
-// rest is how long a message can take.
-func (c *config) rest() sim.Time {
-	return max(c.interval, 8*c.trip) + sim.Time(c.tree.WaitMicros)
-}

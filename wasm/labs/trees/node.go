@@ -11,10 +11,10 @@ import (
 type node struct {
 	views     *hyparview.Member
 	tree      *plumtree.Node
-	wakeAt    sim.Time       // when its machines are woken; 0: they are not
-	unreached []hyparview.ID // asked to be neighbours in vain
-	heard     uint64         // messages, a bit for each
-	from      plumtree.Number
+	wakeAt    sim.Time        // when its machines are woken; 0: they are not
+	unreached []hyparview.ID  // asked to be neighbours in vain
+	heard     uint64          // messages, a bit for each
+	from      plumtree.Number // the first message since its restart; 0 in its first life
 }
 
 func (n *node) clone() node {
@@ -192,7 +192,7 @@ func (g *group) sendView(ctx *sim.Ctx, n *node, to hyparview.ID, b []byte) {
 
 // sendTree sends a message of Plumtree, and counts it.
 func (g *group) sendTree(ctx *sim.Ctx, to plumtree.ID, b []byte, got plumtree.Number) {
-	kind := [...]uint8{kindMessage, kindWord, kindGraft, kindPrune}[plumtree.Type(b[0])-plumtree.Gossip]
+	kind := [...]uint8{kindMessage, kindIHave, kindGraft, kindPrune}[plumtree.Type(b[0])-plumtree.Gossip]
 	number := got // a PRUNE has none, and answers the message that has just come
 	if m, err := plumtree.Read(b); err == nil && m.Number > 0 {
 		number = m.Number

@@ -104,7 +104,7 @@ func (s *story) tell(e *sim.Event) lab.Text {
 		if s.g.read(e).Number == s.number {
 			return lab.Say("is asked for #%d by %s: sends it, and all later ones, too", "应 %[2]s 的嫁接发出 #%[1]d，以后的消息也都发给它", s.number, s.g.net.Name(e.Peer))
 		}
-	case e.Kind == sim.KindDeliver && uint8(e.Code) == kindWord && s.to > 0 && here && !s.has[e.Node]:
+	case e.Kind == sim.KindDeliver && uint8(e.Code) == kindIHave && s.to > 0 && here && !s.has[e.Node]:
 		if s.g.read(e).Number == s.number {
 			return lab.Say("hears from %[2]s that there is #%[1]d", "从 %[2]s 得知有 #%[1]d", s.number, s.g.net.Name(e.Peer))
 		}
@@ -141,8 +141,8 @@ func (g *group) read(e *sim.Event) plumtree.Message {
 	return m
 }
 
-// findWays looks through the journal for who passed the message on to the node, and who
-// the one before.
+// findWays looks through the journal for the nodes by which this message came to the story's node,
+// and for those by which the previous message did.
 func (s *story) findWays() {
 	var from [2][]sim.NodeID // by node: who brought this message, and that before, +1
 	var told [2][]bool       // it has passed it on: to the sender, too, a copy may come back

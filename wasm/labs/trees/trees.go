@@ -2,8 +2,6 @@ package trees
 
 import (
 	"fmt"
-	"slices"
-	"strings"
 
 	"grapevine/protocols/hyparview"
 	"grapevine/protocols/plumtree"
@@ -16,25 +14,6 @@ var Labs = []*lab.Lab{&Trees}
 
 // split is the script of a preset.
 var split = []lab.Action{{At: 2 * sim.Second, Do: "cut node/0-19 node/20-39"}, {At: 22 * sim.Second, Do: "heal"}}
-
-// cuts reports whether a run has a cut, other than that of the preset.
-func cuts(v lab.Values, script []lab.Action) bool {
-	return lab.Mentions("cut ")(v, script) && !lab.IsRun(v, script, lab.Settings("crash", "0%", "messages", "6"), split)
-}
-
-// cutsSeveral reports whether such a run cuts a range of nodes, or heals a part of a cut.
-func cutsSeveral(v lab.Values, script []lab.Action) bool {
-	return cuts(v, script) && slices.ContainsFunc(script, func(a lab.Action) bool {
-		return strings.HasPrefix(a.Do, "cut ") && strings.Contains(a.Do, "-") || strings.HasPrefix(a.Do, "heal ")
-	})
-}
-
-// overlaps reports whether a message may still be on its way when the next one is sent.
-func overlaps(v lab.Values, script []lab.Action) bool {
-	c := configOf(v)
-	return c.interval < max(8*c.trip, 3*v.Time("graft")) || lab.Physics(v).Loss > 0 || c.views.Active < 5 || v.Ratio("crash") > sim.Certain/10 ||
-		slices.ContainsFunc([]string{"message", "resume", "slow", "lose"}, func(words string) bool { return lab.Mentions(words)(v, script) })
-}
 
 // Trees is the lab gossip/trees: broadcasts along a tree that mends itself.
 var Trees = lab.Lab{
@@ -106,7 +85,7 @@ var Trees = lab.Lab{
 	},
 	Kinds: []lab.Kind{
 		kindMessage: {ID: "gossip", Name: lab.Text{En: "GOSSIP", Zh: "GOSSIP"}, Label: lab.Text{En: "GOSSIP: the whole message", Zh: "GOSSIP：完整的消息"}, Mark: "M", Color: lab.Orange},
-		kindWord:    {ID: "ihave", Name: lab.Text{En: "IHAVE", Zh: "IHAVE"}, Label: lab.Text{En: "IHAVE: there is a message", Zh: "IHAVE：通知有新消息"}, Mark: "I", Color: lab.Yellow},
+		kindIHave:   {ID: "ihave", Name: lab.Text{En: "IHAVE", Zh: "IHAVE"}, Label: lab.Text{En: "IHAVE: there is a message", Zh: "IHAVE：通知有新消息"}, Mark: "I", Color: lab.Yellow},
 		kindGraft:   {ID: "graft", Name: lab.Text{En: "GRAFT", Zh: "嫁接"}, Label: lab.Text{En: "GRAFT: send it, and from now on all", Zh: "嫁接（GRAFT）：请发给我，以后也发"}, Mark: "G", Color: lab.Green},
 		kindPrune:   {ID: "prune", Name: lab.Text{En: "PRUNE", Zh: "剪枝"}, Label: lab.Text{En: "PRUNE: I had it, only announce them", Zh: "剪枝（PRUNE）：我已经有了，以后只通知"}, Mark: "P", Color: lab.Pink},
 		kindViews:   {ID: "views", Name: lab.Text{En: "neighbours", Zh: "邻居"}, Label: lab.Text{En: "who becomes whose neighbour", Zh: "建立或解除邻居关系"}, Mark: "N", Color: lab.Blue},

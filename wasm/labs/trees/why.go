@@ -123,7 +123,7 @@ func (g *group) whyWaits(past *lab.Past, node sim.NodeID, number plumtree.Number
 	}
 	var told lab.Causes
 	if word := past.First(nil, func(e *sim.Event) bool {
-		return e.Kind == sim.KindDeliver && e.Node == node && uint8(e.Code) == kindWord && e.At <= until && g.read(e).Number == number
+		return e.Kind == sim.KindDeliver && e.Node == node && uint8(e.Code) == kindIHave && e.At <= until && g.read(e).Number == number
 	}); word != nil {
 		told = lab.At(word.At, "%s hears from %s that there is #%d", "%s 从 %s 得知有 #%d", name, g.net.Name(word.Peer), number)
 	}
@@ -284,7 +284,7 @@ func (g *group) stuck(past *lab.Past, node sim.NodeID, number plumtree.Number) l
 
 	next := sim.Flight{To: sim.Nobody}
 	g.net.Flights(func(f sim.Flight) bool {
-		if f.Kind <= kindWord && (nearer(f.To, next.To) || f.To == next.To && f.ID < next.ID) {
+		if f.Kind <= kindIHave && (nearer(f.To, next.To) || f.To == next.To && f.ID < next.ID) {
 			b, _ := g.net.Payload(f.ID)
 			if m, _ := plumtree.Read(b); m.Number == number {
 				next = f
@@ -315,7 +315,7 @@ func (g *group) stuck(past *lab.Past, node sim.NodeID, number plumtree.Number) l
 	g.net.Journal.WalkOn(0, func(e *sim.Event) {
 		switch {
 		case e.Kind != sim.KindDrop && e.Kind != sim.KindNote || place[e.Node] == 0 || place[e.Node] > len(without):
-		case e.Kind == sim.KindDrop && uint8(e.Code) <= kindWord && nearer(e.Node, lostAt) && g.read(e).Number == number:
+		case e.Kind == sim.KindDrop && uint8(e.Code) <= kindIHave && nearer(e.Node, lostAt) && g.read(e).Number == number:
 			lost, lostAt = e, e.Node
 		case e.Kind == sim.KindNote && e.Code == noteMisses:
 			if e.At > sent {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"grapevine/protocols/swim"
-	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -81,29 +80,4 @@ func longestSuspicion(c *swim.Config, n int) sim.Time {
 		return sim.Time(swim.SharedSuspicionMicros(c.SuspicionMult, n+1, c.PeriodMicros, 0) + c.PeriodMicros)
 	}
 	return sim.Time(swim.SuspicionMicros(c.SuspicionMult, n+1, c.PeriodMicros) + c.PeriodMicros)
-}
-
-// outlasts reports whether a suspicion may last longer than the run's patience, at which
-// version 1 ended.
-func outlasts(v lab.Values, _ []lab.Action) bool {
-	c, n := configOf(v), v.Int("n")
-	return longestSuspicion(&c, n) > patience(&c, n, v.Time("lag"))
-}
-
-// missesNews reports whether a member may miss that another is gone: on a bad network, or in a
-// group of a size at which news is repeated sparingly. Version 2 did not wait for its probe.
-func missesNews(v lab.Values, script []lab.Action) bool {
-	has := func(words string) bool { return lab.Mentions(words)(v, script) }
-	n := v.Int("n")
-	return (len(script) == 0 || has("leave") || has("crash")) &&
-		(lab.Physics(v).Loss > 0 || has("cut") || has("lose") || has("slow") || has("overload") || n < 10 || n > 30 && n < 1000)
-}
-
-// lingers reports whether a member that has said goodbye may still run at the end: on a bad or slow
-// network, or where it is held up. Version 4 expected it on the others' lists.
-func lingers(v lab.Values, script []lab.Action) bool {
-	has := func(words string) bool { return lab.Mentions(words)(v, script) }
-	link := lab.Physics(v)
-	return (len(script) == 0 || has("leave")) && (link.Loss > 0 || 2*(link.Delay+link.Jitter) > v.Time("timeout") ||
-		slices.ContainsFunc([]string{"pause", "cut", "lose", "slow", "overload"}, has))
 }
