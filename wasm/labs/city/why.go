@@ -328,7 +328,8 @@ func (w *world) unanswered(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	if past.Stopped(shop, call.At, call.At) != nil {
 		causes = lab.All(causes, lab.At(call.At, "no gossip has told it of that yet", "Gossip 还没有把这件事告诉它").Because(past.Setting("period")))
 	}
-	return lab.At(call.At, "its call of %s gets no answer in time", "它对 %s 的调用没有及时得到应答", w.net.Name(shop)).Because(causes, lab.If(e.At-call.At >= w.plan.timeout, past.Setting("timeout")))
+	ended := min(e.At, call.At+w.plan.timeout) // the note comes later if no other shop is known
+	return lab.At(ended, "its call of %s gets no answer in time", "它对 %s 的调用没有及时得到应答", w.net.Name(shop)).Because(causes, lab.If(e.At-call.At >= w.plan.timeout, past.Setting("timeout")))
 }
 
 // tooLong is for a call that nothing has hindered: its packets go there and back twice, and a
