@@ -1,6 +1,6 @@
 // The small transport bar of an embedded lab: play, time, speed and the full screen.
 
-import { say } from "./draw/theme.js";
+import { say } from "./draw/language.js";
 import { entitle } from "./element.js";
 import { seconds } from "./moments.js";
 import { speedsAround } from "./speeds.js";

@@ -8,14 +8,14 @@ import { Both } from "./both.js";
 import { Chart } from "./draw/chart.js";
 import { encodeCommand } from "./draw/commands.js";
 import { decodeBulk, frameName } from "./draw/frames.js";
+import { language } from "./draw/language.js";
 import { Stage } from "./draw/stage.js";
-import { language } from "./draw/theme.js";
 import { keepEarlyClick } from "./early.js";
 import { download } from "./element.js";
 import { catalogue, compiled, StartError } from "./engine.js";
 import { noteFlying } from "./flying.js";
 import "./gestures.js";
-import { Guest } from "./guest.js";
+import { firstTab, Guest } from "./guest.js";
 import { framed, tellHost } from "./host.js";
 import { keepForOffline } from "./keep.js";
 import { whenOpened } from "./later.js";
@@ -279,11 +279,11 @@ async function boot() {
   await runPage();
 }
 
-const repeatClick = keepEarlyClick();
+const earlyClick = keepEarlyClick();
 running.then(() => {
   // Packages for learning platforms have no other lessons.
   if (!document.documentElement.dataset.marks) import(new URL("steps.js", import.meta.url).href).catch(() => {});
-  repeatClick();
+  (earlyClick() ?? firstTab())?.click();
 });
 
 boot().catch(fail);

@@ -1,7 +1,7 @@
 // The line above an embedded run: what happens, or what has come out of it, or
 // else what is to be seen here.
 
-import { say } from "./draw/theme.js";
+import { say } from "./draw/language.js";
 import { button, make } from "./element.js";
 import { failure, headline, presetOf, remedy } from "./moments.js";
 import { words } from "./why.js";

@@ -1,6 +1,6 @@
 // A tab, or Present, that was clicked before the page could hear it.
 
-/** Listens from now on. @returns {() => void} clicks it again, once the page is up */
+/** Listens from now on. @returns {() => HTMLElement | null} stops listening, and says what was clicked last */
 export function keepEarlyClick() {
   let early = "";
   const remember = (/** @type {Event} */ { target }) => {
@@ -9,9 +9,6 @@ export function keepEarlyClick() {
   addEventListener("click", remember);
   return () => {
     removeEventListener("click", remember);
-    // A course page that shows everything shows the lesson, where there is room beside the picture.
-    const lesson = document.querySelector('#tab-lesson[aria-expanded="false"]');
-    if (!early && lesson && /[?&]show=all(&|$)/i.test(location.search) && matchMedia("(min-width: 66rem)").matches) early = lesson.id;
-    document.getElementById(early)?.click();
+    return document.getElementById(early); // by its id: Go has replaced the element
   };
 }

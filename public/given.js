@@ -4,7 +4,7 @@
 
 import { textShown, uncommented } from "./comments.js";
 import { decode, frameName } from "./draw/frames.js";
-import { fill, language } from "./draw/theme.js";
+import { fill, language } from "./draw/language.js";
 import { addStyle, scrollPanelTo } from "./element.js";
 import { isOurs, mistakeIn, mistakesBetween, placeOf, reached, readPath, stepsDone, stepsOf, writeMarked, writePath } from "./path.js";
 import { isLab } from "./program.js";

@@ -4,11 +4,11 @@
 
 import { encodeCommand } from "./draw/commands.js";
 import { decode, frameName } from "./draw/frames.js";
-import { say } from "./draw/theme.js";
+import { say } from "./draw/language.js";
 import { addStyle } from "./element.js";
 import { fitFrame } from "./fit.js";
 import { framed, hearHost, Report, tellHost } from "./host.js";
-import { isOn } from "./query.js";
+import { isOn, query } from "./query.js";
 import { Rest } from "./rest.js";
 
 const locked = isOn("locked");
@@ -26,6 +26,12 @@ const words = {
     zh: "这次运行已锁定：可以播放，但不能更改。",
   },
 };
+
+/** The tab to open at first: with show=all the lesson's, where there is room beside the stage. @returns {HTMLElement | null} */
+export function firstTab() {
+  const opens = query.get("show")?.toLowerCase() === "all" && matchMedia("(min-width: 66rem)").matches;
+  return opens ? document.querySelector('#tab-lesson[aria-expanded="false"]') : null;
+}
 
 export class Guest {
   /**

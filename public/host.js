@@ -1,7 +1,7 @@
 // Talks with the page around this one, by messages: what happens in the run goes out,
 // what that page wishes comes in. docs/embedding.md has the list.
 
-import { fill, say } from "./draw/theme.js";
+import { fill, say } from "./draw/language.js";
 import { isLab } from "./program.js";
 
 /** Whether there is a page around this one. */

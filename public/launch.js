@@ -9,7 +9,7 @@
 import { Attempt } from "./attempt.js";
 import { openRecords } from "./cmi5.js";
 import { questionsAsked } from "./comments.js";
-import { say } from "./draw/theme.js";
+import { say } from "./draw/language.js";
 import { write } from "./element.js";
 import { placeOf } from "./path.js";
 import { query } from "./query.js";

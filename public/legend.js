@@ -2,7 +2,7 @@
 // Its elements are those of the full page (viewLegend in ui/view_legend.go), so that the
 // same style sheet dresses them.
 
-import { say } from "./draw/theme.js";
+import { say } from "./draw/language.js";
 import { make } from "./element.js";
 
 /** @typedef {import("./draw/frames.js").Text} Text */

@@ -3,7 +3,7 @@
 // full page says the same (ui/moments.go), and adds a preset's measures;
 // tests/e2e/embed_test.go compares the two.
 
-import { fill, say } from "./draw/theme.js";
+import { fill, say } from "./draw/language.js";
 import { setting } from "./setting.js";
 
 /** @typedef {import("./draw/frames.js").Text} Text */

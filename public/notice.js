@@ -1,6 +1,6 @@
 // The page's #boot box: how far loading is, or what went wrong and what to do.
 
-import { say } from "./draw/theme.js";
+import { say } from "./draw/language.js";
 import { button, make } from "./element.js";
 
 const words = {

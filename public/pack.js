@@ -2,7 +2,7 @@
 // that ./build.sh scorm makes of the same run when it is told nothing else. later.js
 // fetches this file when the panel is opened.
 
-import { language, say } from "./draw/theme.js";
+import { language, say } from "./draw/language.js";
 import { button, download, keepDrawn, make, write } from "./element.js";
 import { programOf } from "./program.js";
 import { query } from "./query.js";

@@ -9,7 +9,7 @@
 
 import { choicesOf, linesOf, rightOf } from "./choices.js";
 import { questionsAsked } from "./comments.js";
-import { fill, say } from "./draw/theme.js";
+import { fill, say } from "./draw/language.js";
 
 /** @typedef {{lab: string, version: number, settings: Map<string, string>, parts: string[], line: number}} Goal */
 /**

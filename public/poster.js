@@ -2,7 +2,7 @@
 // recording of, that is its beginning, which moves each time that it comes into
 // view; for any other, what will run, in words. No engine is downloaded for it.
 
-import { fill, say } from "./draw/theme.js";
+import { fill, say } from "./draw/language.js";
 import { make } from "./element.js";
 import { Recording } from "./recording.js";
 import { setting } from "./setting.js";

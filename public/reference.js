@@ -1,7 +1,8 @@
 // What code can use and where its limits are, to be read in the editor of every task: a course
 // that embeds one has no other page. docs/own.md has the same, at length.
 
-import { say, watchTheme } from "./draw/theme.js";
+import { say } from "./draw/language.js";
+import { watchTheme } from "./draw/theme.js";
 import { addStyle, button, make, write } from "./element.js";
 
 const title = { en: "Functions and limits", zh: "函数与限制" };

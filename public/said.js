@@ -1,6 +1,7 @@
 // The editor's line above the code. It keeps its words in both languages, and so follows the page's.
 
-import { say, watchTheme } from "./draw/theme.js";
+import { say } from "./draw/language.js";
+import { watchTheme } from "./draw/theme.js";
 import { button, make, write } from "./element.js";
 
 /** @typedef {import("./draw/frames.js").Text} Text */

@@ -1,6 +1,6 @@
 // A parameter's value in words, as the full page's form has it.
 
-import { say } from "./draw/theme.js";
+import { say } from "./draw/language.js";
 
 /** @typedef {import("./draw/frames.js").Text} Text */
 /** @typedef {{name: string, label: Text, choices?: {value: string, label: Text}[] | null}} Param */

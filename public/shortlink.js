@@ -3,7 +3,7 @@
 // address that most sites do not have would be an error on their consoles. later.js
 // fetches this file when the panel is opened.
 
-import { say } from "./draw/theme.js";
+import { say } from "./draw/language.js";
 import { button, keepDrawn, make, write } from "./element.js";
 
 const words = {

@@ -1,6 +1,6 @@
 // The speeds that an embedded run can be played at.
 
-import { say } from "./draw/theme.js";
+import { say } from "./draw/language.js";
 
 /** The full page's, in virtual seconds a second; 0 is as fast as it goes. */
 const stops = [0.001, 1 / 300, 0.01, 1 / 30, 0.1, 1 / 3, 1, 3, 10, 30, 100, 0];

@@ -1,7 +1,7 @@
 // Leads from a lab to its family's path, the lesson that goes step by step: above the
 // lab's own lesson and in the list of all labs, with how many of its steps are done.
 
-import { fill, say } from "./draw/theme.js";
+import { fill, say } from "./draw/language.js";
 import { keepDrawn, make } from "./element.js";
 import { paths } from "./path.js";
 import { isOn, query } from "./query.js";

@@ -1,6 +1,6 @@
 // The ways out of an embedded run: its full page, and that page's address to send to a friend.
 
-import { say } from "./draw/theme.js";
+import { say } from "./draw/language.js";
 import { entitle } from "./element.js";
 
 const words = {

@@ -1,7 +1,7 @@
 // "Why?" in an embedded lab, which has no panels: the engine's answer stands below the
 // picture, and each of its causes leads to its instant. The full page has it in ui/why.go.
 
-import { say } from "./draw/theme.js";
+import { say } from "./draw/language.js";
 import { button, make } from "./element.js";
 import { seconds } from "./moments.js";
 

@@ -5,11 +5,11 @@
 import { head, labelOf } from "./boardlines.js";
 import { boardSize, count, nameOf, othersIn, pad, planBoard } from "./boardplan.js";
 import { cellText } from "./cells.js";
+import { language, say } from "./language.js";
 import { sizesAt } from "./rows.js";
 import { describeRow } from "./rowwords.js";
 import { drawStrip, drawTail } from "./strips.js";
 import { squeeze, useFont, widthOf, write, writeIn } from "./texts.js";
-import { language, say } from "./theme.js";
 
 /** @typedef {import("./boardplan.js").Board} Board */
 /** @typedef {import("./boardplan.js").PlacedBox} PlacedBox */

@@ -4,7 +4,7 @@
 
 import { before, labelHeight, labelOf, runs } from "./boardlines.js";
 import { fold, ordered } from "./boardorder.js";
-import { say } from "./theme.js";
+import { say } from "./language.js";
 
 /** @typedef {import("./frames.js").Text} Text */
 /** @typedef {{name: string, kind?: Text, column: number, lit?: boolean, row?: import("./rows.js").Row, for?: number}} Box for: it stands for so many that are left out */

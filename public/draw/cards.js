@@ -7,12 +7,12 @@ import { cardsPlan } from "./cardplan.js";
 import { messageOf } from "./cells.js";
 import { lanesOnScreen, onStage } from "./laneplan.js";
 import { DOWN, PAUSED, STATE_MASK } from "./frames.js";
+import { say } from "./language.js";
 import { nodeName, roleOf, words } from "./names.js";
 import { bareHeightOfRow, drawRow, heightOfRow, leanHeightOfRow, leastGap, rowGap, shareHeight, sizesAt, widthOfRow } from "./rows.js";
 import { describeRow } from "./rowwords.js";
 import { drawNode } from "./shapes.js";
 import { useFont, widthOf, write, writeIn } from "./texts.js";
-import { say } from "./theme.js";
 
 /** @typedef {import("./rows.js").Row} Row */
 /** @typedef {import("./rows.js").Shape} Shape */

@@ -3,8 +3,8 @@
 // where things happen now, hatching where something waits, a stroke through what is
 // dead, a broken border where it is idle.
 
+import { language } from "./language.js";
 import { squeeze, widthOf, write } from "./texts.js";
-import { language } from "./theme.js";
 
 /** @typedef {import("./theme.js").Theme} Theme */
 /** @typedef {[en: string, zh: string, color: string, look: number, value: number, max: number]} Cell as the engine sends it */

@@ -3,8 +3,9 @@
 // lines' ends, long ones would be cut off or squeeze the curves.
 
 import { canvasIn, sizeCanvas } from "./canvas.js";
+import { say } from "./language.js";
 import { fit, useFont } from "./texts.js";
-import { readTheme, say, watchTheme } from "./theme.js";
+import { readTheme, watchTheme } from "./theme.js";
 
 /** @typedef {import("./frames.js").Series} Series */
 

@@ -1,8 +1,9 @@
 // Where the nodes stand. One family of arrangements that grows smoothly: an
 // ellipse, then ellipses inside it, then a grid that fills the stage down to a
-// pixel a node. Trees and columns are in trees.js.
+// pixel a node. The others are in trees.js and columns.js, those of cards in cardplan.js and laneplan.js.
 
-import { columnsPlan, radialPlan, treePlan } from "./trees.js";
+import { columnsPlan } from "./columns.js";
+import { radialPlan, treePlan } from "./trees.js";
 import { minWholeCell, nodeRadius } from "./sizes.js";
 
 /**

@@ -1,7 +1,7 @@
 // Nodes and packets in words, for tooltips and for readers of the screen.
 
 import { DOWN, PAUSED, STATE_MASK } from "./frames.js";
-import { language, say } from "./theme.js";
+import { language, say } from "./language.js";
 
 /** @typedef {import("./frames.js").Scene} Scene */
 /** @typedef {import("./frames.js").Picture} Picture */

@@ -2,9 +2,9 @@
 // how it is drawn in what room there is.
 
 import { cellText, drawCell, fillOf, HATCHED, leastMargin, LIT } from "./cells.js";
+import { say } from "./language.js";
 import { drawStrip, drawTail, lineHeight, more, moreWidth, nothing } from "./strips.js";
 import { shareOf, squeeze, widthOf, write, writeIn } from "./texts.js";
-import { say } from "./theme.js";
 
 /** @typedef {import("./cells.js").Cell} Cell */
 /** @typedef {import("./theme.js").Theme} Theme */

@@ -1,8 +1,8 @@
 // A card's row in words, for those who do not see it.
 
 import { cellText, CROSSED, FADED, HATCHED, LIT } from "./cells.js";
+import { say } from "./language.js";
 import { gaugeText } from "./rows.js";
-import { say } from "./theme.js";
 
 const none = { en: "none", zh: "无" };
 

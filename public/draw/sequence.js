@@ -3,13 +3,14 @@
 // from the journal; nothing is known of the future. Fetched when its panel first opens.
 
 import { canvasIn, sizeCanvas } from "./canvas.js";
+import { say } from "./language.js";
 import { describePassage, nodeName } from "./names.js";
-import { fold, placeAt, unfold } from "./sequencecrowd.js";
+import { fold, placeAt, unfold } from "./sequencedense.js";
 import { handle } from "./sequencehands.js";
 import { headAt, laneTitle, onLanes } from "./sequenceheads.js";
 import { inOrder, markAt, nearestPassage, rowsShown, timeY } from "./sequencelanes.js";
 import { paint } from "./sequencepaint.js";
-import { readTheme, say, watchTheme } from "./theme.js";
+import { readTheme, watchTheme } from "./theme.js";
 
 /**
  * As the engine sends it; wasm/api/sequence.go says what the numbers mean.
@@ -26,7 +27,7 @@ import { readTheme, say, watchTheme } from "./theme.js";
  * @property {Float64Array} past_to @property {Float64Array} future_from
  * @property {number} bins @property {Uint8Array} works @property {Uint8Array} waits @property {Uint8Array} sends
  */
-/** With lanes in the place of nodes. @typedef {Frame & import("./sequencecrowd.js").Bands} Sequence */
+/** With lanes in the place of nodes. @typedef {Frame & import("./sequencedense.js").Bands} Sequence */
 /** @typedef {import("./frames.js").Scene} Scene */
 /** @typedef {import("./sequencelanes.js").Box} Box */
 
@@ -68,7 +69,7 @@ export class SequenceView {
     this.shown = []; // places of packets in data
     /** @type {Set<number>} */
     this.open = new Set(); // bands
-    /** @type {import("./sequencecrowd.js").Place[]} */
+    /** @type {import("./sequencedense.js").Place[]} */
     this.bands = [];
     /** While it is dragged: where it was. @type {Box | null} */
     this.held = null;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { drawDensities, fold, labelBands, placeAt, placeBands, unfold } from "./sequencecrowd.js";
+import { drawDensities, fold, labelBands, placeAt, placeBands, unfold } from "./sequencedense.js";
 import { headAt, laneNames, onLanes } from "./sequenceheads.js";
 import { inOrder, lineOf, markAt, nearestPassage, rowsShown } from "./sequencelanes.js";
 import { SvgContext } from "./svg.js";

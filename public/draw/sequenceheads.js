@@ -1,10 +1,10 @@
 // The lanes of the sequence view and their names. Of a crowd the engine chooses a few
 // nodes; the others share the last lane.
 
+import { say } from "./language.js";
 import { nodeName, roleOf, shortRole } from "./names.js";
 import { laneX, timeY } from "./sequencelanes.js";
 import { widthOf } from "./texts.js";
-import { say } from "./theme.js";
 
 /** @typedef {import("./sequence.js").Frame} Frame */
 /** @typedef {import("./frames.js").Scene} Scene */

@@ -1,6 +1,6 @@
 // Packets in the sequence view: a line from lane to lane, its end, its letter.
 
-import { meet } from "./sequencecrowd.js";
+import { meet } from "./sequencedense.js";
 import { DOOMED, FLYING, lineOf, LOST, REFUSED } from "./sequencelanes.js";
 import { cross } from "./shapes.js";
 import { textOn } from "./theme.js";
@@ -16,7 +16,7 @@ const maxLettered = 120; // with more packets only the chosen ones have their le
  * @param {CanvasRenderingContext2D} c its font is set @param {Theme} theme @param {import("./frames.js").Scene} scene
  * @param {Sequence} q @param {Box} box @param {number[]} shown their places in the columns
  * @param {number[]} chosen packets that are picked, or about to be @param {boolean} heavy they are what is to be seen
- * @returns {import("./sequencecrowd.js").Place[]} where the letters are
+ * @returns {import("./sequencedense.js").Place[]} where the letters are
  */
 export function drawPackets(c, theme, scene, q, box, shown, chosen, heavy) {
   const crowded = shown.length > maxLettered;
@@ -43,7 +43,7 @@ export function drawPackets(c, theme, scene, q, box, shown, chosen, heavy) {
     }
   }
   // The letters lie over all lines, and never over each other: the newest first.
-  /** @type {import("./sequencecrowd.js").Place[]} */
+  /** @type {import("./sequencedense.js").Place[]} */
   const placed = [];
   for (const i of [...shown].reverse()) {
     if (crowded && !chosen.includes(q.id[i])) continue;

@@ -2,12 +2,12 @@
 // a veil, what has to do with the message or the event that is followed.
 
 import { niceStep } from "./chart.js";
-import { drawBands, drawDensities, labelBands, placeBands } from "./sequencecrowd.js";
+import { fill, say } from "./language.js";
+import { drawBands, drawDensities, labelBands, placeBands } from "./sequencedense.js";
 import { drawLanes } from "./sequenceheads.js";
 import { drawDoings, drawLineage, drawMarks, drawTime, timeY } from "./sequencelanes.js";
 import { drawPackets } from "./sequencepackets.js";
 import { useFont, widthOf } from "./texts.js";
-import { fill, say } from "./theme.js";
 
 const veil = 0.72;
 
@@ -30,7 +30,7 @@ const earlier = [
 /**
  * @param {CanvasRenderingContext2D} c @param {import("./theme.js").Theme} theme @param {import("./sequence.js").SequenceView} view
  * @param {import("./sequencelanes.js").Box | null} box @param {number} w @param {number} h
- * @returns {import("./sequencecrowd.js").Place[]} where each band can be clicked
+ * @returns {import("./sequencedense.js").Place[]} where each band can be clicked
  */
 export function paint(c, theme, view, box, w, h) {
   const { scene, data, ordered, shown } = view;

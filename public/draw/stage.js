@@ -8,11 +8,12 @@ import { Deaths, nearestFlight } from "./flights.js";
 import { Field } from "./field.js";
 import { decodeBulk, frameName } from "./frames.js";
 import { listen, mouseReach, neighbourInDirection, newHand, nodeAt } from "./hands.js";
+import { say } from "./language.js";
 import { arrangeIn } from "./layout.js";
 import { describeFlight, describeNode } from "./names.js";
 import { Near } from "./near.js";
 import { drawOverlay } from "./overlay.js";
-import { readTheme, say, watchTheme } from "./theme.js";
+import { readTheme, watchTheme } from "./theme.js";
 
 /** @typedef {import("./frames.js").Scene} Scene */
 /** @typedef {import("./frames.js").Picture} Picture */

@@ -1,4 +1,4 @@
-// The page's colours and words as the canvas needs them. Colours live in CSS
+// The page's colours and font as the canvas needs them. Colours live in CSS
 // custom properties on :root; they are read once for each change of theme.
 
 /**
@@ -52,21 +52,6 @@ export function readTheme() {
       return css;
     },
   };
-}
-
-/** @returns {"en" | "zh"} */
-export function language() {
-  return document.documentElement.lang.startsWith("zh") ? "zh" : "en";
-}
-
-/** @param {import("./frames.js").Text | undefined} text */
-export function say(text) {
-  return text ? text[language()] || text.en : "";
-}
-
-/** Says a text with a value in the place of each %s. @param {import("./frames.js").Text} text @param {...(string | number)} values */
-export function fill(text, ...values) {
-  return say(text).replace(/%s/g, () => String(values.shift()));
 }
 
 /**
