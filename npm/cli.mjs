@@ -17,7 +17,7 @@ const [command = "help", ...args] = process.argv.slice(2);
 switch (command) {
   case "run":
   case "bridge":
-  case "judge": { // of the last two the engine says why not
+  case "judge": { // bridge and judge need the native program, and the engine says so
     const { play } = await import("./engine.mjs");
     await play([command, ...args]);
     break;

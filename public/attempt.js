@@ -72,7 +72,7 @@ export class Attempt {
     // A platform keeps what it is told last. So a window that has the same lesson open, and in
     // which less was answered, must not tell it of less when it closes.
     this.others = channel(`${location.pathname} ${this.storedAs}`);
-    // They hear only news: they may have begun another attempt.
+    // The standing that other windows were told last. They hear only changes: they may have begun another attempt.
     this.shared = platform?.looks ? platform.saved : undefined;
   }
 
@@ -157,7 +157,8 @@ export class Attempt {
       this.#settle(isTaken);
       return isTaken;
     }
-    // It is believed meanwhile: some close the window at once, and what stays kept would go into the next attempt.
+    // Until the probe answers, the commit counts as arrived: some platforms close the window at once,
+    // and answers left in this browser would go into the next attempt.
     this.#settle(!this.cutOff);
     await platform.probe(now, (reached) => {
       if (!isLatest()) return;
@@ -193,7 +194,7 @@ export class Attempt {
   async #catchUp(records, told) {
     const [latest] = await Promise.all([records.latest().catch(() => null), told]);
     if (latest !== null) this.#take(this.#joined(readStanding(latest)));
-    // Who has left before the store's receipt came may have the mark already.
+    // A learner who left before the store's receipt came may have the mark already.
     if (this.#mark().done && !this.standing.done) this.heard = await records.heard();
     return latest !== null;
   }

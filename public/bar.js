@@ -1,7 +1,7 @@
 // The small transport bar of an embedded lab: play, time, speed and the full screen.
 
 import { say } from "./draw/language.js";
-import { entitle } from "./element.js";
+import { byId, entitle } from "./element.js";
 import { seconds } from "./moments.js";
 import { speedsAround } from "./speeds.js";
 
@@ -14,9 +14,6 @@ const words = {
   whole: { en: "Full screen", zh: "全屏" },
 };
 
-/** @param {string} id @returns {any} */
-const el = (id) => document.getElementById(id);
-
 export class Bar {
   /**
    * @param {object} does
@@ -28,30 +25,30 @@ export class Bar {
   constructor({ toggle, restart, seek, speed }) {
     this.end = 0;
     this.dragging = false;
-    for (const id of /** @type {const} */ (["restart", "time", "speed", "whole"])) entitle(el(id), say(words[id]));
-    el("play").onclick = toggle;
+    for (const id of /** @type {const} */ (["restart", "time", "speed", "whole"])) entitle(byId(id), say(words[id]));
+    byId("play").onclick = toggle;
     // As on the full page: buttons have Enter, the space bar plays.
     addEventListener("keydown", (event) => {
-      if (event.key !== " " || event.target === el("speed")) return;
+      if (event.key !== " " || event.target === byId("speed")) return;
       event.preventDefault();
       toggle();
     });
-    el("restart").onclick = restart;
-    el("time").oninput = () => {
+    byId("restart").onclick = restart;
+    byId("time").oninput = () => {
       this.dragging = true;
-      seek(Math.round((Number(el("time").value) / 1000) * this.end));
+      seek(Math.round((Number(byId("time").value) / 1000) * this.end));
     };
     // No change is told of a drag that ends where it began.
-    el("time").onchange = el("time").onpointerup = () => (this.dragging = false);
-    el("speed").onchange = () => speed(Number(el("speed").value));
-    el("whole").hidden = !document.fullscreenEnabled; // a page may not allow it, a phone may not have it
-    el("whole").onclick = () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()).catch(() => {});
+    byId("time").onchange = byId("time").onpointerup = () => (this.dragging = false);
+    byId("speed").onchange = () => speed(Number(byId("speed").value));
+    byId("whole").hidden = !document.fullscreenEnabled; // a page may not allow it, a phone may not have it
+    byId("whole").onclick = () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()).catch(() => {});
   }
 
   /** @param {{end: number, start_speed: number}} opened the engine's frame */
   open({ end, start_speed }) {
     this.end = end;
-    el("speed").replaceChildren(...speedsAround(start_speed));
+    byId("speed").replaceChildren(...speedsAround(start_speed));
   }
 
   /** @param {{now: number, end: number, playing: boolean}} status @param {boolean} waits nobody has started the lab yet */
@@ -59,11 +56,11 @@ export class Bar {
     const word = playing ? words.pause : words.play;
     this.end = end;
     document.documentElement.toggleAttribute("data-playing", playing);
-    entitle(el("play"), say(word));
-    el("play").querySelector("i").className = `icon ${playing ? "pause" : "play"}`;
-    el("play").querySelector("span").textContent = waits ? say(word) : "";
-    if (!this.dragging && end > 0) el("time").value = String(Math.round((1000 * now) / end));
-    el("clock").textContent = seconds(now);
-    el("time").setAttribute("aria-valuetext", seconds(now));
+    entitle(byId("play"), say(word));
+    byId("play").querySelector("i").className = `icon ${playing ? "pause" : "play"}`;
+    byId("play").querySelector("span").textContent = waits ? say(word) : "";
+    if (!this.dragging && end > 0) byId("time").value = String(Math.round((1000 * now) / end));
+    byId("clock").textContent = seconds(now);
+    byId("time").setAttribute("aria-valuetext", seconds(now));
   }
 }

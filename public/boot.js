@@ -8,10 +8,10 @@ import { Both } from "./both.js";
 import { Chart } from "./draw/chart.js";
 import { encodeCommand } from "./draw/commands.js";
 import { decodeBulk, frameName } from "./draw/frames.js";
-import { language } from "./draw/language.js";
+import { say } from "./draw/language.js";
 import { Stage } from "./draw/stage.js";
 import { keepEarlyClick } from "./early.js";
-import { download } from "./element.js";
+import { byId, download } from "./element.js";
 import { catalogue, compiled, StartError } from "./engine.js";
 import { noteFlying } from "./flying.js";
 import "./gestures.js";
@@ -25,7 +25,7 @@ import { programOf } from "./program.js";
 import { Recording } from "./recording.js";
 import { Switchboard } from "./switchboard.js";
 
-if (framed && reloadAsMeant()) await new Promise(() => {}); // nothing is told of the run that was not meant
+if (framed && reloadAsMeant()) await new Promise(() => {}); // the page reloads: nothing below may start
 
 const link = location.hash.slice(1);
 
@@ -37,7 +37,7 @@ let onframe = null;
 /** @type {(kind: string, id: number) => void} */
 const onpick = (kind, id) => grapevine.onpick?.(kind, id);
 
-/** What comes to pass once, and what says that it has. @returns {[Promise<unknown>, () => void]} */
+/** A promise, and the function that resolves it. @returns {[Promise<unknown>, () => void]} */
 function milestone() {
   let reach = () => {};
   return [new Promise((resolve) => (reach = () => resolve(true))), reach];
@@ -47,7 +47,7 @@ const [moving, firstMove] = milestone(); // something moves on the stage
 const [pictured, firstPicture] = milestone(); // the engine's first picture is on the screen
 const [running, upAndRunning] = milestone(); // Go's side of the page is up
 
-const stage = new Stage(host("stage"), {
+const stage = new Stage(byId("stage"), {
   onpick,
   onfirst() {
     performance.mark("first-picture");
@@ -64,7 +64,7 @@ let chart; // made when something moves on the stage
 /** @type {import("./draw/sequence.js").SequenceView | undefined} */
 let sequence;
 /** The sequence view, fetched when its panel first opens. @type {Promise<void> | undefined} */
-let sequencing;
+let fetchingSequence;
 
 const recording = new Recording({
   now: () => stage.picture?.now ?? 0,
@@ -115,16 +115,16 @@ function tellProblem(error) {
   onframe?.(encodeCommand({ frame: "problem", text }));
 }
 
-/** What the visitor does is meant for the instant on the stage. @param {Uint8Array} command */
+/** Commands wait until the engine has caught up with the recording on the stage. @param {Uint8Array} command */
 const post = (command) => recording.ended.then(() => engines.post(command));
 
 const guest = new Guest({ post, show: (frame) => onframe?.(frame), running });
 
 /** @type {typeof import("./given.js") | undefined} the lesson that the address names in place of the labs' own */
 let given;
-const naming = /[?&]lesson=[^&]/.test(location.search) && import(new URL("given.js", import.meta.url).href);
-if (naming) {
-  naming.then((it) => {
+const fetchingGiven = /[?&]lesson=[^&]/.test(location.search) && import(new URL("given.js", import.meta.url).href);
+if (fetchingGiven) {
+  fetchingGiven.then((it) => {
     given = it;
     guest.kept.forEach(it.hear);
   }, console.error);
@@ -134,7 +134,7 @@ if (naming) {
 let editor;
 whenOpened("code", async () => {
   const { Editor } = await import(new URL("editor.js", import.meta.url).href);
-  editor = new Editor(host("editor"), post, status);
+  editor = new Editor(byId("editor"), post, status);
 }, tellProblem);
 
 /** What Go's side of the page sees of this side. */
@@ -152,7 +152,7 @@ const grapevine = {
   tellHost: (event, detail) => tellHost(event, event === "answer" && given ? given.answered(detail) : detail),
   /** @param {string} name of a lab's, with its language */
   async fetchLesson(name) {
-    if (naming) return (await naming).read();
+    if (fetchingGiven) return (await fetchingGiven).read();
     const response = await fetch(`lessons/${name}.md`);
     if (!response.ok) throw new Error(name);
     return response.text();
@@ -178,13 +178,6 @@ const grapevine = {
 };
 Object.assign(globalThis, { grapevine });
 
-/** @param {string} id @returns {HTMLElement} */
-function host(id) {
-  const found = document.getElementById(id);
-  if (!found) throw new Error(`boot: the page has no element #${id}`);
-  return found;
-}
-
 /** @param {import("./draw/frames.js").Scene} scene */
 function openScene(scene) {
   stage.setScene(scene);
@@ -194,7 +187,7 @@ function openScene(scene) {
 
 async function openSequence() {
   const { SequenceView } = await import(new URL("sequence.js", import.meta.url).href);
-  sequence = new SequenceView(host("sequence"), { onpick, say: (/** @type {string} */ text) => stage.say(text) });
+  sequence = new SequenceView(byId("sequence"), { onpick, say: (/** @type {string} */ text) => stage.say(text) });
   if (stage.scene) sequence?.setScene(stage.scene);
 }
 
@@ -210,8 +203,8 @@ function route(bytes) {
       break;
     case "sequence": {
       const data = /** @type {import("./draw/sequence.js").Frame} */ (decodeBulk(bytes));
-      sequencing ??= openSequence();
-      sequencing.then(() => sequence?.setData(data), () => (sequencing = undefined)); // the next frame tries again
+      fetchingSequence ??= openSequence();
+      fetchingSequence.then(() => sequence?.setData(data), () => (fetchingSequence = undefined)); // the next frame tries again
       break;
     }
     case "picture": {
@@ -240,14 +233,14 @@ function route(bytes) {
 
 let failed = false;
 
-/** Tells the visitor of the first failure; those it brings about say less. @param {unknown} error */
+/** Tells the visitor of the first failure; later ones only follow from it. @param {unknown} error */
 function fail(error) {
   console.error(error);
   if (failed) return;
   failed = true;
   const { text, detail } = error instanceof StartError ? error : { text: words.failed, detail: String(error) };
   showFailure(text, detail);
-  tellHost("error", { message: [text[language()], detail].join(" ").trim() });
+  tellHost("error", { message: [say(text), detail].join(" ").trim() });
 }
 
 /** Go in its page role, which is the same in every program. */
@@ -268,10 +261,10 @@ async function boot() {
   // To compile the program and to start it keeps the machine busy, so what is
   // there to be seen goes first: the recording, then the engine's picture.
   const file = await (/** @type {any} */ (globalThis).recorded); // which index.html has asked for
-  // For who asked for less motion nothing starts by itself.
+  // Nothing starts by itself for a visitor who asked for less motion.
   const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
   if (file && !still && recording.play(file)) await inSight(moving);
-  chart = new Chart(host("chart"));
+  chart = new Chart(byId("chart"));
   await engines.start(link, catalogue("titles").then(route));
   if (still) engines.post(encodeCommand({ verb: "pause" }));
   showStarting();

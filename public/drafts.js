@@ -45,7 +45,7 @@ export class Drafts {
     this.seen = stored(this.key);
   }
 
-  /** What else is theirs, "" if nothing is. @param {string} source what the editor shows */
+  /** The student's other code, which "Your other code" brings back; "" if there is none. @param {string} source what the editor shows */
   beside(source) {
     const other = (source !== this.text && this.text) || this.before;
     return other === source ? "" : other;

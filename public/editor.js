@@ -173,7 +173,7 @@ export class Editor {
   opened({ lab, link, about, notices }) {
     this.link = link;
     this.status = null;
-    if (!about.file?.endsWith(".js")) return; // a lab without code: what stands here waits for the way back
+    if (!about.file?.endsWith(".js")) return; // a lab without code: the editor keeps its text until the visitor returns
     const wrong = (notices ?? []).find(lineIn);
     if (wrong) {
       this.runs = ""; // the nodes have some other code
@@ -241,7 +241,7 @@ export class Editor {
     if (this.source === this.drafts.text) this.drafts.write(this.source, packed, false);
     const link = withProgram(location.hash.slice(1), packed);
     if (`#${link}` === location.hash) document.getElementById("restart")?.click();
-    else if (parent !== window) location.replace(`#${link}`); // the way back is that of the page around this one
+    else if (parent !== window) location.replace(`#${link}`); // a frame adds nothing to the history of the page around it
     else location.hash = link;
     this.tell(words.running);
   }

@@ -1,5 +1,8 @@
 // Elements and styles, for the few parts that JavaScript builds without Go.
 
+/** An element that the page's HTML has. @param {string} id @returns {any} */
+export const byId = (id) => document.getElementById(id);
+
 /** @param {string} tag @param {string} look its classes @param {(Node | string)[]} content */
 export function make(tag, look, ...content) {
   const element = document.createElement(tag);
@@ -44,7 +47,7 @@ export function write(element, text) {
  * @param {string} id of the part @param {() => void} draw
  */
 export function keepDrawn(id, draw) {
-  new MutationObserver(draw).observe(/** @type {Element} */ (document.getElementById(id)), { childList: true, characterData: true, subtree: true });
+  new MutationObserver(draw).observe(byId(id), { childList: true, characterData: true, subtree: true });
   draw();
 }
 

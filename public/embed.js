@@ -12,6 +12,7 @@ import { encodeCommand } from "./draw/commands.js";
 import { decode, frameName } from "./draw/frames.js";
 import { say } from "./draw/language.js";
 import { Stage } from "./draw/stage.js";
+import { byId } from "./element.js";
 import { catalogue, StartError, startEngine } from "./engine.js";
 import { fitFrame } from "./fit.js";
 import { hearHost, Report, tellHost } from "./host.js";
@@ -27,27 +28,24 @@ import { Rest } from "./rest.js";
 import { leadTo, offer } from "./wayout.js";
 import { Why } from "./why.js";
 
-if (reloadAsMeant()) await new Promise(() => {}); // nothing is told of the run that was not meant
+if (reloadAsMeant()) await new Promise(() => {}); // the page reloads: nothing below may start
 
 const failed = { en: "Something in this lab failed. Reload to try again.", zh: "实验出错。请重新载入再试。" };
 
 const root = document.documentElement;
 const recorded = stands ? Promise.resolve(null) : recordingOf(link);
 
-/** @param {string} id @returns {any} */
-const el = (id) => document.getElementById(id);
-
-const stage = new Stage(el("stage"), {
+const stage = new Stage(byId("stage"), {
   onpick: (kind, id) => !alone && stage.select(kind === "node" ? { node: id } : kind === "packet" ? { packet: id } : {}),
   onfirst: () => performance.mark("first-picture"),
   onpainted: () => engine?.post(encodeCommand({ verb: "painted" })),
 });
-const legend = new Legend(el("legend"));
+const legend = new Legend(byId("legend"));
 const seek = (/** @type {number} */ at) => post({ verb: "seek", at });
 const toggle = () => (status.playing && !status.finished ? pause() : play());
-const why = new Why(el("why"), seek, el("play"));
+const why = new Why(byId("why"), seek, byId("play"));
 const bar = new Bar({ toggle, seek, restart: () => playFrom(opening(moments, run.start_speed)), speed: (speed) => post({ verb: "speed", speed }) });
-const caption = new Caption(el("claim"), locked, seek, (number) => {
+const caption = new Caption(byId("claim"), locked, seek, (number) => {
   why.open();
   post({ verb: "why", question: { about: "check", number } });
 });
@@ -104,7 +102,7 @@ const onframe = {
   },
   answer: (frame) => why.show(frame),
   problem(frame) {
-    el("why").hidden = true;
+    byId("why").hidden = true;
     tellFirst(say(frame.text));
     tellHost("error", { message: urgent });
   },
@@ -118,7 +116,7 @@ function route(bytes) {
   onframe[name]?.(decode(bytes));
 }
 
-/** What the visitor does is meant for the instant on the stage. @param {Parameters<typeof encodeCommand>[0]} command */
+/** Commands wait until the engine has caught up with the recording on the stage. @param {Parameters<typeof encodeCommand>[0]} command */
 function post(command) {
   urgent = "";
   recording.ended.then(() => engine?.post(encodeCommand(command)));
@@ -168,8 +166,8 @@ function pause() {
 }
 
 function listen() {
-  el("poster").onclick = toggle;
-  if (alone) el("stage").onclick = toggle;
+  byId("poster").onclick = toggle;
+  if (alone) byId("stage").onclick = toggle;
   offer(tellFirst);
   // The run is in the fragment, and a new fragment alone does not load a page.
   addEventListener("hashchange", () => location.reload());
@@ -179,13 +177,13 @@ function listen() {
 
 /** A lab that has never been in view has no picture: on paper, words say what it would play. */
 function nameForPaper() {
-  const host = el("poster");
+  const host = byId("poster");
   if (!host || stage.picture || host.hasChildNodes()) return;
   new Poster(host, { file: null, still, show: route }).name(labs.get(link.split("?")[0]), link);
   addEventListener("afterprint", () => host.replaceChildren(), { once: true });
 }
 
-const rest = new Rest(el("stage"), {
+const rest = new Rest(byId("stage"), {
   playing: () => started && status.playing,
   post: (verb) => post({ verb }),
   onsight(seen) {
@@ -240,7 +238,7 @@ async function start(plays = !stands) {
   status.playing = plays;
   root.dataset.state = "loading";
   poster?.stop();
-  el("poster").remove(); // or it takes the clicks that are for the stage
+  byId("poster").remove(); // or it takes the clicks that are for the stage
   show();
   beginWait();
   const file = plays && (await recorded);
@@ -269,7 +267,7 @@ async function start(plays = !stands) {
 async function wait() {
   const file = await recorded;
   if (started) return; // by a key
-  poster = new Poster(el("poster"), { file, still, show: route });
+  poster = new Poster(byId("poster"), { file, still, show: route });
   if (rest.seen) poster.play();
   await ready;
   poster.name(labs.get(link.split("?")[0]), link);

@@ -152,14 +152,14 @@ async function getProgram(url) {
   if (await isPlainHost()) return packed().catch(() => get(url));
   const response = await get(url).catch(packed);
   if (response.headers.get("content-encoding") || response.url !== url.href || navigator.serviceWorker?.controller) return response;
-  // This host compresses scripts, and does not know programs. What is on its way is four times as much.
+  // This host compresses scripts but not wasm: the .gz is a quarter of what is on its way.
   response.body?.cancel();
   return packed().catch(() => get(url));
 }
 
 /**
- * Whether the host compresses nothing. This script's own way here tells, or, once the
- * service worker answers for the host, what that has kept.
+ * Whether the host compresses nothing. This script's own download shows that; under the
+ * service worker, which hides downloads, a .wasm.gz in its cache does.
  */
 async function isPlainHost() {
   if (navigator.serviceWorker?.controller) {

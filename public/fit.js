@@ -2,8 +2,8 @@
 // learning platforms have: H5P's handshake (its script h5p-resizer.js stands in the
 // page) and the message lti.frameResize. Other pages hear them and do nothing.
 //
-// The height comes from the width and from what is shown. A frame that has got its
-// height is no new width, so nothing goes round in circles.
+// The height comes from the width and from what is shown. A new height does not
+// change the width, so resizing cannot loop.
 
 /** @type {Record<string, {ratio: number, least: number, most: number}>} */
 const shapes = {

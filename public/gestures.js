@@ -1,4 +1,4 @@
-// Small habits of the hand that the page meets half-way, each in a script of its own.
+// Small aids for keyboard, pointer and focus, each in a script of its own.
 
 import "./gestures/arrows.js";
 import "./gestures/bookmark.js";

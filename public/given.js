@@ -77,7 +77,7 @@ export async function read() {
 /** A teacher's lesson in the other language, "" if there is none. */
 const fetchOther = () => (name.includes("{lang}") ? fetchText(placeOf(name, language() === "zh" ? "en" : "zh")).catch(() => "") : "");
 
-/** What fails is told by a word: see words. @param {string} address */
+/** Throws the key in words that says what has failed. @param {string} address */
 async function fetchText(address) {
   const url = new URL(address, document.baseURI);
   const response = /^https?:$/.test(url.protocol) && (await fetch(url, { cache: "no-cache" }));
@@ -144,7 +144,7 @@ function tick() {
   if (!step?.goal) return;
   const ready = !step.question || standing.guess >= 0;
   if (!pending || !reached(step.goal, run)) {
-    // Who has just guessed plays the run first, also one that has shown it before.
+    // After a guess the run has to reach the goal anew, even if it has done so before.
     pending = ready && !reached(step.goal, run);
     show();
     return;

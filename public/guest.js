@@ -49,12 +49,12 @@ export class Guest {
     this.invited = false; // the page around has asked for another run
     /** @type {boolean | null} whether the page around wants the run to play; null: as it does */
     this.wanted = null;
-    this.atEnd = false; // and the page around has not taken the run back since
+    this.atEnd = false; // the run has finished, and the page around has not sent a seek since
     this.running = running;
     if (locked) addStyle(lockedStyle);
     if (!framed) return;
 
-    // The way back is that of the page around this one: a link leaves no step in it.
+    // A frame shares the history of the page around it: a link must add no entry there.
     addEventListener("click", (event) => {
       const link = event.target instanceof Element && event.target.closest('a[href^="#"]:not([target])');
       if (!(link instanceof HTMLAnchorElement) || event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey) return;

@@ -89,7 +89,7 @@ export class Report {
     this.ready = false;
     /** @type {any} the engine's latest */
     this.status = null;
-    this.told = ""; // of the progress
+    this.told = ""; // the progress that was told last
     this.next = 0; // when more of it may be told
     /** @type {ReturnType<typeof setTimeout> | undefined} */
     this.later = undefined;

@@ -10,7 +10,7 @@ import { Attempt } from "./attempt.js";
 import { openRecords } from "./cmi5.js";
 import { questionsAsked } from "./comments.js";
 import { say } from "./draw/language.js";
-import { write } from "./element.js";
+import { byId, write } from "./element.js";
 import { placeOf } from "./path.js";
 import { query } from "./query.js";
 import { findPlatform } from "./scorm.js";
@@ -54,11 +54,8 @@ const words = {
   leave: { en: "Back to the course", zh: "返回课程" },
 };
 
-/** @param {string} id */
-const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
-
 /** @param {keyof typeof words | ""} what */
-const notify = (what) => write(part("notice"), what && say(words[what]));
+const notify = (what) => write(byId("notice"), what && say(words[what]));
 
 /** Tells the page around this one, if there is one. @param {object} message */
 const tellParent = (message) => void (parent !== window && parent.postMessage(message, "*"));
@@ -118,7 +115,7 @@ async function launch() {
   // Out of the browser's memory comes a page whose session is over.
   addEventListener("pageshow", ({ persisted }) => persisted && (platform ? platform.reopen() : location.reload()));
   if (records?.returnURL) {
-    const leave = /** @type {HTMLButtonElement} */ (part("leave"));
+    const leave = /** @type {HTMLButtonElement} */ (byId("leave"));
     leave.hidden = false;
     leave.textContent = say(words.leave);
     leave.onclick = async () => {

@@ -1,7 +1,7 @@
 // The page's #boot box: how far loading is, or what went wrong and what to do.
 
 import { say } from "./draw/language.js";
-import { button, make } from "./element.js";
+import { button, byId, make } from "./element.js";
 
 const words = {
   loading: { en: "Loading the engine", zh: "正在载入引擎" },
@@ -9,15 +9,8 @@ const words = {
   reload: { en: "Reload", zh: "重新载入" },
 };
 
-/** @returns {HTMLElement} */
-function box() {
-  const found = document.getElementById("boot");
-  if (found) return found;
-  const made = document.createElement("div");
-  made.id = "boot";
-  document.body.append(made);
-  return made;
-}
+/** @type {HTMLElement} */
+const box = byId("boot");
 
 /** @param {number} bytes */
 const megabytes = (bytes) => (bytes / 1e6).toFixed(1);
@@ -26,11 +19,12 @@ const megabytes = (bytes) => (bytes / 1e6).toFixed(1);
 let failed = false;
 
 /** On most machines loading is over before anyone could read of it. */
-let quietUntil = performance.now() + 400;
+const quietMillis = 400;
+let quietUntil = performance.now() + quietMillis;
 
 /** Says that a new wait begins. */
 export function beginWait() {
-  quietUntil = performance.now() + 400;
+  quietUntil = performance.now() + quietMillis;
 }
 
 /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -42,33 +36,32 @@ export function beginChange() {
   clearTimeout(change);
   change = setTimeout(() => {
     if (failed) return;
-    openBox();
+    openBox("status");
     showStarting();
   }, 600);
 }
 
-function openBox() {
-  const host = box();
-  host.hidden = false;
-  host.setAttribute("role", "status");
-  return host;
+/** @param {"status" | "alert"} role */
+function openBox(role) {
+  box.hidden = false;
+  box.setAttribute("role", role);
 }
 
 /** @param {number} loaded @param {number} total bytes; 0: unknown */
 export function showProgress(loaded, total) {
   if (failed || performance.now() < quietUntil) return;
-  const host = openBox();
+  openBox("status");
   const text = say(words.loading);
-  host.textContent = total > 0 ? `${text} ${Math.round((100 * loaded) / total)} %` : `${text} ${megabytes(loaded)} MB`;
+  box.textContent = total > 0 ? `${text} ${Math.round((100 * loaded) / total)} %` : `${text} ${megabytes(loaded)} MB`;
 }
 
 export function showStarting() {
-  if (!failed) box().textContent = say(words.starting);
+  if (!failed) box.textContent = say(words.starting);
 }
 
 export function hideNotice() {
   clearTimeout(change);
-  if (!failed) box().hidden = true;
+  if (!failed) box.hidden = true;
 }
 
 /**
@@ -77,8 +70,6 @@ export function hideNotice() {
  */
 export function showFailure(text, detail) {
   failed = true;
-  const host = box();
-  host.hidden = false;
-  host.setAttribute("role", "alert");
-  host.replaceChildren(make("p", "", say(text)), detail && make("code", "", detail), button("", () => location.reload(), say(words.reload)));
+  openBox("alert");
+  box.replaceChildren(make("p", "", say(text)), detail && make("code", "", detail), button("", () => location.reload(), say(words.reload)));
 }

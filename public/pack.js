@@ -78,7 +78,7 @@ async function collect(link, lab) {
   return [["imsmanifest.xml", new TextEncoder().encode(contents(lab, title, files.map(([name]) => name)))], ...files];
 }
 
-/** By gzip, unless it is. @param {Uint8Array} bytes */
+/** Compresses by gzip, unless that is done already. @param {Uint8Array} bytes */
 async function packed(bytes) {
   if (bytes[0] === 0x1f && bytes[1] === 0x8b) return bytes;
   const stream = new Response(/** @type {Uint8Array<ArrayBuffer>} */ (bytes)).body?.pipeThrough(new CompressionStream("gzip"));

@@ -34,7 +34,7 @@ async function findSoon(name) {
 }
 
 /**
- * The object and the page that has it. That is also `around`, unless it has opened this one's window.
+ * The platform's API object, and the window that holds it. `around` is that window too, unless it is an opener.
  * @param {string} name @returns {{ api?: any, holder?: Window, around?: Window }}
  */
 function find(name) {
@@ -157,7 +157,7 @@ export async function findPlatform(version) {
   // The last standing that the platform's server surely has. Its page also has what an earlier visit failed to hand in.
   let arrived = left.api ? left.saved : before;
   let /** @type {string | undefined} */ written; // the last that this visit has set
-  // Without it, 2004 ends the attempt: also that of a visit whose lesson never comes.
+  // Without exit=suspend, SCORM 2004 ends the attempt, even if the lesson never loaded.
   const suspend = () => set({ [`${core}.exit`]: "suspend" });
   if (!outdated) suspend();
   // Many platforms send in the background, and say "true" to a commit that cannot arrive. One that

@@ -36,7 +36,7 @@ let copied = false;
 /** The run that the panel shares. */
 const run = () => document.getElementById("share-link")?.textContent?.replace(/^[^#]*#/, "") ?? "";
 
-/** Puts the section behind the one with the long link, and makes it true. */
+/** Puts the section behind the one with the long link, and brings it up to date. */
 function draw() {
   const before = document.getElementById("share-link")?.closest("section");
   if (!before) return;

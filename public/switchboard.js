@@ -8,7 +8,7 @@ import { decode, frameName } from "./draw/frames.js";
 import { startEngine } from "./engine.js";
 import { programOf } from "./program.js";
 
-const visitorsCode = "own"; // the program that runs it; others may need long to open a large run
+const visitorsCode = "own"; // the only program that is restarted when silent: others may need long to open a large run
 const patience = 3000; // milliseconds
 
 /** @typedef {import("./engine.js").Engine} Engine */
@@ -29,7 +29,7 @@ export class Switchboard {
     this.engine = null;
     /** @type {{program: string, commands: Uint8Array[]} | null} the change under way, and what its engine is to do */
     this.change = null;
-    this.opens = 0; // that the present engine has yet to answer; each begins with one
+    this.opens = 0; // Open commands that the present engine has yet to answer; a new engine has one
     /** @type {{timer: ReturnType<typeof setTimeout>, commands: Uint8Array[]} | null} the latest of them, and what came after it */
     this.unanswered = null;
   }

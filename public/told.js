@@ -7,7 +7,7 @@ import { store, stored } from "./storage.js";
 
 /**
  * @param {string} learner
- * @param {number} opened when the platform's page was, which also tells it from others
+ * @param {number} opened when the platform's page was opened; this also identifies the page
  * @param {boolean} cached it came from the cache, and so is older than that
  */
 export function lastTold(learner, opened, cached) {

@@ -1,7 +1,7 @@
 // The ways out of an embedded run: its full page, and that page's address to send to a friend.
 
 import { say } from "./draw/language.js";
-import { entitle } from "./element.js";
+import { byId, entitle } from "./element.js";
 
 const words = {
   full: { en: "Full page", zh: "完整页面" },
@@ -13,8 +13,8 @@ const words = {
 const toldMillis = 4000;
 
 const root = document.documentElement;
-const full = /** @type {HTMLAnchorElement} */ (document.getElementById("full"));
-const button = /** @type {HTMLElement} */ (document.getElementById("link"));
+const full = /** @type {HTMLAnchorElement} */ (byId("full"));
+const button = /** @type {HTMLElement} */ (byId("link"));
 
 /** @param {string} run a link without "#" */
 export function leadTo(run) {
@@ -33,7 +33,7 @@ export function offer(tell) {
   };
 }
 
-/** As by hand: the clipboard for scripts is closed to most frames. @param {string} text */
+/** By execCommand: most frames may not use navigator.clipboard. @param {string} text */
 function copy(text) {
   const field = document.createElement("textarea");
   field.value = text;

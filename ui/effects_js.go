@@ -16,7 +16,7 @@ func (p *page) do(e Effect) {
 	case PushURL:
 		method := "pushState"
 		if !js.Global().Get("parent").Equal(js.Global().Get("window")) {
-			method = "replaceState" // the way back is that of the page around this one
+			method = "replaceState" // a frame adds nothing to the history of the page around it
 		}
 		history(method, "#"+e.Link)
 	case ReplaceURL:

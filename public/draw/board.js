@@ -25,7 +25,7 @@ const font = (theme) => `12px ${theme.font}`;
 
 /**
  * The size that a board would like to have at this scale of texts.
- * @param {CanvasRenderingContext2D} c @param {Theme} theme @param {Board} board @param {number[]} cells their widths so far, by column; made to do
+ * @param {CanvasRenderingContext2D} c @param {Theme} theme @param {Board} board @param {number[]} cells their widths so far, by column; widened here as needed
  */
 export function measureBoard(c, theme, board, cells) {
   useFont(c, font(theme));

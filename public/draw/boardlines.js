@@ -12,7 +12,7 @@
 /** @typedef {[x: number, y: number, toRight: boolean]} Head */
 /** @typedef {{line: Line, path: number[][], head: Head, label: {x: number, y: number, w: number} | null}} PlacedLine path: a point, then points, or curves to points */
 
-export const head = 12; // of a line, with a little of it
+export const head = 12; // pixels for an arrowhead and a short piece of its line
 export const labelHeight = 15;
 const beside = 8; // between lines within a column
 const labelGap = 10;
@@ -43,7 +43,7 @@ export function runs(order, columns, boxes, all) {
     const [i, text] = [indexOf(to), labelOf(line)];
     const isWithin = i === indexOf(from);
     const turn = isWithin ? turns[i].within++ : text ? turns[i].labelled++ : 0;
-    if (!line.lit && (from.rest || to.rest)) continue; // who knows to which of them
+    if (!line.lit && (from.rest || to.rest)) continue; // that box stands for several: the line would not say which
     const placed = isWithin ? within(way[0], boxes, columns[i], turn) : between(way, boxes, way.map((joint) => columns[indexOf(joint.to)]), turn);
     const { x, y, w } = placed.label;
     const isSeen = text && (all || line.lit) && w >= 12 && !lines.some(({ label }) => label?.x === x && Math.abs(label.y - y) < 9);

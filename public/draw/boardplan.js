@@ -61,7 +61,7 @@ const details = [
   { cells: 0, kinds: 0, label: 80 },
 ];
 export const pad = 7; // within a box, and between its texts
-export const count = 22; // of cells, as a number
+export const count = 22; // width of the number that stands in the place of cells
 const cross = 40; // the least width in which lines cross over
 const [highest, lowest] = [280, 160]; // what a large board asks for
 

@@ -24,7 +24,7 @@ import { gridSide } from "./edges.js";
  * @property {number} zoom @property {number} gap
  */
 
-/** Of the cards' contents, with the least gap between neighbours, in pixels at scale 1. */
+/** What is tried: a zoom of the cards' contents, and the least gap between neighbours in pixels at scale 1. */
 const zooms = [[1, 14], [1, 6], [1.15, 14], [1.3, 14], [0.85, 6]];
 const leastLetters = 1.2; // only enlarged letters are made smaller, and stay so much larger than the usual ones
 const oneLine = 50; // height of a card in which a line stands below its name, at scale 1
@@ -81,7 +81,7 @@ export function cardsPlan(scene, wanted, w, h, scale, before) {
   return best && place(scene, best, w, h);
 }
 
-/** Those of one number in each band stand opposite each other if all are equally wide. @param {Required<Size>[]} sizes by band @param {boolean} tall */
+/** Makes the cards of all bands equally wide across, so that client/2 stands opposite server/2. @param {Required<Size>[]} sizes by band @param {boolean} tall */
 function opposite(sizes, tall) {
   const side = Math.max(...sizes.map((size) => (tall ? size.w : size.h)));
   return sizes.map((size) => (tall ? { ...size, w: side } : { ...size, h: side }));

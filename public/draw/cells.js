@@ -7,7 +7,7 @@ import { language } from "./language.js";
 import { squeeze, widthOf, write } from "./texts.js";
 
 /** @typedef {import("./theme.js").Theme} Theme */
-/** @typedef {[en: string, zh: string, color: string, look: number, value: number, max: number]} Cell as the engine sends it */
+/** @typedef {[en: string, zh: string, color: string, look: number, value: number, max: number]} Cell as the engine sends it: Cell in wasm/api */
 
 export const leastMargin = 2.5; // beside a cell's text, in pixels
 

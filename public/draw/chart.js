@@ -1,4 +1,4 @@
-// The epidemic curves: what the run measured, solid, over what theory expects,
+// The lab's curves: what the run measured, solid, over what theory expects,
 // dashed. Their names stand above, each behind a piece of its line: beside the
 // lines' ends, long ones would be cut off or squeeze the curves.
 
@@ -255,7 +255,7 @@ export function flow(widths, left, right) {
   });
 }
 
-/** Whole numbers, for curves count. @param {number} yMax */
+/** The middle tick is a whole number: curves show counts. @param {number} yMax */
 export const yTicks = (yMax) => [...new Set([0, Math.floor(yMax / 2), yMax])];
 
 /** The smallest of 1, 2, 5, 10, ... that is not below x. @param {number} x */

@@ -9,12 +9,12 @@
 /** @typedef {{u: number, v: number}} Spot u: from band to band, v: along a band */
 /** @typedef {{middle: number, room: number}} Gutter where it runs, and how wide it is */
 
-const parted = 5; // at most, of a direction from the middle of its gutter, so that the two pass each other
+const parted = 5; // pixels, at most, by which a way keeps off its gutter's middle, so that opposite packets pass each other
 const widest = 40; // a gutter's width that counts, in pixels: beyond it the way stays near its card
 const corner = 6; // its radius: a larger one would touch the cards beside the narrowest gutter
 /** From other cards and from the stage's edge, tried in this order: there need not be room for a packet. */
 const clearances = [[10, 9], [3, 9], [-0.5, 9], [-0.5, 0]];
-const pieces = 96; // of equal length, as which a way is kept
+const pieces = 96; // a way is kept as so many straight pieces of equal length
 
 /**
  * The shortest such way, null if there is none.

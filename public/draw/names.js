@@ -1,7 +1,7 @@
 // Nodes and packets in words, for tooltips and for readers of the screen.
 
 import { DOWN, PAUSED, STATE_MASK } from "./frames.js";
-import { language, say } from "./language.js";
+import { say } from "./language.js";
 
 /** @typedef {import("./frames.js").Scene} Scene */
 /** @typedef {import("./frames.js").Picture} Picture */
@@ -16,6 +16,9 @@ export const words = {
   flying: { en: "on its way", zh: "传输中" },
   arrived: { en: "arrived", zh: "已送达" },
   copy: { en: " (a copy made by the network)", zh: "（网络造成的重复包）" },
+  comma: { en: ", ", zh: "，" },
+  colon: { en: ": ", zh: "：" },
+  stop: { en: ". ", zh: "。" },
 };
 
 /** @param {Scene} scene @param {number} node */
@@ -64,7 +67,7 @@ export function describeNode(scene, picture, node, inside = "") {
   const parts = [nodeName(scene, node), say(scene.states[bits & STATE_MASK]?.label)];
   if (bits & DOWN) parts.push(say(words.down));
   if (bits & PAUSED) parts.push(say(words.paused));
-  return [parts.filter(Boolean).join(language() === "zh" ? "，" : ", "), inside].filter(Boolean).join(language() === "zh" ? "。" : ". ");
+  return [parts.filter(Boolean).join(say(words.comma)), inside].filter(Boolean).join(say(words.stop));
 }
 
 /**
@@ -72,9 +75,7 @@ export function describeNode(scene, picture, node, inside = "") {
  * @param {Scene} scene @param {Picture} picture @param {number} i the flight's index
  */
 export function describeFlight(scene, picture, i) {
-  const kind = say(scene.kinds[picture.kind[i]]?.label) || say(words.message);
-  const way = `${nodeName(scene, picture.from[i])} → ${nodeName(scene, picture.to[i])}`;
-  return (language() === "zh" ? `${kind}：${way}` : `${kind}: ${way}`) + (picture.copy[i] ? say(words.copy) : "");
+  return kindAndWay(scene, picture.kind[i], picture.from[i], picture.to[i]) + (picture.copy[i] ? say(words.copy) : "");
 }
 
 /**
@@ -82,9 +83,12 @@ export function describeFlight(scene, picture, i) {
  * @param {Scene} scene @param {Sequence} q @param {number} i
  */
 export function describePassage(scene, q, i) {
-  const kind = say(scene.kinds[q.kind[i]]?.label) || say(words.message);
-  const way = `${nodeName(scene, q.sender[i])} → ${nodeName(scene, q.receiver[i])}`;
   const fate = [words.flying, words.arrived, words.lost, words.refused][q.fate[i]] ?? words.flying;
-  const chinese = language() === "zh";
-  return (chinese ? `${kind}：${way}，${say(fate)}` : `${kind}: ${way}, ${say(fate)}`) + (q.copy[i] ? say(words.copy) : "");
+  return kindAndWay(scene, q.kind[i], q.sender[i], q.receiver[i]) + say(words.comma) + say(fate) + (q.copy[i] ? say(words.copy) : "");
+}
+
+/** @param {Scene} scene @param {number} kind @param {number} from @param {number} to */
+function kindAndWay(scene, kind, from, to) {
+  const name = say(scene.kinds[kind]?.label) || say(words.message);
+  return `${name}${say(words.colon)}${nodeName(scene, from)} → ${nodeName(scene, to)}`;
 }

@@ -22,7 +22,7 @@ export class Near {
     this.context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { alpha: false }));
     /** @type {Uint8Array | null} */
     this.states = null;
-    this.lines = ""; // and cuts
+    this.lines = ""; // the linesKey of the edges and cuts on the ground
     /** @type {import("./labels.js").Label[] | null} */
     this.labels = null;
     this.begun = false; // a picture has been drawn

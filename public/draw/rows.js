@@ -33,7 +33,7 @@ export function sizesAt(scale) {
 
 /**
  * The width in which all texts of a row are whole, and the one that it would like.
- * @param {CanvasRenderingContext2D} c its font is set @param {Row} row @param {number} scale @param {Shape} shape it took until now; its widths are made to do
+ * @param {CanvasRenderingContext2D} c its font is set @param {Row} row @param {number} scale @param {Shape} shape it took until now; widened here as needed
  * @returns {[whole: number, liked: number]}
  */
 export function widthOfRow(c, row, scale, shape) {

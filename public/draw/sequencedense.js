@@ -19,7 +19,7 @@ const MIXED = -1; // the kind of a band of several
  * @property {number[]} band_from @property {number[]} band_to @property {number[]} band_count @property {number[]} band_kind
  */
 
-const shortest = 3; // run that is folded: a band must say more than its packets
+const shortest = 3; // packets that are folded into a band, at least
 
 /** @param {import("./sequence.js").Frame} q @returns {Bands} */
 export function fold(q) {

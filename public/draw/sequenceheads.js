@@ -57,8 +57,8 @@ export function drawLanes(c, theme, scene, q, box) {
 }
 
 /**
- * The lanes' names as long as there is room: whole, or shortened. Then every few
- * of nodes that are counted through, and two rows for those of a crowd or of several roles, which nobody can guess.
+ * The lanes' names: whole if they fit, else shortened. If even those do not fit, only every nth is shown;
+ * but those of a crowd or of several roles, which cannot be counted off, stand in two rows.
  * @param {CanvasRenderingContext2D} c @param {Scene} scene @param {number[]} nodes @param {number} step @param {string} others the last lane's name, in a crowd
  */
 export function laneNames(c, scene, nodes, step, others) {

@@ -4,7 +4,7 @@
 export const minWholeCell = 3;
 
 /**
- * A node's radius: what its neighbours leave room for, and smaller in company.
+ * A node's radius: what its neighbours leave room for, and the smaller the more nodes there are.
  * @param {number} n @param {number} spacing @param {number} scale
  */
 export function nodeRadius(n, spacing, scale) {

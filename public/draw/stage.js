@@ -143,7 +143,7 @@ export class Stage {
     this.pending = true;
     requestAnimationFrame(() => {
       this.pending = false;
-      if (this.cards.waiting) return; // they ask again
+      if (this.cards.waiting) return; // until board.js has come, which restyles
       const start = performance.now();
       if (this.draw()) this.counts.framesDrawn++;
       if (this.fresh) this.events.onpainted();

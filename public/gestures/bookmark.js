@@ -1,4 +1,4 @@
-// Who comes back to the lesson from a field or from another panel goes on where they were.
+// The lesson keeps its scroll position while the visitor is at a field or in another panel.
 
 let read = { title: "", top: 0 };
 const lesson = () => document.querySelector('[data-panel="lesson"] .sheet-body');

@@ -22,6 +22,7 @@ import path from "node:path";
 import { parseArgs, promisify } from "node:util";
 import zlib from "node:zlib";
 import { decode } from "../../public/draw/frames.js";
+import { brotli } from "./brotli.mjs";
 import { filesIn, removeCompressed, removeVersions, versionIn } from "./folder.mjs";
 import { writeHeaders } from "./headers.mjs";
 import { pictureOf } from "./picture.mjs";
@@ -37,7 +38,7 @@ const namedElsewhere = ["worker.js", "preview.js", "given.js", "steps.js", "shor
 /** Scripts that other people's pages load. */
 const forOthers = new Set(["grapevine-lab.js", "grapevine-element.js"]);
 
-/** Scripts with an address for ever: those, and the one that browsers remember. */
+/** Scripts whose address never changes, outside the version's folder: those, and the service worker. */
 const lasting = new Set([...forOthers, "offline.js"]);
 
 const { values: flags } = parseArgs({
@@ -66,7 +67,7 @@ const before = await versionIn(dir);
 if (before && before !== version) await cp(path.join(dir, before), path.join(dir, version), { recursive: true });
 const versions = flags.prune || !before ? [version] : [...new Set([version, before])];
 files.set("_headers", Buffer.from(writeHeaders(files, versions, forOthers)));
-// By itself `npx serve` sends who asks for embed.html?lang=zh to embed, without the rest.
+// By itself `npx serve` redirects embed.html?lang=zh to embed, and drops the query.
 files.set("serve.json", Buffer.from('{ "cleanUrls": false }\n'));
 // The pages last: what they name is there then.
 const isPage = (/** @type {string} */ name) => name.endsWith(".html");
@@ -219,13 +220,7 @@ async function put(name, bytes) {
   await mkdir(path.dirname(file), { recursive: true });
   if (shrinks) {
     const [br, gz] = await Promise.all([
-      promisify(zlib.brotliCompress)(bytes, {
-        params: {
-          [zlib.constants.BROTLI_PARAM_QUALITY]: quality,
-          [zlib.constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
-          [zlib.constants.BROTLI_PARAM_LGWIN]: zlib.constants.BROTLI_MAX_WINDOW_BITS,
-        },
-      }),
+      brotli(bytes, quality),
       promisify(zlib.gzip)(bytes, { level: quality < 11 ? 6 : 9 }),
     ]);
     await Promise.all([writeFile(file + ".br", br), writeFile(file + ".gz", gz)]);

@@ -19,8 +19,8 @@ const forIsolated = ["Cross-Origin-Resource-Policy: cross-origin", "Cross-Origin
 /**
  * Writes the file.
  * @param {Map<string, Uint8Array>} files all of the site, by their path in it
- * @param {string[]} versions the folders that are called by their content. Each by its name:
- *   that one is missing is not to be remembered, it may come back.
+ * @param {string[]} versions the folders that are called by their content. Each has a rule of its own:
+ *   with /v-*, the 404 for a missing version would be cached for a year.
  * @param {Set<string>} forOthers the files that other people's pages load
  */
 export function writeHeaders(files, versions, forOthers) {

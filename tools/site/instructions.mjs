@@ -8,15 +8,17 @@ export const op = {
   tee: 0x22, const64: 0x42, isZero64: 0x50, add64: 0x7c, wrap: 0xa7, extend: 0xad,
 };
 
-export const isLoad = (/** @type {number} */ code) => code >= 0x28 && code <= 0x35;
-export const isStore = (/** @type {number} */ code) => code >= 0x36 && code <= 0x3e;
+/** @param {number} code @param {number} first @param {number} last */
+const among = (code, first, last) => code >= first && code <= last;
+
+export const isLoad = (/** @type {number} */ code) => among(code, 0x28, 0x35);
+export const isStore = (/** @type {number} */ code) => among(code, 0x36, 0x3e);
 
 /** Of how many values an instruction makes one; Infinity if it does something else, or is rare. @param {number} code */
 export function arity(code) {
-  const among = (/** @type {number} */ first, /** @type {number} */ last) => code >= first && code <= last;
-  if (code === op.get || code === op.getGlobal || among(op.const, 0x44)) return 0;
-  if (code === op.tee || code === op.isZero || code === op.isZero64 || isLoad(code) || among(op.wrap, 0xc4)) return 1; // the last are conversions
-  if (among(0x46, 0x66) || among(op.add64, 0x8a)) return 2; // comparisons, arithmetic of 64 bits
+  if (code === op.get || code === op.getGlobal || among(code, op.const, 0x44)) return 0;
+  if (code === op.tee || code === op.isZero || code === op.isZero64 || isLoad(code) || among(code, op.wrap, 0xc4)) return 1; // the last are conversions
+  if (among(code, 0x46, 0x66) || among(code, op.add64, 0x8a)) return 2; // comparisons, arithmetic of 64 bits
   return Infinity;
 }
 
@@ -32,9 +34,8 @@ export function operands(code, input) {
 
 /** How many numbers an instruction has, of those that Go writes; -1 for others. @param {number} code @param {Reader} input */
 function count(code, input) {
-  const among = (/** @type {number} */ first, /** @type {number} */ last) => code >= first && code <= last;
-  if (among(0x43, 0xc4) || among(0x00, 0x01) || among(0x1a, 0x1b) || code === 0x05 || code === op.end || code === 0x0f) return 0;
-  if (among(op.block, op.if) || among(op.br, op.brIf) || among(op.get, 0x24) || among(0x3f, 0x42) || code === 0x10) return 1;
+  if (among(code, 0x43, 0xc4) || among(code, 0x00, 0x01) || among(code, 0x1a, 0x1b) || code === 0x05 || code === op.end || code === op.return) return 0;
+  if (among(code, op.block, op.if) || among(code, op.br, op.brIf) || among(code, op.get, 0x24) || among(code, 0x3f, 0x42) || code === op.call) return 1;
   if (isLoad(code) || isStore(code) || code === 0x11) return 2; // the last is call_indirect
   if (code === op.brTable) return input.number() + 1;
   const more = code === 0xfc ? input.number() : Infinity;

@@ -9,6 +9,7 @@ import { copyFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { parseArgs, promisify } from "node:util";
 import zlib from "node:zlib";
+import { brotli } from "./brotli.mjs";
 import { filesIn } from "./folder.mjs";
 import { slimOf } from "./slim.mjs";
 
@@ -33,10 +34,5 @@ await pack(slimOf(flags.engine), path.join(dir, "engine.wasm.br"));
 async function pack(bytes, file) {
   const old = await readFile(file).catch(() => null);
   if (old && bytes.equals(await promisify(zlib.brotliDecompress)(old).catch(() => Buffer.alloc(0)))) return;
-  const params = {
-    [zlib.constants.BROTLI_PARAM_QUALITY]: Number(flags.quality),
-    [zlib.constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
-    [zlib.constants.BROTLI_PARAM_LGWIN]: zlib.constants.BROTLI_MAX_WINDOW_BITS,
-  };
-  await writeFile(file, await promisify(zlib.brotliCompress)(bytes, { params }));
+  await writeFile(file, await brotli(bytes, Number(flags.quality)));
 }
