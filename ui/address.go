@@ -2,8 +2,6 @@ package ui
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
 	"grapevine/wasm/api"
 )
@@ -126,37 +124,6 @@ func plainLink(address string) string {
 	return link.Run.Link()
 }
 
-// reopen opens the run that the fields now describe, if all of them make
-// sense. Otherwise the run stays and the fields say what is wrong.
-func reopen(m Model) (Model, []Effect) {
-	lab := m.lab()
-	if lab == nil || m.seedFault() != nil {
-		return m, nil
-	}
-	run := m.run()
-	run.Params = nil
-	for _, p := range lab.Params {
-		value := m.value(p.Name)
-		if text, typed := m.Drafts[p.Name]; typed {
-			checked, fault := checkValue(p, text)
-			if fault != nil {
-				return m, nil
-			}
-			value = checked
-		}
-		if value != p.Default {
-			run.Params = append(run.Params, api.Setting{Name: p.Name, Value: value})
-		}
-	}
-	if _, chosen := m.Drafts["program"]; chosen { // one of the lab's own
-		run.Script = withoutCode(run.Script)
-	}
-	if text, typed := m.Drafts[seedName]; typed {
-		run.Seed, _ = strconv.ParseUint(strings.TrimSpace(text), 10, 64)
-	}
-	return open(m, run)
-}
-
 // run is the run with everything done so far.
 func (m *Model) run() api.Run {
 	if link, err := api.ParseLink(m.Status.Link); err == nil {
@@ -170,27 +137,4 @@ func open(m Model, run api.Run) (Model, []Effect) {
 	m.Opening, m.Push, m.Taken = true, true, m.Edits
 	m.Notices = nil
 	return m, m.start(run, 0, true)
-}
-
-// stillTyped keeps the drafts that the visitor may be in the middle of when a run opens:
-// those that make no sense yet, those that are newer than the run, and those that spell
-// its value otherwise, as "0." does on the way to "0.5".
-func stillTyped(m Model) map[string]string {
-	lab := m.lab()
-	if lab == nil {
-		return nil
-	}
-	var kept map[string]string
-	newer := m.Edits != m.Taken
-	for _, p := range lab.Params {
-		text, typed := m.Drafts[p.Name]
-		isField := p.Kind != "choice" && p.Kind != "bool"
-		if typed && isField && (newer || m.fault(p) != nil || spells(p, text, m.value(p.Name))) {
-			kept = with(kept, p.Name, text)
-		}
-	}
-	if text, typed := m.Drafts[seedName]; typed && (newer || m.seedFault() != nil) {
-		kept = with(kept, seedName, text)
-	}
-	return kept
 }

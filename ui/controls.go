@@ -25,7 +25,7 @@ func (m *Model) closer(name api.Text, does Msg) *Node {
 	return button("plain", does, attr("aria-label", m.say(name)), icon("close"))
 }
 
-// letGo ends the looking at what is picked.
+// letGo is the button that unpicks a node, a packet or a message.
 func (m *Model) letGo(does Msg) *Node { return button("plain", does, m.say(wUnpick)) }
 
 // instant says a time of the run, and leads there.

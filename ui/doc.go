@@ -11,12 +11,25 @@
 // functions from the model to trees of Nodes. All of this is plain Go and is
 // tested without a browser.
 //
-// Update begins in update.go, and takes the engine's frames in frames.go. The views
-// are in view*.go, made of tree.go's elements and controls.go's buttons.
+// The files:
+//
+//	model.go, message.go   the Model; all messages and effects
+//	update.go, frames.go   Update; what it does with the engine's frames
+//	address.go, form.go    which run is open: by the address bar; by the parameters' fields
+//	transport.go           play, pause, speed, seek; timeline.go places instants on the slider
+//	moments.go, verdict.go what is said while a run plays, and at its end
+//	inspect.go, buttons.go what is picked, and what is done to it; actions.go words that
+//	why.go, trials.go      "Why?"; odds and hunts
+//	compare.go, code.go    this run beside the one before, or beside a worked answer
+//	sequence.go            the stretch of time that the sequence view shows
+//	lesson.go              lessons and their links, with markdown.go and questions.go
+//	share.go               links, embed codes, commands and files
+//	view*.go               the views, made of tree.go's elements and controls.go's buttons
+//	words.go, format.go    texts; numbers and times as texts
 //
 // Only the files that end in _js.go touch the browser: main_js.go runs the loop,
-// dom_js.go makes the document equal to the views' trees, and effects_js.go
-// carries effects out.
+// dom_js.go makes the document equal to the views' trees, effects_js.go carries
+// effects out, and preferences_js.go keeps language and theme.
 //
 // One message's journey: the visitor types "3" into the fan-out's field. The
 // listener at the region's root finds the field's handler, which makes

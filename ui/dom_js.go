@@ -34,7 +34,7 @@ type document struct {
 // eventTypes are those that views may handle.
 var eventTypes = []string{"click", "input", "change", "keydown", "pointerover", "focusin"}
 
-// newDocument takes over an element and empties it at the first Show.
+// newDocument takes over an element and empties it.
 func newDocument(root js.Value, send func(Msg)) *document {
 	d := &document{root: root, handlers: make(map[int]*place), send: send}
 	for _, event := range eventTypes {

@@ -112,6 +112,23 @@ func copyShown(what Share) bool {
 	return document.Call("execCommand", "copy").Bool()
 }
 
+// chooseFile has the visitor choose a file, and reads it.
+func (p *page) chooseFile() {
+	input := js.Global().Get("document").Call("createElement", "input")
+	input.Set("type", "file")
+	listen(input, "change", func(js.Value) {
+		if file := input.Get("files").Index(0); file.Truthy() {
+			await(file.Call("arrayBuffer"), func(buffer js.Value, ok bool) {
+				if !ok {
+					return // it was taken away meanwhile
+				}
+				p.send(FileRead{fromArray(js.Global().Get("Uint8Array").New(buffer))})
+			})
+		}
+	})
+	input.Call("click")
+}
+
 // reveal scrolls a list, and nothing around it, to what is lit in it. What is
 // under the pointer is in sight already and does not move.
 func reveal(list string) {
@@ -142,47 +159,4 @@ func await(promise js.Value, done func(result js.Value, ok bool)) {
 	}
 	kept, broken = settle(true), settle(false)
 	promise.Call("then", kept, broken)
-}
-
-// asked is what the address' query asks for, or else what the browser
-// remembers, "" if neither does.
-func asked(query js.Value, name string) string {
-	value := parameter(query, name)
-	if value != "" {
-		return value
-	}
-	try(func() {
-		if v := storage().Call("getItem", "grapevine-"+name); v.Truthy() {
-			value = v.String()
-		}
-	})
-	return value
-}
-
-func parameter(query js.Value, name string) string {
-	if value := query.Call("get", name); value.Truthy() {
-		return value.String()
-	}
-	return ""
-}
-
-// remember keeps a choice for the next visit, and in the address where the
-// address had one, so that reloading does not bring the old one back.
-func remember(name, value string) {
-	try(func() { storage().Call("setItem", "grapevine-"+name, value) })
-	url := js.Global().Get("URL").New(js.Global().Get("location").Get("href"))
-	if params := url.Get("searchParams"); params.Call("has", name).Bool() {
-		params.Call("set", name, value)
-		history("replaceState", url.Get("href").String())
-	}
-}
-
-// storage is localStorage, to be called within try. Where cookies are blocked, reading
-// that property throws; syscall/js makes a panic of this in Call, but not in Get.
-func storage() js.Value { return js.Global().Get("Reflect").Call("get", js.Global(), "localStorage") }
-
-// try does something that a browser may forbid: storage in a private window.
-func try(do func()) {
-	defer func() { _ = recover() }()
-	do()
 }

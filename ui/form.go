@@ -39,13 +39,107 @@ func updateForm(m Model, msg Msg) (Model, []Effect) {
 	case NewLuck:
 		return m, []Effect{DrawLuck{}}
 	case LuckDrawn:
-		m.Drafts = with(m.Drafts, seedName, strconv.FormatUint(msg.Seed, 10))
+		m.Drafts = with(m.Drafts, seedName, formatSeed(msg.Seed))
 		return reopen(m)
 	case Defaults:
 		m.Drafts, m.Changed = nil, nil
 		return open(m, api.Run{Lab: m.Opened.Lab, Seed: m.Opened.Run.Seed})
 	}
 	return m, nil
+}
+
+// reopen opens the run that the fields now describe, if all of them make
+// sense. Otherwise the run stays and the fields say what is wrong.
+func reopen(m Model) (Model, []Effect) {
+	lab := m.lab()
+	if lab == nil || m.seedFault() != nil {
+		return m, nil
+	}
+	run := m.run()
+	run.Params = nil
+	for _, p := range lab.Params {
+		value := m.value(p.Name)
+		if text, typed := m.Drafts[p.Name]; typed {
+			checked, fault := checkValue(p, text)
+			if fault != nil {
+				return m, nil
+			}
+			value = checked
+		}
+		if value != p.Default {
+			run.Params = append(run.Params, api.Setting{Name: p.Name, Value: value})
+		}
+	}
+	if _, chosen := m.Drafts["program"]; chosen { // one of the lab's own
+		run.Script = withoutCode(run.Script)
+	}
+	if text, typed := m.Drafts[seedName]; typed {
+		run.Seed, _ = strconv.ParseUint(strings.TrimSpace(text), 10, 64)
+	}
+	return open(m, run)
+}
+
+// stillTyped keeps the drafts that the visitor may be in the middle of when a run opens:
+// those that make no sense yet, those that are newer than the run, and those that spell
+// its value otherwise, as "0." does on the way to "0.5".
+func stillTyped(m Model) map[string]string {
+	lab := m.lab()
+	if lab == nil {
+		return nil
+	}
+	var kept map[string]string
+	newer := m.Edits != m.Taken
+	for _, p := range lab.Params {
+		text, typed := m.Drafts[p.Name]
+		isField := p.Kind != "choice" && p.Kind != "bool"
+		if typed && isField && (newer || m.fault(p) != nil || spells(p, text, m.value(p.Name))) {
+			kept = with(kept, p.Name, text)
+		}
+	}
+	if text, typed := m.Drafts[seedName]; typed && (newer || m.seedFault() != nil) {
+		kept = with(kept, seedName, text)
+	}
+	return kept
+}
+
+// draft is what a field shows: what was typed, or else the run's value.
+func (m *Model) draft(p api.Param) string {
+	if text, ok := m.Drafts[p.Name]; ok {
+		return text
+	}
+	return shown(p, m.value(p.Name))
+}
+
+// fault is what is wrong with a field, nil if nothing is.
+func (m *Model) fault(p api.Param) *api.Text {
+	text, typed := m.Drafts[p.Name]
+	if !typed {
+		return nil
+	}
+	_, fault := checkValue(p, text)
+	return fault
+}
+
+// seedName is the seed's name among the drafts. No parameter can have it: the
+// link format keeps it for the seed.
+const seedName = "seed"
+
+func (m *Model) seedText() string {
+	if text, ok := m.Drafts[seedName]; ok {
+		return text
+	}
+	return formatSeed(m.Opened.Run.Seed)
+}
+
+func (m *Model) seedFault() *api.Text {
+	text, typed := m.Drafts[seedName]
+	if !typed {
+		return nil
+	}
+	if _, err := strconv.ParseUint(strings.TrimSpace(text), 10, 64); err != nil {
+		return fill(wNotSeed, text)
+	}
+	return nil
 }
 
 // checkValue says what is wrong with a parameter's text, in a sentence beside
@@ -137,4 +231,26 @@ func shown(p api.Param, value string) string {
 		return bare(value)
 	}
 	return value
+}
+
+// setting says a parameter's value as the form has it.
+func (m *Model) setting(lab *api.Lab, name, value string) string {
+	for _, p := range lab.Params {
+		if p.Name != name {
+			continue
+		}
+		for _, c := range p.Choices {
+			if c.Value == value {
+				value = m.say(c.Label)
+			}
+		}
+		switch {
+		case p.Kind == "bool" && value == "true":
+			value = m.say(wOn)
+		case p.Kind == "bool":
+			value = m.say(wOff)
+		}
+		name = m.say(p.Label)
+	}
+	return name + m.say(wColon) + value
 }

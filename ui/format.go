@@ -32,6 +32,20 @@ func formatExactly(micros int64) string { return fixed(float64(micros)/1e6, 6) +
 
 func fixed(x float64, places int) string { return strconv.FormatFloat(x, 'f', places, 64) }
 
+// formatSpan writes a stretch of time: "200 ms", "1.2 s".
+func formatSpan(micros int64) string {
+	unit, name := 1.0, " µs"
+	switch {
+	case micros >= 1_000_000:
+		unit, name = 1e6, " s"
+	case micros >= 1000:
+		unit, name = 1e3, " ms"
+	}
+	return strconv.FormatFloat(float64(micros)/unit, 'f', -1, 64) + name
+}
+
+func formatSeed(seed uint64) string { return strconv.FormatUint(seed, 10) }
+
 // formatCount groups thousands: "1,234,567".
 func formatCount(n uint64) string {
 	s := strconv.FormatUint(n, 10)

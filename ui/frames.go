@@ -27,7 +27,7 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Scrubbing {
 			frame.End = m.Status.End // the timeline keeps its scale under the hand
 		}
-		m.passed(frame.Link)
+		m.rememberRun(frame.Link)
 		m.Status = frame
 		switch moment, cause := m.moment(), m.cause(); {
 		case cause != nil && cause != causeBefore:
@@ -60,8 +60,8 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 			m.Moments = frame.Moments
 		}
 	case api.Inspection:
-		// One that was on its way when something else was picked tells of that no
-		// more: the crash of the last node would make this one look crashed.
+		// Reports on what was picked before are dropped: the crash of that node
+		// would make this one look crashed.
 		if frame.Node == nil || frame.Node.Node == m.Node {
 			m.NodeView = frame.Node
 		}
@@ -82,14 +82,14 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Odds != nil {
 			m.Odds = &frame
 			if runs, all := counted(&frame); all > 0 && runs == all {
-				m.Narration = spoken(m.decided(&frame)...)
+				m.Narration = plainText(m.decided(&frame)...)
 			}
 		}
 	case api.Hunt:
 		if m.Hunt.Check == frame.Check {
 			m.Hunt = frame
 			if frame.Over {
-				m.Narration = spoken(viewHunt(&m, frame.Check))
+				m.Narration = plainText(viewHunt(&m, frame.Check))
 			}
 		}
 	case api.Compared:
@@ -139,7 +139,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 	m.Packet, m.Story, m.Odds, m.Hunt = 0, nil, nil, api.Hunt{}
 	m.forgetWhy()
 	m.NodeView, m.PacketView, m.Mark, m.Pairing = nil, nil, span{}, false
-	m.passed(frame.Link)
+	m.rememberRun(frame.Link)
 	if found.Why != nil && found.Link == m.Address { // a run that was found brings its causes
 		m.Question, m.Answer = found.Why.Question, found.Why
 	}

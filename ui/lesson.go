@@ -104,7 +104,7 @@ func presetNamed(lab *api.Lab, lang Lang, name string) *api.Run {
 // fieldNamed is what leads to the field of this name, nil if there is none. What a
 // label explains in brackets need not be repeated.
 func fieldNamed(lab *api.Lab, lang Lang, name string) Msg {
-	if strings.HasSuffix(lab.File, ".js") && name == say(lang, wCode) {
+	if takesCode(lab) && name == say(lang, wCode) {
 		return ShowCode{}
 	}
 	for _, p := range lab.Params {
@@ -115,14 +115,6 @@ func fieldNamed(lab *api.Lab, lang Lang, name string) Msg {
 		}
 	}
 	return nil
-}
-
-func plainText(n *Node) string {
-	text := n.Text
-	for _, child := range n.Children {
-		text += plainText(child)
-	}
-	return text
 }
 
 // fetchLesson asks for the lesson's text when it is to be seen and not there.

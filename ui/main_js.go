@@ -200,23 +200,3 @@ var shortcuts = map[string]Msg{
 func fragment() string {
 	return strings.TrimPrefix(js.Global().Get("location").Get("hash").String(), "#")
 }
-
-func chooseLang(query js.Value) Lang {
-	for _, text := range []string{asked(query, "lang"), js.Global().Get("navigator").Get("language").String()} {
-		switch {
-		case strings.HasPrefix(text, "zh"):
-			return Chinese
-		case strings.HasPrefix(text, "en"):
-			return English
-		}
-	}
-	return English
-}
-
-func chooseTheme(query js.Value) Theme {
-	switch theme := Theme(asked(query, "theme")); theme {
-	case Light, Dark:
-		return theme
-	}
-	return Auto
-}

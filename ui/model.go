@@ -201,12 +201,6 @@ func (m *Model) describe(about *api.Lab) {
 	}
 }
 
-// hasCode says whether the open lab's nodes run code that the visitor can write.
-func (m *Model) hasCode() bool {
-	lab := m.lab()
-	return lab != nil && strings.HasSuffix(lab.File, ".js")
-}
-
 func (m *Model) say(t api.Text, args ...any) string { return say(m.Lang, t, args...) }
 
 // value is a parameter's value in the open run.
@@ -217,48 +211,6 @@ func (m *Model) value(name string) string {
 		}
 	}
 	return ""
-}
-
-// draft is what a field shows: what was typed, or else the run's value.
-func (m *Model) draft(p api.Param) string {
-	if text, ok := m.Drafts[p.Name]; ok {
-		return text
-	}
-	return shown(p, m.value(p.Name))
-}
-
-// fault is what is wrong with a field, nil if nothing is.
-func (m *Model) fault(p api.Param) *api.Text {
-	text, typed := m.Drafts[p.Name]
-	if !typed {
-		return nil
-	}
-	_, fault := checkValue(p, text)
-	return fault
-}
-
-// seedName is the seed's name among the drafts. No parameter can have it: the
-// link format keeps it for the seed.
-const seedName = "seed"
-
-func (m *Model) seedText() string {
-	if text, ok := m.Drafts[seedName]; ok {
-		return text
-	}
-	return formatSeed(m.Opened.Run.Seed)
-}
-
-func formatSeed(seed uint64) string { return strconv.FormatUint(seed, 10) }
-
-func (m *Model) seedFault() *api.Text {
-	text, typed := m.Drafts[seedName]
-	if !typed {
-		return nil
-	}
-	if _, err := strconv.ParseUint(strings.TrimSpace(text), 10, 64); err != nil {
-		return fill(wNotSeed, text)
-	}
-	return nil
 }
 
 // nodeName is what a node is called: "gossiper/3".

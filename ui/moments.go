@@ -18,7 +18,7 @@ const (
 // stand for some seconds, whatever the speed, and for as long as the run waits there.
 func (m *Model) moment() *api.Moment {
 	now := m.now()
-	if step := m.told(now); step != nil {
+	if step := m.storyStep(now); step != nil {
 		return step
 	}
 	var last *api.Moment
@@ -33,9 +33,9 @@ func (m *Model) moment() *api.Moment {
 	return last
 }
 
-// told is what the message whose story is open goes through at this instant, where the
-// run waits: a step of the story led there.
-func (m *Model) told(now int64) *api.Moment {
+// storyStep is what happens at this instant to the message whose story is open; nil if
+// nothing does, or while the run plays.
+func (m *Model) storyStep(now int64) *api.Moment {
 	if m.Story == nil || m.Status.Playing {
 		return nil
 	}
@@ -64,8 +64,8 @@ func (m *Model) virtual(micros int64) int64 {
 // before is the instant at which to begin to watch a moment.
 func (m *Model) before(moment api.Moment) int64 { return max(moment.At-m.virtual(leadMicros), 0) }
 
-// opening is where the run's story begins: how a cluster comes up is to be seen
-// further back.
+// opening is where playing begins: just before the first moment, so that a cluster's
+// start-up is skipped.
 func (m *Model) opening() int64 {
 	if len(m.Moments) == 0 {
 		return 0
@@ -94,58 +94,4 @@ func toMoment(m Model) (Model, []Effect) {
 	m, effects := playFrom(m, m.end())
 	slices.Reverse(effects)
 	return m, effects
-}
-
-// remedy leads from a preset whose claim has just failed to the same run with the
-// one setting that would have kept it; nil if none is known.
-func (m *Model) remedy() *Node {
-	p := m.preset()
-	if p == nil || p.Remedy == "" {
-		return nil
-	}
-	run := p.Run
-	name, value, _ := strings.Cut(p.Remedy, "=")
-	run.Params = slices.DeleteFunc(slices.Clone(run.Params), func(s api.Setting) bool { return s.Name == name })
-	run.Params = append(run.Params, api.Setting{Name: name, Value: value})
-	broken := m.Status.Checks[m.failure()].Name
-	return el("a.try", attr("href", "#"+run.Link()), on("click", Remedied{broken}), m.setting(m.lab(), name, value))
-}
-
-// brokenBefore is the failed check of the preset that is being left, if the next run
-// differs in the parameter of its remedy and no other; "" otherwise.
-func (m *Model) brokenBefore(next api.Run) string {
-	p, i := m.preset(), m.failure()
-	if p == nil || i < 0 || next.Lab != p.Run.Lab {
-		return ""
-	}
-	name, _, _ := strings.Cut(p.Remedy, "=")
-	others := func(params []api.Setting) []api.Setting {
-		return slices.DeleteFunc(slices.Clone(params), func(s api.Setting) bool { return s.Name == name })
-	}
-	if slices.Equal(next.Params, p.Run.Params) || !slices.Equal(others(next.Params), others(p.Run.Params)) {
-		return ""
-	}
-	return m.Status.Checks[i].Name
-}
-
-// setting says a parameter's value as the form has it.
-func (m *Model) setting(lab *api.Lab, name, value string) string {
-	for _, p := range lab.Params {
-		if p.Name != name {
-			continue
-		}
-		for _, c := range p.Choices {
-			if c.Value == value {
-				value = m.say(c.Label)
-			}
-		}
-		switch {
-		case p.Kind == "bool" && value == "true":
-			value = m.say(wOn)
-		case p.Kind == "bool":
-			value = m.say(wOff)
-		}
-		name = m.say(p.Label)
-	}
-	return name + m.say(wColon) + value
 }

@@ -80,6 +80,13 @@ func playFrom(m Model, at int64) (Model, []Effect) {
 	return m, []Effect{command(api.Command{Verb: api.Seek, At: at}), command(api.Command{Verb: api.Play})}
 }
 
+// visit pauses the run at an instant.
+func visit(m Model, at int64) (Model, []Effect) {
+	m.GoesOn = false
+	m.Status.Playing, m.Status.Finished, m.Status.Now = false, false, at
+	return m, []Effect{command(api.Command{Verb: api.Pause}), command(api.Command{Verb: api.Seek, At: at})}
+}
+
 func setSpeed(m Model, stop int) (Model, []Effect) {
 	stop = min(max(stop, 0), len(speeds)-1)
 	m.SpeedKept, m.SpeedChosen = speeds[stop].speed, true

@@ -59,10 +59,10 @@ func el(name string, parts ...Part) *Node {
 	return n
 }
 
-// spoken is the words of a view, without its elements.
-func spoken(nodes ...*Node) (words string) {
+// plainText is the words of a view, without its elements.
+func plainText(nodes ...*Node) (words string) {
 	for _, n := range nodes {
-		words += n.Text + spoken(n.Children...)
+		words += n.Text + plainText(n.Children...)
 	}
 	return words
 }

@@ -42,9 +42,28 @@ func update(m Model, msg Msg) (Model, []Effect) {
 		return updateForm(m, msg)
 	case TogglePlay, StepOnce, Restart, NextMoment, SpeedTo, SpeedBy, ScrubTo, ScrubBy, ScrubTick, ScrubEnd:
 		return updateTransport(m, msg)
-	case Picked, TypeNode, PickText, PairUp, Unpair, Act, Fill, ActFilled, Follow, Trace, Visit, AskOdds, StopOdds, AskHunt, AskCompare, ToggleBoth, MarkSpan, Escape:
+	case Picked, TypeNode, PickText, PairUp, Unpair, Follow, Trace, MarkSpan:
 		return updateInspect(m, msg)
+	case AskOdds, StopOdds, AskHunt:
+		return updateTrials(m, msg)
 
+	case Act:
+		return act(m, msg.Form)
+	case Fill:
+		m.Filled = with(m.Filled, msg.Name, msg.Text)
+	case ActFilled:
+		return actFilled(m)
+
+	case AskCompare:
+		return askCompare(m)
+	case ToggleBoth:
+		if msg.Answer {
+			m.Before, m.BeforeScript = m.workedAnswer()
+			m.Compared = nil
+		}
+		return toggleBoth(m)
+	case Visit:
+		return visit(m, msg.At)
 	case AskWhy:
 		return updateWhy(m, msg.Question)
 	case CloseWhy:
@@ -114,7 +133,7 @@ func update(m Model, msg Msg) (Model, []Effect) {
 		return m, []Effect{Focus{"param-" + msg.Name}}
 	case ShowCode:
 		m.Panel = Code
-		// Its place, not the text: that is fetched later, and on a phone the keyboard would cover it.
+		// The editor's container, not its text: that is fetched later, and would open a phone's keyboard.
 		return m, []Effect{Focus{"editor"}}
 	case Resized:
 		m.Narrow = msg.Narrow
@@ -141,6 +160,8 @@ func update(m Model, msg Msg) (Model, []Effect) {
 		return m, []Effect{Focus{"help-open"}}
 	case Skip:
 		return m, []Effect{Focus{"play"}}
+	case Escape:
+		return escape(m)
 	case Dismiss:
 		m.Notices = nil
 
@@ -184,6 +205,30 @@ func update(m Model, msg Msg) (Model, []Effect) {
 			m.Narration = m.standing()
 		}
 		return m, []Effect{After{narrateMillis, Narrate{}}}
+	}
+	return m, nil
+}
+
+// escape closes one thing at a time, the topmost first.
+func escape(m Model) (Model, []Effect) {
+	switch {
+	case m.Help:
+		m.Help = false
+		return m, []Effect{Focus{"help-open"}}
+	case m.Catalogue:
+		return update(m, ShowCatalogue{})
+	case m.Pairing:
+		m.Pairing = false
+	case m.Question.About != "":
+		return closeWhy(m)
+	case m.Node >= 0 || m.Packet != 0 || m.Message >= 0:
+		return unpick(m)
+	case m.Both && (m.Present || m.Panel == Folded):
+		return toggleBoth(m)
+	case m.Present:
+		m.Present = false
+	default:
+		m.Panel = Folded
 	}
 	return m, nil
 }

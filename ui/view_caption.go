@@ -23,7 +23,7 @@ func viewCaption(m *Model) []*Node {
 	case m.Status.Finished:
 		return []*Node{viewVerdict(m)}
 	}
-	if cause := m.cause(); cause != nil && m.told(m.now()) == nil {
+	if cause := m.cause(); cause != nil && m.storyStep(m.now()) == nil {
 		return []*Node{el("p", el("strong", linked(m.Lang, m.say(cause.Text.Sentence()))), " ", askAnswer(m))}
 	}
 	if moment := m.moment(); moment != nil {

@@ -91,19 +91,6 @@ func differences(here, there []outcome) *Node {
 	return rows
 }
 
-// parted is the instant from which on two runs differ, -1 if none is known.
-func parted(c *api.Compared) int64 {
-	at := int64(-1)
-	if c != nil {
-		for _, e := range []*api.EventReport{c.Here, c.There} {
-			if e != nil && (at < 0 || e.At < at) {
-				at = e.At
-			}
-		}
-	}
-	return at
-}
-
 // eventText is an event with its instant and its node. One that an action has brought about is told
 // by that action: of those at its instant, the first that the other run's script does not have there.
 func (m *Model) eventText(e *api.EventReport, script, other []api.Action, instant func(int64) string) string {
@@ -122,29 +109,4 @@ func (m *Model) eventText(e *api.EventReport, script, other []api.Action, instan
 		}
 	}
 	return instant(e.At) + " " + e.Node + " " + m.happened(e)
-}
-
-// passed remembers the run that was shown before this one, if it was of the same lab.
-// One that stands beside stays, whatever is done meanwhile; to open that one changes places.
-func (m *Model) passed(link string) {
-	before := m.Status.Link
-	if before == "" || before == link {
-		return
-	}
-	m.Welcome = false
-	m.Compared, m.Odds, m.Hunt = nil, nil, api.Hunt{} // the engine has dropped them, too
-	m.forgetWhy()
-	m.Latest, m.LatestScript = before, m.Status.Script
-	if !m.Both || link == m.Before {
-		m.Before, m.BeforeScript = before, m.Status.Script
-	}
-}
-
-func askCompare(m Model) (Model, []Effect) {
-	link, err := api.ParseLink(m.Before)
-	if err != nil {
-		return m, nil
-	}
-	m.Panel, m.Compared = Measures, &api.Compared{}
-	return m, []Effect{command(api.Command{Verb: api.Compare, Run: &link.Run}), Focus{"panel-title"}}
 }

@@ -71,28 +71,6 @@ func (m *Model) actions(target string) []*Node {
 	return buttons
 }
 
-// makesSense says whether an action can change anything: only what has crashed
-// can be restarted, for instance. The engine has the last word.
-func (m *Model) makesSense(d api.Button) bool {
-	if m.NodeView == nil || d.On != "node" {
-		return true
-	}
-	verb, _, _ := strings.Cut(d.Form, " ")
-	switch health := m.NodeView.Health; verb {
-	case "crash":
-		return health != "crashed"
-	case "restart":
-		return health == "crashed"
-	case "pause":
-		return health == "up"
-	case "resume":
-		return health == "paused"
-	case "send": // some buttons give their order to another node than the picked one
-		return health == "up" || !strings.HasPrefix(d.Form, "send {a} ")
-	}
-	return true
-}
-
 // viewFill is the fields of the button that was clicked last, if it has any.
 func viewFill(m *Model) *Node {
 	b := m.button(m.Filling)

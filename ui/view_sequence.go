@@ -1,10 +1,6 @@
 package ui
 
-import (
-	"strconv"
-
-	"grapevine/wasm/api"
-)
+import "grapevine/wasm/api"
 
 func viewSequence(m *Model) []*Node {
 	if !m.hasLanes() {
@@ -91,16 +87,4 @@ func (m *Model) viewKinds() *Node {
 		}
 	}
 	return kinds
-}
-
-// formatSpan writes a stretch of time: "200 ms", "1.2 s".
-func formatSpan(micros int64) string {
-	unit, name := 1.0, " µs"
-	switch {
-	case micros >= 1_000_000:
-		unit, name = 1e6, " s"
-	case micros >= 1000:
-		unit, name = 1e3, " ms"
-	}
-	return strconv.FormatFloat(float64(micros)/unit, 'f', -1, 64) + name
 }

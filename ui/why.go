@@ -2,7 +2,6 @@ package ui
 
 import (
 	"slices"
-	"strconv"
 
 	"grapevine/wasm/api"
 )
@@ -38,7 +37,7 @@ func (m *Model) asks(q api.Question) bool {
 	return m.Question == q && current
 }
 
-// cause is what happens at this instant of the causes of a check, where the run waits; nil if nothing does.
+// cause is the clause of a check's answer at whose instant the run is paused; nil if there is none.
 func (m *Model) cause() *api.Clause {
 	a := m.Answer
 	if a == nil || a.Question.About != api.AboutCheck || m.Status.Playing || m.now() == 0 || m.now() >= a.At {
@@ -48,63 +47,4 @@ func (m *Model) cause() *api.Clause {
 		return &a.Clauses[i]
 	}
 	return nil
-}
-
-func whyID(q api.Question) string { return "why-" + string(q.About) + strconv.FormatUint(q.Number, 10) }
-
-// askWhy is the button that asks, beside what is asked about.
-func askWhy(m *Model, q api.Question, label api.Text) *Node {
-	return button("number.why", AskWhy{q}, attr("id", whyID(q)), when(q.About != api.AboutCheck, truth("aria-expanded", m.asks(q))), m.say(label))
-}
-
-// askWhyFailed asks it of the check that the verdict tells of.
-func askWhyFailed(m *Model) *Node {
-	if i := m.failure(); i >= 0 {
-		return button("number.why", AskWhy{api.Question{About: api.AboutCheck, Number: uint64(i)}}, m.say(wWhy))
-	}
-	return nil
-}
-
-// maxWhyDepth is how far the style sheet indents.
-const maxWhyDepth = 6
-
-// viewWhyCheck is the answer about a check, which begins a panel: the verdict asks from outside.
-func viewWhyCheck(m *Model) *Node { return viewWhy(m, api.AboutCheck, m.Question.Number) }
-
-// viewWhy is the answer, if this is what was asked about. Each cause leads to its instant.
-func viewWhy(m *Model, about api.Subject, number uint64) *Node {
-	if m.Question.About != about || m.Question.Number != number {
-		return nil
-	}
-	block := el("div.because", Attr{"key", "why"}, Attr{"id", "why"}, Attr{"tabindex", "-1"}, Attr{"role", "group"}, attr("aria-label", m.say(wWhy)), Attr{"aria-live", "polite"})
-	a := m.Answer
-	if a == nil {
-		block.add(el("p.quiet", Attr{"key", "waiting"}, m.say(wWaiting)))
-		return block
-	}
-	subject := el("p.subject", Attr{"key", "subject"})
-	if a.At != m.Status.Now && about != api.AboutEvent {
-		subject.add(m.say(wAtTime, formatMicros(a.At)))
-	}
-	subject.add(linked(m.Lang, m.say(a.Subject)))
-	block.add(el("div.heading", Attr{"key", "head"}, subject,
-		m.closer(wCloseWhy, CloseWhy{})))
-	if len(a.Clauses) == 0 {
-		block.add(el("p.quiet", Attr{"key", "none"}, m.say(wNoCause)))
-		return block
-	}
-	list := el("ol", Attr{"key", "clauses"})
-	for _, c := range a.Clauses {
-		join := wBecause
-		if c.And {
-			join = wAndBecause
-		}
-		entry := el("li", attr("class", "depth-"+strconv.Itoa(min(c.Depth, maxWhyDepth))), el("b", m.say(join)), " ", linked(m.Lang, m.say(c.Text)))
-		if c.At > 0 {
-			entry.add(" ", m.instant("number.time", c.At))
-		}
-		list.add(entry)
-	}
-	block.add(list)
-	return block
 }

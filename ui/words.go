@@ -7,7 +7,7 @@ import (
 	"grapevine/wasm/api"
 )
 
-// Every text of the page, in both languages, side by side so that they stay
+// Every text that Go's side of the page shows, in both languages, side by side so that they stay
 // equal in what they say. Texts about a lab (titles, labels, claims) come from
 // the engine in the same form.
 var (

@@ -7,8 +7,48 @@ import (
 	"grapevine/wasm/api"
 )
 
-// The run before can stand beside the present one, on a stage of its own that
-// JavaScript makes. Here is decided which run that is, and what the two are called.
+// The present run is compared with the one before: in the Measure panel, or side by side
+// (public/beside.js draws the second stage). Here is decided which run that is, and what
+// the two are called.
+
+// rememberRun notes the run that was shown before this one, if it was of the same lab.
+// A run that is shown side by side stays Before; if it is opened, the two change places.
+func (m *Model) rememberRun(link string) {
+	before := m.Status.Link
+	if before == "" || before == link {
+		return
+	}
+	m.Welcome = false
+	m.Compared, m.Odds, m.Hunt = nil, nil, api.Hunt{} // the engine has dropped them, too
+	m.forgetWhy()
+	m.Latest, m.LatestScript = before, m.Status.Script
+	if !m.Both || link == m.Before {
+		m.Before, m.BeforeScript = before, m.Status.Script
+	}
+}
+
+func askCompare(m Model) (Model, []Effect) {
+	link, err := api.ParseLink(m.Before)
+	if err != nil {
+		return m, nil
+	}
+	m.Present = false
+	m.Panel, m.Compared = Measures, &api.Compared{}
+	return m, []Effect{command(api.Command{Verb: api.Compare, Run: &link.Run}), Focus{"panel-title"}}
+}
+
+// parted is the instant from which on two runs differ, -1 if none is known.
+func parted(c *api.Compared) int64 {
+	at := int64(-1)
+	if c != nil {
+		for _, e := range []*api.EventReport{c.Here, c.There} {
+			if e != nil && (at < 0 || e.At < at) {
+				at = e.At
+			}
+		}
+	}
+	return at
+}
 
 // maxBothNodes is up to where a tab has memory for two such runs.
 const maxBothNodes = 10_000
@@ -16,8 +56,8 @@ const maxBothNodes = 10_000
 // canShowBoth reports whether there is a run to be shown beside this one.
 func (m *Model) canShowBoth() bool { return m.Before != "" && m.Opened.Nodes <= maxBothNodes }
 
-// toggleBoth shows the run before beside this one, or no more. What has ended begins
-// where the two part, if that is known.
+// toggleBoth shows the run before beside this one, or no more. A run that has finished
+// goes back to where the two first differ, if that is known.
 func toggleBoth(m Model) (Model, []Effect) {
 	effects := []Effect{Focus{"play"}}
 	m.Both = !m.Both && m.canShowBoth()
@@ -31,62 +71,10 @@ func toggleBoth(m Model) (Model, []Effect) {
 	now, before := m.apart()
 	m.Narration = now + m.say(wListSep) + before
 	if at := parted(m.Compared); at >= 0 && m.Status.Finished {
-		m, visit := updateInspect(m, Visit{at})
-		return m, append(visit, effects...)
+		m, commands := visit(m, at)
+		return m, append(commands, effects...)
 	}
 	return m, effects
-}
-
-// answered is the present run, with its seed and its faults, but with the lab's worked
-// answer in the place of the visitor's code; "" if that is what runs.
-func (m *Model) answered() (string, []api.Action) {
-	if !m.hasCode() {
-		return "", nil
-	}
-	run := m.run()
-	answer := answerFor(run.Params)
-	all, params := len(run.Script), []api.Setting{{Name: "program", Value: answer}}
-	run.Script = withoutCode(run.Script)
-	for _, p := range run.Params {
-		if p.Name != "program" {
-			params = append(params, p)
-		} else if p.Value == answer && len(run.Script) == all {
-			return "", nil
-		}
-	}
-	run.Params = params
-	return run.Link(), run.Script
-}
-
-// answerFor names the worked answer. A broadcast with a bound on messages or latency has its own.
-func answerFor(settings []api.Setting) string {
-	for _, s := range settings {
-		if s.Value == "tree" || s.Name == "budget" || strings.HasSuffix(s.Name, "-latency") {
-			return "tree"
-		}
-	}
-	return "answer"
-}
-
-// givesCode stands in an action that gives nodes the code behind it.
-const givesCode = " program "
-
-func withoutCode(script []api.Action) (rest []api.Action) {
-	for _, a := range script {
-		if !a.IsCode() {
-			rest = append(rest, a)
-		}
-	}
-	return rest
-}
-
-// askAnswer offers to show it beside this run, where it is told what has gone wrong.
-func askAnswer(m *Model) *Node {
-	link, _ := m.answered()
-	if link == "" || m.Both {
-		return nil
-	}
-	return button("number.answer", ToggleBoth{Answer: true}, m.say(wShowAnswer))
 }
 
 // beside tells JavaScript when another run is to be shown beside this one, or none.
@@ -106,7 +94,7 @@ func beside(m Model, effects []Effect) (Model, []Effect) {
 // apart names the present run and the one before by what makes them different:
 // settings, seed, and what was done.
 func (m *Model) apart() (now, before string) {
-	if answer, _ := m.answered(); answer == m.Before {
+	if answer, _ := m.workedAnswer(); answer == m.Before {
 		return m.say(wYourCode), m.say(wAnswer)
 	}
 	here, _ := api.ReadLink(m.Status.Link)

@@ -92,3 +92,35 @@ func (m *Model) finding(c *api.Check) string {
 	}
 	return m.say(c.Detail.Sentence())
 }
+
+// remedy leads from a preset whose claim has just failed to the same run with the
+// one setting that would have kept it; nil if none is known.
+func (m *Model) remedy() *Node {
+	p := m.preset()
+	if p == nil || p.Remedy == "" {
+		return nil
+	}
+	run := p.Run
+	name, value, _ := strings.Cut(p.Remedy, "=")
+	run.Params = slices.DeleteFunc(slices.Clone(run.Params), func(s api.Setting) bool { return s.Name == name })
+	run.Params = append(run.Params, api.Setting{Name: name, Value: value})
+	broken := m.Status.Checks[m.failure()].Name
+	return el("a.try", attr("href", "#"+run.Link()), on("click", Remedied{broken}), m.setting(m.lab(), name, value))
+}
+
+// brokenBefore is the failed check of the preset that is being left, if the next run
+// differs in the parameter of its remedy and no other; "" otherwise.
+func (m *Model) brokenBefore(next api.Run) string {
+	p, i := m.preset(), m.failure()
+	if p == nil || i < 0 || next.Lab != p.Run.Lab {
+		return ""
+	}
+	name, _, _ := strings.Cut(p.Remedy, "=")
+	others := func(params []api.Setting) []api.Setting {
+		return slices.DeleteFunc(slices.Clone(params), func(s api.Setting) bool { return s.Name == name })
+	}
+	if slices.Equal(next.Params, p.Run.Params) || !slices.Equal(others(next.Params), others(p.Run.Params)) {
+		return ""
+	}
+	return m.Status.Checks[i].Name
+}
