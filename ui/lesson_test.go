@@ -45,6 +45,16 @@ func TestLessonsAct(t *testing.T) {
 	}
 }
 
+func TestLinkToNoPanelLeavesTheLessonOpen(t *testing.T) {
+	b := newBrowser(t)
+	b.send(ShowPanel{Lesson})
+	b.send(LessonCame{b.m.LessonFor, "[Try it](?k=1#measure)", true})
+	b.press("click", Event{}, func(n *Node) bool { return n.Tag == "a" && plainText(n) == "Try it" })
+	if b.m.Panel != Lesson {
+		t.Errorf("the panel is %q, expected the lesson", b.m.Panel)
+	}
+}
+
 // A field that the lesson names comes out from behind "Show all", and where there is no
 // room for both it takes the lesson's place.
 func TestLessonShowsItsFields(t *testing.T) {

@@ -106,7 +106,7 @@ func update(m Model, msg Msg) (Model, []Effect) {
 		m.Find = msg.Text
 	case Tried:
 		m, effects := replayIfOpen(m, msg.Link)
-		if msg.Panel != Folded && msg.Panel != m.Panel {
+		if isPanel(msg.Panel) && msg.Panel != m.Panel { // a lesson may name anything
 			m, more := update(m, ShowPanel{msg.Panel})
 			return m, append(effects, more...)
 		}

@@ -18,6 +18,15 @@ var panels = []struct {
 	{Sharing, wShare, false},
 }
 
+func isPanel(name Panel) bool {
+	for _, p := range panels {
+		if p.panel == name {
+			return true
+		}
+	}
+	return false
+}
+
 func viewTabs(m *Model) []*Node {
 	list := el("nav", attr("aria-label", m.say(wPanels)))
 	for _, p := range panels {
