@@ -32,7 +32,7 @@ func askCompare(m Model) (Model, []Effect) {
 	if err != nil {
 		return m, nil
 	}
-	m.Present = false
+	m.interrupt()
 	m.Panel, m.Compared = Measures, &api.Compared{}
 	return m, []Effect{command(api.Command{Verb: api.Compare, Run: &link.Run}), Focus{"panel-title"}}
 }

@@ -23,6 +23,7 @@
 //	compare.go, code.go    this run beside the one before, or beside a worked answer
 //	sequence.go            the stretch of time that the sequence view shows
 //	lesson.go              lessons and their links, with markdown.go and questions.go
+//	present.go             how a question interrupts a presentation
 //	share.go               links, embed codes, commands and files
 //	view*.go               the views, made of tree.go's elements and controls.go's buttons
 //	words.go, format.go    texts; numbers and times as texts

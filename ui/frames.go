@@ -128,7 +128,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 		if m.Opened.Lab != "" && !m.Given {
 			m.Answers = ""
 		}
-		m.SpeedChosen = false
+		m.SpeedChosen, m.Interrupted = false, false
 		m.Status.Link, m.Before, m.Latest, m.Compared, m.Both = "", "", "", nil, false
 		m.Node, m.Second, m.Message = -1, -1, -1
 		m.NodeText, m.NodeLost, m.Filling, m.Filled = "", false, "", nil

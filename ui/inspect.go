@@ -55,7 +55,7 @@ func updateInspect(m Model, msg Msg) (Model, []Effect) {
 	case Follow:
 		return follow(m, msg.Packet)
 	case Trace:
-		m.Present = false
+		m.interrupt()
 		m, effects := trace(m, msg.Number)
 		if msg.Number >= 0 { // the story may be out of sight of its number
 			effects = append(effects, Focus{"story"})

@@ -24,6 +24,9 @@ type Model struct {
 	LeftFolded bool  // on a desktop: labs and parameters are folded away
 	Panel      Panel // what the right side, or the sheet on a phone, shows
 
+	Interrupted bool  // a presentation waits while a panel shows an answer
+	PanelBefore Panel // the Panel that it had: with Measures it shows the curves
+
 	Catalogue bool   // the list of all labs is open
 	Find      string // the word looked for in it
 	AllParams bool   // not only the main parameters are shown

@@ -6,7 +6,7 @@ import "grapevine/wasm/api"
 func updateTrials(m Model, msg Msg) (Model, []Effect) {
 	switch msg := msg.(type) {
 	case AskOdds:
-		m.Present = false
+		m.interrupt()
 		m.Panel, m.Odds, m.OddsStopped = Measures, &api.Odds{}, false
 		ask := api.Command{Verb: api.AskOdds, Play: true}
 		if i := m.failure(); i >= 0 {

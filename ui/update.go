@@ -22,6 +22,9 @@ func Update(m Model, msg Msg) (Model, []Effect) {
 	if m.Status.Playing && !played {
 		m.Until = 0 // what begins to play is to be seen
 	}
+	if m.Panel == Folded {
+		m, effects = resume(m, effects)
+	}
 	return beside(watch(m, effects))
 }
 
@@ -151,7 +154,7 @@ func update(m Model, msg Msg) (Model, []Effect) {
 		m.Theme = msg.Theme
 		return m, []Effect{Remember{"theme", string(m.Theme)}}
 	case Presented:
-		m.Present = !m.Present
+		m.Present, m.Interrupted = !m.Present, false
 	case AskHelp:
 		m.Help = !m.Help
 		if m.Help {
@@ -235,7 +238,7 @@ func escape(m Model) (Model, []Effect) {
 
 // unfold opens a panel. The keyboard follows: the tabs come last in the page, so Tab would lead all round it.
 func unfold(m Model, panel Panel) (Model, []Effect) {
-	m.Panel = panel
+	m.Panel, m.Interrupted = panel, false
 	title := "panel-title"
 	if panel == Labs {
 		title = "left-title"

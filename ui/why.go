@@ -15,7 +15,8 @@ func updateWhy(m Model, q api.Question) (Model, []Effect) {
 		return closeWhy(m)
 	}
 	m.Question, m.Answer = q, nil
-	m.Present, m.Status.Playing = false, false
+	m.Status.Playing = false
+	m.interrupt()
 	if m.Panel != Measures { // Measures has the checks, and shows their answers itself
 		m.Panel = Inspect
 	}
@@ -25,7 +26,7 @@ func updateWhy(m Model, q api.Question) (Model, []Effect) {
 func closeWhy(m Model) (Model, []Effect) {
 	asker := whyID(m.Question)
 	m.forgetWhy()
-	return m, []Effect{command(api.Command{Verb: api.Why}), Focus{"play"}, Focus{asker}} // the verdict's button may be gone
+	return resume(m, []Effect{command(api.Command{Verb: api.Why}), Focus{"play"}, Focus{asker}}) // the verdict's button may be gone
 }
 
 // forgetWhy is for when the run is another, or something else is looked at.
