@@ -22,7 +22,7 @@ var says = map[string]func(int64) string{
 	"acks":              words(map[int64]string{0: "none", 1: "the leader", -1: "all in-sync replicas"}),
 	"isolation_level":   words(map[int64]string{0: "read uncommitted", 1: "read committed"}),
 	"coordinator_type":  words(map[int64]string{0: "group", 1: "transaction"}),
-	"resource_type":     words(map[int64]string{2: "topic", 4: "broker"}),
+	"resource_type":     words(map[int64]string{2: "topic", 4: "broker; in an ACL, the cluster"}),
 	"election_type":     words(map[int64]string{0: "preferred", 1: "unclean"}),
 	"op":                words(map[int64]string{0: "set", 1: "delete", 2: "append", 3: "subtract"}),
 	"replica_id":        words(map[int64]string{-1: "a consumer"}),
