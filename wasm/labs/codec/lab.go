@@ -83,8 +83,8 @@ var Codec = lab.Lab{
 	Build: build,
 }
 
-// Formats that are shown side by side: those of the frameworks, and JSON; or what
-// "all" has meant since version 1.0.
+// Formats that are shown side by side: those of the frameworks, and JSON; or those
+// of the value "all", which links carry and which therefore takes no new ones.
 var (
 	ofFrameworks = []string{"protobuf", "thrift", "thrift-compact", "hessian", "cbor-numbers", "json"}
 	ofAll        = []string{"protobuf", "cbor-positions", "cbor-numbers", "cbor", "json"}

@@ -123,7 +123,7 @@ func (r readers) Deliver(ctx *sim.Ctx, p sim.Packet) {
 func (c *reader) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, payload []byte) {
 	p, pair := &c.w.plan, &c.w.pairs[c.member]
 	format := p.formats[c.member]
-	schema, written := p.schema(pair.newReader), p.schema(port%2 == 1)
+	schema, written := p.schema(pair.newReader), p.schema(isNewer(port))
 	reading, outcomes := p.read(c.member, schema, written, payload)
 	worst := codec.Worst(outcomes)
 	c.order, c.newer = pair.sentBy(c.packet), pair.newReader

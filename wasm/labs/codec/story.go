@@ -1,7 +1,6 @@
 package codec
 
 import (
-	"encoding/hex"
 	"fmt"
 	"slices"
 	"sort"
@@ -20,25 +19,35 @@ type order struct {
 	skipped bool // the reader has no field for something
 }
 
-// fates are what can become of an order, the worst first.
+// What can become of an order, the worst first.
+const (
+	fateRefused = iota
+	fateWrong
+	fateValueLost
+	fateSkipped
+	fateDefault
+	fateKept
+	fateUnread
+)
+
 var fates = [...]lab.Text{
-	{En: "refused: it could not be read", Zh: "被拒收：无法解析"},
-	{En: "a value was read as something else, and nobody noticed", Zh: "有个值被读成别的意思，谁也没发现"},
-	{En: "a value was lost", Zh: "丢了一个值"},
-	{En: "read, but for a field that the reader does not have", Zh: "读懂了，但读的一方缺一个字段"},
-	{En: "read, with a default for what its writer does not have", Zh: "读懂了，写的一方没有的字段用默认值"},
-	{En: "read as it was meant", Zh: "读到的与所写一致"},
-	{En: "not read yet, or lost on the way", Zh: "还没读到，或在途中丢失"},
+	fateRefused:   {En: "refused: it could not be read", Zh: "被拒收：无法解析"},
+	fateWrong:     {En: "a value was read as something else, and nobody noticed", Zh: "有个值被读成别的意思，谁也没发现"},
+	fateValueLost: {En: "a value was lost", Zh: "丢了一个值"},
+	fateSkipped:   {En: "read, but for a field that the reader does not have", Zh: "读懂了，但读的一方缺一个字段"},
+	fateDefault:   {En: "read, with a default for what its writer does not have", Zh: "读懂了，写的一方没有的字段用默认值"},
+	fateKept:      {En: "read as it was meant", Zh: "读到的与所写一致"},
+	fateUnread:    {En: "not read yet, or lost on the way", Zh: "还没读到，或在途中丢失"},
 }
 
 func (o *order) fate() int {
 	switch {
 	case !o.read:
-		return 6
+		return fateUnread
 	case o.result == codec.Kept && o.skipped:
-		return 3
+		return fateSkipped
 	}
-	return [...]int{codec.Kept: 5, codec.Missing: 4, codec.Defaulted: 2, codec.Wrong: 1, codec.Denied: 0}[o.result]
+	return [...]int{codec.Kept: fateKept, codec.Missing: fateDefault, codec.Defaulted: fateValueLost, codec.Wrong: fateWrong, codec.Denied: fateRefused}[o.result]
 }
 
 // trace tells what became of an order in every format, the worst first.
@@ -76,7 +85,7 @@ func (w *world) trace(number int) lab.Trace {
 	return lab.Trace{Fate: all, Tell: w.tell(number, 0, len(w.pairs))}
 }
 
-// traceTo tells of it what became of it in one format.
+// traceTo tells what became of an order in one node's format.
 func (w *world) traceTo(number int, node sim.NodeID) lab.Trace {
 	i := int(node) % len(w.pairs)
 	o := w.order(i, number)
@@ -119,7 +128,7 @@ func (w *world) tell(number, first, last int) func(*sim.Event) lab.Text {
 		all[i] = orderStory{w: w, number: number, pair: i, name: lab.Say("#%d", "#%d", number)}
 		if last-first > 1 {
 			format := nameOf(w.plan.formats[i])
-			all[i].name = lab.Text{En: all[i].name.En + " (" + format.En + ")", Zh: all[i].name.Zh + "（" + format.Zh + "）"}
+			all[i].name = lab.Say("%s (%s)", "%s（%s）", all[i].name, format)
 		}
 	}
 	return func(e *sim.Event) lab.Text {
@@ -187,7 +196,7 @@ func (s *orderStory) tell(e *sim.Event) lab.Text {
 func (s *orderStory) message(packet sim.EventID) ([]byte, *codec.Schema) {
 	b, _ := s.w.net.Journal.Payload(packet)
 	d, _ := sim.ParseDatagram(b)
-	return d.Data, s.w.plan.schema(d.DestinationPort%2 == 1)
+	return d.Data, s.w.plan.schema(isNewer(d.DestinationPort))
 }
 
 // tellWritten says which bytes a value has become: the one that the change is about.
@@ -222,12 +231,7 @@ func shown(b []byte, text bool) string {
 	if len(b) > most {
 		b, more = b[:most], " …"
 	}
-	digits := hex.EncodeToString(b)
-	var pairs []string
-	for i := 0; i < len(digits); i += 2 {
-		pairs = append(pairs, digits[i:i+2])
-	}
-	return strings.Join(pairs, " ") + more
+	return fmt.Sprintf("% x%s", b, more)
 }
 
 // tellRead says what was lost on the way, or changed.
@@ -272,12 +276,4 @@ func (s *orderStory) tellRead(e *sim.Event) lab.Text {
 // say puts the order's name into a sentence, in place of {}.
 func (s *orderStory) say(en, zh string) lab.Text {
 	return lab.Text{En: strings.Replace(en, "{}", s.name.En, 1), Zh: strings.ReplaceAll(strings.Replace(zh, "{}", s.name.Zh, 1), "） ", "）")}
-}
-
-// numberText is how a card names an order, whose number leads to its story.
-func numberText(number int, about lab.Text) lab.Text {
-	if number == 0 {
-		return about
-	}
-	return lab.Text{En: fmt.Sprintf("#%d: %s", number, about.En), Zh: fmt.Sprintf("#%d：%s", number, about.Zh)}
 }

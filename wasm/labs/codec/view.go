@@ -1,9 +1,6 @@
 package codec
 
 import (
-	"slices"
-	"strconv"
-
 	"grapevine/protocols/rpc/codec"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -87,63 +84,6 @@ func (w *world) say(e *sim.Event) lab.Text {
 	return lab.Say(said.En, said.Zh, w.about(e))
 }
 
-// versioned is a row's label that says which version of the structure it goes by.
-func versioned(en, zh string, newer bool) lab.Text {
-	if newer {
-		return lab.Text{En: en + " (new)", Zh: zh + "（新版）"}
-	}
-	return lab.Text{En: en + " (old)", Zh: zh + "（旧版）"}
-}
-
-func (w *world) card(node sim.NodeID) lab.Card {
-	c, r := w.split(node)
-	switch {
-	case c != nil:
-		return lab.Card{Rows: w.writerRows(c)}
-	case r != nil:
-		return lab.Card{Rows: w.readerRows(r)}
-	}
-	return lab.Card{}
-}
-
-// largest is the length of the longest of the latest orders: the full gauge.
-func (w *world) largest() int64 {
-	most := 1
-	for i := range w.pairs {
-		most = max(most, w.pairs[i].last)
-	}
-	return int64(most)
-}
-
-// writerRows show how long the latest order is, and what of it each field takes; of
-// one format alone, with the values.
-func (w *world) writerRows(c *writer) []lab.Row {
-	pair := &w.pairs[c.member]
-	newer := pair.newWriter
-	if len(pair.orders) > 0 {
-		newer = pair.lastNew
-	}
-	s := w.plan.schema(newer)
-	name := lab.Row{Cells: []lab.Cell{{Text: nameOf(w.plan.formats[c.member]), Color: lab.Orange}}}
-	size := lab.Row{Label: lab.Text{En: "order", Zh: "订单"}, Form: lab.Gauge}
-	if pair.last > 0 {
-		size.Cells = []lab.Cell{{Text: numberText(len(pair.orders), lab.Say("%d B", "%d B", pair.last)), Color: lab.Yellow, Value: int64(pair.last), Max: w.largest()}}
-	}
-	row := lab.Row{Label: versioned("bytes", "字节", newer), Form: lab.Table}
-	values := w.plan.order(s)
-	for i, n := range pair.fields {
-		text := strconv.Itoa(n)
-		if len(w.pairs) == 1 {
-			text += ": " + short(values.Items[i].String())
-		}
-		row.Cells = append(row.Cells, lab.Cell{Text: lab.Plain(s.Fields[i].Name)}, lab.Cell{Text: lab.Plain(text)})
-	}
-	if pair.others > 0 {
-		row.Cells = append(row.Cells, lab.Cell{Text: lab.Text{En: "rest", Zh: "其他"}, Look: lab.Faded}, lab.Cell{Text: lab.Plain(strconv.Itoa(pair.others)), Look: lab.Faded})
-	}
-	return []lab.Row{name, size, row}
-}
-
 // short cuts a value to what a cell can show.
 func short(s string) string {
 	const most = 18
@@ -151,66 +91,4 @@ func short(s string) string {
 		return string(runes[:most-1]) + "…"
 	}
 	return s
-}
-
-// readerRows show what the reader makes of each of its fields.
-func (w *world) readerRows(r *reader) []lab.Row {
-	newer := w.pairs[r.member].newReader
-	verdict := lab.Cell{Text: lab.Plain("-"), Look: lab.Faded}
-	if r.knows {
-		newer = r.newer
-		verdict = lab.Cell{Text: numberText(r.order, resultWords[r.worst]), Color: resultColors[r.worst], Look: resultLooks[r.worst]}
-	}
-	row := lab.Row{Label: versioned("reads", "读到", newer), Form: lab.Table}
-	// What is not plainly kept comes first: a small card cuts the rest.
-	outcomes := slices.Clone(r.outcomes)
-	slices.SortStableFunc(outcomes, func(a, b codec.Outcome) int { return int(b.Result) - int(a.Result) })
-	for _, o := range outcomes {
-		look, color := resultLooks[o.Result], resultColors[o.Result]
-		row.Cells = append(row.Cells, lab.Cell{Text: lab.Plain(o.Def.Name), Look: look, Color: color}, lab.Cell{Text: lab.Plain(short(o.Got.String())), Look: look, Color: color})
-	}
-	return []lab.Row{{Cells: []lab.Cell{verdict}}, row}
-}
-
-func (w *world) inspect(node sim.NodeID) []lab.Fact {
-	c, r := w.split(node)
-	switch {
-	case c != nil:
-		return w.inspectWriter(c)
-	case r != nil:
-		return w.inspectReader(r)
-	}
-	return nil
-}
-
-func (w *world) inspectWriter(c *writer) []lab.Fact {
-	pair := &w.pairs[c.member]
-	s := w.plan.schema(pair.newWriter)
-	fields := lab.Fact{Label: lab.Text{En: "writes by", Zh: "结构定义"}, Value: lab.Plain(s.Name)}
-	for i := range s.Fields {
-		d := &s.Fields[i]
-		fields.Parts = append(fields.Parts, lab.Fact{Label: lab.Plain(strconv.Itoa(d.Number) + " " + d.Name), Value: lab.Plain(d.Kind())})
-	}
-	return []lab.Fact{
-		{Label: lab.Text{En: "format", Zh: "格式"}, Value: nameOf(w.plan.formats[c.member])},
-		{Label: lab.Text{En: "orders sent", Zh: "发出的订单"}, Value: lab.Plain(strconv.Itoa(len(pair.orders)))},
-		{Label: lab.Text{En: "receipt", Zh: "回执"}, Value: lab.Plain(c.receipt.String())},
-		fields,
-	}
-}
-
-func (w *world) inspectReader(r *reader) []lab.Fact {
-	s := w.plan.schema(w.pairs[r.member].newReader)
-	fields := lab.Fact{Label: lab.Text{En: "reads by", Zh: "结构定义"}, Value: lab.Plain(s.Name)}
-	for _, o := range r.outcomes {
-		words := resultWords[o.Result]
-		got := o.Got.String()
-		fields.Parts = append(fields.Parts, lab.Fact{Label: lab.Plain(strconv.Itoa(o.Def.Number) + " " + o.Def.Name),
-			Value: lab.Text{En: got + " (" + words.En + ")", Zh: got + "（" + words.Zh + "）"}})
-	}
-	facts := []lab.Fact{{Label: lab.Text{En: "unknown fields skipped", Zh: "跳过的未知字段"}, Value: lab.Plain(strconv.Itoa(r.unknown))}, fields}
-	if r.err != nil {
-		facts = append(facts, lab.Fact{Label: lab.Text{En: "why refused", Zh: "拒收的原因"}, Value: refusal(r.err)})
-	}
-	return facts
 }

@@ -75,7 +75,7 @@ func (w *world) arrival(past *lab.Past, came *sim.Event) *arrival {
 	if !ok {
 		return nil
 	}
-	return &arrival{came: came, pair: int(came.Node) % len(w.pairs), message: d.Data, newWriter: d.DestinationPort%2 == 1,
+	return &arrival{came: came, pair: int(came.Node) % len(w.pairs), message: d.Data, newWriter: isNewer(d.DestinationPort),
 		updated: update(past, came.Node, came)}
 }
 

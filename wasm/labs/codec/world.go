@@ -67,6 +67,9 @@ func (p *plan) port(pair int, newer bool) uint16 {
 	return port
 }
 
+// isNewer reports whether the orders on a port are written by the new schema.
+func isNewer(port uint16) bool { return (port-firstPort)%2 == 1 }
+
 // schema is the one that a program has.
 func (p *plan) schema(newer bool) *codec.Schema {
 	if newer {
@@ -117,7 +120,7 @@ func (w *world) build(seed uint64) *lab.World {
 	}
 	for i, f := range p.formats {
 		name := nameOf(f)
-		world.Curves = append(world.Curves, lab.Curve{ID: f.ID, Label: lab.Text{En: name.En + ": bytes so far", Zh: name.Zh + "：累计字节"}, Color: colors[i],
+		world.Curves = append(world.Curves, lab.Curve{ID: f.ID, Label: lab.Say("%s: bytes so far", "%s：累计字节", name), Color: colors[i],
 			Measure: func() int64 { return int64(w.pairs[i].bytes) }})
 		world.CurveMax = max(world.CurveMax, int64(p.calls*len(f.Write(p.schema(true), p.order(p.schema(true))))))
 	}
@@ -160,7 +163,7 @@ func (w *world) talk(t lab.Talk) lab.Dissect {
 	if int(t.Client) >= len(w.pairs) { // a server: both ends have the same port, which cannot tell them apart
 		return nil
 	}
-	s := w.plan.schema(t.Port%2 == 1)
+	s := w.plan.schema(isNewer(t.Port))
 	if !t.FromClient {
 		s = &codec.Receipt
 	}

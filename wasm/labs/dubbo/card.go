@@ -46,7 +46,7 @@ func (w *world) consumerRows(c *consumer) []lab.Row {
 	}
 	told := lab.Row{Label: lab.Text{En: "result", Zh: "结果"}, Form: lab.Tail, Room: min(w.plan.calls, shownResults), Sample: lab.Plain("#24")}
 	for _, n := range c.last {
-		told.Cells = append(told.Cells, w.resultCell(n))
+		told.Cells = append(told.Cells, w.book.ResultCell(n))
 	}
 	told.More = max(w.made[c.member]-len(c.last)-len(c.open), 0)
 	list := lab.Row{Label: lab.Text{En: "providers", Zh: "服务提供者"}, Form: lab.Table}
@@ -65,14 +65,6 @@ func (w *world) consumerRows(c *consumer) []lab.Row {
 		list.Cells = append(list.Cells, lab.Cell{Text: lab.Plain(p.ID)}, calls)
 	}
 	return []lab.Row{open, told, list}
-}
-
-func (w *world) resultCell(n int) lab.Cell {
-	cell := orders.Cell(n, lab.Green, lab.Usual)
-	if w.book.All[n].Fate == orders.Failed {
-		cell.Color, cell.Look = lab.Pink, lab.Crossed
-	}
-	return cell
 }
 
 // registryRows show the list, each entry with what is left of its lease.

@@ -2,12 +2,10 @@ package dubbo
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 
 	"grapevine/protocols/dubbo"
 	"grapevine/protocols/dubbo/cluster"
-	"grapevine/protocols/dubbo/hessian"
 	"grapevine/protocols/rpc/registry"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/lab"
@@ -81,7 +79,7 @@ func (c *consumer) Start(h *sim.Host) {
 }
 
 func (c *consumer) Datagram(h *sim.Host, _ sim.NodeID, _, _ uint16, payload []byte) {
-	_ = c.registry.Receive(int64(h.Now()), payload) // an error is the registry's: dropped
+	_ = c.registry.Receive(int64(h.Now()), payload) // what cannot be read is dropped
 	c.settle(h)
 }
 
@@ -126,7 +124,7 @@ func (c *consumer) Wake(h *sim.Host, t sim.Timer) {
 			}
 		}
 	case timerOrder:
-		if c.w.made[c.member] < c.w.plan.calls+c.w.extra[c.member] {
+		if c.w.hasMore(c.member) {
 			c.place(h)
 			h.After(c.w.plan.think, timerOrder)
 		}
@@ -152,8 +150,6 @@ func (c *consumer) place(h *sim.Host) {
 	}
 	c.cluster.Invoke(int64(h.Now()), uint64(n), "place", customer(n))
 }
-
-func customer(order int) string { return fmt.Sprintf("customer %d", order%7) }
 
 // settle does what the machines want done, until they want nothing more.
 func (c *consumer) settle(h *sim.Host) {
@@ -288,17 +284,6 @@ func (c *consumer) try(h *sim.Host, e cluster.Event) {
 	c.open = append(c.open, openCall{provider: i, id: id, order: n, attempt: e.Attempt, sent: h.Now()})
 	l.Flush(h)
 	l.kind = kindHeartbeat
-}
-
-// grace is how long after a provider has left it may be called: what the news
-// takes to travel.
-func (p *plan) grace() sim.Time { return sim.Second + 4*(p.link.Delay+p.link.Jitter) }
-
-// invocation is the call that places an order.
-func invocation(n int) dubbo.Invocation {
-	order := hessian.Object("grapevine.Order", []string{"id", "customer", "item", "count"},
-		hessian.Long(orders.Number(n)), hessian.Text(customer(n)), hessian.Text("tea"), hessian.Int(int32(1+n%4)))
-	return dubbo.Invocation{Service: serviceName, Version: serviceVersion, Method: "place", Types: "Lgrapevine/Order;", Arguments: []hessian.Value{order}}
 }
 
 // answers takes what came of the calls to a provider.

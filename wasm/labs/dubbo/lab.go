@@ -154,12 +154,12 @@ func mayLeaveTwice(_ lab.Values, script []lab.Action) bool {
 
 var moments = []lab.Moment{{Note: noteExecutes}, {Note: noteElsewhere, Every: true}, {Note: noteTwice}, {Note: noteRefuses}, {Note: noteFailed}, {Note: noteIgnored}, {Note: noteNobody}, {Note: noteStray}}
 
-var quietly = []lab.Action{} // nothing happens but what the parameters say
+var noScript = []lab.Action{} // nothing happens but what the parameters say
 
 var presets = []lab.Preset{
-	{ID: "thrice", Label: lab.Text{En: "A slow order is executed three times", Zh: "慢订单被执行三次"}, Fails: "once", Remedy: "retries=0", Script: quietly,
+	{ID: "thrice", Label: lab.Text{En: "A slow order is executed three times", Zh: "慢订单被执行三次"}, Fails: "once", Remedy: "retries=0", Script: noScript,
 		Settings: lab.Settings("slow", "3", "consumers", "1", "calls", "2", "think", "4s")},
-	{ID: "ignored", Label: lab.Text{En: "Retries set to 0, at the wrong end", Zh: "重试次数设成了 0，却设错了地方"}, Fails: "once", Remedy: "set-at=consumer", Script: quietly,
+	{ID: "ignored", Label: lab.Text{En: "Retries set to 0, at the wrong end", Zh: "重试次数设成了 0，却设错了地方"}, Fails: "once", Remedy: "set-at=consumer", Script: noScript,
 		Settings: lab.Settings("slow", "3", "consumers", "1", "calls", "2", "think", "4s", "retries", "0", "set-at", "provider")},
 	{ID: "full", Label: lab.Text{En: "200 threads are busy: the next is refused", Zh: "200 个线程都忙，下一个调用被拒绝"}, Fails: "room", Remedy: "queue=100",
 		Settings: lab.Settings("consumers", "1", "providers", "1", "calls", "230", "think", "5ms", "work", "2s", "timeout", "5s")},
@@ -168,19 +168,19 @@ var presets = []lab.Preset{
 	{ID: "removed", Label: lab.Text{En: "A provider has left the registry: still called", Zh: "服务提供者已经注销，还有人调用"}, Fails: "gone", Remedy: "follow=watch",
 		Settings: lab.Settings("follow", "ask"),
 		Script:   []lab.Action{{At: 1600 * sim.Millisecond, Do: "send provider/1 " + orderLeave}}},
-	{ID: "failfast", Label: lab.Text{En: "A slow provider, failfast", Zh: "一个慢的服务提供者：快速失败"}, Measures: []string{"unjust"}, Script: quietly,
+	{ID: "failfast", Label: lab.Text{En: "A slow provider, failfast", Zh: "一个慢的服务提供者：快速失败"}, Measures: []string{"unjust"}, Script: noScript,
 		Settings: lab.Settings("cluster", "failfast", "slow", "1")},
-	{ID: "failsafe", Label: lab.Text{En: "A slow provider, failsafe", Zh: "一个慢的服务提供者：失败安全"}, Measures: []string{"ignored"}, Script: quietly,
+	{ID: "failsafe", Label: lab.Text{En: "A slow provider, failsafe", Zh: "一个慢的服务提供者：失败安全"}, Measures: []string{"ignored"}, Script: noScript,
 		Settings: lab.Settings("cluster", "failsafe", "slow", "1")},
 	{ID: "failback", Label: lab.Text{En: "A crash, failback", Zh: "一次崩溃：失败自动恢复"}, Measures: []string{"calls", "elsewhere"},
 		Settings: lab.Settings("cluster", "failback")},
-	{ID: "forking", Label: lab.Text{En: "Ask two at once: both execute it", Zh: "同时调用两个：两个都执行"}, Fails: "once", Remedy: "cluster=failover", Script: quietly,
+	{ID: "forking", Label: lab.Text{En: "Ask two at once: both execute it", Zh: "同时调用两个：两个都执行"}, Fails: "once", Remedy: "cluster=failover", Script: noScript,
 		Settings: lab.Settings("cluster", "forking", "calls", "4")},
-	{ID: "broadcast", Label: lab.Text{En: "Ask all: good for caches, not for orders", Zh: "逐个调用所有：适合刷新缓存，不适合下订单"}, Fails: "once", Remedy: "cluster=failover", Script: quietly,
+	{ID: "broadcast", Label: lab.Text{En: "Ask all: good for caches, not for orders", Zh: "逐个调用所有：适合刷新缓存，不适合下订单"}, Fails: "once", Remedy: "cluster=failover", Script: noScript,
 		Settings: lab.Settings("cluster", "broadcast", "calls", "4")},
-	{ID: "least", Label: lab.Text{En: "A slow provider gets less: least active", Zh: "慢的少分一些：最少活跃优先"}, Measures: []string{"t_call"}, Script: quietly,
+	{ID: "least", Label: lab.Text{En: "A slow provider gets less: least active", Zh: "慢的少分一些：最少活跃优先"}, Measures: []string{"t_call"}, Script: noScript,
 		Settings: lab.Settings("slow", "1", "slowly", "900ms", "balance", "leastactive", "timeout", "3s", "think", "150ms", "calls", "30")},
-	{ID: "gray", Label: lab.Text{En: "A gray release, by a rule", Zh: "灰度发布：按规则路由"}, Settings: lab.Settings("gray", "true"), Script: quietly},
+	{ID: "gray", Label: lab.Text{En: "A gray release, by a rule", Zh: "灰度发布：按规则路由"}, Settings: lab.Settings("gray", "true"), Script: noScript},
 	{ID: "triple", Label: lab.Text{En: "The same crash over Triple", Zh: "同样的崩溃，改用 Triple"}, Settings: lab.Settings("protocol", "tri")},
 }
 

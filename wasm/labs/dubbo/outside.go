@@ -31,9 +31,9 @@ func Offer() plain.Offer {
 		Signatures: map[string]string{"place": "grapevine.Receipt place(grapevine.Order)"}}
 }
 
-// part tells whoever runs the bridge why a provider ends a connection: the program itself
+// tellEnd tells whoever runs the bridge why a provider ends a connection: the program itself
 // hears nothing, and waits.
-func (w *world) part(h *sim.Host, why error) {
+func (w *world) tellEnd(h *sim.Host, why error) {
 	if why != http2.ErrDisconnected {
 		orders.TellEnd(w.tell, w.net.Name(h.Self()), why)
 	}
@@ -56,7 +56,7 @@ func unfit(i, call *dubbo.Invocation) (dubbo.Status, string) {
 		return dubbo.ServiceError, serviceName + " has one method: place(grapevine.Order)"
 	}
 	order := ordered(call)
-	if order.Kind != hessian.ObjectKind && order.Kind != hessian.MapKind { // it would be one of nothing, for nothing
+	if order.Kind != hessian.ObjectKind && order.Kind != hessian.MapKind { // it would pass as an order without fields
 		return dubbo.ServiceError, "place takes a grapevine.Order, an object or a map, and got: " + order.Kind.String()
 	}
 	if len(order.Items) > 0 && !namesAField(order) {

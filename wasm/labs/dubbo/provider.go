@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"grapevine/protocols/dubbo"
-	"grapevine/protocols/dubbo/hessian"
 	"grapevine/protocols/rpc/registry"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/lab"
@@ -78,7 +77,7 @@ func (s *provider) Opened(h *sim.Host, stream *sim.Stream) {
 func (c *session) mark(b []byte) (uint8, int) { return c.kind, len(b) }
 
 func (s *provider) Datagram(h *sim.Host, _ sim.NodeID, _, _ uint16, payload []byte) {
-	_ = s.listing.Receive(int64(h.Now()), payload) // an error is the registry's: dropped
+	_ = s.listing.Receive(int64(h.Now()), payload) // what cannot be read is dropped
 	s.settle(h)
 }
 
@@ -135,7 +134,7 @@ func (s *provider) attend(h *sim.Host, c *session) {
 		case dubbo.Called:
 			s.called(h, c, e)
 		case dubbo.Ended:
-			s.w.part(h, e.Err)
+			s.w.tellEnd(h, e.Err)
 			c.Close()
 		}
 	}
@@ -179,62 +178,6 @@ func (c *session) refuse(h *sim.Host, e dubbo.Event, status dubbo.Status, text s
 		c.Flush(h)
 		c.kind = kindHeartbeat
 	}
-}
-
-// echo is a method that every provider has, for programs that ask whether it is well:
-// it gives back what it gets (EchoFilter).
-const echo = "$echo"
-
-// Serve finds out what a call comes to.
-func Serve(i dubbo.Invocation) (dubbo.Result, dubbo.Status, string) {
-	call, generic := dubbo.FromGeneric(i)
-	if status, text := unfit(&i, &call); status != dubbo.OK {
-		return dubbo.Result{}, status, text
-	}
-	if call.Method == echo {
-		return dubbo.Result{Value: call.Arguments[0]}, dubbo.OK, ""
-	}
-	order := ordered(&call)
-	count := int64(1) // who asks by hand may leave it out
-	if given := fieldOf(order, "count"); given.Kind != hessian.NullKind {
-		count = int64(given.Bits)
-	}
-	cents := 120 * count
-	receipt := hessian.Object("grapevine.Receipt", []string{"id", "cents"}, hessian.Long(int64(fieldOf(order, "id").Bits)), hessian.Long(cents))
-	if generic {
-		receipt = dubbo.Generalize(receipt)
-	}
-	return dubbo.Result{Value: receipt}, dubbo.OK, ""
-}
-
-// fieldOf is a field of an order. A whole double becomes a long: gateways that read JSON with
-// Gson send every number as a double.
-func fieldOf(order hessian.Value, name string) hessian.Value {
-	v := order.Get(name)
-	if v.Kind != hessian.DoubleKind {
-		return v
-	}
-	if v.Bits<<1 == 0 {
-		return hessian.Long(0)
-	}
-	// IEEE 754: a sign, 11 bits that say how many digits follow the point, and 53 binary digits.
-	digits, fraction := int64(v.Bits&(1<<52-1)|1<<52), 1075-int(v.Bits>>52&0x7ff)
-	if fraction < 0 || digits>>fraction<<fraction != digits {
-		return v
-	}
-	if v.Bits>>63 == 1 {
-		digits = -digits
-	}
-	return hessian.Long(digits >> fraction)
-}
-
-// ordered is a call's order.
-func ordered(call *dubbo.Invocation) hessian.Value {
-	order := call.Arguments[0]
-	if named := order.Get("order"); named.Kind == hessian.MapKind { // Triple's JSON may name its arguments
-		return named
-	}
-	return order
 }
 
 // begin has a thread work on a call.
@@ -281,7 +224,7 @@ func (s *provider) finish(h *sim.Host, thread int) {
 		s.waiting = s.waiting[1:]
 		s.begin(h, next)
 	}
-	s.attend(h, j.from) // a person's next call has waited for this answer
+	s.attend(h, j.from) // over telnet, the next call has waited for this answer
 }
 
 // Accepts takes "leave" and "join".

@@ -34,7 +34,7 @@ func packNote(order, provider, attempt int) int64 {
 	return int64(order) | int64(provider)<<32 | int64(attempt)<<48
 }
 
-// The kinds of packets, for the eye.
+// The kinds of packets, as the stage draws them.
 const (
 	kindRequest uint8 = iota
 	kindResponse

@@ -306,7 +306,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 	case state == orders.Apart:
 		return lab.At(0, "the registry has not confirmed its registration", "注册中心还没有确认它的注册").Because(past.Silence(node, w.registryID(), now))
 	case c != nil:
-		return orders.Rests(past, w.made[c.member] >= w.plan.calls+w.extra[c.member])
+		return orders.Rests(past, !w.hasMore(c.member))
 	case p != nil:
 		return orders.Unasked()
 	}

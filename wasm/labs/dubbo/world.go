@@ -21,13 +21,6 @@ const (
 	registryPort = 2181
 )
 
-// serviceName is the interface that providers offer: in this version, and for programs
-// outside without one, too.
-const (
-	serviceName    = "grapevine.Orders"
-	serviceVersion = "1.0.0"
-)
-
 // plan is what a run is made of.
 type plan struct {
 	triple, watch, gray                   bool
@@ -48,6 +41,10 @@ func (p *plan) heartbeat() sim.Time {
 }
 
 func (p *plan) lease() sim.Time { return 3 * p.heartbeat() }
+
+// grace is how long after a provider has left it may be called: what the news
+// takes to travel.
+func (p *plan) grace() sim.Time { return sim.Second + 4*(p.link.Delay+p.link.Jitter) }
 
 // speaker is one end of a connection in either of Dubbo's protocols.
 type speaker interface {
@@ -79,11 +76,10 @@ func (p *plan) server() speaker {
 	return dubbo.NewServer(dubbo.Config{})
 }
 
-// world is consumers, a registry, providers, and what somebody knows who sees
-// them all.
+// world is consumers, a registry, providers, and what became of the orders.
 type world struct {
 	plan      plan
-	tell      *lab.World // this one, for the Tell that a bridge sets
+	tell      *lab.World // its Advise reaches whoever runs the bridge
 	net       *sim.Network
 	consumers *sim.Hosts[*consumer] // the first nodes
 	registry  *sim.Hosts[*registryNode]
@@ -136,8 +132,8 @@ func newWorld(p plan, seed uint64) *world {
 func (w *world) registryID() sim.NodeID         { return sim.NodeID(w.plan.consumers) }
 func (w *world) provider(member int) sim.NodeID { return sim.NodeID(w.plan.consumers + 1 + member) }
 
-// split tells who a node is: one of the three is not nil, before the run begins
-// and for the bridge's nodes none.
+// split tells who a node is: one of the three is not nil. All are nil before the run
+// begins, and for the bridge's nodes.
 func (w *world) split(node sim.NodeID) (*consumer, *registryNode, *provider) {
 	switch i := int(node) - w.plan.consumers; {
 	case i < 0:
@@ -162,10 +158,13 @@ func (w *world) member(name string) int {
 	return member
 }
 
+// hasMore reports whether a consumer has orders left to place.
+func (w *world) hasMore(consumer int) bool { return w.made[consumer] < w.plan.calls+w.extra[consumer] }
+
 // over says that all orders are placed and ended, and no call is worked on or still to come.
 func (w *world) over() bool {
 	for i := range w.plan.consumers {
-		if w.net.Up(sim.NodeID(i)) && w.made[i] < w.plan.calls+w.extra[i] {
+		if w.net.Up(sim.NodeID(i)) && w.hasMore(i) {
 			return false
 		}
 	}

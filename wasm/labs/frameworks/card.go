@@ -40,11 +40,7 @@ func (w *world) clientRows(c *clientNode) []lab.Row {
 	}
 	told := lab.Row{Label: lab.Text{En: "result", Zh: "结果"}, Form: lab.Tail, Room: min(w.plan.calls, shownOrders), Sample: lab.Plain("#24"), More: l.book.Ended - len(c.last)}
 	for _, n := range c.last {
-		cell := orders.Cell(n, lab.Green, lab.Usual)
-		if l.book.All[n].Fate == orders.Failed {
-			cell.Color, cell.Look = lab.Pink, lab.Crossed
-		}
-		told.Cells = append(told.Cells, cell)
+		told.Cells = append(told.Cells, l.book.ResultCell(n))
 	}
 	why := lab.Row{Label: lab.Text{En: "last error", Zh: "最近的错误"}}
 	for i := len(c.last) - 1; i >= 0 && len(why.Cells) == 0; i-- {

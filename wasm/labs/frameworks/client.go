@@ -38,7 +38,7 @@ const (
 
 func (c *clientNode) Start(h *sim.Host) {
 	c.lane.book.Abandon(h.Now(), 0)
-	c.wants = len(c.lane.book.All) < c.w.plan.calls+c.lane.extra
+	c.wants = c.w.hasMore(c.lane)
 	c.dial(h)
 }
 
@@ -92,7 +92,7 @@ func (c *clientNode) Wake(h *sim.Host, t sim.Timer) {
 			c.end.Tick(int64(h.Now()))
 		}
 	case timerPlace:
-		c.wants = c.wants || c.order < 0 && len(c.lane.book.All) < c.w.plan.calls+c.lane.extra
+		c.wants = c.wants || c.order < 0 && c.w.hasMore(c.lane)
 	case timerDial:
 		if c.conn == nil {
 			c.dial(h)
@@ -165,7 +165,7 @@ func (c *clientNode) hangUp(h *sim.Host) {
 		return
 	}
 	c.conn, c.open = nil, false
-	if len(c.lane.book.All) < c.w.plan.calls+c.lane.extra {
+	if c.w.hasMore(c.lane) {
 		h.After(redialAfter, timerDial)
 	}
 }

@@ -5,6 +5,6 @@
 // says what the nodes ask of a framework; grpc.go, thrift.go and dubbo.go are what
 // the three make of it, each with the defaults of its own. client.go and server.go
 // are the nodes, alike for all. lab.go has the parameters and presets, world.go the
-// network, view.go the words, card.go and metrics.go the pictures, why.go the causes.
-// outside.go serves programs that come by the bridge.
+// network, view.go the words, card.go, inspect.go and metrics.go what is shown, checks.go the
+// checks, why.go the causes. outside.go serves programs that come by the bridge.
 package frameworks

@@ -49,7 +49,7 @@ type clientEvent struct {
 type serverEnd interface {
 	machine.Conn
 	poll(now int64) (serverEvent, bool)
-	// answer ends a call that was told, with the receipt of its order.
+	// answer ends a call that poll has returned, with the receipt of its order.
 	answer(now int64, call uint64, order int64)
 }
 
@@ -68,7 +68,7 @@ type serverEvent struct {
 	why   error // of a peerEnded; nil: the peer has gone
 }
 
-// queue is what an end has to tell.
+// queue holds the events that poll has yet to return.
 type queue[E any] struct{ events []E }
 
 func (q *queue[E]) add(e E) { q.events = append(q.events, e) }

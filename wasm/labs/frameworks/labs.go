@@ -8,6 +8,6 @@ import (
 	"grapevine/wasm/labs/thrift"
 )
 
-// Labs are those that one program of the site plays: what they compare, and what
-// Thrift and Dubbo run on, needs much of the same code.
+// Labs are those that one program of the site plays: the comparison needs nearly all the code
+// of the labs about Thrift and Dubbo.
 var Labs = slices.Concat(thrift.Labs, dubbo.Labs, []*lab.Lab{&Frameworks})

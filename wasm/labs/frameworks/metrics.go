@@ -34,12 +34,3 @@ func (w *world) metrics() []lab.Metric {
 	add("t_call", "an order that goes well takes, on average", "成功的订单平均用时", "us", func(l *lane) float64 { return l.book.Mean() })
 	return all
 }
-
-func (w *world) checks() []lab.Check {
-	books := make([]*orders.Book, len(w.lanes))
-	for i := range w.lanes {
-		books[i] = &w.lanes[i].book
-	}
-	name := func(book, order int) string { return frameworks[book].name + " " + orders.Name(order) }
-	return []lab.Check{orders.CheckOnce(name, books...), orders.CheckAnswered(w.net.Now, name, books...)}
-}

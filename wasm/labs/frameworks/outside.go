@@ -17,23 +17,23 @@ import (
 func forOutside(own serverEnd) serverEnd {
 	switch own := own.(type) {
 	case *thriftServer:
-		return &thriftVisited{thriftServer: own}
+		return &thriftOutside{thriftServer: own}
 	case *dubboServer:
-		return &dubboVisited{Conn: plain.NewTelnet(own.Conn, dubbolab.Offer()), results: map[uint64]dubbo.Result{}}
+		return &dubboOutside{Conn: plain.NewTelnet(own.Conn, dubbolab.Offer()), results: map[uint64]dubbo.Result{}}
 	}
 	return newGRPCServer(grpc.NewTolerantServer(grpc.Config{}))
 }
 
-// thriftVisited still answers what has come when a program sends no more, and
+// thriftOutside still answers what has come when a program sends no more, and
 // does not wait for one that speaks in a foreign way.
-type thriftVisited struct {
+type thriftOutside struct {
 	*thriftServer
 	first       []byte // of the connection
 	foreign     error  // until it is told
 	works, last bool
 }
 
-func (s *thriftVisited) Receive(now int64, b []byte) {
+func (s *thriftOutside) Receive(now int64, b []byte) {
 	if missing := thriftlab.FirstBytes - len(s.first); missing > 0 {
 		s.first = append(s.first, b[:min(len(b), missing)]...)
 		if way := thriftlab.ForeignWay(s.first); way != "" {
@@ -44,9 +44,9 @@ func (s *thriftVisited) Receive(now int64, b []byte) {
 	s.thriftServer.Receive(now, b)
 }
 
-func (s *thriftVisited) Closed(int64) { s.last = true }
+func (s *thriftOutside) Closed(int64) { s.last = true }
 
-func (s *thriftVisited) poll(now int64) (serverEvent, bool) {
+func (s *thriftOutside) poll(now int64) (serverEvent, bool) {
 	if why := s.foreign; why != nil {
 		s.foreign = nil
 		return serverEvent{kind: peerEnded, why: why}, true
@@ -60,18 +60,18 @@ func (s *thriftVisited) poll(now int64) (serverEvent, bool) {
 	return e, ok
 }
 
-func (s *thriftVisited) answer(now int64, call uint64, order int64) {
+func (s *thriftOutside) answer(now int64, call uint64, order int64) {
 	s.works = false
 	s.thriftServer.answer(now, call, order)
 }
 
-// dubboVisited answers as a provider of rpc/dubbo does, also by telnet.
-type dubboVisited struct {
+// dubboOutside answers as a provider of rpc/dubbo does, also by telnet.
+type dubboOutside struct {
 	*plain.Conn
 	results map[uint64]dubbo.Result // of the calls that are worked on; only looked up
 }
 
-func (s *dubboVisited) poll(now int64) (serverEvent, bool) {
+func (s *dubboOutside) poll(now int64) (serverEvent, bool) {
 	for e, ok := s.Poll(); ok; e, ok = s.Poll() {
 		switch e.Kind {
 		case dubbo.Ended:
@@ -88,7 +88,7 @@ func (s *dubboVisited) poll(now int64) (serverEvent, bool) {
 	return serverEvent{}, false
 }
 
-func (s *dubboVisited) answer(now int64, call uint64, _ int64) {
+func (s *dubboOutside) answer(now int64, call uint64, _ int64) {
 	s.Reply(now, call, s.results[call])
 	delete(s.results, call)
 }

@@ -74,7 +74,7 @@ func (s *serverNode) Writable(h *sim.Host, stream *sim.Stream) {
 	}
 }
 
-// isOutside says whether a stream is another's than that of the lane's own client.
+// isOutside says whether a stream comes from a program outside, and not from the lane's client.
 func (s *serverNode) isOutside(stream *sim.Stream) bool { return int(stream.Peer()) != s.member }
 
 func (s *serverNode) Closed(h *sim.Host, stream *sim.Stream) {

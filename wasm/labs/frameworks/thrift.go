@@ -83,7 +83,7 @@ type thriftServer struct {
 	*thrift.Server
 	shop   shop
 	calls  uint64
-	result thrift.Struct // of the call that was told last
+	result thrift.Struct // of the call that poll has returned last
 }
 
 func (s *thriftServer) poll(now int64) (serverEvent, bool) {

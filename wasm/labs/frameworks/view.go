@@ -20,7 +20,7 @@ const (
 	noteStops    // likewise
 )
 
-// The kinds of packets, for the eye.
+// The kinds of packets, as the stage draws them.
 const (
 	kindCall uint8 = iota
 	kindAnswer
@@ -102,12 +102,9 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteReceipt:
 		return lab.Say("has the receipt of %s", "拿到了 %s 的回执", order)
 	case noteFailed:
-		failed := lab.Text{
-			En: "is told by " + framework + " that " + order + " has failed: " + l.why[n].En,
-			Zh: framework + " 报告 " + order + " 失败：" + l.why[n].Zh}
+		failed := lab.Say("is told by %s that %s has failed: %s", "%s 报告 %s 失败：%s", framework, order, l.why[n])
 		if l.book.All[n].Executed > 0 {
-			done := lab.Text{En: "; it is executed all the same", Zh: "；其实它被执行了"}
-			failed.En, failed.Zh = failed.En+done.En, failed.Zh+done.Zh
+			return lab.Say("%s; it is executed all the same", "%s；其实它被执行了", failed)
 		}
 		return failed
 	case noteStarts:
@@ -118,29 +115,6 @@ func (w *world) say(e *sim.Event) lab.Text {
 		return lab.Say("has executed %s again", "又执行了一次 %s", order)
 	}
 	return lab.Say("stops its work on %s: %s has told it that nobody waits any more", "停止处理 %s：%s 告诉它，已经没人在等了", order, framework)
-}
-
-func (w *world) inspect(node sim.NodeID) []lab.Fact {
-	client, server := w.split(node)
-	switch {
-	case client != nil:
-		l := client.lane
-		told := lab.NumberFact(lab.Text{En: "last orders", Zh: "最近的订单"}, len(client.last))
-		for _, n := range client.last {
-			said := lab.Text{En: "a receipt", Zh: "回执"}
-			if l.why[n].En != "" {
-				said = l.why[n]
-			}
-			told.Parts = append(told.Parts, lab.Fact{Label: lab.Plain(orders.Name(n)), Value: said})
-		}
-		return []lab.Fact{{Label: lab.Text{En: "framework", Zh: "框架"}, Value: lab.Plain(client.framework.name)},
-			lab.NumberFact(lab.Text{En: "calls made again", Zh: "重发的调用"}, l.again), told}
-	case server != nil:
-		return []lab.Fact{{Label: lab.Text{En: "framework", Zh: "框架"}, Value: lab.Plain(server.framework.name)},
-			lab.NumberFact(lab.Text{En: "connections", Zh: "连接"}, len(server.conns)),
-			lab.NumberFact(lab.Text{En: "orders being worked on", Zh: "正在处理的订单"}, server.working())}
-	}
-	return nil
 }
 
 // trace tells what became of an order in each framework.

@@ -82,7 +82,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 	case client.wants:
 		return lab.At(0, "it waits for the server's first words on the new connection", "它在等服务器在新连接上先发来设置").Because(past.Silence(node, w.server(client.member), past.Now()))
 	}
-	return orders.Rests(past, len(client.lane.book.All) >= w.plan.calls+client.lane.extra)
+	return orders.Rests(past, !w.hasMore(client.lane))
 }
 
 func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {

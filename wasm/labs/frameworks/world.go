@@ -24,10 +24,10 @@ type world struct {
 	clients *sim.Hosts[*clientNode] // the first nodes
 	servers *sim.Hosts[*serverNode]
 	lanes   [len(frameworks)]lane
-	tell    *lab.World // this one, for the Tell that a bridge sets
+	tell    *lab.World // its Advise reaches whoever runs the bridge
 }
 
-// lane is what somebody knows of one framework's client and server who sees both.
+// lane is what has happened between one framework's client and server.
 type lane struct {
 	book    orders.Book
 	why     []lab.Text // of each order: what its client was told, if it failed
@@ -75,11 +75,14 @@ func (w *world) split(node sim.NodeID) (*clientNode, *serverNode) {
 	return nil, nil
 }
 
+// hasMore reports whether a lane's client has orders left to place.
+func (w *world) hasMore(l *lane) bool { return len(l.book.All) < w.plan.calls+l.extra }
+
 // over says that all orders are placed, and no call is worked on or still to come.
 func (w *world) over() bool {
 	for i := range w.lanes {
 		l := &w.lanes[i]
-		if w.net.Up(sim.NodeID(i)) && len(l.book.All) < w.plan.calls+l.extra || l.book.Awaited() {
+		if w.net.Up(sim.NodeID(i)) && w.hasMore(l) || l.book.Awaited() {
 			return false
 		}
 		if s := w.servers.Member(i); s != nil && w.net.Up(w.server(i)) && s.working() > 0 {

@@ -6,8 +6,17 @@ import (
 	"grapevine/protocols/grpc"
 	"grapevine/protocols/http2"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
+
+// signs say what the cells on the cards mean.
+var signs = []lab.Sign{
+	{Cell: lab.Cell{Look: lab.Lit}, Label: lab.Text{En: "a message is read or worked on", Zh: "正在读取或处理消息"}},
+	{Cell: lab.Cell{Look: lab.Hatched}, Label: lab.Text{En: "waits for the other side", Zh: "在等对方"}},
+	{Cell: lab.Cell{Look: lab.Faded}, Label: lab.Text{En: "waits for a connection", Zh: "在等连接"}},
+	{Cell: lab.Cell{Color: lab.Pink, Look: lab.Crossed}, Label: lab.Text{En: "ended in an error", Zh: "出错结束"}},
+}
 
 func (w *world) card(node sim.NodeID) lab.Card {
 	client, server := w.split(node)
@@ -20,8 +29,7 @@ func (w *world) card(node sim.NodeID) lab.Card {
 	return lab.Card{}
 }
 
-// gauges are what a card's bars show: of all the calls of a node, the one in
-// most need.
+// gauges are what a card's bars show: for each, the worst value among a node's calls.
 type gauges struct {
 	calls  int
 	open   int // of their streams: a call that is still read may have none, and so no window
@@ -147,7 +155,7 @@ func (w *world) serverRows(k *serverNode) []lab.Row {
 			streams.More += 2
 		}
 		if j.place < 0 {
-			calls.Cells = append(calls.Cells, lab.Cell{Text: lab.Text{En: "from outside", Zh: "来自外部"}, Color: lab.Grey})
+			calls.Cells = append(calls.Cells, orders.Cell(j.place, lab.Grey, lab.Usual))
 			continue
 		}
 		c := &w.history[j.place]

@@ -56,7 +56,7 @@ func (c *clientNode) Start(h *sim.Host) {
 	for i := range p.tasks {
 		c.tasks = append(c.tasks, &task{number: i})
 	}
-	c.w.runs(c.member, p.tasks-c.w.running[c.member])
+	c.w.running[c.member] = p.tasks
 	c.next = c.member % p.servers
 	c.dial(h)
 	for i := range c.tasks {
@@ -224,14 +224,14 @@ func (c *clientNode) Order(h *sim.Host, args []string) {
 			return
 		}
 		i = len(c.tasks)
-		c.tasks = append(c.tasks, &task{number: i, extra: true})
+		c.tasks = append(c.tasks, new(task))
 	}
 	t := c.tasks[i]
 	*t = task{number: i, extra: true, step: taskWaiting, place: -1, kind: kindNamed(args[0])}
 	if args[0] == "mistake" {
-		t.kind, t.wrong = unary, mistake(1+h.Ctx().Intn(int(mistakes)-1))
+		t.kind, t.wrong = unary, someMistake(h)
 	}
-	c.w.runs(c.member, 1)
+	c.w.running[c.member]++
 	c.call(h, t)
 	c.arm(h)
 }

@@ -39,7 +39,7 @@ func newConn(g *grpc.Conn, s *sim.Stream, t *connCalls, to listener) *conn {
 // markFrames marks all that is written at once by what it is mainly about.
 func markFrames(b []byte) (kind uint8, bytes int) { return kindOfFrames(b), len(b) }
 
-// The kinds of packets, for the eye.
+// The kinds of packets, as the stage draws them.
 const (
 	kindHeaders uint8 = iota
 	kindMessage
@@ -49,9 +49,8 @@ const (
 	kindTransport
 )
 
-// kindOfFrames says what HTTP/2 frames, the first of them whole or the
-// beginning of a connection, are mainly about: the end of something, or else
-// the first that belongs to a call.
+// kindOfFrames is the kind of a packet with these HTTP/2 frames: RST_STREAM or GOAWAY if there is
+// one, else the first DATA or HEADERS. b begins with a frame, or with the connection's preface.
 func kindOfFrames(b []byte) uint8 {
 	const head = 9
 	const preface = 24

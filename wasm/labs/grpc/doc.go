@@ -1,9 +1,9 @@
 // Package grpc holds the lab about gRPC: clients that call a shop's servers.
 //
-// lab.go has its parameters and presets, world.go the network and what is
-// counted for both ends, client.go, task.go and server.go the nodes, conn.go
-// what joins their connections to the network. view.go and say.go put into words
-// what happens, card.go, inspect.go and metrics.go show it, why.go knows the causes.
+// lab.go has its parameters and presets, world.go the network, history.go what became of each
+// call at both ends. client.go, task.go and server.go are the nodes, and conn.go joins their
+// connections to the network. view.go and say.go put into words what happens, card.go,
+// inspect.go and metrics.go show it, checks.go judges it, why.go knows the causes.
 //
 // The clients are simpler than gRPC's channels. All calls wait for a connection, as with "wait
 // for ready". After one is lost, the next server is dialled half a second later, without a growing

@@ -28,7 +28,7 @@ func (w *world) trace(number int) lab.Trace {
 	switch {
 	case c.gone || !c.over && !w.net.Up(sim.NodeID(c.client)):
 		return lab.Trace{Fate: lab.Text{En: "its client has crashed", Zh: "客户端崩溃了"}}
-	case !c.over && c.seen && !c.ruled && w.crashed(c):
+	case !c.over && c.seen && !c.serverOver && w.crashed(c):
 		return lab.Trace{Fate: lab.Text{En: "its server has crashed, and its client waits", Zh: "服务器崩溃了，客户端还在等"}}
 	}
 	return lab.Trace{Fate: c.became()}
@@ -40,13 +40,13 @@ func (c *callRecord) became() lab.Text {
 		return lab.Text{En: "waits for a connection", Zh: "在等连接"}
 	case !c.over && !c.seen:
 		return lab.Text{En: "on its way", Zh: "还在途中"}
-	case !c.over && c.ruled:
+	case !c.over && c.serverOver:
 		return lab.Text{En: "the server has ended it, and its client waits", Zh: "服务器已结束它，客户端还在等"}
 	case !c.over:
 		return lab.Text{En: "the server has it, and its client waits", Zh: "服务器已收到，客户端在等"}
 	case c.code == grpc.OK:
 		return lab.Text{En: "went well", Zh: "成功"}
-	case c.ruled && c.ruling == grpc.OK:
+	case c.serverOver && c.serverCode == grpc.OK:
 		return lab.Say("failed for its client with %s, though the server had done it", "服务器做完了，客户端却得到 %s", c.code)
 	case c.stream == 0:
 		return lab.Say("failed with %s while it waited for a connection", "等连接时以 %s 失败", c.code)
@@ -80,8 +80,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	name, client := c.name(), w.net.Name(sim.NodeID(c.client))
 	switch e.Code {
 	case noteCalls:
-		kind := kindNames[c.kind]
-		return lab.Text{En: fmt.Sprintf("calls %s, %s, on stream %d", name, kind.En, c.stream), Zh: fmt.Sprintf("调用 %s，%s，走流 %d", name, kind.Zh, c.stream)}
+		return lab.Say("calls %s, %s, on stream %d", "调用 %s，%s，走流 %d", name, kindNames[c.kind], c.stream)
 	case noteWaits:
 		return lab.Say("has no connection for %s, and waits", "没有连接可以发送 %s，只好等着", name)
 	case noteEnds:

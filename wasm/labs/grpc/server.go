@@ -222,7 +222,7 @@ func (k *serverNode) settle(h *sim.Host, p *conn) {
 			continue
 		}
 		code := j.call.Status().Code
-		k.w.rule(j.place, code)
+		k.w.endAtServer(j.place, code)
 		note := noteServed
 		if j.working || code == grpc.Canceled || code == grpc.DeadlineExceeded || code == grpc.Unavailable {
 			note = noteStops

@@ -54,6 +54,8 @@ const (
 // never stands for a timer that is not set.
 const never sim.Time = -1
 
+var noTimers = [taskTimers]sim.Time{never, never, never}
+
 // isDue says whether a timer is set and over. That of a node that was paused goes off late.
 func isDue(at sim.Time, h *sim.Host) bool { return at != never && at <= h.Now() }
 
@@ -86,7 +88,7 @@ func (c *clientNode) choose(h *sim.Host, t *task) {
 	n := c.w.begun[c.member]
 	if n >= p.each {
 		t.step = taskDone
-		c.w.runs(c.member, -1)
+		c.w.running[c.member]--
 		return
 	}
 	c.w.begun[c.member]++
@@ -95,7 +97,7 @@ func (c *clientNode) choose(h *sim.Host, t *task) {
 		t.kind = callKind((c.member + n) % int(kindsOfCall))
 	}
 	if p.mistakes > 0 && h.Ctx().Chance(p.mistakes) {
-		t.kind, t.wrong = unary, mistake(1+h.Ctx().Intn(int(mistakes)-1))
+		t.kind, t.wrong = unary, someMistake(h)
 	}
 	c.call(h, t)
 }
@@ -121,7 +123,7 @@ func (c *clientNode) call(h *sim.Host, t *task) {
 // again sends a call once more that has crossed a GOAWAY. No server has begun it, so gRPC's
 // clients do that without telling their program (a "transparent retry").
 func (c *clientNode) again(h *sim.Host, t *task) {
-	t.step, t.call, t.due = taskWaiting, nil, [...]sim.Time{never, never, never}
+	t.step, t.call, t.due = taskWaiting, nil, noTimers
 	r := &c.w.history[t.place]
 	r.stream, r.refused = 0, h.Now()
 	c.submit(h, t)
@@ -157,7 +159,7 @@ func (c *clientNode) open(h *sim.Host, t *task) {
 		return // no room: it is tried again when a call ends, or with the next connection
 	}
 	t.step, t.call, t.conn = taskCalling, call, c.conn
-	t.sent, t.received, t.stalled, t.due = 0, 0, false, [...]sim.Time{never, never, never}
+	t.sent, t.received, t.stalled, t.due = 0, 0, false, noTimers
 	call.User = t
 	c.w.send(h.Now(), t.place, t.conn.calls, call.Stream())
 	h.Note(noteCalls, c.note(t))
@@ -177,9 +179,9 @@ func (c *clientNode) first(h *sim.Host, t *task) {
 		case badCount:
 			item.Count = -1
 		}
-		c.sends(h, t, item, true)
+		c.sendOne(h, t, item, true)
 	case serverStream:
-		c.sends(h, t, &pb.Shelf{Name: shelf}, true)
+		c.sendOne(h, t, &pb.Shelf{Name: shelf}, true)
 	case clientStream:
 		c.send(h, t)
 	case bothStream:
@@ -187,7 +189,7 @@ func (c *clientNode) first(h *sim.Host, t *task) {
 		if c.w.plan.messages == 1 { // the first offer is the last
 			t.offer.Cents = good.Cents
 		}
-		c.sends(h, t, &t.offer, false)
+		c.sendOne(h, t, &t.offer, false)
 	}
 }
 
@@ -197,7 +199,7 @@ func (c *clientNode) send(h *sim.Host, t *task) {
 	p := &c.w.plan
 	for t.sent < p.messages && !t.stalled {
 		good := c.w.item(t.sent)
-		c.sends(h, t, &pb.Item{Name: good.Name, Count: 1}, t.sent == p.messages-1)
+		c.sendOne(h, t, &pb.Item{Name: good.Name, Count: 1}, t.sent == p.messages-1)
 		if t.call.State() == grpc.Over {
 			return
 		}
@@ -208,8 +210,8 @@ func (c *clientNode) send(h *sim.Host, t *task) {
 	}
 }
 
-// sends sends one message. That the call is over its Finished event will tell.
-func (c *clientNode) sends(h *sim.Host, t *task, m grpc.Message, last bool) {
+// sendOne sends one message. If the call is over it does nothing: a Finished event follows.
+func (c *clientNode) sendOne(h *sim.Host, t *task, m grpc.Message, last bool) {
 	var err error
 	if last {
 		err = t.call.SendLast(m)
@@ -271,12 +273,12 @@ func (c *clientNode) react(h *sim.Host, t *task) {
 	if t.sent+1 < c.w.plan.messages {
 		t.offer.Cents = t.offer.Cents * 9 / 10
 	}
-	c.sends(h, t, &t.offer, false)
+	c.sendOne(h, t, &t.offer, false)
 }
 
 // ended takes the end of a task's call.
 func (c *clientNode) ended(h *sim.Host, t *task, s grpc.Status) {
-	t.step, t.due = taskResting, [...]sim.Time{never, never, never}
+	t.step, t.due = taskResting, noTimers
 	c.w.end(h.Now(), t.place, s.Code)
 	c.last.status = s
 	if c.last.codes = append(c.last.codes, s.Code); len(c.last.codes) > shownCodes {
@@ -286,7 +288,7 @@ func (c *clientNode) ended(h *sim.Host, t *task, s grpc.Status) {
 	t.call = nil
 	if t.extra {
 		t.step = taskDone
-		c.w.runs(c.member, -1)
+		c.w.running[c.member]--
 	} else {
 		c.set(h, t, nextCall, c.w.plan.think)
 	}

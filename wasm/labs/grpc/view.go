@@ -19,7 +19,7 @@ const (
 	noteStalls
 	noteFlows
 	noteStarts // server
-	noteServed // server, with the status code above
+	noteServed // server, with the status code in the bits from 48 on
 	noteStops  // server, likewise
 	noteShuts  // server: how many calls are under way
 	noteOpens  // server, no value
@@ -71,7 +71,7 @@ func (w *world) world() *lab.World {
 	return world
 }
 
-// split tells clients from servers, and is nil twice before the run begins.
+// split tells clients from servers; both are nil before the run begins.
 func (w *world) split(node sim.NodeID) (*clientNode, *serverNode) {
 	switch member := int(node) - w.plan.clients; {
 	case member < 0:

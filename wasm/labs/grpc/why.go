@@ -189,7 +189,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 		return w.unsent(past, number-1)
 	case ended == nil:
 		return c.Unanswered()
-	case r.ruled && r.ruling == grpc.OK && r.code != grpc.OK:
+	case r.serverOver && r.serverCode == grpc.OK && r.code != grpc.OK:
 		return lab.All(past.Told(c.Done), past.Event(ended))
 	}
 	return past.Event(ended)
@@ -270,7 +270,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case name == "nobody-hangs" && w.hangs() > 0:
 		place := w.hangs() - 1
 		r := &w.history[place]
-		c := w.call(past, place, r.begun+maxWait)
+		c := w.call(past, place, r.begun+orders.MaxWait)
 		causes, waits := w.unsent(past, place), past.Setting("deadline")
 		if r.stream != 0 && r.sent <= c.Until {
 			causes = lab.All(causes, c.Overdue())

@@ -17,7 +17,7 @@ const (
 	Gone                // the program has crashed
 )
 
-// Order is one order, as somebody knows it who sees both ends.
+// Order is one order, with what its client and the servers know of it.
 type Order struct {
 	Client       int
 	Begun, Ended sim.Time
@@ -47,8 +47,8 @@ type Book struct {
 	waits                     int // orders before this one are over
 	awaited                   int // nobody waits for those before this one
 	longest                   sim.Time
-	longestWho                int // whose order's wait that was
-	ExecutedMost, ExecutedWho int // how often one order was, and which
+	longestWho                int // the order that was waited for so long
+	ExecutedMost, ExecutedWho int // the most executions of one order, and that order
 }
 
 // NewBook makes room for so many orders, within reason: a long book grows by being
@@ -95,10 +95,8 @@ func (b *Book) End(now sim.Time, n int, fate Fate) {
 		b.Took += took
 		b.Worst = max(b.Worst, took)
 	}
-	if fate != Gone {
-		if took > b.longest {
-			b.longest, b.longestWho = took, n
-		}
+	if fate != Gone && took > b.longest {
+		b.longest, b.longestWho = took, n
 	}
 	b.judge(o)
 }
@@ -154,7 +152,7 @@ func (b *Book) Longest(now sim.Time) (wait sim.Time, order int) {
 	return b.longest, b.longestWho
 }
 
-// Which names the orders of which is says yes.
+// Which names the orders that pass a test.
 func (b *Book) Which(is func(order int) bool) string {
 	var numbers []int
 	for n := range b.All {

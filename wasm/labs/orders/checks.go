@@ -10,8 +10,7 @@ import (
 // MaxWait is how long a program may wait for the end of its call.
 const MaxWait = 10 * sim.Second
 
-// The checks take several books where a lab has several worlds side by side. What they
-// count is said when the run is over: then it is complete.
+// The checks take several books where a lab has several lanes.
 
 // Only names the orders of a lab that has one book.
 func Only(_, order int) string { return Name(order) }

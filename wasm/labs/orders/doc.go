@@ -11,6 +11,12 @@
 //	book.Execute(n)                   // a server has executed it
 //	book.End(now, n, orders.Placed)   // the program has its answer
 //
-// Call and Way answer "why is there no answer?" for all labs about calls, also those without
-// a Book. Widens and TellEnd are for their servers when programs come by the bridge.
+// The files:
+//
+//	book.go     the Book; checks.go and metrics.go judge and measure it
+//	names.go    an order's number, name and goods; looks.go: its cells, and the nodes' states
+//	note.go     the value of a server's note about an order
+//	ending.go   what a run waits for before it ends
+//	why*.go     "why is there no answer?" for all labs about calls, also those without a Book
+//	outside.go  what servers need when programs come by the bridge
 package orders

@@ -28,6 +28,14 @@ func Cell(order int, color string, look lab.Look) lab.Cell {
 	return lab.Cell{Text: lab.Plain(Name(order)), Color: color, Look: look}
 }
 
+// ResultCell is an order that is over, on its client's card: crossed out if it has failed.
+func (b *Book) ResultCell(order int) lab.Cell {
+	if b.All[order].Fate == Failed {
+		return Cell(order, lab.Pink, lab.Crossed)
+	}
+	return Cell(order, lab.Green, lab.Usual)
+}
+
 // Latest adds an order to those that a card shows, of which there are so many at most.
 func Latest(shown []int, order, most int) []int {
 	if shown = append(shown, order); len(shown) > most {

@@ -5,7 +5,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// Note is the value of a server's note about an order: its number, -1 for one from
+// Note is the value of a server's note about an order: its place in the book, -1 for one from
 // outside, and on how many orders the server now works.
 func Note(order, working int) int64 { return int64(working)<<32 | int64(uint32(order)) }
 

@@ -71,14 +71,14 @@ func (c *Call) stands() lab.Causes {
 // Overdue is why the client has no answer in time: where the call is, and what took long before.
 func (c *Call) Overdue() (causes lab.Causes) {
 	name, server := Name(c.Order), c.name(c.Server)
-	if c.Began != nil && c.Began.At-c.Sent > c.longest()+c.Slack {
+	if c.Began != nil && c.Began.At-c.Sent > c.usual()+c.Slack {
 		causes = lab.At(c.Began.At, "%s gets to %s only after %v", "过了 %[3]v，%[1]s 才开始处理 %[2]s", server, name, c.Began.At-c.Sent).
 			OnlyBecause(c.Held(c.Client, c.Server, c.Sent, c.Began.At), c.Queued)
 	}
-	if c.Done != nil && c.Done.At > c.Began.At && c.Done.At+c.longest() >= c.Until { // too late for any answer
+	if c.Done != nil && c.Done.At > c.Began.At && c.Done.At+c.usual() >= c.Until { // too late for any answer
 		causes = lab.All(causes, Worked(c.Past, c.Done, c.Began.At, c.Order, c.Work))
 	}
-	if round := 2 * c.longest(); c.Began != nil && c.Done == nil && round >= c.Until-c.Sent { // even no work may be too much
+	if round := 2 * c.usual(); c.Began != nil && c.Done == nil && round >= c.Until-c.Sent { // even no work may be too much
 		causes = lab.All(causes, lab.At(0, "a request and its answer can take %v on their way alone", "请求和应答光在路上就可能用掉 %v", round).Because(c.Length()))
 	}
 	return lab.All(causes, c.stands())
@@ -103,7 +103,7 @@ func (c *Call) travels(what lab.Text, from, to sim.NodeID, sent sim.Time, there 
 		return held
 	case there != nil && c.Until >= sent+c.Link.Delay:
 		return there
-	case c.Until <= sent+c.longest():
+	case c.Until <= sent+c.usual():
 		return lab.At(sent, "%s is still on its way to %s", "%s还在去 %s 的路上", what, c.name(to)).Because(c.Length())
 	}
 	return lab.At(sent, "%s has not been taken by %s", "%s还没有被 %s 接收", what, c.name(to))

@@ -25,8 +25,8 @@ func Longest(link sim.Link) sim.Time {
 
 func (w Way) name(node sim.NodeID) string { return w.Past.World().Net.Name(node) }
 
-// longest is how long a packet takes if nothing is wrong.
-func (w Way) longest() sim.Time { return w.Link.Delay + w.Link.Jitter }
+// usual is how long a packet takes at most, unless it is held back.
+func (w Way) usual() sim.Time { return w.Link.Delay + w.Link.Jitter }
 
 // Length is the setting that accounts for most of that time.
 func (w Way) Length() lab.Causes {

@@ -2,7 +2,6 @@ package thrift
 
 import (
 	"slices"
-	"strconv"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/orders"
@@ -32,7 +31,7 @@ func (w *world) card(node sim.NodeID) lab.Card {
 // spoken says what is spoken on a node's connections.
 func (w *world) spoken(server int, transport lab.Text) lab.Row {
 	row := lab.Row{Cells: []lab.Cell{{Text: protocolNames[w.plan.protocol(server)], Color: lab.Orange}, {Text: transport}}}
-	if w.plan.heard != w.plan.transport { // that is what matters then, and a small card cuts the rest
+	if w.plan.serverTransport != w.plan.transport { // that is what matters then, and a small card cuts the rest
 		slices.Reverse(row.Cells)
 	}
 	return row
@@ -72,10 +71,9 @@ func (w *world) function(n int) string {
 }
 
 func (w *world) answerCell(n int) lab.Cell {
-	cell := orders.Cell(n, lab.Green, lab.Usual)
+	cell := w.book.ResultCell(n)
 	switch b := &w.became[n]; {
 	case w.book.All[n].Fate == orders.Failed:
-		cell.Color, cell.Look = lab.Pink, lab.Crossed
 	case b.wrong:
 		cell.Color, cell.Look = lab.Pink, lab.Lit
 		if b.answer >= 0 { // only a receipt says whose it is
@@ -123,11 +121,11 @@ func (w *world) serverRows(k *serverNode) []lab.Row {
 		}
 		done.Cells = append(done.Cells, cell)
 	}
-	rows := []lab.Row{w.spoken(k.member, transportNames[w.plan.heard]), works, done}
-	if w.plan.heard != w.plan.transport {
+	rows := []lab.Row{w.spoken(k.member, transportNames[w.plan.serverTransport]), works, done}
+	if w.plan.serverTransport != w.plan.transport {
 		row := lab.Row{Label: lab.Text{En: "no message yet", Zh: "凑不成消息"}}
 		if unread > 0 {
-			row.Cells = []lab.Cell{{Text: lab.Text{En: strconv.Itoa(unread) + " bytes", Zh: strconv.Itoa(unread) + " 字节"}, Color: lab.Pink}}
+			row.Cells = []lab.Cell{{Text: lab.Say("%d bytes", "%d 字节", unread), Color: lab.Pink}}
 		}
 		rows = append(rows, row)
 	}

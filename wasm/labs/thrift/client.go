@@ -44,7 +44,7 @@ const (
 
 func (c *clientNode) Start(h *sim.Host) {
 	c.w.book.Abandon(h.Now(), c.member)
-	c.wants = c.w.made[c.member] < c.w.plan.calls+c.w.extra[c.member]
+	c.wants = c.w.hasMore(c.member)
 	// Not all at the same instant, so that the eye can follow.
 	h.After(sim.Time(c.member)*c.w.plan.think/sim.Time(c.w.plan.clients), timerDial)
 }
@@ -132,8 +132,8 @@ func (c *clientNode) settle(h *sim.Host) {
 
 // next makes the program's next call, if it has one to make.
 func (c *clientNode) next(h *sim.Host) {
-	switch w := c.w; {
-	case c.order >= 0 || w.made[c.member] >= w.plan.calls+w.extra[c.member]:
+	switch {
+	case c.order >= 0 || !c.w.hasMore(c.member):
 	case !c.open:
 		c.wants = true
 	default:
@@ -171,9 +171,6 @@ func (c *clientNode) call(h *sim.Host) {
 		c.over(h, nil)
 	}
 }
-
-func (s *sizes) said(n int)  { s.call, s.all = n, s.all+n }
-func (s *sizes) heard(n int) { s.answer, s.all = n, s.all+n }
 
 // drain takes what happened to the connection's calls.
 func (c *clientNode) drain(h *sim.Host) {
@@ -244,7 +241,7 @@ func (c *clientNode) over(h *sim.Host, err error) {
 // program still has something to say.
 func (c *clientNode) hangUp(h *sim.Host) {
 	c.conn, c.open = nil, false
-	if w := c.w; w.made[c.member] < w.plan.calls+w.extra[c.member] {
+	if c.w.hasMore(c.member) {
 		h.After(redialAfter, timerDial)
 	}
 }

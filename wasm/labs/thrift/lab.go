@@ -163,7 +163,7 @@ func build(v lab.Values, seed uint64) (*lab.World, error) {
 		newer: v.Choice("schema") == "new", soldOut: v.Int("sold-out"), bugs: v.Int("bugs"), hangUp: v.Choice("undeclared") == "close",
 		link: lab.Physics(v),
 	}
-	p.heard = transportNamed(v.Choice("server"), p.transport)
+	p.serverTransport = transportNamed(v.Choice("server"), p.transport)
 	switch v.Choice("protocol") {
 	case "all":
 		p.protocols = []wire.Protocol{wire.Binary, wire.Compact, wire.JSON}

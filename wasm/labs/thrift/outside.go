@@ -16,15 +16,15 @@ import (
 // Apache Thrift's tutorial and cross test.
 var offered = services.All
 
-// meet begins a connection with a program outside.
-func (k *serverNode) meet(t *thread) {
-	t.Conn.Machine = &visitor{Server: t.machine, server: k, thread: t}
+// watchOutside begins a connection with a program outside.
+func (k *serverNode) watchOutside(t *thread) {
+	t.Conn.Machine = &outsideConn{Server: t.machine, server: k, thread: t}
 }
 
-// visitor is the machine of a connection with a program outside, which may speak in
+// outsideConn is the machine of a connection with a program outside, which may speak in
 // another way than the server does. Thrift's servers then hang up, or wait for the rest
 // of a message, and the program hears nothing: so whoever runs the bridge is told.
-type visitor struct {
+type outsideConn struct {
 	*thrift.Server
 	server *serverNode
 	thread *thread
@@ -37,49 +37,49 @@ type visitor struct {
 const maxHead = 8 << 10
 
 // Receive takes bytes, and looks at the first.
-func (v *visitor) Receive(now int64, b []byte) {
-	if !v.seen {
-		v.first = append(v.first, b[:min(len(b), maxHead-len(v.first))]...)
-		v.look()
-		v.seen = v.seen || len(v.first) == maxHead
+func (c *outsideConn) Receive(now int64, b []byte) {
+	if !c.seen {
+		c.first = append(c.first, b[:min(len(b), maxHead-len(c.first))]...)
+		c.look()
+		c.seen = c.seen || len(c.first) == maxHead
 	}
-	v.Server.Receive(now, b)
+	c.Server.Receive(now, b)
 }
 
 // FirstBytes are enough to see how somebody speaks.
 const FirstBytes = 8
 
 // look finds out how the program speaks. Over HTTP, only a request's body tells the protocol.
-func (v *visitor) look() {
-	transport, protocol, known := thrift.Recognise(v.first)
-	enough := len(v.first) >= FirstBytes
+func (c *outsideConn) look() {
+	transport, protocol, known := thrift.Recognise(c.first)
+	enough := len(c.first) >= FirstBytes
 	by := transport // over HTTP: how the message lies in the body
-	if known && transport == thrift.HTTP && v.server.w.plan.heard == thrift.HTTP {
-		body := v.first
+	if known && transport == thrift.HTTP && c.server.w.plan.serverTransport == thrift.HTTP {
+		body := c.first
 		for ; enough && known && by == thrift.HTTP; by, protocol, known = thrift.Recognise(body) { // OPTIONS has none
 			_, body, _ = bytes.Cut(body, []byte("\r\n\r\n"))
 			enough = len(body) >= FirstBytes
 		}
 	}
-	if v.seen = enough; !enough {
+	if c.seen = enough; !enough {
 		return
 	}
 	switch {
 	case !known:
-		if way := ForeignWay(v.first); way != "" {
-			v.tellOf(way)
+		if way := ForeignWay(c.first); way != "" {
+			c.tellOf(way)
 		}
 	case transport == thrift.HTTP && (by == thrift.Framed || by == thrift.Header):
-		v.tellOf("puts " + transportClasses[by] + " around its calls: take that out of the program")
+		c.tellOf("puts " + transportClasses[by] + " around its calls: take that out of the program")
 	default:
-		v.told = v.server.advise(transport, protocol)
+		c.told = c.server.advise(transport, protocol)
 	}
 }
 
 // tellOf names a program's way to speak that no setting of the bridge would suit.
-func (v *visitor) tellOf(way string) {
-	v.told = true
-	v.server.say(v.server.expects() + ", and a program " + way)
+func (c *outsideConn) tellOf(way string) {
+	c.told = true
+	c.server.say(c.server.expects() + ", and a program " + way)
 }
 
 // ForeignWay says, by a connection's first bytes, what a program does that no server here
@@ -110,7 +110,7 @@ func isThriftpyJSON(b []byte) bool { return b[0] == 0 && string(b[4:6]) == `{"` 
 
 // Closed says that no more will come. As Apache's servers do, ours still answers what
 // has come: netcat and its like say so behind a call, and wait.
-func (v *visitor) Closed(int64) { v.thread.last = true }
+func (c *outsideConn) Closed(int64) { c.thread.last = true }
 
 // classes are what Apache's libraries call the ways to speak.
 var (
@@ -118,9 +118,9 @@ var (
 	transportClasses = [...]string{thrift.Buffered: "TBufferedTransport", thrift.Framed: "TFramedTransport", thrift.HTTP: "THttpClient", thrift.Header: "THeaderTransport"}
 )
 
-// part says why a program's connection is ended, if that was not to be expected.
-func (k *serverNode) part(t *thread, why error) {
-	if v, ok := t.Conn.Machine.(*visitor); ok && !v.told {
+// tellEnd says why a program's connection is ended, if that was not to be expected.
+func (k *serverNode) tellEnd(t *thread, why error) {
+	if c, ok := t.Conn.Machine.(*outsideConn); ok && !c.told {
 		orders.TellEnd(k.w.tell, k.w.net.Name(k.w.server(k.member)), why)
 	}
 }
@@ -128,13 +128,13 @@ func (k *serverNode) part(t *thread, why error) {
 // advise says how a program would have to speak; false: it does so.
 func (k *serverNode) advise(transport thrift.Transport, protocol wire.Protocol) bool {
 	w := k.w
-	heard, expected := w.plan.heard, w.plan.protocol(k.member)
-	if transport == heard && protocol == expected || heard == thrift.Header && transport != thrift.HTTP && protocol != wire.JSON {
+	own, expected := w.plan.serverTransport, w.plan.protocol(k.member)
+	if transport == own && protocol == expected || own == thrift.Header && transport != thrift.HTTP && protocol != wire.JSON {
 		return false
 	}
 	came := transportClasses[transport]
 	setting := "transport=" + transport.String()
-	if transport != thrift.Header && (transport != thrift.HTTP || heard == thrift.HTTP) { // otherwise it is not known
+	if transport != thrift.Header && (transport != thrift.HTTP || own == thrift.HTTP) { // otherwise it is not known
 		came = protocolClasses[protocol] + " over " + came
 		setting = "protocol=" + protocol.String() + " " + setting
 	}
@@ -145,7 +145,7 @@ func (k *serverNode) advise(transport thrift.Transport, protocol wire.Protocol) 
 // expects says how the server speaks.
 func (k *serverNode) expects() string {
 	w := k.w
-	return fmt.Sprintf("%s expects %s over %s", w.net.Name(w.server(k.member)), protocolClasses[w.plan.protocol(k.member)], transportClasses[w.plan.heard])
+	return fmt.Sprintf("%s expects %s over %s", w.net.Name(w.server(k.member)), protocolClasses[w.plan.protocol(k.member)], transportClasses[w.plan.serverTransport])
 }
 
 // say tells whoever runs the bridge something.

@@ -6,5 +6,5 @@ import "grapevine/protocols/thrift/services"
 // and visitors need not download the cross test.
 var offered = services.Shop
 
-func (*serverNode) meet(*thread)        {}
-func (*serverNode) part(*thread, error) {}
+func (*serverNode) watchOutside(*thread)   {}
+func (*serverNode) tellEnd(*thread, error) {}

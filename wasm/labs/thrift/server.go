@@ -29,7 +29,7 @@ type thread struct {
 	driver.Conn
 	machine *thrift.Server
 	kind    uint8 // of what it sends now
-	gone    bool  // the connection is
+	gone    bool  // the connection has ended
 	puzzled bool  // it holds bytes that make no message
 	heard   bool  // it has read a call
 	counted bool  // its first bytes are among the messages that could not be read
@@ -54,11 +54,11 @@ func (k *serverNode) Start(h *sim.Host) {
 
 func (k *serverNode) Opened(_ *sim.Host, s *sim.Stream) {
 	p := &k.w.plan
-	t := &thread{machine: thrift.NewServer(thrift.Config{Protocol: p.protocol(k.member), Transport: p.heard, CloseOnFailure: p.hangUp}), order: -1}
+	t := &thread{machine: thrift.NewServer(thrift.Config{Protocol: p.protocol(k.member), Transport: p.serverTransport, CloseOnFailure: p.hangUp}), order: -1}
 	t.Conn = driver.Conn{Machine: t.machine, Stream: s, Marks: driver.MarkFunc(t.mark)}
 	s.User = t
 	if int(s.Peer()) >= p.clients {
-		k.meet(t)
+		k.watchOutside(t)
 	}
 	for i, old := range k.threads {
 		if old.gone && !old.works {
@@ -111,13 +111,13 @@ func (k *serverNode) serve(h *sim.Host, t *thread) {
 					k.misreads(t)
 				}
 				h.Note(noteRejected, 0)
-				k.part(t, e.Err)
+				k.tellEnd(t, e.Err)
 			}
 			t.Close()
 		}
 	}
 	// Where the ends agree, a message may still be on its way.
-	if unread := t.machine.Unread(); unread > 0 && !t.works && !t.puzzled && k.w.plan.heard != k.w.plan.transport {
+	if unread := t.machine.Unread(); unread > 0 && !t.works && !t.puzzled && k.w.plan.serverTransport != k.w.plan.transport {
 		t.puzzled = true
 		if t.counted = !t.heard && int(t.Stream.Peer()) < k.w.plan.clients; t.counted { // a first call comes whole
 			k.misreads(t)
@@ -136,13 +136,13 @@ func (k *serverNode) misreads(t *thread) {
 	k.w.tally.misread = k.w.with(k.w.tally.misread, t.Stream.Peer())
 }
 
-// called begins the work on a call. What it comes to is found out at once, since
-// the arguments are the machine's; it counts when the work is done.
+// called begins the work on a call. Its result is computed at once, since the arguments
+// belong to the machine, and is sent when the time of the work is over.
 func (k *serverNode) called(h *sim.Host, t *thread, e thrift.Event) {
 	w := k.w
 	k.calls++
 	t.heard = true
-	if e.Oneway && w.plan.heard == thrift.HTTP {
+	if e.Oneway && w.plan.serverTransport == thrift.HTTP {
 		t.kind = kindReply // it has its empty response at once
 	}
 	if int(t.Stream.Peer()) >= w.plan.clients { // somebody from outside
@@ -218,4 +218,13 @@ func (k *serverNode) answer(h *sim.Host, t *thread) {
 		t.machine.Reply(int64(h.Now()), t.result)
 	}
 	t.result, t.err, t.order = nil, nil, -1
+}
+
+func (k *serverNode) working() (n int) {
+	for _, t := range k.threads {
+		if t.works {
+			n++
+		}
+	}
+	return n
 }

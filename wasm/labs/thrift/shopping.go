@@ -25,9 +25,3 @@ func (s *shopping) Rate(id int64, stars int32) error {
 	s.id = id
 	return s.Store.Rate(id, stars)
 }
-
-// unicorn is what the store does not have.
-const unicorn = "unicorn"
-
-// everything is what the servers offer, for the dissector.
-var everything = offered(nil)

@@ -14,8 +14,8 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// The notes of rpc/thrift; the value is the order's place in the book, of a
-// server's notes as orders.Note has it, unless said otherwise.
+// The notes of rpc/thrift; unless said otherwise, the value is the order's place in the book
+// at a client, and an orders.Note at a server.
 const (
 	noteCalls uint16 = iota
 	noteReceipt
@@ -32,7 +32,7 @@ const (
 	notePuzzled  // server: so many bytes make no message
 )
 
-// The kinds of packets, for the eye.
+// The kinds of packets, as the stage draws them.
 const (
 	kindCall uint8 = iota
 	kindOneway
@@ -61,7 +61,7 @@ func (w *world) world() *lab.World {
 	colors := map[wire.Protocol]string{wire.Binary: lab.Orange, wire.Compact: lab.Blue, wire.JSON: lab.Green}
 	for _, p := range w.plan.protocols {
 		words := protocolNames[p]
-		world.Curves = append(world.Curves, lab.Curve{ID: p.String(), Label: lab.Text{En: words.En + ": bytes so far", Zh: words.Zh + "：累计字节"}, Color: colors[p],
+		world.Curves = append(world.Curves, lab.Curve{ID: p.String(), Label: lab.Say("%s: bytes so far", "%s：累计字节", words), Color: colors[p],
 			Measure: func() int64 { return int64(w.tally.sizes[p].all) }})
 	}
 	const longest = 260 // bytes of a call and its answer, in JSON
@@ -70,8 +70,8 @@ func (w *world) world() *lab.World {
 		world.Layout = "pairs"
 	}
 	for i := range w.plan.servers {
-		world.Listeners = append(world.Listeners, lab.Listener{Node: w.server(i), Port: w.plan.port(i), Web: w.plan.heard != thrift.HTTP,
-			Name: "Thrift, " + w.plan.protocol(i).String() + ", " + w.plan.heard.String()})
+		world.Listeners = append(world.Listeners, lab.Listener{Node: w.server(i), Port: w.plan.port(i), Web: w.plan.serverTransport != thrift.HTTP,
+			Name: "Thrift, " + w.plan.protocol(i).String() + ", " + w.plan.serverTransport.String()})
 	}
 	w.tell, world.Outside = world, orders.Widens(&w.servers.Limits)
 	return world
@@ -113,14 +113,8 @@ func (w *world) state(node sim.NodeID) uint8 {
 	return orders.Idle
 }
 
-func (k *serverNode) working() (n int) {
-	for _, t := range k.threads {
-		if t.works {
-			n++
-		}
-	}
-	return n
-}
+// everything is what the servers offer, for the dissector.
+var everything = offered(nil)
 
 func (w *world) talk(t lab.Talk) lab.Dissect {
 	if t.Port < thriftPort || t.Port > thriftPort+uint16(wire.JSON) {
@@ -128,7 +122,7 @@ func (w *world) talk(t lab.Talk) lab.Dissect {
 	}
 	d := thrift.Dissector{Protocol: wire.Protocol(t.Port - thriftPort), Transport: w.plan.transport, Describe: everything.Describe}
 	if int(t.Client) >= w.plan.clients || !t.FromClient {
-		d.Transport = w.plan.heard
+		d.Transport = w.plan.serverTransport
 	}
 	return func(said []byte) []field.Field { return d.Dissect(said, t.FromClient) }
 }
@@ -189,7 +183,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 		return lab.Say("fails at %s: %s", "处理 %s 时出错：%s", order, errBug)
 	}
 	why := whyText(w.became[n].why)
-	return lab.Text{En: "learns that " + order + " has failed: " + why.En, Zh: "得知 " + order + " 失败：" + why.Zh}
+	return lab.Say("learns that %s has failed: %s", "得知 %s 失败：%s", order, why)
 }
 
 // whyText is what a client is told when it gets no receipt.
@@ -206,50 +200,4 @@ func whyText(err error) lab.Text {
 		return lab.Plain("SoldOut(" + soldOut.Name + ")")
 	}
 	return lab.Plain(strings.TrimPrefix(err.Error(), "thrift: "))
-}
-
-func (w *world) inspect(node sim.NodeID) []lab.Fact {
-	client, server := w.split(node)
-	switch {
-	case client != nil:
-		return w.inspectClient(client)
-	case server != nil:
-		living := slices.DeleteFunc(slices.Clone(server.threads), func(t *thread) bool { return t.gone && !t.works })
-		threads := lab.NumberFact(lab.Text{En: "threads", Zh: "线程"}, len(living))
-		for _, t := range living {
-			doing := lab.Text{En: "waits for a call", Zh: "等待调用"}
-			if t.works {
-				doing = lab.Say("works", "处理中")
-			}
-			threads.Parts = append(threads.Parts, lab.Fact{Label: lab.Say("connection of %s", "来自 %s 的连接", w.net.Name(t.Stream.Peer())), Value: doing,
-				Parts: []lab.Fact{lab.NumberFact(lab.Text{En: "bytes that make no message yet", Zh: "还凑不成消息的字节"}, t.machine.Unread())}})
-		}
-		return []lab.Fact{lab.NumberFact(lab.Text{En: "calls", Zh: "调用次数"}, server.calls), threads}
-	}
-	return nil
-}
-
-func (w *world) inspectClient(c *clientNode) []lab.Fact {
-	facts := []lab.Fact{lab.NumberFact(lab.Text{En: "calls made", Zh: "发起的调用"}, w.made[c.member])}
-	if c.conn != nil {
-		facts = append(facts, lab.Fact{Label: lab.Text{En: "connection", Zh: "连接"}, Value: lab.Plain(c.conn.Stream.State())},
-			lab.NumberFact(lab.Text{En: "bytes that nobody has read", Zh: "没有读走的字节"}, c.machine.Unread()))
-	}
-	answers := lab.NumberFact(lab.Text{En: "last calls", Zh: "最近的调用"}, len(c.last))
-	for _, n := range c.last {
-		answers.Parts = append(answers.Parts, lab.Fact{Label: lab.Plain(orders.Name(n)), Value: w.outcome(n)})
-	}
-	return append(facts, answers)
-}
-
-// outcome is how a call has ended for its client.
-func (w *world) outcome(n int) lab.Text {
-	switch {
-	case w.book.All[n].Fate == orders.Failed:
-	case w.became[n].wrong:
-		return wrongAnswer
-	case w.plan.rate:
-		return lab.Text{En: "sent: no answer will come", Zh: "已发出，不会有应答"}
-	}
-	return whyText(w.became[n].why)
 }

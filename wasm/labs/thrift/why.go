@@ -132,9 +132,9 @@ func (w *world) misread(past *lab.Past, e *sim.Event) lab.Causes {
 		return s.Cause == e.Cause && s.Kind == sim.KindSend && uint8(s.Code) == kindError
 	})
 	switch {
-	case e.Code == noteRejected && p.newer && !p.rate && (p.heard == p.transport || answers != nil):
+	case e.Code == noteRejected && p.newer && !p.rate && (p.serverTransport == p.transport || answers != nil):
 		return lab.At(0, "its Order requires a customer, and the client's Order has none any more", "它的 Order 要求必须有 customer，客户端的 Order 却已经没有这个字段").Because(past.Setting("schema"))
-	case p.heard != p.transport:
+	case p.serverTransport != p.transport:
 		return lab.At(0, "the two ends use different transports, and nothing in the bytes says so", "两端的传输层不一样，而数据里并不说明用的是哪一种").Because(past.Setting("transport"), past.Setting("server"))
 	}
 	return nil
@@ -173,12 +173,12 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 		return orders.Awaits(client.order, w.book.All[client.order].Begun, w.call(past, client.order, past.Now()).Unanswered())
 	case state == orders.Apart:
 		causes := orders.Unconnected(past, node, w.serverFor(node), since)
-		if since.Kind == sim.KindDeliver && (w.plan.heard != w.plan.transport || w.plan.hangUp) && !causes.Explained() {
+		if since.Kind == sim.KindDeliver && (w.plan.serverTransport != w.plan.transport || w.plan.hangUp) && !causes.Explained() {
 			causes[0].Causes = w.failure(past, since, 0)
 		}
 		return causes
 	case client != nil:
-		return orders.Rests(past, w.made[client.member] >= w.plan.calls+w.extra[client.member])
+		return orders.Rests(past, !w.hasMore(client.member))
 	case server == nil:
 		return nil
 	}

@@ -1,6 +1,8 @@
 package thrift
 
 import (
+	"slices"
+
 	"grapevine/protocols/thrift"
 	"grapevine/protocols/thrift/services"
 	"grapevine/protocols/thrift/wire"
@@ -16,7 +18,8 @@ const thriftPort = 9090
 // plan is what a run is made of.
 type plan struct {
 	protocols                  []wire.Protocol  // of the servers, in turn
-	transport, heard           thrift.Transport // of the clients, and of the servers
+	transport                  thrift.Transport // of the clients
+	serverTransport            thrift.Transport
 	clients, servers, calls    int
 	think, work, slow, timeout sim.Time
 	reuse, ignore, rate, newer bool
@@ -33,7 +36,7 @@ func (p *plan) port(server int) uint16 { return thriftPort + uint16(p.protocol(s
 // serverOf is the server that a client calls.
 func (p *plan) serverOf(client int) int { return client % p.servers }
 
-// world is clients and servers, and what somebody knows who sees them all.
+// world is clients and servers, and what became of their calls.
 type world struct {
 	plan    plan
 	net     *sim.Network
@@ -45,10 +48,10 @@ type world struct {
 	extra   []int    // calls that a visitor asked for, likewise
 	sizes   []sizes  // by client, where the tally has them by protocol
 	tally   tally
-	tell    *lab.World // this one, for the Tell that a bridge sets
+	tell    *lab.World // its Advise reaches whoever runs the bridge
 }
 
-// became is what only this lab asks of an order.
+// became is what this lab knows of an order beside what the book has.
 type became struct {
 	nth    int   // of its client's calls, from 1
 	failed bool  // a server could not do it
@@ -71,6 +74,9 @@ type tally struct {
 // sizes are how long the latest messages of a protocol or of a client were, and all of them.
 type sizes struct{ call, answer, all int }
 
+func (s *sizes) said(n int)  { s.call, s.all = n, s.all+n }
+func (s *sizes) heard(n int) { s.answer, s.all = n, s.all+n }
+
 func newWorld(p plan, seed uint64) *world {
 	w := &world{plan: p, net: sim.New(seed), book: orders.NewBook(p.clients * p.calls), made: make([]int, p.clients), extra: make([]int, p.clients)}
 	w.book.Down = func(client int) bool { return !w.net.Up(sim.NodeID(client)) }
@@ -89,13 +95,16 @@ func newWorld(p plan, seed uint64) *world {
 	return w
 }
 
+// hasMore reports whether a client has calls left to make.
+func (w *world) hasMore(client int) bool { return w.made[client] < w.plan.calls+w.extra[client] }
+
 // over says that all calls are made and ended, and none is worked on or still to come.
 func (w *world) over() bool {
 	if w.book.Awaited() {
 		return false
 	}
 	for i := range w.plan.clients {
-		if w.net.Up(sim.NodeID(i)) && w.made[i] < w.plan.calls+w.extra[i] {
+		if w.net.Up(sim.NodeID(i)) && w.hasMore(i) {
 			return false
 		}
 	}
@@ -121,24 +130,6 @@ func (w *world) over() bool {
 	return !orders.Coming(w.net, w.clients, w.servers, kindCall)
 }
 
-// silent are the numbers of the calls that their clients take for done, though a server has
-// failed at them, or they were oneway and are lost.
-func (w *world) silent() (numbers []int) {
-	lost := make([]bool, w.plan.servers) // what a server has not executed by now
-	if w.plan.rate && !orders.Coming(w.net, w.clients, w.servers, kindOneway) {
-		for i := range lost {
-			k := w.servers.Member(i)
-			lost[i] = k == nil || !w.net.Up(w.server(i)) || !w.net.Paused(w.server(i)) && k.working() == 0
-		}
-	}
-	for n := range w.book.All {
-		if o := &w.book.All[n]; o.Fate == orders.Placed && (w.became[n].failed || o.Executed == 0 && lost[w.plan.serverOf(o.Client)]) {
-			numbers = append(numbers, int(orders.Number(n)))
-		}
-	}
-	return numbers
-}
-
 func (w *world) server(member int) sim.NodeID { return sim.NodeID(w.plan.clients + member) }
 
 // split tells clients from servers; both are nil before the run begins, and for
@@ -152,6 +143,9 @@ func (w *world) split(node sim.NodeID) (*clientNode, *serverNode) {
 	}
 	return nil, nil
 }
+
+// unicorn is what the store does not have.
+const unicorn = "unicorn"
 
 // begin writes down a new order, and says what it asks for.
 func (w *world) begin(now sim.Time, client int) (int, *services.Order) {
@@ -170,4 +164,12 @@ func (w *world) length() sim.Time {
 	p := &w.plan
 	each := p.work + p.think + 4*(p.link.Delay+p.link.Jitter) + 10*sim.Millisecond
 	return sim.Time(p.calls*(1+p.clients/p.servers))*each + p.slow + 40*sim.Second
+}
+
+// with adds a node to some names, once.
+func (w *world) with(names []string, node sim.NodeID) []string {
+	if name := w.net.Name(node); !slices.Contains(names, name) {
+		return append(names, name)
+	}
+	return names
 }
