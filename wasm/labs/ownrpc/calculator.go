@@ -9,7 +9,7 @@ import (
 )
 
 // calculator is the server of the labs in which it matters that a remote call
-// gives what a call at home would have given.
+// gives what a local call would have given.
 type calculator struct{}
 
 func (calculator) Add(a, b int64) (int64, error)      { return a + b, nil }
@@ -24,11 +24,11 @@ func (calculator) Divide(a, b int64) (int64, error) {
 
 // sums are what a caller of the calculator calls, over and over.
 var sums = []struct {
-	name string
-	a, b int64
-	call func(services.CalculatorClient, int64, int64, int64) (uint64, error)
-	read func(rpc.Event) (int64, error)
-	home func(a, b int64) (int64, error)
+	name  string
+	a, b  int64
+	call  func(services.CalculatorClient, int64, int64, int64) (uint64, error)
+	read  func(rpc.Event) (int64, error)
+	local func(a, b int64) (int64, error)
 }{
 	{"add", 2, 3, services.CalculatorClient.Add, services.CalculatorAddResult, calculator{}.Add},
 	{"subtract", 10, 4, services.CalculatorClient.Subtract, services.CalculatorSubtractResult, calculator{}.Subtract},
@@ -40,7 +40,7 @@ var sums = []struct {
 // sum is the n-th call of a caller, who begins where its number says.
 func sum(member, n int) call {
 	s := &sums[(member+n)%len(sums)]
-	home, _ := s.home(s.a, s.b)
+	local, _ := s.local(s.a, s.b)
 	return call{
 		text:     fmt.Sprintf("%s(%d, %d)", s.name, s.a, s.b),
 		function: "Calculator." + s.name,
@@ -51,9 +51,18 @@ func sum(member, n int) call {
 			x, err := s.read(e)
 			return strconv.FormatInt(x, 10), err
 		},
-		expect: strconv.FormatInt(home, 10),
+		expect: strconv.FormatInt(local, 10),
 	}
 }
+
+// calculatorStub is the plan's program where servers run the calculator.
+func calculatorStub(*callee) rpc.Stub { return services.CalculatorServer{Calculator: calculator{}} }
+
+// The calculator's Call ID tables, of clients and of servers.
+var (
+	calculatorByFunction = mustTable(rpc.ByFunction, services.CalculatorEntries())
+	calculatorByID       = mustTable(rpc.ByID, services.CalculatorEntries())
+)
 
 // mustTable makes a table of entries that the lab itself has chosen.
 func mustTable(key rpc.Key, entries []rpc.Entry) *rpc.Table {
@@ -63,6 +72,3 @@ func mustTable(key rpc.Key, entries []rpc.Entry) *rpc.Table {
 	}
 	return t
 }
-
-// always makes everybody use the same table.
-func always(t *rpc.Table) func(int) *rpc.Table { return func(int) *rpc.Table { return t } }

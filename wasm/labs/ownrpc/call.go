@@ -2,7 +2,6 @@ package ownrpc
 
 import (
 	"grapevine/protocols/rpc"
-	"grapevine/protocols/rpc/services"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -47,10 +46,10 @@ func buildCall(v lab.Values, seed uint64) (*lab.World, error) {
 	w := &calls{plan: plan{
 		transport: transportOf(v), callers: v.Int("clients"), callees: v.Int("servers"), tasks: 1, link: lab.Physics(v),
 		stub: v.Time("stub"), execute: v.Time("execute"), think: v.Time("think"), each: v.Int("calls"),
-		callerTable: always(mustTable(rpc.ByFunction, services.CalculatorEntries())),
-		calleeTable: always(mustTable(rpc.ByID, services.CalculatorEntries())),
+		callerTable: calculatorByFunction,
+		calleeTable: calculatorByID,
 		next:        sum,
-		program:     func(*callee) rpc.Stub { return services.CalculatorServer{Calculator: calculator{}} },
+		program:     calculatorStub,
 	}}
 	p := &w.plan
 	round := 2*(p.link.Delay+p.link.Jitter) + 4*p.stub + p.execute
@@ -64,6 +63,6 @@ func buildCall(v lab.Values, seed uint64) (*lab.World, error) {
 		end += timeForLosses(v)
 	}
 	world := w.build(seed, end)
-	world.Checks = []lab.Check{w.checkReturns(), w.checkLikeHome()}
+	world.Checks = []lab.Check{w.checkReturns(), w.checkLikeLocal()}
 	return world, nil
 }

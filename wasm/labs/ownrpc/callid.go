@@ -81,18 +81,17 @@ func buildCallID(v lab.Values, seed uint64) (*lab.World, error) {
 	sorted := services.CalculatorEntries()
 	upgraded := identified([]rpc.Entry{sorted[0], sorted[3], sorted[2], sorted[1]}, names, 1)
 	upgraded = append(upgraded, identified(services.CounterEntries(), names, 5)...)
-	next := mustTable(rpc.ByID, upgraded)
 
 	w := &calls{plan: plan{
 		transport: transportOf(v), callers: v.Int("clients"), callees: 1, tasks: 1, link: lab.Physics(v),
 		stub: v.Time("stub"), execute: v.Time("execute"), think: v.Time("think"), each: v.Int("calls"),
 		client:      rpc.ClientConfig{Semantics: rpc.AtLeastOnce},
 		server:      rpc.ServerConfig{Semantics: rpc.AtLeastOnce, TrustTables: !v.Bool("check")},
-		callerTable: always(mustTable(rpc.ByFunction, client)),
-		calleeTable: always(mustTable(rpc.ByID, server)),
-		upgraded:    func(int) *rpc.Table { return next },
+		callerTable: mustTable(rpc.ByFunction, client),
+		calleeTable: mustTable(rpc.ByID, server),
+		upgraded:    mustTable(rpc.ByID, upgraded),
 		next:        sum,
-		program:     func(*callee) rpc.Stub { return services.CalculatorServer{Calculator: calculator{}} },
+		program:     calculatorStub,
 		shows:       shows{tables: true},
 	}}
 	p := &w.plan

@@ -44,7 +44,7 @@ func (w *calls) callerRows(c *caller) []lab.Row {
 		rows = append(rows, lab.Row{Label: lab.Text{En: "program", Zh: "程序"}, Cells: []lab.Cell{w.programCell(c)}})
 	}
 	if w.plan.shows.tables {
-		rows = append(rows, tableRow(w.plan.callerTable(c.member), c.lookup))
+		rows = append(rows, tableRow(w.plan.callerTable, c.lookup))
 	}
 	rows = append(rows, w.resultsRow(c))
 	if w.plan.shows.waits {
@@ -94,11 +94,11 @@ func (w *calls) programCell(c *caller) lab.Cell {
 	case finished:
 		return lab.Cell{Text: lab.Text{En: "done", Zh: "结束"}, Look: lab.Faded}
 	}
-	if t.done == (outcomeOf{}) { // no call has ended in this life
+	if t.done == (returnValue{}) { // no call has ended in this life
 		return lab.Cell{Text: lab.Text{En: "begins", Zh: "开始"}}
 	}
 	if t.done.err != nil {
-		return lab.Cell{Text: lab.Text{En: t.done.err.Code.String(), Zh: codeZh(t.done.err.Code)}, Color: lab.Pink, Look: lab.Crossed}
+		return lab.Cell{Text: codeText(t.done.err.Code), Color: lab.Pink, Look: lab.Crossed}
 	}
 	return lab.Cell{Text: lab.Plain("x = " + w.history[t.place].result), Color: lab.Orange}
 }
@@ -138,7 +138,7 @@ func (w *calls) resultsRow(c *caller) lab.Row {
 		cell := lab.Cell{Text: lab.Plain(o.result), Color: lab.Orange}
 		switch {
 		case o.err != nil:
-			cell = lab.Cell{Text: lab.Text{En: o.err.Code.String(), Zh: codeZh(o.err.Code)}, Color: lab.Pink, Look: lab.Crossed}
+			cell = lab.Cell{Text: codeText(o.err.Code), Color: lab.Pink, Look: lab.Crossed}
 		case o.call.expect != "" && o.call.expect != o.result:
 			cell.Color, cell.Look = lab.Pink, lab.Lit
 		}
@@ -167,7 +167,7 @@ func (w *calls) calleeRows(c *callee) []lab.Row {
 		rows = append(rows, tableRow(c.table, c.lookup))
 	}
 	if w.plan.shows.counter { // of the only server; like the counter, its executions count over all its lives
-		rows = append(rows, lab.Row{Label: lab.Text{En: "counter", Zh: "计数器"}, Cells: []lab.Cell{{Text: lab.Plain(strconv.FormatInt(w.lives[c.member].counter, 10)), Color: lab.Orange}}},
+		rows = append(rows, lab.Row{Label: lab.Text{En: "counter", Zh: "计数器"}, Cells: []lab.Cell{{Text: lab.Plain(strconv.FormatInt(w.disks[c.member].counter, 10)), Color: lab.Orange}}},
 			lab.Row{Label: lab.Text{En: "executions", Zh: "执行次数"}, Cells: []lab.Cell{{Text: lab.Plain(strconv.Itoa(w.tally.executed))}}})
 	}
 	if w.plan.shows.waits {

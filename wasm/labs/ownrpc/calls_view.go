@@ -3,7 +3,6 @@ package ownrpc
 import (
 	"fmt"
 	"slices"
-	"strconv"
 
 	"grapevine/protocols/field"
 	"grapevine/protocols/rpc"
@@ -180,7 +179,7 @@ func (w *calls) say(e *sim.Event) lab.Text {
 	case noteReturns:
 		return lab.Say("gets %[2]s from %[1]s after %[3]v", "收到 %s 的结果 %s，用时 %v", text, o.result, o.ended-o.begun)
 	case noteFails:
-		return lab.Text{En: "sees " + text + " fail: " + o.err.Code.String(), Zh: text + " 失败：" + codeZh(o.err.Code)}
+		return lab.Say("sees %s fail: %s", "%s 失败：%s", text, codeText(o.err.Code))
 	case noteRuns:
 		return lab.Say("begins to run %s", "开始执行 %s", text)
 	case noteRan:
@@ -200,7 +199,7 @@ func (w *calls) say(e *sim.Event) lab.Text {
 	return lab.Say("refuses to run %s", "拒绝执行 %s", text)
 }
 
-// trace tells what became of a call: they are numbered from 1, as they begin.
+// trace tells what became of a call. Calls are numbered from 1, as they begin.
 func (w *calls) trace(number int) lab.Trace {
 	if number < 1 || number > len(w.history) {
 		return lab.Trace{}
@@ -230,7 +229,9 @@ func (o *outcome) became() lab.Text {
 	return lab.Text{En: "failed, and has not been executed", Zh: "失败了，没有执行"}
 }
 
-// codeZh says in Chinese why a call failed.
+// codeText says why a call failed.
+func codeText(c rpc.Code) lab.Text { return lab.Text{En: c.String(), Zh: codeZh(c)} }
+
 func codeZh(c rpc.Code) string {
 	switch c {
 	case rpc.Unknown:
@@ -255,59 +256,4 @@ func codeZh(c rpc.Code) string {
 		return "一直没有应答"
 	}
 	return "结果无法解析"
-}
-
-func (w *calls) inspect(node sim.NodeID) []lab.Fact {
-	client, server := w.split(node)
-	switch {
-	case client != nil:
-		return w.inspectCaller(client)
-	case server != nil:
-		return w.inspectCallee(server)
-	}
-	return nil
-}
-
-func (w *calls) inspectCaller(c *caller) []lab.Fact {
-	facts := []lab.Fact{lab.NumberFact(lab.Text{En: "calls begun", Zh: "已发起的调用"}, w.progress[c.member].calls)}
-	for i := range c.tasks {
-		t := &c.tasks[i]
-		value := lab.Text{En: "between two calls", Zh: "两次调用之间"}
-		switch t.step {
-		case finished:
-			value = lab.Text{En: "has made all its calls", Zh: "全部调用完毕"}
-		case marshalling, suspended, unmarshalling:
-			value = lab.Plain(w.history[t.place].call.text)
-		}
-		facts = append(facts, lab.Fact{Label: lab.Say("task %d", "任务 %d", i), Value: value})
-	}
-	waiting := lab.Fact{Label: lab.Text{En: "waits for", Zh: "等待应答的请求"}, Value: lab.Plain(strconv.Itoa(c.machine.Outstanding()))}
-	for i := range min(c.machine.Outstanding(), 20) {
-		o := c.machine.Waiting(i)
-		waiting.Parts = append(waiting.Parts, lab.Fact{Label: lab.Say("call %d", "调用 %d", o.Number),
-			Value: lab.Say("%s, attempt %d, waits until %v", "%s，第 %d 次发出，等到 %v", o.Function, o.Attempts, patience(o))})
-	}
-	return append(facts, waiting)
-}
-
-func (w *calls) inspectCallee(c *callee) []lab.Fact {
-	kept := lab.Fact{Label: lab.Text{En: "duplicate table", Zh: "去重表"}}
-	list := c.machine.Remembered(20)
-	kept.Value = lab.Say("%d B of replies", "存有 %d 字节的应答", c.machine.RememberedBytes())
-	for _, r := range list {
-		value := lab.Say("%d B, until %v", "%d 字节，保留到 %v", r.Bytes, sim.Time(r.Expires))
-		if r.Running {
-			value = stillRuns
-		}
-		kept.Parts = append(kept.Parts, lab.Fact{Label: lab.Say("client %d, call %d", "客户端 %d，调用 %d", r.Call.Client&0xffff, r.Call.Number), Value: value})
-	}
-	facts := []lab.Fact{
-		lab.NumberFact(lab.Text{En: "life", Zh: "第几次启动"}, int(w.lives[c.member].boots)),
-		lab.NumberFact(lab.Text{En: "executions in this life", Zh: "本次启动后的执行次数"}, int(c.machine.Executions())),
-		lab.NumberFact(lab.Text{En: "running now", Zh: "正在执行"}, c.machine.Running()),
-	}
-	if w.plan.shows.counter {
-		facts = append(facts, lab.NumberFact(lab.Text{En: "counter", Zh: "计数器"}, int(w.lives[c.member].counter)))
-	}
-	return append(facts, kept)
 }

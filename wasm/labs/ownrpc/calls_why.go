@@ -217,8 +217,8 @@ func lifeUnnamed(past *lab.Past) lab.Causes {
 // tables is why a call's Call ID leads to another function at a server's event.
 func (w *calls) tables(past *lab.Past, e *sim.Event, o *outcome) lab.Causes {
 	differ := lab.At(0, "the client's Call ID for %s stands for another function in the server's table", "客户端给 %s 用的 Call ID，在服务器的表里是另一个函数", o.call.function)
-	asked, _ := w.plan.callerTable(o.caller).Function(o.call.function)
-	if was, lookup := w.plan.calleeTable(0).ID(asked.ID); lookup.Found && was.Function != o.call.function {
+	asked, _ := w.plan.callerTable.Function(o.call.function)
+	if was, lookup := w.plan.calleeTable.ID(asked.ID); lookup.Found && was.Function != o.call.function {
 		return differ.Because(past.Setting("tables"))
 	}
 	// Only the first upgrade changes the table.

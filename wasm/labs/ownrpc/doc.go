@@ -5,14 +5,15 @@
 // semantics.go, transport.go, registry.go, io.go). What runs in it is one of
 // three worlds:
 //
-//	calls*.go, caller.go, callee.go  programs that call by our own RPC: the first four labs
-//	registry_*.go                    clients, the registry, and servers
-//	io_*.go                          servers on virtual threads, and their processor
+//	calls_*.go     the first four labs. The nodes: _caller, _callee; their common parameters: _params
+//	registry_*.go  the nodes: _client, _server, and _node for the registry itself
+//	io_*.go        the nodes: _client, _server. A server's parts: _conn, _work (its threads' tasks),
+//	               _processor, _fifo. The parameters as read: _plan. What is counted: _tally,
+//	               _histogram, and _book for each request
 //
-// Each has its nodes, ..._world.go or calls.go (the network, and what is counted
-// for both ends), ..._view.go (states, kinds of packets, words), ..._card.go,
-// ..._metrics.go, ..._why.go, and for the last two ..._story.go (what became of a call).
-// Shared are pipe.go (frames over a stream or datagrams), numbered.go (what has a
-// number), calculator.go (the functions that are called), signs.go (what the cards'
-// cells mean) and calls_params.go.
+// Each world has _world (the network, and what is counted for both ends), _view (states, kinds
+// of packets, words), _card, _inspect, _metrics, _checks and _why, and the last two _story (what
+// became of a call). Shared are pipe.go (frames over a stream or datagrams), numbered.go (the
+// latest calls, by number), calculator.go (the functions that are called) and signs.go (what the
+// cards' cells mean).
 package ownrpc

@@ -124,7 +124,7 @@ func buildIO(v lab.Values, seed uint64) (*lab.World, error) {
 		return nil, err
 	}
 	net := sim.New(seed)
-	w := &ioWorld{plan: plan, net: net, way: lab.Physics(v)}
+	w := &ioWorld{plan: plan, net: net, link: lab.Physics(v)}
 	w.build()
 	return w.world(), nil
 }

@@ -9,7 +9,7 @@ import (
 // it does nothing, where there are too many to be told of.
 type ioBook struct {
 	requests numbered[ioRequest]
-	said     sayings
+	said     noteNumbers
 	doings   lab.Doings
 	open     map[ioEnd]int // the request on each connection; only looked up
 }

@@ -219,12 +219,12 @@ func (w *ioWorld) gauges(s *ioServer, t *ioTally) []lab.Row {
 		return lab.Blue
 	}
 	slow := w.recent(t)
-	rows := []lab.Row{
+	return []lab.Row{
 		gauge(lab.Text{En: "memory", Zh: "内存"}, strconv.FormatInt(s.memory>>20, 10)+" MiB", alarm(t.refused), s.memory, w.plan.memory),
 		gauge(lab.Text{En: "answers/s", Zh: "每秒应答"}, strconv.Itoa(t.last.count), lab.Blue, int64(t.last.count), w.mostAnswers()),
 		gauge(lab.Text{En: "slowest now", Zh: "此刻最慢"}, ioSpan(slow), alarm(t.late), int64(slow), int64(w.plan.limit)),
+		gauge(lab.Text{En: "refused", Zh: "被拒的连接"}, strconv.Itoa(t.refused), "", 0, 0),
 	}
-	return append(rows, gauge(lab.Text{En: "refused", Zh: "被拒的连接"}, strconv.Itoa(t.refused), "", 0, 0))
 }
 
 // clientRows are a machine's connections, a row for each server.

@@ -74,7 +74,7 @@ func (c *ioClient) number(h *sim.Host, i int) int {
 	return i/len(c.servers)*c.plan.machines() + h.Member()
 }
 
-// Start makes the connections' appointments.
+// Start sets each connection's first timer.
 func (c *ioClient) Start(h *sim.Host) {
 	for i := range c.calls {
 		c.after(h, i, max(c.plan.begins(c.number(h, i))-h.Now(), 0))
@@ -87,19 +87,18 @@ func (c *ioClient) sweepSoon(h *sim.Host) {
 	h.After(ioSweepEvery, timerSweep)
 }
 
-// after makes the caller's next appointment; the one before is void.
+// after sets the caller's next timer; the one before is void.
 func (c *ioClient) after(h *sim.Host, i int, d sim.Time) {
 	c.calls[i].turn++
 	h.After(d, ioTimer(i, c.calls[i].turn))
 }
 
-// think makes the next appointment after a while, half to one and a half times
-// what the plan says.
+// think sets it to between half and one and a half times the pause of the plan.
 func (c *ioClient) think(h *sim.Host, i int) {
 	c.after(h, i, c.plan.think/2+sim.Time(c.calls[i].luck.Intn(int(c.plan.think)+1)))
 }
 
-// Wake keeps an appointment.
+// Wake takes a caller to its next step, or sweeps.
 func (c *ioClient) Wake(h *sim.Host, t sim.Timer) {
 	if t == timerSweep {
 		c.sweep(h)
@@ -272,8 +271,8 @@ func (c *ioClient) stop(i int) {
 	c.over++
 }
 
-// sweep counts the answers that are overdue, and ends what is left of the run
-// when it is.
+// sweep counts the answers that are overdue, and closes the connections once the time
+// for asking is over.
 func (c *ioClient) sweep(h *sim.Host) {
 	now := h.Now()
 	for i := range c.calls {

@@ -25,7 +25,7 @@ type ioConn struct {
 	body   []byte
 
 	listed bool // in a ready list
-	over   bool // the stream is
+	over   bool // the stream has ended
 	gone   bool // the server has forgotten it
 }
 

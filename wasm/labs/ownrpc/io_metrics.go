@@ -61,7 +61,7 @@ func (w *ioWorld) connected(i int) int {
 	return sum
 }
 
-// curves grow with the connections: their time is the number of connections.
+// curves show how the servers fare as the number of connections grows.
 func (w *ioWorld) curves() []lab.Curve {
 	of := func(measure func() int64, most int64) func() int64 {
 		return func() int64 { return min(measure()*ioCurveMax/max(most, 1), ioCurveMax) }

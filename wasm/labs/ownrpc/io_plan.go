@@ -45,15 +45,15 @@ type ioPlan struct {
 	cpu, wait, step sim.Time
 	blocking        bool // the event loop waits for the database itself
 
-	cores         int
-	slice, toll   sim.Time
-	pool, backlog int
-	loops         int
-	stack, memory int64 // bytes
-	limit         sim.Time
-	seed          uint64
-	tells         bool
-	question      []byte // the arguments of every call
+	cores             int
+	slice, switchCost sim.Time
+	pool, backlog     int
+	loops             int
+	stack, memory     int64 // bytes
+	limit             sim.Time
+	seed              uint64
+	tells             bool
+	question          []byte // the arguments of every call
 }
 
 func newIOPlan(v lab.Values, seed uint64) (*ioPlan, error) {
@@ -61,7 +61,7 @@ func newIOPlan(v lab.Values, seed uint64) (*ioPlan, error) {
 		connections: v.Int("n"), ramp: v.Time("ramp"), stop: v.Time("ramp") + v.Time("hold"), think: v.Time("think"),
 		requests: v.Int("requests"), idle: v.Ratio("idle"), slow: v.Ratio("slow"),
 		cpu: v.Time("cpu"), wait: v.Time("wait"), step: v.Time("step"), blocking: v.Bool("blocking"),
-		cores: v.Int("cores"), slice: v.Time("slice"), toll: v.Time("switch"),
+		cores: v.Int("cores"), slice: v.Time("slice"), switchCost: v.Time("switch"),
 		pool: v.Int("pool"), backlog: v.Int("backlog"), loops: v.Int("loops"),
 		stack: int64(v.Int("stack")) << 10, memory: int64(v.Int("memory")) << 20, limit: v.Time("limit"), seed: seed,
 	}
@@ -112,5 +112,5 @@ func (p *ioPlan) machines() int {
 }
 
 // begins is when a connection is to be dialled first: one after the other,
-// evenly, so that the time of the run is the number of connections.
+// evenly, so that their number grows in step with the time.
 func (p *ioPlan) begins(k int) sim.Time { return p.ramp * sim.Time(k) / sim.Time(p.connections) }

@@ -16,11 +16,11 @@ import "grapevine/wasm/sim"
 // and that moving to another core costs more than staying. Interrupts and the
 // kernel's own work are free.
 type processor struct {
-	slice, toll sim.Time // the longest turn; the cost of a switch
-	cores       []core
-	threads     []thread
-	free        []int // numbers of threads that ended
-	ready       fifo[int]
+	slice, switchCost sim.Time // the longest turn; the cost of a switch
+	cores             []core
+	threads           []thread
+	free              []int // numbers of threads that ended
+	ready             fifo[int]
 
 	living   int
 	switches int
@@ -57,8 +57,8 @@ const (
 	threadDecides // has had its burst; its owner is to say what comes next
 )
 
-func newProcessor(cores int, slice, toll sim.Time) *processor {
-	p := &processor{slice: max(slice, 1), toll: toll, cores: make([]core, cores)}
+func newProcessor(cores int, slice, switchCost sim.Time) *processor {
+	p := &processor{slice: max(slice, 1), switchCost: switchCost, cores: make([]core, cores)}
 	for i := range p.cores {
 		p.cores[i] = core{thread: nobody, last: nobody}
 	}
@@ -180,8 +180,8 @@ func (p *processor) take(now sim.Time, c *core, t int) {
 	if c.last != t {
 		c.last = t
 		p.switches++
-		p.switched += p.toll
-		now += p.toll
+		p.switched += p.switchCost
+		now += p.switchCost
 	}
 	p.start(now, c)
 }

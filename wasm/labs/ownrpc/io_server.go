@@ -65,7 +65,7 @@ const (
 
 // Start makes the threads that are there from the beginning.
 func (s *ioServer) Start(h *sim.Host) {
-	s.cpu, s.conns, s.armed = newProcessor(s.plan.cores, s.plan.slice, s.plan.toll), map[int]*ioConn{}, sim.Forever
+	s.cpu, s.conns, s.armed = newProcessor(s.plan.cores, s.plan.slice, s.plan.switchCost), map[int]*ioConn{}, sim.Forever
 	if s.model != ioLoop {
 		s.spawn(ioAccepts)
 	}

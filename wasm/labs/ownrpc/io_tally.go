@@ -1,10 +1,6 @@
 package ownrpc
 
-import (
-	"math/bits"
-
-	"grapevine/wasm/sim"
-)
+import "grapevine/wasm/sim"
 
 // ioTally counts what happens at and because of one server, over all of its
 // lives.
@@ -27,11 +23,11 @@ type ioTally struct {
 	threadsMax int
 	memoryMax  int64
 
-	past    ioCosts // of earlier lives
-	all     ioTimes // of every answer
-	window  ioTimes // of the answers in the present second
+	past    ioCosts     // of earlier lives
+	all     ioHistogram // of every answer
+	window  ioHistogram // of the answers in the present second
 	second  sim.Time
-	last    ioTimes // of those in the second before
+	last    ioHistogram // of those in the second before
 	slowest sim.Time
 }
 
@@ -103,53 +99,4 @@ func (t *ioTally) turn(now sim.Time) {
 	}
 	t.window.clear()
 	t.second = second
-}
-
-// ioTimes is a set of times, kept in buckets that are a sixteenth of their
-// time wide, so that any share of them can be found.
-type ioTimes struct {
-	count   int
-	buckets [ioBuckets]uint32
-}
-
-const (
-	ioBucketBits = 4
-	ioBuckets    = 32 << ioBucketBits // up to 2^32 us, more than an hour
-)
-
-func ioBucket(t sim.Time) int {
-	u := uint64(max(t, 0))
-	if u < 1<<ioBucketBits {
-		return int(u)
-	}
-	shift := bits.Len64(u) - 1 - ioBucketBits
-	return min((shift+1)<<ioBucketBits+int(u>>shift&(1<<ioBucketBits-1)), ioBuckets-1)
-}
-
-// ioBucketEnd is the longest time in a bucket.
-func ioBucketEnd(b int) sim.Time {
-	if b < 1<<ioBucketBits {
-		return sim.Time(b)
-	}
-	shift := b>>ioBucketBits - 1
-	return (sim.Time(1<<ioBucketBits|b&(1<<ioBucketBits-1))+1)<<shift - 1
-}
-
-func (s *ioTimes) add(t sim.Time) {
-	s.count++
-	s.buckets[ioBucket(t)]++
-}
-
-func (s *ioTimes) clear() { *s = ioTimes{} }
-
-// percentile returns a time that so many percent do not exceed; 0 if there are
-// none.
-func (s *ioTimes) percentile(percent int) sim.Time {
-	left := (s.count*percent + 99) / 100
-	for b, n := range s.buckets {
-		if left -= int(n); left <= 0 && s.count > 0 {
-			return ioBucketEnd(b)
-		}
-	}
-	return 0
 }

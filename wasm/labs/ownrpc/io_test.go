@@ -26,7 +26,7 @@ func openIO(t *testing.T, seed uint64, settings ...string) (*lab.Play, *ioWorld)
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &ioWorld{plan: plan, net: sim.New(seed), way: lab.Physics(v)}
+	w := &ioWorld{plan: plan, net: sim.New(seed), link: lab.Physics(v)}
 	w.build()
 	p, faults, err := lab.Open(lab.Run{Lab: &lab.Lab{ID: "io", Params: IO.Params, Build: func(lab.Values, uint64) (*lab.World, error) { return w.world(), nil }}, Seed: seed})
 	if err != nil || len(faults) > 0 {
@@ -166,7 +166,7 @@ func TestIOKnowledge(t *testing.T) {
 func TestIOPercentiles(t *testing.T) {
 	luck := rand.New(rand.NewSource(1))
 	for range 200 {
-		var times ioTimes
+		var times ioHistogram
 		var all []sim.Time
 		for range 1 + luck.Intn(300) {
 			took := sim.Time(luck.Int63n(1 << luck.Intn(33)))

@@ -145,10 +145,10 @@ func (w *ioWorld) stages(past *lab.Past, r *ioRequest, until sim.EventID) (began
 // whyStage is why a stage of a request takes from one instant until another.
 func (w *ioWorld) whyStage(past *lab.Past, number, stage int, client sim.NodeID, from, until sim.Time) lab.Causes {
 	r := w.book.of(number)
-	t, way := w.tallies[r.server], orders.Way{Past: past, Link: w.way, Port: r.client.port}
+	t, way := w.tallies[r.server], orders.Way{Past: past, Link: w.link, Port: r.client.port}
 	server := w.serverID(t)
 	causes := past.Stopped(server, from, until)
-	costs := lab.All(w.work(past), lab.If(w.plan.toll > w.plan.cpu, past.Setting("switch")))
+	costs := lab.All(w.work(past), lab.If(w.plan.switchCost > w.plan.cpu, past.Setting("switch")))
 	switch stage {
 	case ioTravels, ioReturns:
 		what, sender, receiver := lab.Say("#%d", "#%d ", number), client, server
@@ -156,7 +156,7 @@ func (w *ioWorld) whyStage(past *lab.Past, number, stage int, client sim.NodeID,
 			what, sender, receiver = lab.Say("the answer to #%d", "#%d 的应答", number), server, client
 		}
 		slow := lab.At(from, "%s is on its way for %v", "%s在路上走了 %v", what, until-from).Because(way.Length())
-		if stage == ioReturns && until-from > 2*orders.Longest(w.way) { // it has spent most of the time at its server
+		if stage == ioReturns && until-from > 2*orders.Longest(w.link) { // it has spent most of the time at its server
 			slow = lab.At(from, "%s takes %v to be encoded, written and sent", "%s经过编码、写出和传送，用了 %v", what, until-from).Because(lab.Or(causes, costs))
 		}
 		return lab.Or(way.HeldUp(what, sender, receiver, from, until), slow)
@@ -309,7 +309,7 @@ func (w *ioWorld) whyCheck(past *lab.Past, name string) lab.Causes {
 	}
 	// What takes half of the limit by itself is a cause.
 	causes = lab.All(causes, lab.If(2*w.plan.wait >= w.plan.limit, past.Setting("wait")),
-		lab.If(4*(w.way.Delay+w.way.Jitter) >= w.plan.limit, orders.Way{Past: past, Link: w.way}.Length()))
+		lab.If(4*(w.link.Delay+w.link.Jitter) >= w.plan.limit, orders.Way{Past: past, Link: w.link}.Length()))
 	if first.refused > 0 && first.whenFull.at <= at {
 		causes = lab.All(causes, w.noRoom(past, first))
 	}

@@ -34,29 +34,29 @@ func (n *numbered[T]) of(number int) *T {
 	return nil
 }
 
-// sayings know which notes are about what has a number. The notes cannot hold it: runs
-// keep their digests.
-type sayings struct {
+// noteNumbers keeps a number for some notes, such as that of the call which a note is about. In the
+// note's own value it would change the digests of released runs.
+type noteNumbers struct {
 	net   *sim.Network
-	notes numbered[saying]
+	notes numbered[noteNumber]
 }
 
-type saying struct {
+type noteNumber struct {
 	note   sim.EventID
 	number int
 }
 
-// next says what the next event, a note, is going to be about: before it, because who
-// watches the journal hears it at once.
-func (s *sayings) next(number int) sim.EventID {
+// next gives the coming note its number. Call it before the note is made: the journal's
+// watchers ask at once.
+func (s *noteNumbers) next(number int) sim.EventID {
 	id := sim.EventID(s.net.Journal.Total()) + 1
-	s.notes.add(saying{id, number})
+	s.notes.add(noteNumber{id, number})
 	return id
 }
 
 // about is the number of what a note is about, 0 if that is forgotten.
-func (s *sayings) about(e *sim.Event) int {
-	i, found := slices.BinarySearchFunc(s.notes.kept, e.ID, func(s saying, id sim.EventID) int { return int(s.note) - int(id) })
+func (s *noteNumbers) about(e *sim.Event) int {
+	i, found := slices.BinarySearchFunc(s.notes.kept, e.ID, func(s noteNumber, id sim.EventID) int { return int(s.note) - int(id) })
 	if !found {
 		return 0
 	}

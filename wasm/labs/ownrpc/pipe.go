@@ -50,7 +50,7 @@ const (
 	kindCancel
 )
 
-// kindOf says what a frame is, for the eye.
+// kindOf is the kind of the packet that carries a frame.
 func kindOf(frame []byte) uint8 {
 	f, err := rpc.ReadFrame(frame)
 	switch {

@@ -69,7 +69,7 @@ var Registry = lab.Lab{
 		lab.PeriodParam("length", 34*sim.Second, 3600*sim.Second, lab.Text{En: "Length", Zh: "时长"},
 			lab.Text{En: "How long calls are made.", Zh: "调用一共持续多久。"}),
 	}, lab.LinkParams(150*sim.Millisecond, 50*sim.Millisecond, 0)...),
-	Moments: []lab.Moment{{Note: noteListed}, {Note: noteFailed}, {Note: noteExpired, Every: true}, {Note: noteLeft, Every: true}, {Note: noteElsewhere}, {Note: noteHomeless}},
+	Moments: []lab.Moment{{Note: noteListed}, {Note: noteFailed}, {Note: noteExpired, Every: true}, {Note: noteLeft, Every: true}, {Note: noteElsewhere}, {Note: noteNoServer}},
 	Presets: []lab.Preset{
 		{ID: "ask", Label: lab.Text{En: "Ask instead of watching", Zh: "定时查询，不监听"}, Settings: lab.Settings("follow", "ask")},
 		{ID: "short-lease", Label: lab.Text{En: "A short lease", Zh: "很短的租约"},

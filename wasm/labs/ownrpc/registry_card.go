@@ -103,7 +103,7 @@ func (w *registryWorld) clientRows(c *registryClient) []lab.Row {
 	}
 	calls := lab.Row{Label: lab.Text{En: "waits for", Zh: "在等应答"}, Room: 2, Sample: callName(100)}
 	for _, o := range c.open[:min(len(c.open), maxCallNames)] {
-		calls.Cells = append(calls.Cells, lab.Cell{Text: callName(o.errand), Look: lab.Hatched, Color: lab.Blue})
+		calls.Cells = append(calls.Cells, lab.Cell{Text: callName(o.call), Look: lab.Hatched, Color: lab.Blue})
 	}
 	calls.More = len(c.open) - len(calls.Cells)
 	return []lab.Row{{Label: lab.Text{En: "its list is", Zh: "列表"}, Cells: []lab.Cell{how, age}}, list, calls}

@@ -46,9 +46,9 @@ type serverLink struct {
 
 // openCall is a call that waits for its answer.
 type openCall struct {
-	errand int // its number
+	call   int // its number in the history
 	server int
-	number uint64
+	number uint64 // on the wire
 	user   int
 	begun  sim.Time
 	tried  uint64 // one bit a server
@@ -90,7 +90,7 @@ const maxOutstanding = 4096
 func (c *registryClient) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, payload []byte) {
 	now := int64(h.Now())
 	if port == registryPort {
-		_ = c.registry.Receive(now, payload) // an error is the registry's: dropped
+		_ = c.registry.Receive(now, payload) // what cannot be read is dropped
 		c.drain(h)
 		return
 	}
@@ -128,15 +128,15 @@ func (c *registryClient) Wake(h *sim.Host, t sim.Timer) {
 // call makes a call for some user.
 func (c *registryClient) call(h *sim.Host) {
 	o := openCall{user: int(h.Rand() % uint64(c.w.plan.users)), begun: h.Now()}
-	o.errand = c.w.errands.add(errand{client: c, begun: o.begun})
+	o.call = c.w.history.add(registryCall{client: c, begun: o.begun})
 	if !c.attempt(h, o) {
-		c.w.errands.of(o.errand).fate = errandHomeless
+		c.w.history.of(o.call).fate = fateNoServer
 		if c.knew {
-			if c.w.tally.homeless == 0 {
-				c.w.tally.firstHomeless = o.errand
+			if c.w.tally.noServer == 0 {
+				c.w.tally.firstNoServer = o.call
 			}
-			c.w.tally.homeless++
-			c.w.note(h, noteHomeless, int64(o.user), o.errand)
+			c.w.tally.noServer++
+			c.w.note(h, noteNoServer, int64(o.user), o.call)
 		} else {
 			c.w.tally.early++
 		}
@@ -161,8 +161,8 @@ func (c *registryClient) attempt(h *sim.Host, o openCall) bool {
 		return false
 	}
 	o.server, o.number, c.last = s, number, s
-	c.w.attempted(now, s, o.tried != 0, o.errand)
-	if e := c.w.errands.of(o.errand); e != nil {
+	c.w.attempted(now, s, o.tried != 0, o.call)
+	if e := c.w.history.of(o.call); e != nil {
 		e.tries = append(e.tries, try{server: s, call: rpc.CallKey{Client: c.links[s].id, Number: number},
 			listed: c.w.listedBy[s], knew: c.noted, age: sim.Time(view.AgeMicros), died: c.w.died[s], registryDied: c.w.registryDied})
 	}
@@ -221,19 +221,19 @@ func (c *registryClient) returns(h *sim.Host, server int) {
 			t.byServer[server]++
 			t.waited += h.Now() - o.begun
 			t.worst = max(t.worst, h.Now()-o.begun)
-			c.ends(o.errand, errandAnswered)
+			c.ends(o.call, fateAnswered)
 		case c.w.plan.failover && c.attempt(h, o):
-			c.w.note(h, noteElsewhere, int64(server)<<16|int64(c.last), o.errand)
+			c.w.note(h, noteElsewhere, int64(server)<<16|int64(c.last), o.call)
 		default:
 			t.failed++
-			c.w.note(h, noteFailed, int64(server), o.errand)
-			c.ends(o.errand, errandFailed)
+			c.w.note(h, noteFailed, int64(server), o.call)
+			c.ends(o.call, fateFailed)
 		}
 	}
 }
 
-func (c *registryClient) ends(number int, fate errandFate) {
-	if e := c.w.errands.of(number); e != nil {
+func (c *registryClient) ends(number int, fate registryFate) {
+	if e := c.w.history.of(number); e != nil {
 		e.fate, e.answer = fate, sim.EventID(c.w.net.Journal.Total())
 	}
 }
@@ -277,7 +277,7 @@ func (c *registryClient) sent(server int, frame []byte, packet sim.EventID) {
 	if i < 0 {
 		return
 	}
-	if e := c.w.errands.of(c.open[i].errand); e != nil {
+	if e := c.w.history.of(c.open[i].call); e != nil {
 		e.tries[len(e.tries)-1].sent = packet
 	}
 }

@@ -29,7 +29,7 @@ func (k *registryNode) Start(h *sim.Host) {
 }
 
 func (k *registryNode) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, payload []byte) {
-	// An error is the sender's, and no answer is due to it.
+	// What cannot be read gets no answer.
 	_ = k.machine.Receive(int64(h.Now()), registry.Peer(uint64(from)<<16|uint64(fromPort)), payload)
 	k.drain(h)
 }

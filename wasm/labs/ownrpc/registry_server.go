@@ -25,12 +25,6 @@ type registryServer struct {
 	timer   driver.Timer
 }
 
-// The Call ID tables of everybody in the lab.
-var (
-	calculatorByFunction = mustTable(rpc.ByFunction, services.CalculatorEntries())
-	calculatorByID       = mustTable(rpc.ByID, services.CalculatorEntries())
-)
-
 func (s *registryServer) Start(h *sim.Host) {
 	p := &s.w.plan
 	s.w.died[s.member] = -1
@@ -50,7 +44,7 @@ func (s *registryServer) Start(h *sim.Host) {
 func (s *registryServer) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, payload []byte) {
 	now := int64(h.Now())
 	if port == registryPort {
-		_ = s.listing.Receive(now, payload) // an error is the registry's: dropped
+		_ = s.listing.Receive(now, payload) // what cannot be read is dropped
 		s.drain(h)
 		return
 	}

@@ -9,12 +9,12 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// errand is a call of rpc/registry, as its story needs it.
-type errand struct {
+// registryCall is a call of rpc/registry, as its story needs it.
+type registryCall struct {
 	client *registryClient // in the life in which it began
 	tries  []try
 	begun  sim.Time
-	fate   errandFate
+	fate   registryFate
 	answer sim.EventID // the arrival that ended it
 }
 
@@ -30,36 +30,36 @@ type try struct {
 	registryDied sim.Time    // when the registry had, likewise
 }
 
-type errandFate uint8
+type registryFate uint8
 
 const (
-	errandWaits errandFate = iota
-	errandAnswered
-	errandFailed
-	errandHomeless
+	fateWaits registryFate = iota
+	fateAnswered
+	fateFailed
+	fateNoServer
 )
 
 // trace tells of a call: by which list its server was found, and what became of it there.
 func (w *registryWorld) trace(number int) lab.Trace {
-	o := w.errands.of(number)
+	o := w.history.of(number)
 	if o == nil {
 		return lab.Trace{}
 	}
-	s := &errandStory{w: w, number: number}
+	s := &registryStory{w: w, number: number}
 	return lab.Trace{Fate: o.became(w), Place: strconv.Itoa(len(o.tries)), Tell: s.tell}
 }
 
-func (o *errand) became(w *registryWorld) lab.Text {
+func (o *registryCall) became(w *registryWorld) lab.Text {
 	switch {
-	case o.fate == errandHomeless:
+	case o.fate == fateNoServer:
 		return lab.Text{En: "never sent: its client's list was empty", Zh: "没有发出：客户端的列表是空的"}
-	case o.fate == errandAnswered && len(o.tries) > 1:
+	case o.fate == fateAnswered && len(o.tries) > 1:
 		return lab.Text{En: "answered by another server, after one had failed", Zh: "换了一台服务器后得到应答"}
-	case o.fate == errandAnswered:
+	case o.fate == fateAnswered:
 		return lab.Text{En: "answered", Zh: "得到了应答"}
-	case o.fate == errandFailed && o.tries[len(o.tries)-1].died >= 0:
+	case o.fate == fateFailed && o.tries[len(o.tries)-1].died >= 0:
 		return lab.Text{En: "failed: its server had crashed, and was still on the list", Zh: "失败：服务器已崩溃，却还在列表上"}
-	case o.fate == errandFailed:
+	case o.fate == fateFailed:
 		return lab.Text{En: "failed: no answer came in time", Zh: "失败：没有及时等到应答"}
 	case w.clients.Member(o.client.member) != o.client || !w.net.Up(sim.NodeID(o.client.member)):
 		return lab.Text{En: "its client has crashed", Zh: "它的客户端崩溃了"}
@@ -67,8 +67,8 @@ func (o *errand) became(w *registryWorld) lab.Text {
 	return lab.Text{En: "its client waits for the answer", Zh: "客户端在等应答"}
 }
 
-// errandStory follows a call through the journal, from cause to cause.
-type errandStory struct {
+// registryStory follows a call through the journal, from cause to cause.
+type registryStory struct {
 	w         *registryWorld
 	number    int
 	asks      []sim.EventID // its requests, with the network's copies
@@ -80,8 +80,8 @@ type errandStory struct {
 	expired   uint64 // servers whose end the registry has noticed, a bit each
 }
 
-func (s *errandStory) tell(e *sim.Event) lab.Text {
-	o := s.w.errands.of(s.number)
+func (s *registryStory) tell(e *sim.Event) lab.Text {
+	o := s.w.history.of(s.number)
 	if o == nil {
 		return lab.Text{}
 	}
@@ -93,7 +93,7 @@ func (s *errandStory) tell(e *sim.Event) lab.Text {
 	return lab.Text{}
 }
 
-func (s *errandStory) tellTry(e *sim.Event, o *errand, t *try) lab.Text {
+func (s *registryStory) tellTry(e *sim.Event, o *registryCall, t *try) lab.Text {
 	server := s.w.serverID(t.server)
 	switch e.Kind {
 	case sim.KindNote:
@@ -148,9 +148,9 @@ func (s *errandStory) tellTry(e *sim.Event, o *errand, t *try) lab.Text {
 
 // tellCrash is about crashes that explain why a server is called that is not there, and
 // about the one that ends a call.
-func (s *errandStory) tellCrash(e *sim.Event, o *errand, t *try) lab.Text {
+func (s *registryStory) tellCrash(e *sim.Event, o *registryCall, t *try) lab.Text {
 	switch {
-	case o.fate == errandWaits && e.Node == sim.NodeID(o.client.member) && e.ID > t.sent && !s.forgotten:
+	case o.fate == fateWaits && e.Node == sim.NodeID(o.client.member) && e.ID > t.sent && !s.forgotten:
 		s.forgotten = true
 		return lab.Say("crashes, and knows nothing of #%d any more", "崩溃，不再记得 #%d", s.number)
 	case e.Node == s.w.serverID(t.server) && s.works[t.server]:
@@ -164,7 +164,7 @@ func (s *errandStory) tellCrash(e *sim.Event, o *errand, t *try) lab.Text {
 	return lab.Text{}
 }
 
-func (s *errandStory) tellSent(e *sim.Event, t *try) lab.Text {
+func (s *registryStory) tellSent(e *sim.Event, t *try) lab.Text {
 	server := s.w.net.Name(e.Peer)
 	if t.died < 0 {
 		return lab.Say("sends #%d to %s, which is on its list, confirmed %v ago", "把 #%d 发给 %s：它在列表上，列表 %v 前确认过", s.number, server, t.age)
@@ -173,18 +173,18 @@ func (s *errandStory) tellSent(e *sim.Event, t *try) lab.Text {
 		s.number, server, e.At-t.died, t.age)
 }
 
-func (s *errandStory) tellLost(e *sim.Event) lab.Text {
+func (s *registryStory) tellLost(e *sim.Event) lab.Text {
 	what := lab.Say("#%d", "#%d", s.number)
 	if e.Node < s.w.registryID() {
 		what = lab.Say("the answer to #%d", "#%d 的应答", s.number)
 	}
 	switch e.Why {
 	case sim.WhyDown:
-		return lab.Text{En: "is down, and does not get " + what.En, Zh: "已停机，收不到 " + what.Zh}
+		return lab.Say("is down, and does not get %s", "已停机，收不到 %s", what)
 	case sim.WhyCut:
-		return lab.Text{En: "does not get " + what.En + ": the link is cut", Zh: "收不到 " + what.Zh + "：链路被切断"}
+		return lab.Say("does not get %s: the link is cut", "收不到 %s：链路被切断", what)
 	}
-	return lab.Text{En: "does not get " + what.En + ": it is lost on the way", Zh: "收不到 " + what.Zh + "：途中丢失"}
+	return lab.Say("does not get %s: it is lost on the way", "收不到 %s：途中丢失", what)
 }
 
 // note has a client say something about a call.
@@ -195,10 +195,10 @@ func (w *registryWorld) note(h *sim.Host, code uint16, value int64, number int) 
 
 // numberOf finds a call by what its request says, 0 if it is forgotten.
 func (w *registryWorld) numberOf(call rpc.CallKey) int {
-	for i := len(w.errands.kept) - 1; i >= 0; i-- {
-		for _, t := range w.errands.kept[i].tries {
+	for i := len(w.history.kept) - 1; i >= 0; i-- {
+		for _, t := range w.history.kept[i].tries {
 			if t.call == call {
-				return w.errands.gone + i + 1
+				return w.history.gone + i + 1
 			}
 		}
 	}

@@ -22,7 +22,7 @@ const (
 	noteMoved                   // a client: how many users
 	noteFailed                  // a client: the server
 	noteElsewhere               // a client: the server<<16 | the next one
-	noteHomeless                // a client: the user
+	noteNoServer                // a client: the user
 )
 
 // The kinds of packets: those of calls, as pipe.go has them, then the registry's.
@@ -109,7 +109,7 @@ func (w *registryWorld) world() *lab.World {
 func (w *registryWorld) nameClients(fields []field.Field) {
 	for i := range fields {
 		f := &fields[i]
-		errand := w.numberIn(f.Value)
+		call := w.numberIn(f.Value)
 		number := f.Value
 		if f.Name != "client" {
 			_, number, _ = strings.Cut(f.Value, " of client ")
@@ -117,8 +117,8 @@ func (w *registryWorld) nameClients(fields []field.Field) {
 		if n, err := strconv.ParseUint(number, 10, 64); err == nil && n>>32 > 0 && int(n>>16&0xffff) < w.plan.clients {
 			f.Value += " (client/" + strconv.Itoa(int(n>>16&0xffff)) + ")"
 		}
-		if errand > 0 {
-			f.Value += ": #" + strconv.Itoa(errand)
+		if call > 0 {
+			f.Value += ": #" + strconv.Itoa(call)
 		}
 		w.nameClients(f.Children)
 	}
@@ -215,10 +215,9 @@ func (w *registryWorld) say(e *sim.Event) lab.Text {
 		return lab.Say("takes server/%d off the list: its lease ended", "把 server/%d 移出列表：租约到期", e.Value)
 	case noteStanding:
 		words := standingWords[e.Value&0xff]
-		return lab.Text{En: "registration: " + words.En, Zh: "注册状态：" + words.Zh}
+		return lab.Say("registration: %s", "注册状态：%s", words)
 	case noteKnows:
-		words := knowledgeWords[e.Value>>16]
-		return lab.Text{En: "has a list of " + strconv.FormatInt(e.Value&0xffff, 10) + ", " + words.En, Zh: "列表上有 " + strconv.FormatInt(e.Value&0xffff, 10) + " 台服务器（" + words.Zh + "）"}
+		return lab.Say("has a list of %d, %s", "列表上有 %d 台服务器（%s）", e.Value&0xffff, knowledgeWords[e.Value>>16])
 	case noteMissed:
 		return lab.Say("notices that it missed a change (%d), and asks", "发现漏了变更（%d 个），去问", e.Value)
 	case noteMoved:
@@ -232,67 +231,4 @@ func (w *registryWorld) say(e *sim.Event) lab.Text {
 		return lab.Say("gets no answer to #%d from server/%d: tries server/%d", "调用 #%d 没有得到 server/%d 的应答：改试 server/%d", w.said.about(e), e.Value>>16, e.Value&0xffff)
 	}
 	return lab.Say("has nobody to call for #%d", "没有服务器可以执行 #%d", w.said.about(e))
-}
-
-func (w *registryWorld) inspect(node sim.NodeID) []lab.Fact {
-	c, k, s := w.split(node)
-	switch {
-	case c != nil:
-		return w.inspectClient(c)
-	case k != nil:
-		return w.inspectRegistry(k)
-	case s != nil:
-		return []lab.Fact{
-			{Label: lab.Text{En: "registration", Zh: "注册状态"}, Value: standingWords[s.listing.Standing()]},
-			{Label: lab.Text{En: "life", Zh: "第几次启动"}, Value: lab.Plain(strconv.FormatUint(w.lives[s.member], 10))},
-			{Label: lab.Text{En: "calls being executed", Zh: "正在执行的调用"}, Value: lab.Plain(strconv.Itoa(s.busy()))},
-			{Label: lab.Text{En: "calls executed", Zh: "执行过的调用"}, Value: lab.Plain(strconv.Itoa(s.ran))},
-		}
-	}
-	return nil
-}
-
-func (w *registryWorld) inspectRegistry(k *registryNode) []lab.Fact {
-	entries, version := k.machine.Entries(serviceName)
-	list := lab.Fact{Label: lab.Text{En: "instances", Zh: "实例"}}
-	for _, e := range entries {
-		list.Parts = append(list.Parts, lab.Fact{Label: lab.Plain(e.ID),
-			Value: lab.Say("lease ends in %v, weight %d, life %d", "租约还剩 %v，权重 %d，第 %d 次启动", max(sim.Time(e.Until)-w.net.Now(), 0), e.Weight, e.Life)})
-	}
-	return []lab.Fact{
-		{Label: lab.Text{En: "service", Zh: "服务"}, Value: lab.Plain(serviceName)},
-		{Label: lab.Text{En: "version", Zh: "版本"}, Value: lab.Plain(version.String())},
-		{Label: lab.Text{En: "watches", Zh: "监听者"}, Value: lab.Plain(strconv.Itoa(k.machine.Watches()))},
-		list,
-	}
-}
-
-func (w *registryWorld) inspectClient(c *registryClient) []lab.Fact {
-	view, _ := c.registry.View(int64(w.net.Now()), serviceName)
-	knowledge := lab.Fact{Label: lab.Text{En: "knowledge", Zh: "列表状态"}, Value: knowledgeWords[view.Knowledge]}
-	if view.Knowledge == registry.Ignorant {
-		return []lab.Fact{knowledge}
-	}
-	list := lab.Fact{Label: lab.Text{En: "list", Zh: "列表"}}
-	for _, i := range view.Instances {
-		if s := w.serverAt(i.Address); s >= 0 {
-			l := &c.links[s]
-			list.Parts = append(list.Parts, lab.Fact{Label: lab.Plain(i.ID),
-				Value: lab.Say("calls: %d, open: %d", "调用 %d 次，%d 次未返回", l.calls, l.active)})
-		}
-	}
-	told := lab.Text{En: "one that knows everybody", Zh: "列表完整的"}
-	if view.Young {
-		told = lab.Text{En: "a young one: others are kept", Zh: "刚启动的：其余的先留着"}
-		if w.plan.believe {
-			told = lab.Text{En: "a young one: believed", Zh: "刚启动的：照样相信"}
-		}
-	}
-	return []lab.Fact{
-		{Label: lab.Text{En: "the registry was", Zh: "告知它的注册中心是"}, Value: told},
-		knowledge,
-		{Label: lab.Text{En: "true for certain", Zh: "确认于"}, Value: lab.Say("%v ago", "%v 前", sim.Time(view.AgeMicros))},
-		{Label: lab.Text{En: "version", Zh: "版本"}, Value: lab.Plain(view.Version.String())},
-		list,
-	}
 }

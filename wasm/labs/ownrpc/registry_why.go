@@ -15,7 +15,7 @@ func (w *registryWorld) reasons() lab.Reasons {
 
 // call is the last try of a call that was sent before an event, or of all; nil if it is forgotten.
 func (w *registryWorld) call(past *lab.Past, number int, before *sim.Event) (c *orders.Call, t *try) {
-	o := w.errands.of(number)
+	o := w.history.of(number)
 	for i := 0; o != nil && i < len(o.tries); i++ {
 		if before == nil || o.tries[i].sent < before.ID {
 			t = &o.tries[i]
@@ -50,16 +50,16 @@ func (w *registryWorld) listedStill(past *lab.Past, c *orders.Call, t *try) lab.
 	if t.died < 0 {
 		return nil
 	}
-	keeper, sent := w.registryID(), past.Find(t.sent)
-	off := past.Last(sent, orders.About(keeper, t.server, noteListed, noteLeft, noteExpired))
+	registryID, sent := w.registryID(), past.Find(t.sent)
+	off := past.Last(sent, orders.About(registryID, t.server, noteListed, noteLeft, noteExpired))
 	if off != nil && off.Code == noteListed {
 		off = nil
 	}
-	forgot := orders.Forgot(past, keeper, off, sent)
+	forgot := orders.Forgot(past, registryID, off, sent)
 	var causes lab.Causes
-	switch stopped := past.Stopped(keeper, t.died, c.Sent); {
+	switch stopped := past.Stopped(registryID, t.died, c.Sent); {
 	case off != nil && forgot == nil:
-		causes = past.Between(c.Client, keeper, off.At, c.Sent)
+		causes = past.Between(c.Client, registryID, off.At, c.Sent)
 		if !w.plan.watch || causes != nil {
 			causes = lab.All(causes, past.Setting("refresh"))
 		}
@@ -85,16 +85,16 @@ func (w *registryWorld) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	if e.Kind != sim.KindNote {
 		return nil
 	}
-	keeper := w.registryID()
+	registryID := w.registryID()
 	switch e.Code {
 	case noteExpired:
 		late := w.firstBeatLate(past, e)
 		anyway := 2*w.plan.link.Delay+w.plan.heartbeat >= w.plan.lease // it is late without any fault
 		return lab.At(e.At, "no heartbeat has come for a whole lease", "整整一个租约期都没有收到心跳").
-			Because(lab.Or(lab.If(anyway, late), past.Silence(keeper, w.serverID(int(e.Value)), e.At), late), past.Setting("lease"))
+			Because(lab.Or(lab.If(anyway, late), past.Silence(registryID, w.serverID(int(e.Value)), e.At), late), past.Setting("lease"))
 	case noteStanding:
 		if e.Value&0xff == int64(registry.Doubtful) {
-			return past.Silence(e.Node, keeper, e.At)
+			return past.Silence(e.Node, registryID, e.At)
 		}
 	case noteKnows:
 		return w.whyKnows(past, e)
@@ -110,7 +110,7 @@ func (w *registryWorld) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		if c, t := w.call(past, w.said.about(e), e); c != nil {
 			return lab.All(c.TimedOut("timeout"), w.listedStill(past, c, t), past.Setting("failover"))
 		}
-	case noteHomeless:
+	case noteNoServer:
 		return past.Event(w.lastChange(past, e, 0))
 	}
 	return nil
@@ -153,20 +153,20 @@ func (w *registryWorld) lastChange(past *lab.Past, e *sim.Event, length int64) (
 }
 
 func (w *registryWorld) whyKnows(past *lab.Past, e *sim.Event) lab.Causes {
-	keeper, length := w.registryID(), e.Value&0xffff
+	registryID, length := w.registryID(), e.Value&0xffff
 	before := past.Last(e, lab.Noted(e.Node, noteKnows))
 	switch {
 	case e.Value>>16 == int64(registry.Stale):
-		return lab.At(e.At, "the registry has not confirmed its list for too long", "注册中心太久没有确认它的列表").Because(past.Silence(e.Node, keeper, e.At))
+		return lab.At(e.At, "the registry has not confirmed its list for too long", "注册中心太久没有确认它的列表").Because(past.Silence(e.Node, registryID, e.At))
 	case e.Value>>16 == int64(registry.Behind):
 		return past.Event(past.Last(e, lab.Noted(e.Node, noteMissed)))
 	case before == nil || before.Value&0xffff == length || past.Crashes(e.Node, before.At, e.At) != nil:
 		return nil
 	case before.Value&0xffff < length:
-		return past.Event(past.Last(e, lab.Noted(keeper, noteListed)))
+		return past.Event(past.Last(e, lab.Noted(registryID, noteListed)))
 	}
-	off := past.Last(e, lab.Noted(keeper, noteLeft, noteExpired))
-	forgot := orders.Forgot(past, keeper, off, e)
+	off := past.Last(e, lab.Noted(registryID, noteLeft, noteExpired))
+	forgot := orders.Forgot(past, registryID, off, e)
 	switch {
 	case forgot == nil:
 		return past.Event(off)
@@ -175,25 +175,25 @@ func (w *registryWorld) whyKnows(past *lab.Past, e *sim.Event) lab.Causes {
 	}
 	var kept lab.Causes
 	for i := range w.plan.servers {
-		if past.Last(e, lab.During(forgot[0].At, e.At, orders.About(keeper, i, noteListed))) == nil {
-			kept = lab.All(kept, past.Between(w.serverID(i), keeper, forgot[0].At+1, e.At))
+		if past.Last(e, lab.During(forgot[0].At, e.At, orders.About(registryID, i, noteListed))) == nil {
+			kept = lab.All(kept, past.Between(w.serverID(i), registryID, forgot[0].At+1, e.At))
 		}
 	}
 	return lab.All(forgot, lab.At(e.At, "not all have done so within a lease", "过了一个租约期，仍有服务器没来注册").Because(kept, past.Setting("lease")))
 }
 
 func (w *registryWorld) whyMessage(past *lab.Past, number int) lab.Causes {
-	o := w.errands.of(number)
+	o := w.history.of(number)
 	if o == nil {
 		return nil
 	}
 	said := past.Last(nil, func(e *sim.Event) bool { return e.Kind == sim.KindNote && w.said.about(e) == number })
 	switch c, t := w.call(past, number, nil); {
-	case o.fate == errandHomeless && said == nil:
+	case o.fate == fateNoServer && said == nil:
 		return lab.At(o.begun, "its client has not heard of any server yet", "客户端还没有得知任何服务器").Because(w.untold(past, sim.NodeID(o.client.member), o.begun))
-	case c != nil && o.fate == errandWaits:
+	case c != nil && o.fate == fateWaits:
 		return lab.All(c.Unanswered(), w.listedStill(past, c, t), past.Event(said))
-	case c != nil && c.Done != nil && o.fate == errandAnswered:
+	case c != nil && c.Done != nil && o.fate == fateAnswered:
 		return lab.All(past.Event(said), orders.Worked(past, c.Done, c.Began.At, c.Order, c.Work))
 	case said == nil:
 		return past.Told(past.Find(o.answer))
@@ -213,21 +213,21 @@ func (w *registryWorld) untold(past *lab.Past, client sim.NodeID, at sim.Time) l
 
 func (w *registryWorld) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
 	c, k, s := w.split(node)
-	keeper, now := w.registryID(), past.Now()
+	registryID, now := w.registryID(), past.Now()
 	switch state := w.state(node); {
 	case k != nil && state == registryStale:
-		return lab.At(0, "it has run for less than a lease: some servers may not have been heard yet", "它启动还不到一个租约期，可能还有服务器没来注册").Because(orders.Forgot(past, keeper, nil, nil), past.Setting("lease"))
+		return lab.At(0, "it has run for less than a lease: some servers may not have been heard yet", "它启动还不到一个租约期，可能还有服务器没来注册").Because(orders.Forgot(past, registryID, nil, nil), past.Setting("lease"))
 	case k != nil:
 		return orders.KeepsList()
 	case state == registryStale:
 		return past.Event(past.Last(nil, lab.Noted(node, noteKnows, noteMissed)))
 	case state == registryUnlisted:
 		if standing := s.listing.Standing(); standing != registry.Leaving && standing != registry.Gone {
-			return lab.At(0, "the registry has not confirmed that it is listed", "注册中心还没有确认它在列表上").Because(past.Silence(node, keeper, now))
+			return lab.At(0, "the registry has not confirmed that it is listed", "注册中心还没有确认它在列表上").Because(past.Silence(node, registryID, now))
 		}
 		return past.Told(orders.Left(past, node, nil))
 	case state == registryBusy && c != nil:
-		return orders.Awaits(c.open[0].errand-1, c.open[0].begun, w.whyMessage(past, c.open[0].errand))
+		return orders.Awaits(c.open[0].call-1, c.open[0].begun, w.whyMessage(past, c.open[0].call))
 	case state == registryBusy:
 		return lab.At(0, "calls have come that it has not finished: %d", "它收到的调用还有 %d 个没做完", s.busy()).Because(w.work(past, s.member))
 	case c != nil && c.length == 0:

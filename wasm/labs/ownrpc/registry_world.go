@@ -17,15 +17,15 @@ type registryWorld struct {
 	plan     registryPlan
 	net      *sim.Network
 	clients  *sim.Hosts[*registryClient]
-	registry mortalRegistry
-	servers  mortalServers
+	registry registryRole
+	servers  serversRole
 	// By server: when it crashed, -1 while it is up; and its lives.
 	died  []sim.Time
 	lives []uint64
 	tally registryTally
 	// For the stories of calls.
-	errands      numbered[errand]
-	said         sayings
+	history      numbered[registryCall]
+	said         noteNumbers
 	listedBy     []sim.EventID // by server: the registry's note that it is on the list
 	registryDied sim.Time      // when the registry crashed, -1 while it is up
 }
@@ -47,7 +47,7 @@ type registryTally struct {
 	begun, answered, failed int
 	toDead, deadest         int      // attempts that went to a server that was down; the call for which it had been so the longest
 	elsewhere               int      // attempts after the first of a call
-	homeless, firstHomeless int      // calls for which a client that once had addresses had none; the number of the first
+	noServer, firstNoServer int      // calls for which a client that once had addresses had none; the number of the first
 	early                   int      // calls of clients that had never had an address
 	deadFor                 sim.Time // the longest that a server had been down when it was called
 	byServer                []int    // calls answered
@@ -75,8 +75,8 @@ func (w *registryWorld) build(seed uint64) *lab.World {
 	w.net = sim.New(seed)
 	w.said.net = w.net
 	w.clients = sim.NewHosts(p.clients, func(member int) *registryClient { return newRegistryClient(w, member) })
-	w.registry = mortalRegistry{sim.NewHosts(1, func(int) *registryNode { return &registryNode{w: w} }), w}
-	w.servers = mortalServers{sim.NewHosts(p.servers, func(member int) *registryServer { return &registryServer{w: w, member: member} }), w}
+	w.registry = registryRole{sim.NewHosts(1, func(int) *registryNode { return &registryNode{w: w} }), w}
+	w.servers = serversRole{sim.NewHosts(p.servers, func(member int) *registryServer { return &registryServer{w: w, member: member} }), w}
 	roles := []sim.RoleID{
 		w.net.AddRole("client", p.clients, w.clients),
 		w.net.AddRole("registry", 1, w.registry),
@@ -90,23 +90,23 @@ func (w *registryWorld) build(seed uint64) *lab.World {
 	return w.world()
 }
 
-// mortalServers notes when a server dies: to be counted, nobody else knows.
-type mortalServers struct {
+// serversRole notes when a server crashes, for the measures: no node learns of it this way.
+type serversRole struct {
 	*sim.Hosts[*registryServer]
 	w *registryWorld
 }
 
 // Crash is called when one dies.
-func (m mortalServers) Crash(member int) { m.w.died[member] = m.w.net.Now() }
+func (m serversRole) Crash(member int) { m.w.died[member] = m.w.net.Now() }
 
-// mortalRegistry notes when the registry does.
-type mortalRegistry struct {
+// registryRole notes when the registry crashes.
+type registryRole struct {
 	*sim.Hosts[*registryNode]
 	w *registryWorld
 }
 
 // Crash is called when it dies.
-func (m mortalRegistry) Crash(int) { m.w.registryDied = m.w.net.Now() }
+func (m registryRole) Crash(int) { m.w.registryDied = m.w.net.Now() }
 
 func (w *registryWorld) registryID() sim.NodeID    { return sim.NodeID(w.plan.clients) }
 func (w *registryWorld) serverID(i int) sim.NodeID { return sim.NodeID(w.plan.clients + 1 + i) }

@@ -97,10 +97,10 @@ func buildSemantics(v lab.Values, seed uint64) (*lab.World, error) {
 		client: rpc.ClientConfig{Semantics: semantics, TimeoutMicros: int64(max(v.Time("timeout"), 1)), MaxAttempts: v.Int("attempts")},
 		server: rpc.ServerConfig{Semantics: semantics, Duplicates: rpc.DuplicateLimits{
 			MaxEntries: v.Int("entries"), ExpiryMicros: int64(max(v.Time("expiry"), 1)), WhenFull: full}},
-		callerTable: always(mustTable(rpc.ByFunction, services.CounterEntries())),
-		calleeTable: always(mustTable(rpc.ByID, services.CounterEntries())),
+		callerTable: mustTable(rpc.ByFunction, services.CounterEntries()),
+		calleeTable: mustTable(rpc.ByID, services.CounterEntries()),
 		next:        increment,
-		program:     func(c *callee) rpc.Stub { return services.CounterServer{Counter: counter{&w.lives[c.member]}} },
+		program:     func(c *callee) rpc.Stub { return services.CounterServer{Counter: counter{&w.disks[c.member]}} },
 		durable:     semantics == rpc.ExactlyOnce,
 		shows:       shows{counter: true, replies: semantics == rpc.AtMostOnce || semantics == rpc.ExactlyOnce},
 	}
@@ -150,13 +150,13 @@ func requestsOutlast(v lab.Values, script []lab.Action) bool {
 		transportOf(v) != rpc.OverDatagram && orders.EndedEarly(v, script, v.Time("timeout"))
 }
 
-// counter is the server: it counts on its disk, so to say, for a crash would
+// counter is the server: it counts on its disk, for a crash would
 // otherwise hide how often it was told to.
-type counter struct{ life *life }
+type counter struct{ disk *disk }
 
-func (c counter) Add(by int64) (int64, error) { c.life.counter += by; return c.life.counter, nil }
-func (c counter) Get() (int64, error)         { return c.life.counter, nil }
-func (c counter) Reset() error                { c.life.counter = 0; return nil }
+func (c counter) Add(by int64) (int64, error) { c.disk.counter += by; return c.disk.counter, nil }
+func (c counter) Get() (int64, error)         { return c.disk.counter, nil }
+func (c counter) Reset() error                { c.disk.counter = 0; return nil }
 
 func increment(member, n int) call {
 	return call{

@@ -2,7 +2,6 @@ package ownrpc
 
 import (
 	"grapevine/protocols/rpc"
-	"grapevine/protocols/rpc/services"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -56,10 +55,10 @@ func buildTransport(v lab.Values, seed uint64) (*lab.World, error) {
 		slow:        map[string]sim.Time{"Calculator.divide": v.Time("slow")},
 		client:      rpc.ClientConfig{Semantics: rpc.ExactlyOnce, MaxAttempts: 20},
 		server:      rpc.ServerConfig{Semantics: rpc.ExactlyOnce, Duplicates: rpc.DuplicateLimits{ExpiryMicros: int64(repliesKept)}},
-		callerTable: always(mustTable(rpc.ByFunction, services.CalculatorEntries())),
-		calleeTable: always(mustTable(rpc.ByID, services.CalculatorEntries())),
+		callerTable: calculatorByFunction,
+		calleeTable: calculatorByID,
 		next:        sum,
-		program:     func(*callee) rpc.Stub { return services.CalculatorServer{Calculator: calculator{}} },
+		program:     calculatorStub,
 		shows:       shows{replies: true, waits: true},
 	}}
 	p := &w.plan
@@ -90,7 +89,7 @@ func transportTimes(v lab.Values, turns sim.Time) (timeout, end sim.Time) {
 	if transportOf(v) == rpc.OverDatagram {
 		return 2 * round, end
 	}
-	// A stream repeats what is lost by itself; the client asks again only when all hope is gone.
+	// A stream repeats what is lost by itself; the client asks again only after a very long wait.
 	return max(10*round, 10*sim.Second, turns*round*3/2), end
 }
 

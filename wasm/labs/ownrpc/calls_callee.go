@@ -54,18 +54,18 @@ const (
 const timerThread = driver.TimersOwn
 
 func (c *callee) Start(h *sim.Host) {
-	p, life := &c.w.plan, &c.w.lives[c.member]
-	life.boots++
+	p, disk := &c.w.plan, &c.w.disks[c.member]
+	disk.boots++
 	config := p.server
-	c.table = p.calleeTable(c.member)
-	if life.upgraded {
-		c.table = p.upgraded(c.member)
+	c.table = p.calleeTable
+	if disk.upgraded {
+		c.table = p.upgraded
 	}
-	config.Boot, config.Table, config.Steps = life.boots, c.table, true
+	config.Boot, config.Table, config.Steps = disk.boots, c.table, true
 	c.machine = rpc.NewServer(config)
-	if life.kept != nil {
+	if disk.kept != nil {
 		// What was kept was written by Save and fits the same limits.
-		_ = c.machine.Load(int64(h.Now()), life.kept)
+		_ = c.machine.Load(int64(h.Now()), disk.kept)
 	}
 	c.stub = p.program(c)
 	c.pipes = map[uint64]*pipe{}
@@ -213,7 +213,7 @@ func (c *callee) advance(h *sim.Host, i int) {
 			r.frames = append(r.frames, addressed{to, slices.Clone(frame)})
 		}
 		if c.w.plan.durable {
-			c.w.lives[c.member].kept = c.machine.Save(nil)
+			c.w.disks[c.member].kept = c.machine.Save(nil)
 		}
 		r.step = packing
 		h.Note(noteRan, c.w.ran(r.event))
@@ -263,8 +263,8 @@ func (r calleeRole) Order(ctx *sim.Ctx, _ []string) {
 }
 
 func (c *callee) upgrade(h *sim.Host) {
-	c.w.lives[c.member].upgraded = true
-	c.table = c.w.plan.upgraded(c.member)
+	c.w.disks[c.member].upgraded = true
+	c.table = c.w.plan.upgraded
 	c.machine.SetTable(c.table)
 	h.Note(noteUpgrades, int64(c.table.Len()))
 }

@@ -9,7 +9,7 @@ import (
 
 // caller is a client: a program of a few tasks, its stub, and its network
 // service. Each task calls one function after the other and is suspended
-// while its call is away, as it would be if the function were at home.
+// while its call is away, as it would be if the function were local.
 type caller struct {
 	w       *calls
 	member  int
@@ -27,12 +27,12 @@ type caller struct {
 type task struct {
 	step  callPhase
 	place int // of its present call in the history
-	done  outcomeOf
+	done  returnValue
 }
 
-// outcomeOf is what the stub found out about a reply, and tells the program
+// returnValue is what the stub found out about a reply, and tells the program
 // when it has read it.
-type outcomeOf struct {
+type returnValue struct {
 	text string
 	err  *rpc.Error
 }
@@ -63,7 +63,7 @@ func (c *caller) Start(h *sim.Host) {
 	c.id = uint64(h.Ctx().Epoch())<<16 | uint64(c.member)
 	c.tasked = map[rpc.CallKey]int{}
 	config := p.client
-	config.ID, config.Seed, config.Table, config.Steps = c.id, h.Rand(), p.callerTable(c.member), true
+	config.ID, config.Seed, config.Table, config.Steps = c.id, h.Rand(), p.callerTable, true
 	c.machine = rpc.NewClient(config)
 	c.tasks = make([]task, p.tasks)
 	done := &c.w.progress[c.member]
@@ -210,7 +210,7 @@ func (c *caller) advance(h *sim.Host, i int) {
 		number, err := o.call.begin(c.machine, int64(h.Now()))
 		if err != nil {
 			c.lookup = rpc.Lookup{}
-			c.finish(h, i, outcomeOf{err: asError(err)})
+			c.finish(h, i, returnValue{err: asError(err)})
 			return
 		}
 		key := rpc.CallKey{Client: c.id, Number: number}
@@ -224,7 +224,7 @@ func (c *caller) advance(h *sim.Host, i int) {
 }
 
 // finish gives the program what its call returned.
-func (c *caller) finish(h *sim.Host, i int, done outcomeOf) {
+func (c *caller) finish(h *sim.Host, i int, done returnValue) {
 	p, t := &c.w.plan, &c.tasks[i]
 	c.w.end(h.Now(), t.place, done)
 	t.step = resting
@@ -274,7 +274,7 @@ func (c *caller) returned(h *sim.Host, e rpc.Event) {
 	}
 	delete(c.tasked, e.Call)
 	t := &c.tasks[i]
-	t.done = outcomeOf{err: e.Err}
+	t.done = returnValue{err: e.Err}
 	if e.Err == nil {
 		c.w.arrived(h.Now(), c.w.history[t.place].replied, int(t.place))
 		text, err := c.w.history[t.place].call.result(e)

@@ -23,11 +23,10 @@ type calls struct {
 	places   map[rpc.CallKey]int // in the history, also of calls whose caller has crashed since; only looked up
 	progress []progress          // by caller
 	finished int                 // tasks that have made all their calls
-	// lives are what callees keep over a crash, by member.
-	lives []life
-	tally tally
-	// refusals have, as their numbers, the codes of the notes in which servers refuse.
-	refusals sayings
+	disks    []disk              // by callee
+	tally    tally
+	// refusals has the rpc.Code of each note in which a server refuses a call.
+	refusals noteNumbers
 	doings   lab.Doings
 }
 
@@ -66,18 +65,17 @@ type plan struct {
 	each             int      // how many calls a caller's task makes
 	client           rpc.ClientConfig
 	server           rpc.ServerConfig
-	// tables make a member's Call ID table.
-	callerTable func(member int) *rpc.Table
-	calleeTable func(member int) *rpc.Table
+	// The Call ID tables of the two ends.
+	callerTable, calleeTable *rpc.Table
 	// next says what a caller calls: the n-th call of its run.
 	next func(member, n int) call
 	// slow is how long a function runs that takes longer than execute.
 	slow map[string]sim.Time
 	// program makes the server stub over a server's functions, in one of its lives.
 	program func(c *callee) rpc.Stub
-	// upgraded makes the table that a callee uses from the order "upgrade" on;
+	// upgraded is the table that a callee uses from the order "upgrade" on;
 	// nil if there is none.
-	upgraded func(member int) *rpc.Table
+	upgraded *rpc.Table
 	durable  bool // the duplicate table survives a crash
 	shows    shows
 }
@@ -89,7 +87,7 @@ type call struct {
 	// begin is the client stub's method, result what it makes of the reply.
 	begin  func(c *rpc.Client, now int64) (number uint64, err error)
 	result func(e rpc.Event) (string, error)
-	expect string // what a call at home would return; "" if that depends on what else was called
+	expect string // what a local call would return; "" if that depends on what else was called
 }
 
 // outcome is what became of a call.
@@ -133,8 +131,8 @@ func (p *progress) dialled(at sim.Time) dial {
 	return dial{}
 }
 
-// life is what a callee has on its disk, so to say.
-type life struct {
+// disk is what a callee keeps over a crash.
+type disk struct {
 	boots    uint64
 	counter  int64
 	kept     []byte // the duplicate table, if it is durable
@@ -145,7 +143,7 @@ type life struct {
 type tally struct {
 	begun, returned, failed int
 	executed, again, wrong  int // again: executions of a call that had been executed before; wrong: of another function
-	untrue                  int // results other than a call at home would have given
+	untrue                  int // results other than a local call would have given
 	repeated, ignored       int // duplicates: answered from the table, or of a call still running
 	resent                  int
 	waited                  sim.Time // of calls that returned, from begin to return
@@ -163,7 +161,7 @@ func (w *calls) build(seed uint64, end sim.Time) *lab.World {
 	w.net = sim.New(seed)
 	w.refusals.net = w.net
 	w.places = map[rpc.CallKey]int{}
-	w.lives = make([]life, p.callees)
+	w.disks = make([]disk, p.callees)
 	w.progress = make([]progress, p.callers)
 	for i := range w.progress {
 		w.progress[i].made = make([]int, p.tasks)
@@ -199,7 +197,7 @@ func (w *calls) begin(now sim.Time, member, task int) int {
 }
 
 // end writes down what a program got of its call.
-func (w *calls) end(now sim.Time, place int, done outcomeOf) {
+func (w *calls) end(now sim.Time, place int, done returnValue) {
 	o := &w.history[place]
 	o.over, o.ended, o.result, o.err = true, now, done.text, done.err
 	if done.err != nil {
@@ -263,7 +261,7 @@ func (w *calls) ran(e rpc.Event) int64 {
 // over reports whether every program has made all of its calls.
 func (w *calls) over() bool { return w.finished == w.plan.callers*w.plan.tasks }
 
-// place finds a call in the history; -1 if it is not from here (the bridge).
+// place finds a call in the history; -1 for one from outside.
 func (w *calls) place(key rpc.CallKey) int64 {
 	if i, ok := w.places[key]; ok {
 		return int64(i)
