@@ -6,9 +6,6 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// luckUpdates is the purpose of the luck that says who updates which key.
-const luckUpdates = 102
-
 // AntiEntropy is the lab gossip/anti-entropy: nodes compare everything they
 // have until all agree, which also fills the store of one that joins empty.
 var AntiEntropy = lab.Lab{

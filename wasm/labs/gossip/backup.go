@@ -128,7 +128,7 @@ func buildBackup(v lab.Values, seed uint64) (*lab.World, error) {
 	if keepers > n {
 		return nil, lab.Say("keepers=%d, but there are only n=%d nodes", "保管节点数 keepers=%d，可是一共只有 n=%d 个节点", keepers, n)
 	}
-	b := &backed{backedConfig: backedConfig{nodes: n, period: v.Time("period"), backup: v.Time("backup"), certificates: v.Bool("certificates")}}
+	b := &backupRole{backupConfig: backupConfig{nodes: n, period: v.Time("period"), backup: v.Time("backup"), certificates: v.Bool("certificates")}}
 	b.members = make([]gossip.Replica, n)
 	for i := range b.members {
 		b.members[i] = gossip.Replica{Interest: v.Int("k"), Again: v.Bool("again"), Store: gossip.Store{Retention: gossip.Retention{

@@ -8,7 +8,7 @@ import (
 )
 
 // metrics measures from the last write or deletion on: how long until the nodes had it.
-func (b *backed) metrics(net *sim.Network) []lab.Metric {
+func (b *backupRole) metrics(net *sim.Network) []lab.Metric {
 	var sum, last, reached int64
 	for i := range b.nodesNow {
 		if now := &b.nodesNow[i]; now.right {

@@ -10,23 +10,23 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// backed is the role of nodes that spread rumours about one key, and compare their
+// backupRole is the role of nodes that spread rumours about one key, and compare their
 // stores from time to time. What they have is on their disks: it outlasts a crash.
 //
 // Beside the stores it keeps the books for views and checks: what was really written
 // and deleted last, and who has it so.
-type backed struct {
-	backedConfig
-	backedState
+type backupRole struct {
+	backupConfig
+	backupState
 }
 
-type backedConfig struct {
+type backupConfig struct {
 	nodes          int
 	period, backup sim.Time
 	certificates   bool
 }
 
-type backedState struct {
+type backupState struct {
 	members  []gossip.Replica
 	nodesNow []nodeNow
 
@@ -85,7 +85,7 @@ const (
 )
 
 // Start begins a node's life with what is on its disk.
-func (b *backed) Start(ctx *sim.Ctx) {
+func (b *backupRole) Start(ctx *sim.Ctx) {
 	m := ctx.Member()
 	if now := &b.nodesNow[m]; now.down {
 		now.down = false
@@ -108,7 +108,7 @@ func (b *backed) Start(ctx *sim.Ctx) {
 }
 
 // Crash takes a node out of the books. It forgets what it was spreading.
-func (b *backed) Crash(m int) {
+func (b *backupRole) Crash(m int) {
 	now := &b.nodesNow[m]
 	b.members[m].Cool()
 	b.living--
@@ -123,14 +123,11 @@ func (b *backed) Crash(m int) {
 }
 
 // Wake tells one other node what is hot, or compares stores with one.
-func (b *backed) Wake(ctx *sim.Ctx, t sim.Timer) {
+func (b *backupRole) Wake(ctx *sim.Ctx, t sim.Timer) {
 	m := ctx.Member()
 	r := &b.members[m]
 	r.Age(uint64(ctx.Now()))
-	to := ctx.Intn(b.nodes - 1)
-	if to >= m {
-		to++
-	}
+	to := partner(ctx, b.nodes, nil)
 	if t == timerTell {
 		ctx.After(b.period, timerTell)
 		r.Tell()
@@ -143,7 +140,7 @@ func (b *backed) Wake(ctx *sim.Ctx, t sim.Timer) {
 }
 
 // Deliver hands a message to the machine and sends the answers.
-func (b *backed) Deliver(ctx *sim.Ctx, p sim.Packet) {
+func (b *backupRole) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	m := ctx.Member()
 	b.members[m].Age(uint64(ctx.Now()))
 	if b.members[m].Receive(p.Payload) != nil {
@@ -155,7 +152,7 @@ func (b *backed) Deliver(ctx *sim.Ctx, p sim.Packet) {
 
 // drain sends what the machine has to say, and notes what it has learnt: compared says
 // that a comparison brought it.
-func (b *backed) drain(ctx *sim.Ctx, m int, to sim.NodeID, compared bool) {
+func (b *backupRole) drain(ctx *sim.Ctx, m int, to sim.NodeID, compared bool) {
 	r := &b.members[m]
 	for o, ok := r.Output(); ok; o, ok = r.Output() {
 		if o.Count > 0 {
@@ -174,7 +171,7 @@ func (b *backed) drain(ctx *sim.Ctx, m int, to sim.NodeID, compared bool) {
 	}
 }
 
-func (b *backed) learnt(ctx *sim.Ctx, m int, n gossip.News, compared bool) {
+func (b *backupRole) learnt(ctx *sim.Ctx, m int, n gossip.News, compared bool) {
 	now, dead := &b.nodesNow[m], int64(0)
 	if n.Entry.Dead() {
 		dead = 1
@@ -189,7 +186,7 @@ func (b *backed) learnt(ctx *sim.Ctx, m int, n gossip.News, compared bool) {
 	case n.Outcome == gossip.Awoke:
 		ctx.Note(noteAwakens, 0)
 	case n.Outcome == gossip.Forgot:
-		// All do at once: the picture says it.
+		// No note: all nodes forget at about the same time, and the stage shows it.
 	case old:
 		b.returned++
 		ctx.Note(noteReturns, 0)
@@ -204,7 +201,7 @@ func (b *backed) learnt(ctx *sim.Ctx, m int, n gossip.News, compared bool) {
 }
 
 // look brings the books up to date after something happened at a node.
-func (b *backed) look(ctx *sim.Ctx, m int) {
+func (b *backupRole) look(ctx *sim.Ctx, m int) {
 	now, r := &b.nodesNow[m], &b.members[m]
 	e, found := r.Store.Get(theKey)
 	has, state := found && !e.Dead(), stateLacks
@@ -251,7 +248,7 @@ func sign(up bool) int {
 
 // over reports whether the run has nothing left to tell: all have the same, or nobody
 // compares, and no news is on its way.
-func (b *backed) over(net *sim.Network) bool {
+func (b *backupRole) over(net *sim.Network) bool {
 	with := b.states[stateSpreads] + b.states[stateHas] + b.states[stateBack]
 	if b.hot > 0 || net.Now() < max(b.newsAt, b.ordered)+3*b.period {
 		return false
@@ -272,7 +269,7 @@ func rumorComes(net *sim.Network) (some bool) {
 }
 
 // Accepts takes "write", "write VALUE" and "delete".
-func (b *backed) Accepts(args []string) error {
+func (b *backupRole) Accepts(args []string) error {
 	switch {
 	case len(args) == 1 && args[0] == "delete", len(args) == 1 && args[0] == "write":
 		return nil
@@ -284,7 +281,7 @@ func (b *backed) Accepts(args []string) error {
 }
 
 // Order does what a script or a visitor says.
-func (b *backed) Order(ctx *sim.Ctx, args []string) {
+func (b *backupRole) Order(ctx *sim.Ctx, args []string) {
 	m, r := ctx.Member(), &b.members[ctx.Member()]
 	writer := gossip.NewWriter(m, ctx.Epoch())
 	r.Age(uint64(ctx.Now()))
@@ -324,13 +321,13 @@ func (b *backed) Order(ctx *sim.Ctx, args []string) {
 }
 
 // Save copies the state.
-func (b *backed) Save() any { return b.copyState() }
+func (b *backupRole) Save() any { return b.copyState() }
 
 // Load puts back what Save returned.
-func (b *backed) Load(saved any) { b.backedState = saved.(*backed).copyState().backedState }
+func (b *backupRole) Load(saved any) { b.backupState = saved.(*backupRole).copyState().backupState }
 
-func (b *backed) copyState() *backed {
-	c := &backed{b.backedConfig, b.backedState}
+func (b *backupRole) copyState() *backupRole {
+	c := &backupRole{b.backupConfig, b.backupState}
 	c.nodesNow = slices.Clone(b.nodesNow)
 	c.members = make([]gossip.Replica, len(b.members))
 	for i := range b.members {

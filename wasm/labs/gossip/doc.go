@@ -2,18 +2,21 @@
 // protocols/gossip as nodes of a virtual network, and the probes through
 // which their runs are watched.
 //
-// A file is a lab (rumor.go), or what several share:
+// A lab is a file with its parameters and presets. Its nodes are of one of four sorts:
 //
-//	replicas*.go   the role of nodes that keep stores in step
-//	backup_role.go the role of nodes that spread rumours first, and can delete
-//	overlay*.go    the roles of a source and its members
-//	population*.go the role of up to a million sites with one update abroad
-//	tally.go       what a population counts as it happens
-//	metrics.go     those counts as metrics; the other roles have theirs in *_metrics.go
-//	*params.go     the parameters that several labs have
+//	population*.go  up to a million sites that spread one update: rumor.go, spread.go, faults.go
+//	replicas*.go    nodes that keep stores in step: exchange.go, antientropy.go
+//	backup_*.go     nodes that spread rumours first, and can delete: backup.go
+//	multicast_*.go  a source and its members: multicast.go
+//
+// Each sort has its role, _view (states, words, Inspect), _metrics, _checks and _why, and the
+// first two _theory: what the papers expect, drawn beside what is measured. Several share:
+//
+//	params.go      parameters; metrics.go: labels and arithmetic of measures
+//	luck.go        random choices
 //	healing.go     the caption for the end of a cut
-//	theory.go      what the papers expect, drawn beside what is measured
-//	why.go         by whom news came to a node, and where it got stuck; why_*.go for each role
+//	exp_theory.go  e^x, the same on every machine
+//	why.go         by whom news came to a node, and where it got stuck
 //
 // Every lab here reports, in this order: residue (the share of living nodes
 // that have not heard), traffic (updates sent for each node), t_avg and t_last

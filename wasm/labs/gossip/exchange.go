@@ -8,9 +8,6 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// luckWriters is the purpose of the luck that says who writes first.
-const luckWriters = 101
-
 // Exchange is the lab gossip/exchange: what push, pull and push-pull really
 // send, and how versions settle what was written at once.
 var Exchange = lab.Lab{
@@ -113,40 +110,4 @@ func buildExchange(v lab.Values, seed uint64) (*lab.World, error) {
 		})
 	}
 	return w, nil
-}
-
-// sample chooses k different numbers below n, in random order.
-func sample(luck *sim.Luck, n, k int) []int {
-	all := make([]int, n)
-	for i := range all {
-		all[i] = i
-	}
-	for i := range k {
-		j := i + luck.Intn(n-i)
-		all[i], all[j] = all[j], all[i]
-	}
-	return all[:k]
-}
-
-// checkForward remembers, apart from the stores, the highest version that
-// each node has had of each key.
-func (r *replicas) checkForward() lab.Check {
-	return lab.Check{
-		Name: "forward", Kind: lab.Always,
-		Claim:  lab.Text{En: "At no node does a version ever go back.", Zh: "任何节点上的版本都不会倒退。"},
-		Holds:  func() bool { return r.wentBack == 0 },
-		Detail: func() lab.Text { return lab.Say("times back: %d", "倒退了 %d 次", r.wentBack) },
-	}
-}
-
-// watch is told of each version that a node takes.
-func (r *replicas) watch(member, key int, v gossip.Version) {
-	if r.highest == nil {
-		return
-	}
-	h := &r.highest[member*r.config.keys+key]
-	if v.Compare(*h) <= 0 {
-		r.wentBack++
-	}
-	*h = v
 }

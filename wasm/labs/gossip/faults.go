@@ -142,7 +142,7 @@ func buildFaults(v lab.Values, seed uint64) (*lab.World, error) {
 		lastFault = max(lastFault, step.At)
 	}
 	periods := 24 + 5*bits.Len(uint(cfg.Sites))
-	w.End = lastFault + p.period*sim.Time(periods)*sim.Time(sim.Certain)/sim.Time(max(sim.Certain-l.Loss, sim.Certain/10)) + 3*(l.Delay+l.Jitter)
+	w.End = lastFault + p.timeFor(periods)
 	w.Curves = []lab.Curve{p.unaware(), p.spreading()}
 	if lastFault == 0 {
 		w.Curves = append(w.Curves, expectRumor(cfg, l, w.End)...)

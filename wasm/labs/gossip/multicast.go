@@ -7,9 +7,6 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// luckGraph is the purpose of the luck that makes the graph for flooding.
-const luckGraph = 103
-
 const (
 	maxMulticastNodes = 1000
 	maxMulticastSends = 60 // of the lab's own; a visitor can order a few more

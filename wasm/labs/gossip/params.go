@@ -1,6 +1,7 @@
 package gossip
 
 import (
+	"grapevine/protocols/gossip"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -12,6 +13,9 @@ func nodesParam(normal, most int64) lab.Param {
 		lab.Text{En: "How many nodes there are.", Zh: "网络中一共有多少个节点。"})
 }
 
+// maxFanout bounds the fan-out of the labs with stores, and of gossip/multicast.
+const maxFanout = 8
+
 func fanoutParam(normal, most int64) lab.Param {
 	return lab.IntParam("fanout", normal, 1, most, lab.Text{En: "Fan-out", Zh: "扇出"},
 		lab.Text{En: "How many partners a node chooses in each period.", Zh: "每个节点每个周期选择几个伙伴。"})
@@ -22,7 +26,7 @@ func periodParam(normal sim.Time) lab.Param {
 		lab.Text{En: "How long a node waits from one contact to the next.", Zh: "节点两次联系伙伴之间隔多久。"})
 }
 
-// linkParams are lab.LinkParams, but for jitter, which there is none of in cycles.
+// linkParams are lab.LinkParams, with a help for jitter which says that cycles have none.
 func linkParams(delay, jitter sim.Time, loss sim.PPM) []lab.Param {
 	all := lab.LinkParams(delay, jitter, loss)
 	for i := range all {
@@ -33,6 +37,14 @@ func linkParams(delay, jitter sim.Time, loss sim.PPM) []lab.Param {
 	}
 	return all
 }
+
+var (
+	pushOption     = lab.Option{Value: "push", Label: lab.Text{En: "push", Zh: "推"}}
+	pullOption     = lab.Option{Value: "pull", Label: lab.Text{En: "pull", Zh: "拉"}}
+	pushPullOption = lab.Option{Value: "push-pull", Label: lab.Text{En: "push-pull", Zh: "推拉"}}
+)
+
+var modes = map[string]gossip.Mode{"push": gossip.Push, "pull": gossip.Pull, "push-pull": gossip.PushPull}
 
 // modeParam is who sends to whom in a population.
 func modeParam(choices ...lab.Option) lab.Param {

@@ -18,7 +18,7 @@ const (
 	noteRemoved                   // the site will not pass it on any more
 )
 
-// population is the role of all sites of a lab in which one update is abroad.
+// population is the role of all sites of a lab in which one update spreads.
 // The origin is member 0, in its first life.
 type population struct {
 	config  gossip.RumorConfig
@@ -80,7 +80,7 @@ func (p *population) Deliver(ctx *sim.Ctx, packet sim.Packet) {
 	if p.tellers != nil {
 		p.tellers[m] = append(p.tellers[m], packet.From)
 	}
-	// A message that is none is dropped: that is what its specification says.
+	// What cannot be read is dropped.
 	_ = p.machine.Receive(&p.sites[m], m, int(packet.From), int64(ctx.Now()), packet.Payload, ctx)
 	p.drain(ctx, &p.sites[m])
 }
@@ -170,6 +170,13 @@ func (p *population) silent() bool {
 		})
 	}
 	return p.net.Now() > p.quietAt
+}
+
+// timeFor is how long a run may take that needs so many periods without loss: longer by the
+// share that is lost, up to ten times, and until the last packets have arrived.
+func (p *population) timeFor(periods int) sim.Time {
+	arrives := max(sim.Certain-p.link.Loss, sim.Certain/10)
+	return p.period*sim.Time(periods)*sim.Time(sim.Certain)/sim.Time(arrives) + 3*(p.link.Delay+p.link.Jitter)
 }
 
 // world is what all labs of a population have in common.

@@ -177,11 +177,3 @@ func siteStates(last lab.Text) []lab.State {
 		gossip.Removed:     {ID: "removed", Label: last, Shape: "bar", Color: lab.Blue},
 	}
 }
-
-var (
-	pushOption     = lab.Option{Value: "push", Label: lab.Text{En: "push", Zh: "推"}}
-	pullOption     = lab.Option{Value: "pull", Label: lab.Text{En: "pull", Zh: "拉"}}
-	pushPullOption = lab.Option{Value: "push-pull", Label: lab.Text{En: "push-pull", Zh: "推拉"}}
-)
-
-var modes = map[string]gossip.Mode{"push": gossip.Push, "pull": gossip.Pull, "push-pull": gossip.PushPull}

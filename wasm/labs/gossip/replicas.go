@@ -195,7 +195,7 @@ func (r *replicas) Wake(ctx *sim.Ctx, t sim.Timer) {
 	ctx.After(c.period, timerExchange)
 	var partners [maxFanout]int
 	for i := range min(c.fanout, r.known(ctx.Now())-1) {
-		partners[i] = r.partner(ctx, partners[:i])
+		partners[i] = partner(ctx, r.known(ctx.Now()), partners[:i])
 		r.members[member].Open(c.flow, c.method)
 		r.drain(ctx, sim.NodeID(partners[i]), kindPush)
 	}
@@ -208,19 +208,6 @@ func (r *replicas) known(now sim.Time) int {
 		return r.config.nodes - 1
 	}
 	return r.config.nodes
-}
-
-// partner chooses a node at random that is neither this one nor chosen already.
-func (r *replicas) partner(ctx *sim.Ctx, taken []int) int {
-	for {
-		p := ctx.Intn(r.known(ctx.Now()) - 1)
-		if p >= ctx.Member() {
-			p++
-		}
-		if !slices.Contains(taken, p) {
-			return p
-		}
-	}
 }
 
 // Deliver hands a message to the store and sends the answer.

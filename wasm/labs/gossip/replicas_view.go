@@ -2,7 +2,6 @@ package gossip
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 
 	"grapevine/protocols/field"
@@ -84,8 +83,8 @@ func (r *replicas) state(node sim.NodeID) uint8 {
 func (r *replicas) inspect(member int) []lab.Fact {
 	s := &r.members[member].Store
 	facts := []lab.Fact{
-		{Label: lab.Text{En: "keys", Zh: "键的个数"}, Value: lab.Plain(strconv.Itoa(s.Len()))},
-		{Label: lab.Text{En: "not up to date", Zh: "不是最新的键"}, Value: lab.Plain(strconv.Itoa(int(r.behind[member])))},
+		lab.NumberFact(lab.Text{En: "keys", Zh: "键的个数"}, s.Len()),
+		lab.NumberFact(lab.Text{En: "not up to date", Zh: "不是最新的键"}, int(r.behind[member])),
 		{Label: lab.Text{En: "checksum", Zh: "校验和"}, Value: lab.Plain(fmt.Sprintf("%016x", s.Sum()))},
 	}
 	list := lab.Fact{Label: lab.Text{En: "store", Zh: "数据"}}
@@ -111,7 +110,7 @@ func (r *replicas) inspect(member int) []lab.Fact {
 		list.Parts = append(list.Parts, lab.Fact{Label: lab.Plain(keyName(key)), Value: value})
 	}
 	if hidden > 0 {
-		list.Parts = append(list.Parts, lab.Fact{Label: lab.Text{En: "others", Zh: "其余"}, Value: lab.Plain(strconv.Itoa(hidden))})
+		list.Parts = append(list.Parts, lab.NumberFact(lab.Text{En: "others", Zh: "其余"}, hidden))
 	}
 	return append(facts, list)
 }
@@ -151,45 +150,4 @@ func sayVersion(en, zh, what string, v gossip.Version) lab.Text {
 func inChinese(v gossip.Version) string {
 	counter, writer, _ := strings.Cut(v.String(), " by ")
 	return counter + "（写者 " + writer + "）"
-}
-
-// checkEqual is the claim of both labs. It looks at the stores themselves,
-// not at the books.
-func (r *replicas) checkEqual(net *sim.Network) lab.Check {
-	apart := func() (different []string, up int) {
-		first := -1
-		for i := range r.members {
-			if !net.Up(sim.NodeID(i)) {
-				continue // its store went with it
-			}
-			up++
-			if first < 0 {
-				first = i
-			} else if r.members[i].Store.Sum() != r.members[first].Store.Sum() {
-				different = append(different, net.Name(sim.NodeID(i)))
-			}
-		}
-		return different, up
-	}
-	return lab.Check{
-		Name: "all-equal", Kind: lab.Finally,
-		Claim: lab.Text{En: "In the end all nodes that are up hold the same values.", Zh: "最后，所有存活节点的数据完全一致。"},
-		Holds: func() bool { different, _ := apart(); return len(different) == 0 },
-		Detail: func() lab.Text {
-			different, up := apart()
-			if up == 0 {
-				return noneRuns
-			}
-			if len(different) > 0 {
-				return lab.Say("%d of %d nodes differ from the first of them: %s", "%[2]d 个节点里有 %[1]d 个与第一个不同：%[3]s", len(different), up, lab.Some(different))
-			}
-			for key, v := range r.newest {
-				if r.current == 0 && !r.held(key, v) {
-					return lab.Say("all %d nodes hold the same, but a crash has taken the last copy of %s", "%d 个节点的数据完全相同，但 %s的最后一份已在崩溃中丢失",
-						up, sayVersion("%s, version %v", "%s 的版本 %v", keyName(key), v))
-				}
-			}
-			return lab.Say("all %d nodes hold the same", "%d 个节点的数据完全相同", up)
-		},
-	}
 }

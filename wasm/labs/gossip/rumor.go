@@ -96,10 +96,10 @@ func buildRumor(v lab.Values, seed uint64) (*lab.World, error) {
 	periods := 24 + 4*bits.Len(uint(cfg.Sites)) + 20*cfg.K
 	if cfg.Memory == gossip.Blind && cfg.K == 1 {
 		// A chain from one site to the next, until it meets one that knows:
-		// about the root of n, and six times that hardly ever (a birthday's chance).
+		// about the root of n, and six times that hardly ever (the birthday problem).
 		periods = max(periods, 6*squareRoot(cfg.Sites))
 	}
-	w.End = p.period*sim.Time(periods)*sim.Time(sim.Certain)/sim.Time(max(sim.Certain-l.Loss, sim.Certain/10)) + 3*(l.Delay+l.Jitter)
+	w.End = p.timeFor(periods)
 	w.Curves = append([]lab.Curve{p.unaware(), p.spreading(), p.finished()}, expectRumor(cfg, l, w.End)...)
 	if cfg.Mode == gossip.Push && cfg.Limit == 0 {
 		w.Metrics = func() []lab.Metric {
@@ -108,48 +108,6 @@ func buildRumor(v lab.Values, seed uint64) (*lab.World, error) {
 				Value: residueByTraffic(l, per(p.updates, int64(cfg.Sites)))})
 		}
 	}
-	allowed := allowedResidue(cfg)
-	w.Checks = []lab.Check{
-		{Name: "hears", Kind: lab.Finally,
-			Claim: lab.Text{
-				En: "Few never hear: at most twice as many as push with feedback misses in theory, plus two.",
-				Zh: "永远听不到的节点很少：不超过“推、有反馈”时理论值的两倍再加 2。"},
-			Holds: func() bool { return p.living-p.knowing <= allowed },
-			Detail: func() lab.Text {
-				if p.living == 0 {
-					return noneRuns
-				}
-				missed := p.living - p.knowing
-				if missed == 0 {
-					return lab.Say("all %d heard", "%d 个节点全都听到了", p.living)
-				}
-				bound := lab.Say("and up to %d are allowed here", "这里最多允许 %d 个", allowed)
-				if missed > allowed {
-					bound = lab.Say("but only %d are allowed here", "但这里只允许 %d 个", allowed)
-				}
-				if p.net.Journal.Count(sim.KindStart) > uint64(cfg.Sites) {
-					bound = lab.Say("%s; a node that has forgotten it in a crash counts among them", "%s；因崩溃而忘掉的节点也算在内", bound)
-				}
-				said := lab.Say("%d of %d never heard (%s); a rumour may miss some, ", "%[2]d 个节点中有 %[1]d 个没听到（%[3]s）；谣言难免漏掉一些，", missed, p.living, p.deaf())
-				return lab.Text{En: said.En + bound.En, Zh: said.Zh + bound.Zh}
-			}},
-		{Name: "quiet", Kind: lab.Finally,
-			Claim: lab.Text{
-				En: "In the end nobody spreads the rumour any more.",
-				Zh: "最后没有节点再传播谣言。"},
-			Holds:  func() bool { return p.infective == 0 },
-			Detail: func() lab.Text { return lab.Say("%d still spread it", "还有 %d 个在传播", p.infective) }},
-		{Name: "drops", Kind: lab.Sometimes,
-			Claim: lab.Text{
-				En: "Some node loses interest.",
-				Zh: "有节点失去兴趣，不再传播。"},
-			Holds: func() bool { return p.removed > 0 },
-			Detail: func() lab.Text {
-				if p.removed == 0 {
-					return lab.Text{En: "no node has lost interest", Zh: "没有节点失去兴趣"}
-				}
-				return lab.Text{En: "at least one has lost interest", Zh: "至少有一个失去了兴趣"}
-			}},
-	}
+	w.Checks = rumorChecks(p)
 	return w, nil
 }

@@ -64,9 +64,6 @@ var sights = map[string]gossip.Sight{
 	"full": gossip.Full, "partial": gossip.Partial, "neighbours": gossip.Neighbours, "grid": gossip.Grid,
 }
 
-// viewPurpose is what the views' luck is drawn for.
-const viewPurpose = 1
-
 // maxEdges is how many connections are drawn.
 const maxEdges = 20_000
 
@@ -76,7 +73,7 @@ const maxCounted = 1000
 
 func buildSpread(v lab.Values, seed uint64) (*lab.World, error) {
 	view := &gossip.View{Sight: sights[v.Choice("view")], Sites: v.Int("n"), Size: v.Int("peers"),
-		Seed: sim.NewLuck(seed, viewPurpose).Uint64()}
+		Seed: sim.NewLuck(seed, luckViews).Uint64()}
 	switch {
 	case view.Sight == gossip.Grid && view.Sites < gossip.MinGridSites:
 		return nil, lab.Say("view=grid needs %d nodes at least, for four different neighbours; n is %d",
@@ -116,7 +113,7 @@ func buildSpread(v lab.Values, seed uint64) (*lab.World, error) {
 	}
 	w.Checks = []lab.Check{everybodyHears(p), logarithmic(p)}
 	if view.Sight != gossip.Full && view.Sight != gossip.Partial {
-		w.Checks = w.Checks[:1] // how far it is decides there
+		w.Checks = w.Checks[:1] // on a ring or a grid the time grows with the distance, not with log n
 	}
 	return w, nil
 }
@@ -168,58 +165,4 @@ func edges(view *gossip.View) [][2]sim.NodeID {
 		}
 	}
 	return out
-}
-
-// everybodyHears is the check of the labs in which nobody loses interest.
-func everybodyHears(p *population) lab.Check {
-	return lab.Check{Name: "all", Kind: lab.Finally,
-		Claim: lab.Text{
-			En: "In the end every living node has heard.",
-			Zh: "最后，每个存活的节点都听说了消息。"},
-		Holds: p.everyone,
-		Detail: func() lab.Text {
-			if p.living == 0 {
-				return noneRuns
-			}
-			if p.everyone() {
-				return lab.Say("%d of %d have heard", "%[2]d 个节点中有 %[1]d 个听说了", p.knowing, p.living)
-			}
-			return lab.Say("%d of %d have heard, but not %s", "%[2]d 个节点中有 %[1]d 个听说了，没听说的是 %[3]s", p.knowing, p.living, p.deaf())
-		}}
-}
-
-// deaf names the first of the living nodes that have not heard.
-func (p *population) deaf() string {
-	var names []string
-	for i := range p.sites {
-		if id := sim.NodeID(i); len(names) < 4 && p.net.Up(id) && p.sites[i].State() == gossip.Susceptible {
-			names = append(names, p.net.Name(id))
-		}
-	}
-	return lab.Some(names)
-}
-
-// logarithmic is the check that the time to everyone grows with log N: twice
-// what push to one partner takes (Pittel 1987: log2 n + ln n + O(1)), and ten
-// rounds, after the script's last fault. ln n is 0.7 log2 n.
-func logarithmic(p *population) lab.Check {
-	most := int64(2*bits.Len(uint(len(p.sites)))*17/10 + 10)
-	took := func() int64 {
-		var script []lab.Action
-		for _, a := range p.net.Script() {
-			script = append(script, lab.Action{At: a.At, Do: a.Text})
-		}
-		start := p.round(lastFaultOf(script)) - 1
-		return max(p.rounds()-start, 0)
-	}
-	return lab.Check{Name: "log", Kind: lab.Finally,
-		Claim: lab.Say("Whoever hears does so within %d rounds after the last fault: about 2 (log2 n + ln n) + 10.",
-			"最后一次故障之后，凡是听到的节点，都在 %d 轮之内听到：约为 2(log2 n + ln n) + 10。", most),
-		Holds: func() bool { return took() <= most },
-		Detail: func() lab.Text {
-			if !p.everyone() {
-				return lab.Say("rounds: %d, at most %d allowed, not counting those that never heard", "用了 %d 轮，上限 %d 轮；始终没听到的节点不算在内", took(), most)
-			}
-			return lab.Say("rounds: %d, at most %d allowed", "用了 %d 轮，上限 %d 轮", took(), most)
-		}}
 }

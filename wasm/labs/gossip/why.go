@@ -8,7 +8,7 @@ import (
 )
 
 // What all gossip labs need to answer "why?": by whom news came to a node, and where it got
-// stuck on its way to one. The files why_*.go ask this of each role.
+// stuck on its way to one. The files *_why.go ask this of each role.
 
 // hop is one node's telling another.
 type hop struct {
@@ -50,7 +50,7 @@ func passedOn(past *lab.Past, what any, way []hop, origin lab.Causes) lab.Causes
 	return origin
 }
 
-// spaced sets a name apart from the Chinese around it; words need no room.
+// spaced sets a name apart from the Chinese around it; a lab.Text needs no spaces.
 func spaced(what any, before bool) lab.Text {
 	name, is := what.(string)
 	if !is {

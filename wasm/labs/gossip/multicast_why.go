@@ -14,7 +14,7 @@ func (m *multicast) reasons() lab.Reasons {
 	return lab.Reasons{Event: m.whyEvent, Node: m.whyNode, Message: m.whyMessage,
 		Check: func(past *lab.Past, name string) lab.Causes {
 			for node := 1; node <= m.config.group && name == "all-hear"; node++ {
-				if !m.fell[node] && m.missed(node, m.messages) > 0 {
+				if !m.crashed[node] && m.missed(node, m.messages) > 0 {
 					return m.whyLacks(past, sim.NodeID(node), m.firstMissed(sim.NodeID(node)))
 				}
 			}
@@ -83,9 +83,9 @@ func (m *multicast) whyMessage(past *lab.Past, number int) lab.Causes {
 	if number < 1 || number > m.messages {
 		return nil
 	}
-	for _, fell := range []bool{false, true} {
+	for _, crashed := range []bool{false, true} {
 		for node := 1; node <= m.config.group; node++ {
-			if m.fell[node] == fell && !m.heard[node].Has(uint64(number-1)) {
+			if m.crashed[node] == crashed && !m.heard[node].Has(uint64(number-1)) {
 				return m.whyLacks(past, sim.NodeID(node), number-1)
 			}
 		}

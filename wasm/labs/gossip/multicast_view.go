@@ -3,8 +3,6 @@ package gossip
 import (
 	"fmt"
 	"math/bits"
-	"slices"
-	"strconv"
 
 	"grapevine/protocols/field"
 	"grapevine/protocols/gossip"
@@ -83,7 +81,7 @@ func (m *multicast) inspect(node int) []lab.Fact {
 	facts := []lab.Fact{
 		{Label: lab.Text{En: "heard", Zh: "已收到"},
 			Value: lab.Say("%d of %d messages", "%d 条，共 %d 条", m.messages-m.missed(node, m.messages), m.messages)},
-		{Label: lab.Text{En: "copies sent", Zh: "发出的副本"}, Value: lab.Plain(strconv.Itoa(int(m.sent[node])))},
+		lab.NumberFact(lab.Text{En: "copies sent", Zh: "发出的副本"}, int(m.sent[node])),
 	}
 	if list := m.config.neighbours[node]; len(list) > 0 && len(list) <= 2*maxFanout {
 		next := lab.Fact{Label: lab.Text{En: "passes on to", Zh: "转给"}}
@@ -121,62 +119,4 @@ func (m *multicast) edges() [][2]sim.NodeID {
 		}
 	}
 	return all
-}
-
-// checkAllHear leaves out who has crashed: what was sent meanwhile is lost
-// to it whatever the method.
-func (m *multicast) checkAllHear() lab.Check {
-	deaf := func() (members, misses int) {
-		for node := 1; node <= m.config.group; node++ {
-			if missed := m.missed(node, m.messages); missed > 0 && !m.fell[node] {
-				members++
-				misses += missed
-			}
-		}
-		return members, misses
-	}
-	return lab.Check{
-		Name: "all-hear", Kind: lab.Finally,
-		Claim: lab.Text{En: "Every member that did not crash has heard every message.", Zh: "没有崩溃过的成员都收到了每一条消息。"},
-		Holds: func() bool { members, _ := deaf(); return members == 0 },
-		Detail: func() lab.Text {
-			members, misses := deaf()
-			switch {
-			case m.messages == 0:
-				return lab.Text{En: "the source has sent no message", Zh: "源头没有发过消息"}
-			case !slices.Contains(m.fell[1:m.config.group+1], false):
-				return lab.Text{En: "every member of the group has crashed, so none is counted", Zh: "组里的成员都崩溃过，所以都不算在内"}
-			case members == 0:
-				return lab.Text{En: "no member missed a message", Zh: "没有成员漏掉消息"}
-			}
-			return lab.Say("members that missed some: %d; messages missed in all: %d", "%d 个成员一共漏掉 %d 条", members, misses)
-		},
-	}.Naming(func() string {
-		var who []string
-		for node := 1; node <= m.config.group; node++ {
-			if m.fell[node] || m.missed(node, m.messages) == 0 {
-				continue
-			}
-			var numbers []int
-			for number := range m.messages {
-				if !m.heard[node].Has(uint64(number)) {
-					numbers = append(numbers, number+1)
-				}
-			}
-			who = append(who, nodeName(sim.NodeID(node))+": "+lab.Numbers(numbers))
-		}
-		return lab.Some(who)
-	})
-}
-
-// checkLoad says how much of one message a single node bears at most.
-func (m *multicast) checkLoad() lab.Check {
-	most := m.config.mostCopies()
-	return lab.Check{
-		Name: "load", Kind: lab.Always,
-		Claim: lab.Text{En: fmt.Sprintf("No node sends more than %d copies of one message.", most),
-			Zh: fmt.Sprintf("对同一条消息，任何节点最多发出 %d 份。", most)},
-		Holds:  func() bool { return m.copiesMax <= most },
-		Detail: func() lab.Text { return lab.Say("%d at most", "最多 %d 份", m.copiesMax) },
-	}
 }

@@ -123,7 +123,7 @@ func expectRumor(cfg gossip.RumorConfig, l sim.Link, end sim.Time) []lab.Curve {
 // residueByTraffic is the share that never hears when, by push, each node has
 // on average sent so many updates: s = e^-m, whatever makes nodes stop (Demers
 // et al. 1987, section 1.4). Of the updates only those that arrive count. Left
-// out is a connection limit: of each update comes more then, but how much more
+// out is a connection limit: each update then reaches more nodes, but how much more
 // depends on how many push at once (see TestConnectionLimit).
 func residueByTraffic(l sim.Link, traffic float64) float64 {
 	return exp(-traffic * (1 - float64(l.Loss)/float64(sim.Certain)))

@@ -10,7 +10,7 @@ import (
 func (m *multicast) metrics(net *sim.Network) []lab.Metric {
 	steady, misses, deaf := 0, 0, 0
 	for node := 1; node <= m.config.group; node++ {
-		if !m.fell[node] {
+		if !m.crashed[node] {
 			missed := m.missed(node, m.messages)
 			steady++
 			misses += missed

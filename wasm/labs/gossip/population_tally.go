@@ -1,9 +1,6 @@
 package gossip
 
-import (
-	"grapevine/wasm/lab"
-	"grapevine/wasm/sim"
-)
+import "grapevine/wasm/sim"
 
 // tally counts, as it happens, what the metrics of a population are made
 // of. It belongs to the role's state: plain values, saved by copying.
@@ -48,6 +45,3 @@ func (t *tally) rounds() int64 {
 
 // everyone reports whether all living nodes know.
 func (t *tally) everyone() bool { return t.knowing == t.living }
-
-// noneRuns is what a check about all running nodes has found where there are none.
-var noneRuns = lab.Text{En: "no node is running, so there is nothing to check", Zh: "没有节点在运行，无从检验"}

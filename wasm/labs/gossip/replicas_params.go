@@ -7,9 +7,6 @@ import (
 	"grapevine/wasm/lab"
 )
 
-// maxFanout bounds the fan-out of the labs with stores, and of gossip/multicast.
-const maxFanout = 8
-
 // flowParam is which way news goes in an exchange.
 func flowParam() lab.Param {
 	return lab.Param{Name: "mode", Kind: lab.Choice, Default: 2,

@@ -31,12 +31,12 @@ type multicastConfig struct {
 // multicastState is everything that changes. The tables by node and message
 // have a row of MaxParcels for each node.
 type multicastState struct {
-	heard  []gossip.Heard
-	kept   []gossip.Parcel // by node and message: the copy that the node passes on
-	copies []uint16        // by node and message: how often it was sent
-	sent   []uint32        // by node: all copies
-	fell   []bool          // by node: has crashed once
-	sentAt []sim.Time      // by message
+	heard   []gossip.Heard
+	kept    []gossip.Parcel // by node and message: the copy that the node passes on
+	copies  []uint16        // by node and message: how often it was sent
+	sent    []uint32        // by node: all copies
+	crashed []bool          // by node: has crashed once
+	sentAt  []sim.Time      // by message
 
 	messages  int // sent by the source so far
 	planned   int // those of them that nobody ordered
@@ -68,7 +68,7 @@ func newMulticast(c multicastConfig, nodes int) *multicast {
 	m.kept = make([]gossip.Parcel, nodes*gossip.MaxParcels)
 	m.copies = make([]uint16, nodes*gossip.MaxParcels)
 	m.sent = make([]uint32, nodes)
-	m.fell = make([]bool, nodes)
+	m.crashed = make([]bool, nodes)
 	m.sentAt = make([]sim.Time, gossip.MaxParcels)
 	return m
 }
@@ -127,7 +127,7 @@ func (m *multicast) crash(node int) {
 		m.latest--
 	}
 	m.heard[node] = 0
-	m.fell[node] = true
+	m.crashed[node] = true
 	clear(m.row(node))
 	clear(m.copies[node*gossip.MaxParcels:][:gossip.MaxParcels]) // another life, another load
 }
@@ -193,15 +193,7 @@ func (m *multicast) push(ctx *sim.Ctx, t sim.Timer) {
 	payload := m.row(self)[id].Encode()
 	var told [maxFanout]int
 	for i := range min(m.config.fanout, m.config.group) {
-		for {
-			told[i] = ctx.Intn(m.config.group)
-			if told[i] >= self {
-				told[i]++
-			}
-			if !slices.Contains(told[:i], told[i]) {
-				break
-			}
-		}
+		told[i] = partner(ctx, m.config.group+1, told[:i])
 		m.send(ctx, sim.NodeID(told[i]), id, payload)
 	}
 	if round+1 < m.config.pushes {
@@ -237,7 +229,7 @@ func (m *multicast) copyState() *multicast {
 	c.kept = slices.Clone(m.kept)
 	c.copies = slices.Clone(m.copies)
 	c.sent = slices.Clone(m.sent)
-	c.fell = slices.Clone(m.fell)
+	c.crashed = slices.Clone(m.crashed)
 	c.sentAt = slices.Clone(m.sentAt)
 	return c
 }

@@ -7,7 +7,7 @@ import (
 
 // Why a node of gossip/backup has the value, lacks it, or has it again after its deletion.
 
-func (b *backed) reasons() lab.Reasons {
+func (b *backupRole) reasons() lab.Reasons {
 	return lab.Reasons{Event: b.whyEvent, Node: b.whyNode, Check: b.whyCheck}
 }
 
@@ -24,7 +24,7 @@ func isCertificate(note *sim.Event) bool {
 }
 
 // wayOf is how a value or a certificate came to the node that noted it.
-func (b *backed) wayOf(past *lab.Past, note *sim.Event) lab.Causes {
+func (b *backupRole) wayOf(past *lab.Past, note *sim.Event) lab.Causes {
 	var what any = theKey
 	if isCertificate(note) {
 		what = certificate
@@ -41,7 +41,7 @@ func (b *backed) wayOf(past *lab.Past, note *sim.Event) lab.Causes {
 
 // whyOld is why a node has the deleted value, before an event or now: back to one that has
 // had it ever since.
-func (b *backed) whyOld(past *lab.Past, node sim.NodeID, before *sim.Event) lab.Causes {
+func (b *backupRole) whyOld(past *lab.Past, node sim.NodeID, before *sim.Event) lab.Causes {
 	var way []hop
 	var note *sim.Event
 	until := past.Now()
@@ -72,7 +72,7 @@ func (b *backed) whyOld(past *lab.Past, node sim.NodeID, before *sim.Event) lab.
 
 // unopposed is why no certificate stands against the deleted value at a node, at an event or now;
 // nil while there are some about.
-func (b *backed) unopposed(past *lab.Past, node sim.NodeID, before *sim.Event) lab.Causes {
+func (b *backupRole) unopposed(past *lab.Past, node sim.NodeID, before *sim.Event) lab.Causes {
 	at, r := past.Now(), &b.members[0].Store.Retention
 	if before != nil {
 		at = before.At
@@ -109,7 +109,7 @@ func expiry(past *lab.Past, at sim.Time) lab.Causes {
 	return lab.At(at, "the death certificate expires", "死亡证书到期").Because(past.Setting("tau1"))
 }
 
-func (b *backed) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
+func (b *backupRole) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	name := past.World().Net.Name
 	if e.Kind == sim.KindSend && past.Step(e).Kind == sim.KindWake {
 		if uint8(e.Code) == kindRumor {
@@ -156,7 +156,7 @@ func (b *backed) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	return nil
 }
 
-func (b *backed) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
+func (b *backupRole) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Causes {
 	note := lastChange(past, node, nil)
 	switch state := b.nodesNow[node].state; {
 	case state == stateBack && !b.deleted && b.states[stateCertificate]+b.states[stateDormant] == 0:
@@ -181,7 +181,7 @@ func (b *backed) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Caus
 }
 
 // whyLacks is why what was written or deleted last has not come to a node.
-func (b *backed) whyLacks(past *lab.Past, node sim.NodeID) lab.Causes {
+func (b *backupRole) whyLacks(past *lab.Past, node sim.NodeID) lab.Causes {
 	if stopped := past.StoppedNow(node); stopped != nil {
 		return stopped
 	}
@@ -220,7 +220,7 @@ func (b *backed) whyLacks(past *lab.Past, node sim.NodeID) lab.Causes {
 	return lab.All(lost, rumour, lab.At(0, "no comparison has brought it yet", "还没有哪次比对把它补上").Because(past.Setting("backup")))
 }
 
-func (b *backed) whyCheck(past *lab.Past, name string) lab.Causes {
+func (b *backupRole) whyCheck(past *lab.Past, name string) lab.Causes {
 	net := past.World().Net
 	if name == "newer-lives" {
 		return past.Event(past.Last(nil, lab.Noted(sim.Nobody, noteCancels)))
