@@ -1,9 +1,6 @@
 package own
 
 import (
-	"slices"
-	"strings"
-
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -25,11 +22,8 @@ func (a *availability) told(w *world, o *op) {
 		return
 	}
 	a.judged++
-	switch {
-	case o.answer == nil:
-		a.missed.show(o, w.silence(o))
-	case o.fate != answered:
-		a.missed.show(o, lab.Say("n/%d answers %s with %s", "n/%d 对 %s 的应答是 %s", o.node, inWords(o.body), inWords(o.answer)))
+	if o.fate != answered {
+		a.missed.show(o, w.outcome(o))
 	}
 }
 
@@ -51,16 +45,6 @@ func (a *availability) checks() []lab.Check {
 				return lab.Text{}
 			}
 			all := lab.Say("; requests without success: %d of %d", "；%[2]d 个请求里有 %[1]d 个没成功", a.missed.count, a.judged)
-			return lab.Text{En: a.missed.first.En + all.En, Zh: a.missed.first.Zh + all.Zh}
+			return joined(a.missed.first, all)
 		}}}
-}
-
-// mayExcuseAll reports whether a fault may come early enough to excuse every request.
-// Before version 4, such a run passed the check.
-func mayExcuseAll(v lab.Values, script []lab.Action) bool {
-	firstOver := starts + 100*sim.Millisecond
-	if len(v.Settings(false)) > 0 || lab.Mentions("program")(v, script) { // its answer may be late, or lost
-		firstOver = sim.Forever
-	}
-	return slices.ContainsFunc(script, func(a lab.Action) bool { return a.At <= firstOver && !strings.HasPrefix(a.Do, "send ") })
 }

@@ -35,7 +35,7 @@ type client struct {
 	msgID int
 }
 
-// Timers of a client: beyond timerGivesUp is the msg_id of what it gives up.
+// Timers of a client: timerGivesUp plus a request's msg_id is that request's timeout.
 const (
 	timerAsk sim.Timer = iota
 	timerLast
@@ -184,7 +184,7 @@ func (r *clients) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	}
 	o := c.now
 	o.answer = append(json.RawMessage(nil), m.Body...)
-	said := fmt.Appendf(nil, `"in_reply_to":%d`, c.msgID) // it says nothing new
+	said := fmt.Appendf(nil, `"in_reply_to":%d`, c.msgID) // left out of what is shown
 	for _, around := range []string{",%s", "%s,"} {
 		o.answer = bytes.Replace(o.answer, fmt.Appendf(nil, around, said), nil, 1)
 	}
@@ -201,7 +201,7 @@ func (r *clients) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	if fate == answered {
 		if said := r.w.misfit(kindOf(o), m.Body); said.En != "" {
 			name := r.w.net.Name(r.w.nodeID(o.node))
-			r.w.mistakes.add(lab.Text{En: name + " " + said.En, Zh: name + " " + said.Zh})
+			r.w.mistakes.add(lab.Say("%s %s", "%s %s", name, said))
 		}
 	}
 	if o.behind {
@@ -239,6 +239,14 @@ func (r *clients) end(ctx *sim.Ctx, c *client, f fate) {
 	}
 }
 
+// outcome says what a request was answered with, or that it was not.
+func (w *world) outcome(o *op) lab.Text {
+	if o.answer == nil {
+		return w.silence(o)
+	}
+	return lab.Say("n/%d answers %s with %s", "n/%d 对 %s 的应答是 %s", o.node, inWords(o.body), inWords(o.answer))
+}
+
 // silence says that a request has no answer, and why if that is known.
 func (w *world) silence(o *op) lab.Text {
 	said := lab.Say("n/%d does not answer %s", "n/%d 没有应答 %s", o.node, inWords(o.body))
@@ -251,7 +259,7 @@ func (w *world) silence(o *op) lab.Text {
 	case o.stray:
 		why = lab.Text{En: ": what it sent has no in_reply_to, the msg_id of what it answers", Zh: "：它发来的消息没有 in_reply_to，也就是所应答请求的 msg_id"}
 	}
-	return lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh}
+	return joined(said, why)
 }
 
 // returnsNothing reports whether a request has no answer because its handler returned none. Code

@@ -7,10 +7,8 @@ import (
 	"embed"
 	"encoding/base64"
 	"errors"
-	"fmt"
 	"io"
 	"regexp"
-	"slices"
 	"strings"
 
 	"grapevine/wasm/lab"
@@ -60,24 +58,6 @@ func unpack(text string) (*script.Code, error) {
 	return nil, lab.Text{En: "the code in the link is not whole: copy the link again, or bring the code as a file", Zh: "链接里的代码不完整：请重新复制链接，或者用文件导入代码"}
 }
 
-// misread has, for each fault of the interpreter's that older runs may have met, what such code has in it.
-var misread = [][]string{
-	// A break or continue in a branch such as that of if (false): other parts were skipped, or the interpreter failed.
-	{`\bif\s*\([\s!(]*(true|false|null|\d+\s*[)&|])|(\bwhile\s*\(|;)\s*(false|0)\b`, `\b(break|continue)\b`},
-	// A set made of a list with holes: the interpreter failed.
-	{`\bnew Set\(\s*[^\s)]`, `\.(map|pop)\(|\.length\s*=[^=]`, `\w\[.+\]\s*[?|]*=[^=]|\bdelete \w|\bArray\(`},
-}
-
-// mayBeMisread is the Touches of their correction.
-func mayBeMisread(_ lab.Values, script []lab.Action) bool {
-	return slices.ContainsFunc(script, func(a lab.Action) bool {
-		_, packed, _ := strings.Cut(a.Do, " "+orderProgram+" ")
-		code, err := unpack(packed)
-		lacks := func(part string) bool { return !regexp.MustCompile(part).MatchString(code.Source) }
-		return err == nil && slices.ContainsFunc(misread, func(parts []string) bool { return !slices.ContainsFunc(parts, lacks) })
-	})
-}
-
 // lineEnd is what JavaScript counts its lines by.
 var lineEnd = regexp.MustCompile(`\r\n|[\n\r\x{2028}\x{2029}]`)
 
@@ -99,45 +79,9 @@ func compile(source []byte) (*script.Code, error) {
 		said := lab.Say("line %d of the code: %s", "代码第 %d 行：%s", m.Line, m.Text)
 		said.Zh = strings.Replace(said.Zh, noCode, inChinese[noCode], 1)
 		more := hint(lines, m.Line)
-		return nil, lab.Text{En: said.En + more.En, Zh: said.Zh + more.Zh}
+		return nil, joined(said, more)
 	}
 	return code, err
-}
-
-// storm is the mistake of who sends more than maxSent.
-const storm = "more than 10,000 messages sent within a second; perhaps it passes on what it has passed on before"
-
-// noTimers is the mistake of who sets maxTimers.
-const noTimers = "more than a million timers were set, and no more will fire; perhaps every is called again and again"
-
-// haste is the mistake of who sets more than maxHasty.
-const haste = "the code does not come to an end: more than 10,000 times within a second, every or after waited for less than 1 ms"
-
-// noCode is said of the marks that a chat puts around code.
-const noCode = "this is no code"
-
-// inChinese are the mistakes that are told in words of ours. Others are JavaScript's own.
-var inChinese = map[string]string{
-	storm:                      "一秒内发出的消息超过 10,000 条，可能把转发过的消息又转发了一遍",
-	noTimers:                   "设置的定时器超过了一百万个，之后的不会再触发，可能是反复调用了 every",
-	haste:                      "代码停不下来：一秒内 every 或 after 有超过 10,000 次只等了不到 1 毫秒，已被停止",
-	noCode:                     "这不是代码",
-	script.ErrEndless.Text:     "代码停不下来：循环和函数调用超过 200,000 次，已被停止",
-	script.ErrTalkative.Text:   "代码停不下来：log 已调用 5,000 次，已被停止",
-	script.ErrInterpreter.Text: "解释器没能执行这段代码。代码本身可能没错，请拆成更简单的几步来写",
-	script.ErrTooMuch.Text:     "代码停不下来：复制或查找的元素已达数百万个，已被停止",
-}
-
-func mistakeInWords(m *script.Mistake) lab.Text {
-	zh, ours := inChinese[m.Text]
-	if !ours {
-		zh = m.Text
-	}
-	if m.Line > 0 {
-		zh = fmt.Sprintf("第 %d 行：%s", m.Line, zh)
-	}
-	more := instead(m)
-	return lab.Text{En: "has a mistake in its code: " + m.Error() + more.En, Zh: "代码出错：" + zh + more.Zh}
 }
 
 func (w *world) importFile(file []byte) (do string, err error) {

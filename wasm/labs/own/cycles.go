@@ -12,7 +12,7 @@ import (
 // transactions have read from one another in a circle. Each would have to be committed
 // before the next one.
 
-// reading is who has read what whom wrote.
+// reading says that the transaction by has read a value that from wrote.
 type reading struct{ from, by *op }
 
 // circle finds transactions of which each has read what the next one wrote, and the last
@@ -49,7 +49,7 @@ func circle(readings []reading) []*op {
 	return nil
 }
 
-// inACircle says it.
+// inACircle puts such a circle into words.
 func inACircle(ops []*op) lab.Text {
 	var en, zh []string
 	for i, o := range ops {

@@ -11,16 +11,16 @@ import (
 	"grapevine/wasm/lab"
 )
 
-// has is what an answer to a client has beside its type, by the type of the request.
+// answerFields is what an answer to a client has beside its type, by the type of the request.
 // Maelstrom refuses an answer that has more, and so do we: what passes here passes there.
-var has = map[string][]string{
+var answerFields = map[string][]string{
 	"echo": {"echo"}, "generate": {"id"}, "read": {"value"}, "txn": {"txn"},
 	"send": {"offset"}, "poll": {"msgs"}, "list_committed_offsets": {"offsets"},
 }
 
 // misfit says what is wrong with the form of an answer; empty: nothing.
 func (w *world) misfit(request string, answer []byte) (said lab.Text) {
-	fields := has[request]
+	fields := answerFields[request]
 	if request == "read" && w.plan.links != nil { // a broadcast's
 		fields = []string{"messages"}
 	}
@@ -28,7 +28,7 @@ func (w *world) misfit(request string, answer []byte) (said lab.Text) {
 		name := string(field)
 		switch {
 		case said.En != "" || name == "in_reply_to" || slices.Contains(fields, name):
-		case request == "init" && name != "type": // there nobody minds
+		case request == "init" && name != "type": // init_ok may have further fields
 		case name == "type":
 			if string(value) != `"`+request+`_ok"` {
 				said = lab.Say("answered %[1]s with the type %[2]s: expected %[1]s_ok", "对 %[1]s 的应答类型是 %[2]s，应为 %[1]s_ok", request, value)
@@ -54,7 +54,7 @@ func orText(o *op, said lab.Text) lab.Text {
 		return said
 	}
 	why := lab.Say(". It has the text %s where a number belongs", "。其中的 %s 是字符串，应该是数字", found[1])
-	return lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh}
+	return joined(said, why)
 }
 
 // asWritten is a message that an answer has made up. null is read as 0.

@@ -11,19 +11,19 @@ import (
 // What a mistake says of itself helps little where code was written for another place, or
 // changed on its way here: by a chat, a phone, or a Chinese keyboard.
 
-// signs are those that code has, by what keyboards make of them.
+// signs maps what keyboards and chats make of punctuation to what code needs.
 var signs = map[rune]string{'（': "(", '）': ")", '｛': "{", '｝': "}", '【': "[", '】': "]", '，': ",", '；': ";", '：': ":", '“': `"`, '”': `"`, '‘': "'", '’': "'", '！': "!", '。': ".",
 	'…': "...", '—': "--", '–': "--"}
 
 const unseen = "\u200b\u200c\u200d\u2060"
 
 var (
-	module = regexp.MustCompile(`^\s*(import|export)\b`)
-	typed  = regexp.MustCompile(`^\s*(interface|type|enum|declare)\s+\w|(const|let|var)\s+\w+\s*:|\(\s*\w+\??\s*:\s*[^\s"]|\)\s*:\s*\w[\w<>\[\]| ]*(=>|\{)|\w<[\w\[\], ]+>\(|\bas\s+(any|const|unknown|string|number)\b`)
-	nobody = regexp.MustCompile(`^ReferenceError: (\w+) is not defined$`)
-	awaits = regexp.MustCompile(`\bawait\s+([\w\[])`)
-	prose  = regexp.MustCompile(`"(\\.|[^"\\])*"|'(\\.|[^'\\])*'|\x60[^\x60]*\x60|//.*|/\*.*?\*/`)
-	noCall = regexp.MustCompile(`^TypeError: (Value is not an object|Not a function)`)
+	module     = regexp.MustCompile(`^\s*(import|export)\b`)
+	typed      = regexp.MustCompile(`^\s*(interface|type|enum|declare)\s+\w|(const|let|var)\s+\w+\s*:|\(\s*\w+\??\s*:\s*[^\s"]|\)\s*:\s*\w[\w<>\[\]| ]*(=>|\{)|\w<[\w\[\], ]+>\(|\bas\s+(any|const|unknown|string|number)\b`)
+	notDefined = regexp.MustCompile(`^ReferenceError: (\w+) is not defined$`)
+	awaits     = regexp.MustCompile(`\bawait\s+([\w\[])`)
+	prose      = regexp.MustCompile(`"(\\.|[^"\\])*"|'(\\.|[^'\\])*'|\x60[^\x60]*\x60|//.*|/\*.*?\*/`)
+	noCall     = regexp.MustCompile(`^TypeError: (Value is not an object|Not a function)`)
 )
 
 const fence = "```"
@@ -83,14 +83,14 @@ func hint(lines []string, number int) lab.Text {
 	return lab.Text{}
 }
 
-// here is what does here what browsers and Node have other names for.
-var here = map[string]string{"console": "log(...)", "setTimeout": "after(ms, f)", "setInterval": "every(ms, f)", "Date": "now()", "performance": "now()", "crypto": "Math.random()",
+// substitutes has, for names of browsers and Node, what to write instead.
+var substitutes = map[string]string{"console": "log(...)", "setTimeout": "after(ms, f)", "setInterval": "every(ms, f)", "Date": "now()", "performance": "now()", "crypto": "Math.random()",
 	"fetch": "rpc(to, body)", "require": "on(type, f)", "process": "on(type, f)"}
 
 // instead says what to write for a name that is not there, or for a function that is none.
 func instead(m *script.Mistake) lab.Text {
-	if found := nobody.FindStringSubmatch(m.Text); found != nil && here[found[1]] != "" {
-		return lab.Say(". Here it is %s", "。这里用 %s", here[found[1]])
+	if found := notDefined.FindStringSubmatch(m.Text); found != nil && substitutes[found[1]] != "" {
+		return lab.Say(". Here it is %s", "。这里用 %s", substitutes[found[1]])
 	}
 	if m.Line == 0 && noCall.MatchString(m.Text) { // no line of the code has called it
 		return lab.Text{En: ". on, after and every need a function: write () => f(), not f()", Zh: "。on、after 和 every 要的是函数：请写 () => f()，不要写 f()"}

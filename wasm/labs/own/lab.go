@@ -2,23 +2,26 @@ package own
 
 import (
 	"cmp"
-	"slices"
-	"strings"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
 // Labs are in the order in which they are taught.
-var Labs = []*lab.Lab{&echoLab.Lab, &idsLab.Lab, &broadcastLab.Lab, &counterLab.Lab, &logLab.Lab, &registerLab.Lab, &transactionsLab.Lab}
+var Labs = func() (all []*lab.Lab) {
+	for _, t := range taskLabs {
+		all = append(all, &t.Lab)
+	}
+	return all
+}()
+
+var taskLabs = []*taskLab{echoLab, idsLab, broadcastLab, counterLab, logLab, registerLab, transactionsLab}
 
 // taskLab is a lab that can also be built with programs in the place of its nodes' code.
 type taskLab struct {
 	lab.Lab
 	build func(v lab.Values, seed uint64, programs Programs) (*world, error)
 }
-
-var taskLabs = []*taskLab{echoLab, idsLab, broadcastLab, counterLab, logLab, registerLab, transactionsLab}
 
 // defaults are what differs from task to task.
 type defaults struct {
@@ -82,7 +85,7 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 		}
 		p.commits, p.polled = d.logs && v.Bool("commits"), d.logs
 		p.available = d.available && programs == nil // for these, Outside.Availability decides
-		p.invite(programs)
+		p.forPrograms(programs)
 		return newWorld(p, newTask(p), seed)
 	}
 	l.Build = func(v lab.Values, seed uint64) (*lab.World, error) {
@@ -93,52 +96,4 @@ func newLab(l lab.Lab, d defaults, name string, newTask func(plan) task) *taskLa
 		return w.world(), nil
 	}
 	return &taskLab{l, build}
-}
-
-// runsAnswer is the Touches of a change to a lab's worked answer.
-func runsAnswer(v lab.Values, _ []lab.Action) bool { return v.Choice("program") == "answer" }
-
-// mayAskNothing is the Touches of the correction that fails a run without requests: all checks held there.
-func mayAskNothing(_ lab.Values, script []lab.Action) bool {
-	return slices.ContainsFunc(script, func(a lab.Action) bool {
-		return a.At <= starts && (strings.HasPrefix(a.Do, "crash c") || strings.HasPrefix(a.Do, "pause c"))
-	})
-}
-
-// crossing is how long it may take from one corner of the grid to the other, and back.
-func crossing(v lab.Values) sim.Time {
-	link, hops := lab.Physics(v), 2*(sideOf(v.Int("nodes"))-1)
-	return 2 * sim.Time(hops) * (link.Delay + link.Jitter)
-}
-
-// way is how long a message needs at least from one node to another, along the grid.
-func (p *plan) way(from, to int) sim.Time {
-	side := sideOf(p.nodes)
-	rows, columns := from/side-to/side, from%side-to%side
-	return sim.Time(max(rows, -rows)+max(columns, -columns)) * p.link.Delay
-}
-
-// sideOf is how many nodes a row of the grid has.
-func sideOf(nodes int) int {
-	side := 1
-	for side*side < nodes {
-		side++
-	}
-	return side
-}
-
-// grid joins each node to those beside, above and below it, as Maelstrom does.
-func grid(nodes int) [][]int {
-	side := sideOf(nodes)
-	links := make([][]int, nodes)
-	join := func(a, b int) { links[a], links[b] = append(links[a], b), append(links[b], a) }
-	for i := range nodes {
-		if i%side > 0 {
-			join(i-1, i)
-		}
-		if i >= side {
-			join(i-side, i)
-		}
-	}
-	return links
 }

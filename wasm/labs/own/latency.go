@@ -239,5 +239,5 @@ func (w *world) tellLate(b *bound) (said lab.Text) {
 	if said.En == "" {
 		return cut
 	}
-	return lab.Text{En: said.En + "; " + cut.En, Zh: said.Zh + "；" + cut.Zh}
+	return lab.Say("%s; %s", "%s；%s", said, cut)
 }

@@ -1,8 +1,6 @@
 package own
 
 import (
-	"bytes"
-	"strconv"
 	"strings"
 
 	"grapevine/protocols/maelstrom"
@@ -33,15 +31,15 @@ type life struct {
 	second sim.Time
 	sent   int  // messages in that second
 	hasty  int  // timers of less than a millisecond in it
-	ended  bool // either were too many
+	ended  bool // it was stopped for too many of either
 }
 
-// maxSent is how many messages a node may send in a second. Who passes on all that comes,
+// maxSent is how many messages a node may send in a second. Code that passes on all that comes,
 // also what it has passed on before, makes a storm that grows until nothing else happens.
 const maxSent = 10_000
 
-// maxHasty is how many timers of less than a millisecond a node may set in a second. Who
-// sets the next one with each is in an endless loop.
+// maxHasty is how many timers of less than a millisecond a node may set in a second. Code that
+// sets the next one in each is in an endless loop.
 const maxHasty = 10_000
 
 // timerBegin lets the code begin after the script's first actions: they may bring it.
@@ -179,7 +177,7 @@ func (l *life) Send(to string, body []byte) {
 	}
 }
 
-// Quiet remembers that a client waits for nothing.
+// Quiet remembers that the handler of a client's request has returned no answer.
 func (l *life) Quiet(to string, id int) {
 	if node, err := l.w.find(to); err == nil && int(node) < l.w.plan.clients {
 		if c := &l.w.clients.each[node]; c.now != nil && c.msgID == id {
@@ -196,49 +194,8 @@ func (l *life) Threw(m *script.Mistake) {
 	said := mistakeInWords(m)
 	l.ctx.Note(noteMistake, l.w.keep(said))
 	name := l.w.net.Name(l.ctx.Self())
-	l.w.mistakes.add(lab.Text{En: name + " " + said.En, Zh: name + " " + said.Zh})
+	l.w.mistakes.add(lab.Say("%s %s", "%s %s", name, said))
 }
 
 // Log notes what the code says.
 func (l *life) Log(text string) { l.ctx.Note(noteLog, l.w.keep(lab.Plain(text))) }
-
-// hears notes which of the clients' messages a node gets for the first time.
-func (w *world) hears(ctx *sim.Ctx, node int, body []byte) {
-	if w.plan.links == nil || len(w.heard.by[node]) == len(w.ops) {
-		return
-	}
-	messagesIn(body, func(message []byte) { w.hearsOf(ctx, node, message) })
-}
-
-// messagesIn visits the messages of clients that one among nodes passes on. Who writes them
-// otherwise has no such notes.
-func messagesIn(body []byte, visit func(message []byte)) {
-	var one, many []byte
-	maelstrom.Fields(body, func(name, value []byte) {
-		switch {
-		case bytes.EqualFold(name, []byte("message")):
-			one = value
-		case bytes.EqualFold(name, []byte("messages")) && bytes.HasPrefix(value, []byte("[")):
-			many = value
-		}
-	})
-	maelstrom.Items(many, visit)
-	if one != nil {
-		visit(one)
-	}
-}
-
-// hearsOf notes one, if it is a number.
-func (w *world) hearsOf(ctx *sim.Ctx, node int, message []byte) {
-	number, err := strconv.Atoi(string(message))
-	if err != nil || number < 1 || number > len(w.ops) || w.heard.by[node][number] {
-		return
-	}
-	if w.heard.by[node] == nil {
-		w.heard.by[node] = map[int]bool{}
-	}
-	w.heard.by[node][number] = true
-	w.heard.all[number-1]++
-	w.heard.last[number-1] = ctx.Now()
-	ctx.Note(noteHears, int64(number))
-}

@@ -65,8 +65,8 @@ const (
 	outsideStart   = 300 * sim.Second
 )
 
-// invite lets programs have what they have with Maelstrom.
-func (p *plan) invite(programs Programs) {
+// forPrograms gives programs outside Maelstrom's timeouts, services and requests.
+func (p *plan) forPrograms(programs Programs) {
 	if programs == nil {
 		return
 	}
@@ -85,11 +85,11 @@ func (w *world) definite(code maelstrom.Code) bool {
 	return code.Definite() && (w.plan.programs == nil || slices.Contains(known, code))
 }
 
-// guests is the role of nodes that are programs outside.
-type guests struct{ w *world }
+// outsideNodes is the role of nodes that are programs outside.
+type outsideNodes struct{ w *world }
 
 // Start has a program started.
-func (g *guests) Start(ctx *sim.Ctx) {
+func (g *outsideNodes) Start(ctx *sim.Ctx) {
 	names := make([]string, g.w.plan.nodes)
 	for i := range names {
 		names[i] = g.w.idOf(g.w.nodeID(i))
@@ -153,17 +153,17 @@ func (w *world) greeted(node int, h maelstrom.Head, body []byte) error {
 }
 
 // Crash ends a program.
-func (g *guests) Crash(member int) {
+func (g *outsideNodes) Crash(member int) {
 	g.w.waits[member] = 0
 	g.w.crashes[member]++
 	g.w.plan.programs.Crash(member)
 }
 
 // Wake does nothing: a program has a clock of its own.
-func (*guests) Wake(*sim.Ctx, sim.Timer) {}
+func (*outsideNodes) Wake(*sim.Ctx, sim.Timer) {}
 
 // Deliver hands a program a message.
-func (g *guests) Deliver(ctx *sim.Ctx, p sim.Packet) {
+func (g *outsideNodes) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	message := g.w.parcels.unpack(p.Payload)
 	if message == nil {
 		return
@@ -174,10 +174,10 @@ func (g *guests) Deliver(ctx *sim.Ctx, p sim.Packet) {
 }
 
 // Accepts takes the code that a link from the page brings.
-func (*guests) Accepts([]string) error { return nil }
+func (*outsideNodes) Accepts([]string) error { return nil }
 
 // Order does nothing with it: the program is another.
-func (*guests) Order(*sim.Ctx, []string) {}
+func (*outsideNodes) Order(*sim.Ctx, []string) {}
 
 // Node is a node of the network, by its number.
 func (o *Outside) Node(node int) sim.NodeID { return o.w.nodeID(node) }

@@ -98,7 +98,7 @@ func (o *overwrites) hear(s *service, now sim.Time, from string, body, answer []
 		if i := v.latest(asked.Value); i >= 0 && !s.has(asked.Key, asked.Value) {
 			over = i // seq-kv has put it into the past, where the key had that value
 		}
-		// Who never reads a key makes nothing of its value: such writes only move a reader to the present.
+		// A node that never reads a key makes nothing of its value: such writes only move a reader to the present.
 		if _, read := v.read[from]; read && v.seen[from] < over && v.by[over] != nil && o.first.En == "" {
 			o.lost = []int{v.by[over].number}
 			o.first = lab.Say(". The first to be lost was #%d: at %v %s wrote over it what it had made of an older value",
@@ -114,7 +114,7 @@ func (o *overwrites) hear(s *service, now sim.Time, from string, body, answer []
 }
 
 func (w *world) nameOf(id string) string {
-	node, _ := w.find(id) // who writes is there
+	node, _ := w.find(id) // the sender exists
 	return w.net.Name(node)
 }
 

@@ -2,7 +2,6 @@ package own
 
 import (
 	"slices"
-	"strings"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -118,18 +117,3 @@ func (w *world) sentBetween() {
 
 // ends has, for the faults that c/0 waits for, what ends them.
 var ends = map[string]string{"cut": "heal", "lose": "heal", "slow": "heal", "pause": "resume", "crash": "restart"}
-
-// outlasts is the Touches of the correction that made c/0 wait: it reports whether a script has a
-// fault that may still last when c/0 first looks.
-func outlasts(calm sim.Time) func(lab.Values, []lab.Action) bool {
-	return func(v lab.Values, script []lab.Action) bool {
-		clients := v.Int("clients")
-		soonest := starts + sim.Time((v.Int("ops")-1)/clients*clients)*v.Time("every")/2 + calm/2
-		return slices.ContainsFunc(script, func(fault lab.Action) bool {
-			verb, places, _ := strings.Cut(fault.Do, " ")
-			return ends[verb] != "" && !slices.ContainsFunc(script, func(a lab.Action) bool {
-				return fault.At < a.At && a.At < soonest && (a.Do == ends[verb] || a.Do == ends[verb]+" "+places)
-			})
-		})
-	}
-}

@@ -54,7 +54,7 @@ func (s *service) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	if over := s.w.plan.overwrites; over != nil {
 		over.hear(s, ctx.Now(), m.Src, m.Body, answer)
 	}
-	_ = s.w.send(ctx, kindService, m.Src, maelstrom.With(answer, "in_reply_to", maelstrom.ID(m.Body))) // who asks is there
+	_ = s.w.send(ctx, kindService, m.Src, maelstrom.With(answer, "in_reply_to", maelstrom.ID(m.Body))) // the sender exists
 }
 
 // has reports whether a key has that value now.

@@ -20,7 +20,7 @@ type task interface {
 	// told hears of every request that is over.
 	told(o *op)
 	checks() []lab.Check
-	// why is why one of these does not hold; see why_checks.go.
+	// why is why one of these does not hold; see why_*.go.
 	why(w *world, past *lab.Past, check string) lab.Causes
 	metrics() []lab.Metric
 }
@@ -60,13 +60,20 @@ const (
 // read fills in what an answer has; false: it has something else.
 func (o *op) read(into any) bool { return json.Unmarshal(o.answer, into) == nil }
 
-// noTask is for those that need less.
-type noTask struct{ w *world }
+// kindOf is the type of what was asked.
+func kindOf(o *op) string {
+	var h maelstrom.Head
+	_ = json.Unmarshal(o.body, &h) // it is ours
+	return h.Type
+}
 
-func (t *noTask) join(w *world) { t.w = w }
+// baseTask is embedded in every task: it has the world, asks nothing at the end, and has no metrics.
+type baseTask struct{ w *world }
+
+func (t *baseTask) join(w *world) { t.w = w }
 
 // withOpen adds the requests that are not over to those that are: they may have been done.
-func (t *noTask) withOpen(past []*op) []*op {
+func (t *baseTask) withOpen(past []*op) []*op {
 	if t.w == nil {
 		return past
 	}
@@ -79,15 +86,15 @@ func (t *noTask) withOpen(past []*op) []*op {
 	return all
 }
 
-func (*noTask) last(int, *op) any     { return nil }
-func (*noTask) metrics() []lab.Metric { return nil }
+func (*baseTask) last(int, *op) any     { return nil }
+func (*baseTask) metrics() []lab.Metric { return nil }
 
 // fault is what is wrong with a run, as soon as something is; a check's Detail.
 type fault struct {
 	count int
 	first lab.Text
 	clue  clue                     // of the first
-	all   func(count int) lab.Text // says of what there are so many; nil: of faults
+	all   func(count int) lab.Text // words for the count; nil: "faults in all"
 }
 
 // clue is what a task's fault is about: the answer to "why?" begins there.
@@ -117,7 +124,7 @@ func (f *fault) check(name string, kind lab.CheckKind, claim lab.Text) lab.Check
 			if f.all != nil {
 				all = f.all(f.count)
 			}
-			return lab.Text{En: f.first.En + all.En, Zh: f.first.Zh + all.Zh}
+			return joined(f.first, all)
 		}
 		return f.first
 	}}

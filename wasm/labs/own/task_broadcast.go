@@ -11,7 +11,7 @@ import (
 
 // broadcast: what a client tells one node, all get to know.
 type broadcast struct {
-	noTask
+	baseTask
 	sent  []bool   // by message: its client knows that it was taken
 	lists []listed // at the end
 	mute  fault    // nodes that do not say what they have, or say what cannot be
@@ -63,7 +63,7 @@ func (t *broadcast) told(o *op) {
 		if bytes.Contains(o.answer, []byte(`"messages":{}`)) {
 			why = lab.Text{En: ". A Set is no list: send [...set]", Zh: "。Set 不是数组，要写成 [...set]"}
 		}
-		t.mute.show(o, orText(o, lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh}))
+		t.mute.show(o, orText(o, joined(said, why)))
 		return
 	}
 	slices.Sort(has.Messages)
@@ -159,3 +159,18 @@ func beginsLate(v lab.Values, script []lab.Action) bool {
 }
 
 var cutForAWhile = []lab.Action{{At: sim.Second, Do: "cut n/0-1 n/2-4"}, {At: 3 * sim.Second, Do: "heal"}}
+
+// outlasts is the Touches of the correction that made c/0 wait: it reports whether a script has a
+// fault that may still last when c/0 first looks.
+func outlasts(calm sim.Time) func(lab.Values, []lab.Action) bool {
+	return func(v lab.Values, script []lab.Action) bool {
+		clients := v.Int("clients")
+		soonest := starts + sim.Time((v.Int("ops")-1)/clients*clients)*v.Time("every")/2 + calm/2
+		return slices.ContainsFunc(script, func(fault lab.Action) bool {
+			verb, places, _ := strings.Cut(fault.Do, " ")
+			return ends[verb] != "" && !slices.ContainsFunc(script, func(a lab.Action) bool {
+				return fault.At < a.At && a.At < soonest && (a.Do == ends[verb] || a.Do == ends[verb]+" "+places)
+			})
+		})
+	}
+}

@@ -8,7 +8,7 @@ import (
 
 // counter: a number that only grows, whoever adds to it.
 type counter struct {
-	noTask
+	baseTask
 	sum, maybe int // what was surely added; what may have been
 	wrong      fault
 	short      bool // the first wrong value is too small
@@ -84,7 +84,7 @@ func (t *counter) checks() []lab.Check {
 		case key != "":
 			why = lab.Say(". The service gave it an older value of the key %s, as it may", "。服务给它的是键 %s 的旧值，而这是允许的", key)
 		}
-		return lab.Text{En: said.En + why.En, Zh: said.Zh + why.Zh}
+		return joined(said, why)
 	}
 	return []lab.Check{check}
 }

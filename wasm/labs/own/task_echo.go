@@ -9,7 +9,7 @@ import (
 
 // echo: whatever a client says, the node says it back.
 type echo struct {
-	noTask
+	baseTask
 	wrong fault
 }
 

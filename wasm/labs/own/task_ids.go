@@ -2,6 +2,8 @@ package own
 
 import (
 	"encoding/json"
+	"slices"
+	"strings"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -9,7 +11,7 @@ import (
 
 // ids: each request gets an ID that no other ever gets.
 type ids struct {
-	noTask
+	baseTask
 	given map[string]int // by ID: the request; only looked up
 	twice fault
 }
@@ -53,3 +55,13 @@ var idsLab = newLab(lab.Lab{
 			Script: []lab.Action{{At: 100 * sim.Millisecond, Do: "cut n n"}}},
 	},
 }, defaults{nodes: 3, clients: 6, ops: 60, every: 7 * sim.Millisecond, available: true}, "ids", func(plan) task { return &ids{given: map[string]int{}} })
+
+// mayExcuseAll reports whether a fault may come early enough to excuse every request.
+// Before version 4, such a run passed the check.
+func mayExcuseAll(v lab.Values, script []lab.Action) bool {
+	firstOver := starts + 100*sim.Millisecond
+	if len(v.Settings(false)) > 0 || lab.Mentions("program")(v, script) { // its answer may be late, or lost
+		firstOver = sim.Forever
+	}
+	return slices.ContainsFunc(script, func(a lab.Action) bool { return a.At <= firstOver && !strings.HasPrefix(a.Do, "send ") })
+}

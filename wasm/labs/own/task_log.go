@@ -12,7 +12,7 @@ import (
 
 // logs: messages under keys, each at an offset of its own, in the manner of Kafka.
 type logs struct {
-	noTask
+	baseTask
 	at     map[string]map[int]int // by key and offset: the message; only looked up
 	sent   map[string][]record    // by key: those whose client knows the offset
 	unsure map[string][]record    // by key: those that a poll has got, and whose client does not know what became of them
@@ -97,7 +97,7 @@ type listing struct {
 func (t *logs) ask(number, node int, draw func(int) int) any {
 	key := logKey(draw(logKeys))
 	if t.commits && draw(4) == 0 {
-		if last, any := t.read[t.reader(key, node)]; any && draw(2) == 0 {
+		if last, known := t.read[t.reader(key, node)]; known && draw(2) == 0 {
 			t.committed[key] = max(t.committed[key], last)
 			return committing{"commit_offsets", map[string]int{key: last}}
 		}
@@ -114,7 +114,7 @@ func (t *logs) pollFrom(r reader, draw func(int) int) int {
 	if !t.follows {
 		return draw(10)
 	}
-	if last, any := t.read[r]; any && draw(4) > 0 {
+	if last, known := t.read[r]; known && draw(4) > 0 {
 		return last + 1
 	}
 	return 0
@@ -256,8 +256,8 @@ func (t *logs) listed(o *op, keys []string) {
 	}
 	for _, key := range keys {
 		says := got.Offsets[key]
-		last, any := t.committed[key]
-		if i := slices.IndexFunc(t.sent[key], func(r record) bool { return r.offset < says && (r.offset > last || !any) }); i >= 0 {
+		last, known := t.committed[key]
+		if i := slices.IndexFunc(t.sent[key], func(r record) bool { return r.offset < says && (r.offset > last || !known) }); i >= 0 {
 			missed := t.sent[key][i]
 			t.wrong.show(o, lab.Say("n/%d says that log %s was read up to offset %d, and no client has committed #%d, at offset %d", "n/%d 说日志 %s 已读到偏移量 %d，可还没有客户端提交过 #%d（偏移量 %d）",
 				o.node, key, says, missed.message, missed.offset))

@@ -14,7 +14,7 @@ import (
 // register: values under keys, as if there were one copy: each request takes effect at one
 // instant between its sending and its answer.
 type register struct {
-	noTask
+	baseTask
 	past   []*op
 	judged int // so many of them
 	wrong  fault
@@ -75,7 +75,7 @@ func (t *register) judge() bool {
 	}
 	before := latest(ends[:first], a.Key)
 	said, unless := orText(o, said), unlessDone(all, o)
-	t.wrong.show(o, lab.Text{En: said.En + before.En + unless.En, Zh: said.Zh + before.Zh + unless.Zh}, o.number)
+	t.wrong.show(o, joined(said, before, unless), o.number)
 	return false
 }
 

@@ -12,7 +12,7 @@ import (
 // transactions: several reads and writes at a time, with read committed: nobody sees
 // what was aborted, or what another was only half done with.
 type transactions struct {
-	noTask
+	baseTask
 	past      []*op
 	judged    int
 	wrong     fault

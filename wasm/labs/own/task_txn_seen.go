@@ -26,7 +26,7 @@ type miss struct {
 	key            int
 }
 
-// from is the sight to which it belongs that one reads what the other wrote.
+// from is near if writer and reader asked the same node, and else far.
 func (t *transactions) from(writer, reader *op) *sight {
 	if writer.node == reader.node {
 		return &t.near
@@ -109,5 +109,5 @@ func (t *transactions) letPass() lab.Text {
 	default:
 		return what
 	}
-	return lab.Text{En: "the check holds, as with Maelstrom, but " + what.En, Zh: "检验成立（Maelstrom 也会通过），但" + what.Zh}
+	return lab.Say("the check holds, as with Maelstrom, but %s", "检验成立（Maelstrom 也会通过），但%s", what)
 }

@@ -1,7 +1,6 @@
 package own
 
 import (
-	"encoding/json"
 	"strings"
 
 	"grapevine/protocols/field"
@@ -81,42 +80,12 @@ func (w *world) world() *lab.World {
 		Curves: []lab.Curve{
 			{ID: "answered", Label: lab.Text{En: "requests answered", Zh: "已应答的请求"}, Color: lab.Green, Measure: func() int64 { return int64(w.count(answered)) }},
 		},
-		Checks: append(w.task.checks(), w.mistakes.check("no-mistake", lab.Always, lab.Text{En: "The code runs without a mistake.", Zh: "代码运行不出错。"})),
 	}
-	if w.wantsAnswers() {
-		world.Checks = append(world.Checks, w.clients.silent.check("answered", lab.Finally, lab.Text{En: "Every request to a node that is up gets an answer.", Zh: "发给运行中节点的请求都有应答。"}))
-	}
-	if w.availability != nil {
-		world.Checks = append(world.Checks, w.availability.checks()...)
-	}
-	world.Checks = append(world.Checks, w.checkServed())
-	if first := &world.Checks[0]; first.Kind == lab.Finally && w.task.last(0, nil) != nil {
-		*first = w.onceAsked(*first, world.End)
-	}
-	if p.polled {
-		world.Checks = append(world.Checks, w.checkRead(world.End))
-	}
-	if p.budget > 0 {
-		world.Checks = append(world.Checks, w.checkBudget())
-	}
-	for i := range p.bounds {
-		world.Checks = append(world.Checks, w.checkLatency(&p.bounds[i]))
-	}
+	world.Checks = w.checks(world.End)
 	if p.links != nil {
 		world.Edges = w.edges
 	}
 	return world
-}
-
-func (w *world) edges() (all [][2]sim.NodeID) {
-	for a, list := range w.plan.links {
-		for _, b := range list {
-			if a < b {
-				all = append(all, [2]sim.NodeID{w.nodeID(a), w.nodeID(b)})
-			}
-		}
-	}
-	return all
 }
 
 // life is that of a node's code; nil: it has none now, or the node is another's.
@@ -144,11 +113,20 @@ func inWords(body []byte) string {
 	return strings.NewReplacer(`,"text":""`, "", "{", "(", "}", ")", `\"`, `"`, `"`, "", ":", " ", ", ", ", ", ",", ", ").Replace(text)
 }
 
+// joined is texts one after the other. Each brings its own punctuation, and may be empty.
+func joined(texts ...lab.Text) (all lab.Text) {
+	for _, t := range texts {
+		all.En += t.En
+		all.Zh += t.Zh
+	}
+	return all
+}
+
 func (w *world) say(e *sim.Event) lab.Text {
 	switch e.Code {
 	case noteLog:
 		said := w.texts[e.Value]
-		return lab.Text{En: "says: " + said.En, Zh: "说：" + said.Zh}
+		return lab.Say("says: %s", "说：%s", said)
 	case noteMistake:
 		return w.texts[e.Value]
 	case noteProgram:
@@ -186,29 +164,4 @@ func (w *world) trace(number int) lab.Trace {
 		trace.Tell = (&story{w: w, number: number}).tell
 	}
 	return trace
-}
-
-func (w *world) inspect(node sim.NodeID) []lab.Fact {
-	var facts []lab.Fact
-	if i := int(node) - w.plan.clients - w.plan.nodes; i >= 0 {
-		w.services[i].machine.Each(func(key string, value json.RawMessage) {
-			facts = append(facts, lab.Fact{Label: lab.Plain(key), Value: lab.Plain(string(value))})
-		})
-	}
-	l := w.life(node)
-	if l == nil {
-		return facts
-	}
-	for _, row := range l.state() {
-		f := lab.Fact{Label: lab.Plain(row.Name), Value: lab.Say("%d in all", "共 %d 项", row.Size)}
-		if len(row.Cells) == 1 && row.Size == 1 {
-			f.Value = lab.Plain(row.Cells[0])
-		} else {
-			for _, cell := range row.Cells {
-				f.Parts = append(f.Parts, lab.Fact{Value: lab.Plain(cell)})
-			}
-		}
-		facts = append(facts, f)
-	}
-	return facts
 }

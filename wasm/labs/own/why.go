@@ -66,7 +66,7 @@ func (w *world) sends(e *sim.Event) lab.Causes {
 	if e == nil {
 		return nil
 	}
-	if o := w.requestIn(e); o != nil && o.number > 0 {
+	if o := w.requestIn(e); o != nil {
 		return lab.At(e.At, "%s asks %s for #%d: %s", "%s 向 %s 发出 #%d：%s", w.net.Name(e.Node), w.net.Name(e.Peer), o.number, w.gist(e))
 	}
 	return lab.At(e.At, "%s sends %s: %s", "%s 发给 %s：%s", w.net.Name(e.Node), w.net.Name(e.Peer), w.gist(e))

@@ -7,6 +7,19 @@ import (
 	"grapevine/wasm/sim"
 )
 
+func (t *transactions) why(w *world, past *lab.Past, check string) lab.Causes {
+	if m := t.near.missed; check == "kept" {
+		if o := t.neverCommitted(); o != nil {
+			return w.request(past, o)
+		}
+		return lab.All(w.whyRequest(past, m.writer), w.whyRequest(past, m.reader))
+	}
+	if t.misread != 0 {
+		return w.whyRead(past, t.wrong.clue.shownBy, t.misread)
+	}
+	return w.follow(past, t.wrong.clue)
+}
+
 // whyRead is by which packets a value came to a transaction that should not have seen it.
 func (w *world) whyRead(past *lab.Past, reader *op, value int) lab.Causes {
 	i := slices.IndexFunc(w.ops, func(o op) bool {

@@ -24,7 +24,7 @@ type plan struct {
 	frail, oneCopy      bool
 	converges           bool
 	available           bool        // every request has to succeed
-	overwrites          *overwrites // nil: nobody wants to know
+	overwrites          *overwrites // nil: the task does not look for lost updates
 	commits             bool        // clients tell how far they have read a log
 	polled              bool        // logs have to be read to their end
 	budget              int         // messages among nodes for each request; 0: any number
@@ -75,7 +75,7 @@ func newWorld(p plan, t task, seed uint64) (*world, error) {
 	role, link := sim.Role(w.nodes), p.link
 	if p.programs != nil {
 		w.waits, w.listed = make([]greeting, p.nodes), map[sighting]bool{}
-		role, link = &guests{w}, sim.Link{}
+		role, link = &outsideNodes{w}, sim.Link{}
 	}
 	w.net.AddRole("c", p.clients, w.clients)
 	w.net.AddRole("n", p.nodes, role)
@@ -172,12 +172,4 @@ func (w *world) send(ctx *sim.Ctx, kind uint8, to string, body []byte) error {
 	}
 	ctx.Send(node, kind, line)
 	return nil
-}
-
-// heard is who has got which of the messages that clients have sent into the network:
-// those whose number stands in a body's message or messages.
-type heard struct {
-	by   []map[int]bool // by node
-	last []sim.Time     // by message: when the latest node has
-	all  []int          // by message: how many have
 }

@@ -1,0 +1,39 @@
+package own
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"grapevine/wasm/lab"
+)
+
+// Which runs the corrections touch that several labs have. Those of one lab are beside its table.
+
+// runsAnswer is the Touches of a change to a lab's worked answer.
+func runsAnswer(v lab.Values, _ []lab.Action) bool { return v.Choice("program") == "answer" }
+
+// mayAskNothing is the Touches of the correction that fails a run without requests: all checks held there.
+func mayAskNothing(_ lab.Values, script []lab.Action) bool {
+	return slices.ContainsFunc(script, func(a lab.Action) bool {
+		return a.At <= starts && (strings.HasPrefix(a.Do, "crash c") || strings.HasPrefix(a.Do, "pause c"))
+	})
+}
+
+// misread has, for each fault of the interpreter's that older runs may have met, what such code has in it.
+var misread = [][]string{
+	// A break or continue in a branch such as that of if (false): other parts were skipped, or the interpreter failed.
+	{`\bif\s*\([\s!(]*(true|false|null|\d+\s*[)&|])|(\bwhile\s*\(|;)\s*(false|0)\b`, `\b(break|continue)\b`},
+	// A set made of a list with holes: the interpreter failed.
+	{`\bnew Set\(\s*[^\s)]`, `\.(map|pop)\(|\.length\s*=[^=]`, `\w\[.+\]\s*[?|]*=[^=]|\bdelete \w|\bArray\(`},
+}
+
+// mayBeMisread is the Touches of their correction.
+func mayBeMisread(_ lab.Values, script []lab.Action) bool {
+	return slices.ContainsFunc(script, func(a lab.Action) bool {
+		_, packed, _ := strings.Cut(a.Do, " "+orderProgram+" ")
+		code, err := unpack(packed)
+		lacks := func(part string) bool { return !regexp.MustCompile(part).MatchString(code.Source) }
+		return err == nil && slices.ContainsFunc(misread, func(parts []string) bool { return !slices.ContainsFunc(parts, lacks) })
+	})
+}
