@@ -3,6 +3,7 @@ package codec
 import (
 	"grapevine/protocols/rpc/codec"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 )
 
 func (w *world) metrics() []lab.Metric {
@@ -23,7 +24,7 @@ func (w *world) metrics() []lab.Metric {
 	for i, f := range w.plan.formats {
 		name := nameOf(f)
 		metrics = append(metrics, lab.Metric{Name: f.ID, Label: lab.Say("an order in %s", "一份订单用 %s", name),
-			Value: float64(w.pairs[i].last), Unit: "bytes"})
+			Value: orders.Measured(w.pairs[i].last), Unit: "bytes"})
 	}
 	return metrics
 }

@@ -2,6 +2,7 @@ package codec
 
 import (
 	"fmt"
+	"math"
 	"regexp"
 	"strings"
 	"testing"
@@ -159,6 +160,15 @@ func TestAReceiptIsNotDissectedAsAnOrder(t *testing.T) {
 		want := [...]string{kindOrder: "Order", kindReceipt: "Receipt", kindRefusal: "Receipt"}[kind]
 		if got := w.DissectPacket(e, kind, payload).Children[1].Children[0].Name; got != want {
 			t.Fatalf("%s's packet is dissected as %s, want %s", w.Net.Name(e.Node), got, want)
+		}
+	}
+}
+
+// A format in which no order was written does not take 0 bytes.
+func TestNoOrderHasNoSize(t *testing.T) {
+	for _, m := range played(t, nil, sim.Forever, lab.Action{Do: "crash client"}).World.Metrics() {
+		if m.Unit == "bytes" && !math.IsNaN(m.Value) {
+			t.Errorf("%s is %v, expected that it is not measured", m.Name, m.Value)
 		}
 	}
 }

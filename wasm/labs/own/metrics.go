@@ -26,22 +26,22 @@ func (w *world) each() float64 {
 }
 
 func (w *world) metrics() []lab.Metric {
-	took, most := math.NaN(), sim.Time(0)
-	sum, n := sim.Time(0), 0
+	took, slowest := math.NaN(), math.NaN()
+	sum, n, most := sim.Time(0), 0, sim.Time(0)
 	for i := range w.ops {
 		if o := &w.ops[i]; o.fate == answered {
 			sum, n, most = sum+o.ended-o.began, n+1, max(most, o.ended-o.began)
 		}
 	}
 	if n > 0 {
-		took = float64(sum) / float64(n)
+		took, slowest = float64(sum)/float64(n), float64(most)
 	}
 	all := []lab.Metric{
 		{Name: "answered", Label: lab.Text{En: "requests answered", Zh: "已应答的请求"}, Value: float64(n)},
 		{Name: "refused", Label: lab.Text{En: "requests refused", Zh: "被拒绝的请求"}, Value: float64(w.count(refused))},
 		{Name: "unknown", Label: lab.Text{En: "requests of unknown outcome", Zh: "结果未知的请求"}, Value: float64(w.count(unknown))},
 		{Name: "t_answer", Label: lab.Text{En: "an answer takes, on average", Zh: "应答平均用时"}, Value: took, Unit: "us"},
-		{Name: "t_slowest", Label: lab.Text{En: "the slowest answer took", Zh: "最慢的应答用时"}, Value: float64(most), Unit: "us"},
+		{Name: "t_slowest", Label: lab.Text{En: "the slowest answer took", Zh: "最慢的应答用时"}, Value: slowest, Unit: "us"},
 		{Name: "between", Label: lab.Text{En: "messages among nodes for each request", Zh: "每个请求引起的节点间消息数"}, Value: w.each()},
 	}
 	if w.plan.links != nil {

@@ -3,6 +3,7 @@ package own
 import (
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -370,5 +371,15 @@ func TestFirstRequestIsCalledSo(t *testing.T) {
 	p := play(t, lab.Run{Lab: &echoLab.Lab, Seed: 1})
 	if got, want := p.Moments()[0].Text.En, "c/0 asks n/0 for #1: echo, echo Please echo 1. That was the run's first request."; got != want {
 		t.Errorf("the first moment says %q, expected %q", got, want)
+	}
+}
+
+// Where no request is answered, the slowest answer did not take 0 s.
+func TestNoAnswerHasNoTime(t *testing.T) {
+	p := play(t, lab.Run{Lab: &echoLab.Lab, Seed: 1, Script: []lab.Action{{Do: "crash n/0"}}})
+	for _, m := range p.World.Metrics() {
+		if m.Unit == "us" && !math.IsNaN(m.Value) {
+			t.Errorf("%s is %v, expected that it is not measured", m.Name, m.Value)
+		}
 	}
 }
