@@ -120,7 +120,7 @@ func latest(ends []*op, key int) (said lab.Text) {
 }
 
 func (t *register) checks() []lab.Check {
-	check := t.wrong.check("one-copy", lab.Finally, lab.Text{En: "The answers are those of a single copy: the register is linearizable.", Zh: "所有应答都像来自同一份数据：寄存器是线性一致的。"})
+	check := t.wrong.check("one-copy", lab.Finally, lab.Text{En: "The answers are those of a single copy: this run is linearizable.", Zh: "所有应答都像来自同一份数据：这次运行是线性一致的。"})
 	wrong := check.Detail
 	check.Holds, check.Detail = t.judge, func() lab.Text {
 		if t.found == porcupine.Unknown {
