@@ -149,8 +149,21 @@ func (w *calls) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 	return nil
 }
 
+// timedOut is why a client gives an attempt up, and why it has not waited just as long as the setting says.
+func (w *calls) timedOut(c *orders.Call) lab.Causes {
+	causes, waited, timeout := c.TimedOut("timeout"), c.Until-c.Sent, sim.Time(w.plan.client.TimeoutMicros)
+	switch {
+	case waited == timeout || c.Past.Setting("timeout") == nil:
+	case waited <= timeout+timeout/10:
+		return causes.Because(lab.At(0, "each wait varies by up to a tenth, by chance", "每次等的时间会随机上下浮动，最多一成"))
+	case c.Past.Stopped(c.Client, c.Sent, c.Until) == nil:
+		return causes.Because(lab.At(0, "the wait doubles with each attempt, up to 8 s, give or take a tenth", "每重发一次，等的时间翻倍，翻到 8 秒为止，上下浮动一成"))
+	}
+	return causes
+}
+
 func (w *calls) whyHangsUp(past *lab.Past, e *sim.Event) lab.Causes {
-	return lab.All(w.attempt(past, int(e.Value), e, e.At).TimedOut("timeout"),
+	return lab.All(w.timedOut(w.attempt(past, int(e.Value), e, e.At)),
 		lab.At(0, "HTTP/1.1 can give a request up only with its connection", "HTTP/1.1 要放弃一个请求，只能关闭连接").Because(past.Setting("transport")))
 }
 
@@ -166,7 +179,7 @@ func (w *calls) whyResends(past *lab.Past, e *sim.Event, place int) lab.Causes {
 	case c.Done != nil && c.Done.Code == noteRefuses && c.Held(c.Server, c.Client, c.Done.At, e.At) == nil:
 		return past.Event(c.Done)
 	}
-	return c.TimedOut("timeout")
+	return w.timedOut(c)
 }
 
 func (w *calls) whyFails(past *lab.Past, e *sim.Event, place int) lab.Causes {
@@ -174,7 +187,7 @@ func (w *calls) whyFails(past *lab.Past, e *sim.Event, place int) lab.Causes {
 		return past.Event(past.Last(e, orders.About(sim.Nobody, place, noteRefuses, noteTells)))
 	}
 	// It was given up before the stub had its time.
-	causes := w.attempt(past, place, e, orders.Begun(past, e).At).TimedOut("timeout")
+	causes := w.timedOut(w.attempt(past, place, e, orders.Begun(past, e).At))
 	if w.plan.client.Semantics == rpc.Maybe {
 		return lab.All(causes, lab.At(0, "it asks only once", "它只发一次，不重发").Because(past.Setting("semantics")))
 	}
