@@ -81,7 +81,7 @@ func (m *multicast) inspect(node int) []lab.Fact {
 	facts := []lab.Fact{
 		{Label: lab.Text{En: "heard", Zh: "已收到"},
 			Value: lab.Say("%d of %d messages", "%d 条，共 %d 条", m.messages-m.missed(node, m.messages), m.messages)},
-		lab.NumberFact(lab.Text{En: "copies sent", Zh: "发出的副本"}, int(m.sent[node])),
+		lab.NumberFact(lab.Text{En: "copies sent", Zh: "发出的份数"}, int(m.sent[node])),
 	}
 	if list := m.config.neighbours[node]; len(list) > 0 && len(list) <= 2*maxFanout {
 		next := lab.Fact{Label: lab.Text{En: "passes on to", Zh: "转给"}}
