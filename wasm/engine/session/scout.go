@@ -30,6 +30,7 @@ type scout struct {
 func (c *scout) send(s *Session) {
 	*c = scout{known: c.known}
 	if s.play.World.Net.Nodes() > maxScoutNodes {
+		c.giveUp()
 		return
 	}
 	// What the visitor's own play understood, the scout's does too.

@@ -64,3 +64,13 @@ func TestEndThatWasSeenStays(t *testing.T) {
 		t.Errorf("the tokens go round until 10 s, and the run ends at %d µs", end)
 	}
 }
+
+// A network that is too large for a scout has the lab's bound as its end, at 0 too.
+func TestEndWithoutAScout(t *testing.T) {
+	p := newPage(t)
+	p.session.OpenLink("test/ring?n=2001&t=0s")
+	p.settle()
+	if end := latest[api.Status](p).End; end != 10_000_000 {
+		t.Errorf("the tokens go round until 10 s, and the run ends at %d µs", end)
+	}
+}
