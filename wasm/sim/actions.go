@@ -3,6 +3,7 @@ package sim
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -21,6 +22,9 @@ type ActionKind struct {
 
 	read     func(n *Network, a *Action) error
 	carryOut func(n *Network, a *Action)
+
+	mendedBy string // of a fault, the verb that ends it; "" for any other action
+	amount   bool   // its last word says how much, and is no place
 }
 
 // Button is an action to be clicked, labelled in English and Chinese.
@@ -36,35 +40,35 @@ type Button struct {
 var Actions = []ActionKind{
 	{Verb: "crash", Form: "crash A", Does: "stops at once. Memory is gone; of a disk, what was not yet safe",
 		Buttons: []Button{{"node", "crash {a}", "Crash", "崩溃"}},
-		read:    readNodes, carryOut: toEach((*Network).crash)},
+		read:    readNodes, carryOut: toEach((*Network).crash), mendedBy: "restart"},
 	{Verb: "restart", Form: "restart A", Does: "begins again what has crashed",
 		Buttons: []Button{{"node", "restart {a}", "Restart", "重启"}},
 		read:    readNodes, carryOut: toEach((*Network).restart)},
 	{Verb: "pause", Form: "pause A", Does: "holds still: what arrives waits",
 		Buttons: []Button{{"node", "pause {a}", "Pause", "暂停"}},
-		read:    readNodes, carryOut: toEach((*Network).pause)},
+		read:    readNodes, carryOut: toEach((*Network).pause), mendedBy: "resume"},
 	{Verb: "resume", Form: "resume A", Does: "goes on",
 		Buttons: []Button{{"node", "resume {a}", "Resume", "继续"}},
 		read:    readNodes, carryOut: toEach((*Network).resume)},
 	{Verb: "cut udp", Form: "cut udp A B", Does: "drops every datagram between A and B; streams go on, as behind a firewall that lets only TCP through",
-		read: readCutUDP, carryOut: addRules},
+		read: readCutUDP, carryOut: addRules, mendedBy: "heal"},
 	{Verb: "cut", Form: "cut A B", Does: "drops every packet between A and B",
 		Buttons: []Button{{"node", "cut {a}", "Cut off", "隔离"}, {"link", "cut {a} {b}", "Cut", "切断"}, {"link", "cut {a} to {b}", "Cut one way", "单向切断"}},
-		read:    func(n *Network, a *Action) error { return n.readRules(a, a.args, Verdict{Drop: WhyCut}) }, carryOut: addRules},
+		read:    func(n *Network, a *Action) error { return n.readRules(a, a.args, Verdict{Drop: WhyCut}) }, carryOut: addRules, mendedBy: "heal"},
 	{Verb: "slow disk", Form: "slow disk A 10x", Does: "makes the disks there take 10 times as long as they should, from 1 to 1000",
-		read: readSlowDisk, carryOut: slowDisks},
+		read: readSlowDisk, carryOut: slowDisks, mendedBy: "slow disk", amount: true},
 	{Verb: "slow", Form: "slow A B 500ms", Does: "adds this to the delay of every packet between A and B",
 		Buttons: []Button{{"link", "slow {a} {b} 500ms", "Slow by 500 ms", "减慢 500 毫秒"}},
-		read:    readSlow, carryOut: addRules},
+		read:    readSlow, carryOut: addRules, mendedBy: "heal", amount: true},
 	{Verb: "lose", Form: "lose A B 10%", Does: "loses this share of the packets between A and B",
 		Buttons: []Button{{"link", "lose {a} {b} 10%", "Lose 10 %", "丢失 10%"}},
-		read:    readShare(func(p PPM) Verdict { return Verdict{Lose: p} }), carryOut: addRules},
+		read:    readShare(func(p PPM) Verdict { return Verdict{Lose: p} }), carryOut: addRules, mendedBy: "heal", amount: true},
 	{Verb: "duplicate", Form: "duplicate A B 10%", Does: "delivers this share of them twice",
 		Buttons: []Button{{"link", "duplicate {a} {b} 10%", "Duplicate 10 %", "重复 10%"}},
-		read:    readShare(func(p PPM) Verdict { return Verdict{Duplicate: p} }), carryOut: addRules},
+		read:    readShare(func(p PPM) Verdict { return Verdict{Duplicate: p} }), carryOut: addRules, mendedBy: "heal", amount: true},
 	{Verb: "reorder", Form: "reorder A B 10%", Does: "holds this share of them back until later ones have overtaken them",
 		Buttons: []Button{{"link", "reorder {a} {b} 10%", "Reorder 10 %", "乱序 10%"}},
-		read:    readShare(func(p PPM) Verdict { return Verdict{Reorder: p} }), carryOut: addRules},
+		read:    readShare(func(p PPM) Verdict { return Verdict{Reorder: p} }), carryOut: addRules, mendedBy: "heal", amount: true},
 	{Verb: "heal", Form: "heal A B", Does: "lifts all that was done to the packets between A and B; without places, everywhere, from disks too",
 		Buttons: []Button{{"node", "heal {a}", "Reconnect", "恢复连接"}, {"link", "heal {a} {b}", "Heal", "修复"}, {"network", "heal", "Heal every link", "修复所有链路"}},
 		read: func(n *Network, a *Action) (err error) {
@@ -77,6 +81,39 @@ var Actions = []ActionKind{
 		read: readSend, carryOut: send},
 	{Verb: "set", Form: "set NAME VALUE", Does: "changes a parameter that can change while the run goes on; no lab has one today",
 		read: readSet, carryOut: set},
+}
+
+// kindOfAction finds the row of Actions for an action's words, and the words behind its verb; nil if there is none.
+func kindOfAction(words []string) (kind *ActionKind, args []string) {
+	for i := range Actions {
+		verb := strings.Fields(Actions[i].Verb)
+		if len(words) >= len(verb) && slices.Equal(words[:len(verb)], verb) {
+			return &Actions[i], words[len(verb):]
+		}
+	}
+	return nil, nil
+}
+
+// IsFault reports whether an action does harm: it is no order, and mends nothing.
+func IsFault(action string) bool { return Mending(action) != "" }
+
+// Mending is the action that ends a fault, at the same places: "heal a b" for "slow a b 1s".
+// It is "" for an action that is no fault.
+func Mending(action string) string {
+	kind, args := kindOfAction(strings.Fields(action))
+	if kind == nil || kind.mendedBy == "" || len(args) == 0 {
+		return ""
+	}
+	switch last := len(args) - 1; {
+	case kind.mendedBy == kind.Verb: // a factor, which is set back to 1
+		if args[last] == "1x" {
+			return ""
+		}
+		args[last] = "1x"
+	case kind.amount:
+		args = args[:last]
+	}
+	return kind.mendedBy + " " + strings.Join(args, " ")
 }
 
 // Errors of actions that are well written, and meant for other nodes.

@@ -29,10 +29,8 @@ func (n *Network) FaultsOf(node NodeID, from, until Time) []Action {
 		case verb == "heal" && len(a.rules) == 0:
 			end("slow disk")
 		case !a.nodes.Has(node):
-		case verb == "restart":
-			end("crash")
-		case verb == "resume":
-			end("pause")
+		case a.kind.mendedBy == "": // no fault, but it may end one
+			return slices.DeleteFunc(standing, func(b Action) bool { return b.kind.mendedBy == verb })
 		case verb == "slow disk":
 			if end(verb); a.times > 1 {
 				return append(standing, *a)

@@ -46,3 +46,16 @@ func TestFaultsInForce(t *testing.T) {
 		}
 	}
 }
+
+func TestMending(t *testing.T) {
+	for action, want := range map[string]string{
+		"crash n/0": "restart n/0", "pause n": "resume n", "cut n/0 to n/1": "heal n/0 to n/1", "cut udp n/0": "heal n/0",
+		"slow n/0 n/1 5ms": "heal n/0 n/1", "lose n/0 5%": "heal n/0", "duplicate n/0 5%": "heal n/0", "reorder n/0 5%": "heal n/0",
+		"slow disk n/0 11x": "slow disk n/0 1x", "slow disk n/0 1x": "",
+		"restart n/0": "", "resume n/0": "", "heal": "", "send n/0 crash": "", "set a b": "", "slow": "", "": "",
+	} {
+		if got := Mending(action); got != want || IsFault(action) != (want != "") {
+			t.Errorf("%q: a fault: %v, mended by %q; expected %q", action, IsFault(action), got, want)
+		}
+	}
+}

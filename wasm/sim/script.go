@@ -37,12 +37,8 @@ func (n *Network) ParseAction(at Time, text string) (Action, error) {
 	if len(words) == 0 {
 		return a, fmt.Errorf("an empty action: expected one such as \"crash %s\"", n.Name(0))
 	}
-	for i := range Actions {
-		verb := strings.Fields(Actions[i].Verb)
-		if len(words) >= len(verb) && slices.Equal(words[:len(verb)], verb) {
-			a.kind, a.args = &Actions[i], words[len(verb):]
-			return a, a.kind.read(n, &a)
-		}
+	if a.kind, a.args = kindOfAction(words); a.kind != nil {
+		return a, a.kind.read(n, &a)
 	}
 	return a, fmt.Errorf("%q: expected %s", text, verbs())
 }

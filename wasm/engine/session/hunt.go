@@ -2,7 +2,6 @@ package session
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -106,7 +105,7 @@ func (h *hunt) trial(after int) (trial, bool) {
 // there is none.
 func (h *hunt) fault(after int) int {
 	for i := h.drop; i < len(h.found.run.Script); i++ {
-		if isFault(h.found.run.Script[i].Do) {
+		if sim.IsFault(h.found.run.Script[i].Do) {
 			if after == 0 {
 				return i
 			}
@@ -116,15 +115,29 @@ func (h *hunt) fault(after int) int {
 	return -1
 }
 
-// without leaves a fault out; with a cut, a crash or a pause, also what mends it. A fault is
-// never left without that: no answer is right in a network that stays cut.
+// without leaves out a fault and the action that mends it. That action stays if another fault
+// may need it: no answer is right in a network that stays cut.
 func without(script []lab.Action, i int) []lab.Action {
-	mends := strings.NewReplacer("cut ", "heal ", "crash ", "restart ", "pause ", "resume ").Replace(script[i].Do)
+	mending := sim.Mending(script[i].Do)
 	rest := slices.Delete(slices.Clone(script), i, i+1)
-	if j := slices.IndexFunc(rest[i:], func(a lab.Action) bool { return a.Do == mends && !isFault(a.Do) }); j >= 0 {
+	if j := slices.IndexFunc(rest[i:], func(a lab.Action) bool { return a.Do == mending }); j >= 0 && !isNeeded(rest, i+j) {
 		rest = slices.Delete(rest, i+j, i+j+1)
 	}
 	return rest
+}
+
+// isNeeded reports whether the action at j may be the only one that mends a fault before it.
+// The places of two heals may overlap, whatever they are called.
+func isNeeded(script []lab.Action, j int) bool {
+	for i, fault := range script[:j] {
+		mending := sim.Mending(fault.Do)
+		bothHeal := strings.HasPrefix(mending, "heal ") && strings.HasPrefix(script[j].Do, "heal ")
+		mends := func(a lab.Action) bool { return a.Do == mending || bothHeal && a.Do == "heal" }
+		if (bothHeal || mends(script[j])) && !slices.ContainsFunc(script[i:j], mends) && !slices.ContainsFunc(script[j+1:], mends) {
+			return true
+		}
+	}
+	return false
 }
 
 func (h *hunt) judge(failed bool, at sim.Time) bool {
@@ -160,11 +173,11 @@ func (h *hunt) faults(seed uint64) (actions []lab.Action) {
 		if h.frail && one == other { // it is alone for a while
 			other, _, _ = strings.Cut(one, "/")
 		}
+		fault := "cut " + one + " " + other
 		if crash := luck.Intn(2) == 0; !h.frail && (crash || one == other) {
-			actions = append(actions, lab.Action{At: at, Do: "crash " + one}, lab.Action{At: until, Do: "restart " + one})
-		} else {
-			actions = append(actions, lab.Action{At: at, Do: fmt.Sprintf("cut %s %s", one, other)}, lab.Action{At: until, Do: fmt.Sprintf("heal %s %s", one, other)})
+			fault = "crash " + one
 		}
+		actions = append(actions, lab.Action{At: at, Do: fault}, lab.Action{At: until, Do: sim.Mending(fault)})
 	}
 	return actions
 }

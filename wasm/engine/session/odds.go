@@ -114,15 +114,8 @@ func (o *odds) trial(after int) (trial, bool) {
 	point, luck := (o.next+after)%len(o.points), o.luck+uint64((o.next+after)/len(o.points))
 	at := sim.Time(o.points[point].At)
 	run := o.run
-	run.Script = slices.DeleteFunc(slices.Clone(run.Script), func(a lab.Action) bool { return a.At > at && (isFault(a.Do) || o.alone && isOrder(a.Do)) })
+	run.Script = slices.DeleteFunc(slices.Clone(run.Script), func(a lab.Action) bool { return a.At > at && (sim.IsFault(a.Do) || o.alone && isOrder(a.Do)) })
 	return trial{run: run, check: o.check, from: at, luck: luck + 1}, luck < oddsRounds
-}
-
-// isFault tells what harms a network from what mends it, and from a lab's own orders.
-func isFault(do string) bool {
-	verb, _, _ := strings.Cut(strings.TrimSpace(do), " ")
-	mendsDisk := strings.HasSuffix(do, " 1x")
-	return !mendsDisk && slices.Contains([]string{"crash", "pause", "cut", "slow", "lose", "duplicate", "reorder"}, verb)
 }
 
 // isOrder tells a lab's own orders.

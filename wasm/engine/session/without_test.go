@@ -13,6 +13,12 @@ func TestAFaultIsLeftOutWithWhatMendsItAndNoMore(t *testing.T) {
 		"cut n/0; heal n/0; cut n/0; heal n/0":           "cut n/0; heal n/0",
 		"pause n/0; crash n/1; resume n/0":               "crash n/1",
 		"slow n/0 500ms; slow n/0 500ms; heal":           "slow n/0 500ms; heal",
+		"lose n/0 5%; crash n/1; heal n/0":               "crash n/1",
+		"cut udp n/0 n/1; heal n/0 n/1":                  "",
+		"crash n/0; crash n/0; restart n/0":              "crash n/0; restart n/0",
+		"cut n/0; lose n/0 n/1 100%; heal n/0":           "lose n/0 n/1 100%; heal n/0",
+		"cut n/0; cut n/1; heal n/0; heal":               "cut n/1; heal",
+		"cut n/0; cut n/0; heal n/0; heal n/0":           "cut n/0; heal n/0",
 	} {
 		var actions []lab.Action
 		for do := range strings.SplitSeq(script, "; ") {
@@ -24,15 +30,6 @@ func TestAFaultIsLeftOutWithWhatMendsItAndNoMore(t *testing.T) {
 		}
 		if got := strings.Join(left, "; "); got != want {
 			t.Errorf("%q without its first fault is %q, expected %q", script, got, want)
-		}
-	}
-}
-
-// Searches leave faults out, and must not leave a disk slow for ever.
-func TestADiskAsBeforeIsNoFault(t *testing.T) {
-	for do, want := range map[string]bool{"slow disk broker/0 1x": false, "slow disk broker/0 11x": true} {
-		if isFault(do) != want {
-			t.Errorf("%q is a fault: %v, expected %v", do, !want, want)
 		}
 	}
 }
