@@ -21,13 +21,16 @@ func UnmarshalCommand(message []byte) (Command, error) {
 // MarshalFrame writes one of the frames that have no columns.
 func MarshalFrame(frame any) []byte { return smallcbor.Append(nil, frame) }
 
+// frameHead is what all frames have.
+type frameHead struct {
+	Frame string `cbor:"frame"`
+}
+
 // UnmarshalFrame reads one of the small frames and returns it: a Hello, Opened,
 // Status, Moments, Inspection, Answer, Odds, Hunt, Compared, File or Problem. A bulk frame is
 // an error: those are for the renderer alone.
 func UnmarshalFrame(message []byte) (any, error) {
-	var head struct {
-		Frame string `cbor:"frame"`
-	}
+	var head frameHead
 	if err := smallcbor.Unmarshal(message, &head); err != nil {
 		return nil, fmt.Errorf("api: a message of %d bytes is not a frame: %w", len(message), err)
 	}
@@ -60,9 +63,7 @@ func UnmarshalFrame(message []byte) (any, error) {
 
 // FrameName is what kind of frame a message is, "" if it is none.
 func FrameName(message []byte) string {
-	var head struct {
-		Frame string `cbor:"frame"`
-	}
+	var head frameHead
 	_ = smallcbor.Unmarshal(message, &head) // what was read until an error is there
 	return head.Frame
 }

@@ -34,13 +34,18 @@ type Happened struct {
 	Text   Text
 	Slower int // as in Moment
 
-	row   int         // of the lab's table; -1: a crash; below that the checks, from -2 on
+	row   int         // of the lab's table, or crashRow, or a checkRow
 	event sim.EventID // the latest one when it came
 	place int         // among the moments as they are told, from 0: crashes of one instant share one
 }
 
+// crashRow and checkRow number the moments that every lab has, below the rows of its table.
+const crashRow = -1
+
+func checkRow(check int) int { return crashRow - 1 - check }
+
 // IsCrash reports whether a node crashed.
-func (h *Happened) IsCrash() bool { return h.row == -1 }
+func (h *Happened) IsCrash() bool { return h.row == crashRow }
 
 const (
 	maxMoments     = 200
@@ -78,7 +83,7 @@ func (p *Play) watchMoments() {
 		if e.Kind == sim.KindCrash {
 			m.crashed = true
 			name := net.Name(e.Node)
-			m.add(Happened{At: e.At, Text: p.more(e, Text{name + " crashes.", name + " 崩溃。"}), Slower: 2, row: -1, event: e.ID})
+			m.add(Happened{At: e.At, Text: p.more(e, Text{name + " crashes.", name + " 崩溃。"}), Slower: 2, row: crashRow, event: e.ID})
 			return
 		}
 		if !wanted.passes(e) {
@@ -141,7 +146,7 @@ func (p *Play) words(row *Moment, e *sim.Event) Text {
 
 // fails is for a check that fails while the run goes on.
 func (m *moments) fails(number int, s *Standing) {
-	if row := -2 - number; !m.has(row) && s.Detail.En != "" {
+	if row := checkRow(number); !m.has(row) && s.Detail.En != "" {
 		found := s.Detail
 		if word, _, _ := strings.Cut(found.En, " "); !strings.Contains(word, "/") { // a node's name stays as it is
 			first, size := utf8.DecodeRuneInString(found.En)
@@ -156,7 +161,7 @@ func (m *moments) fails(number int, s *Standing) {
 
 // forgetFailure takes back what fails has added.
 func (m *moments) forgetFailure(number int) {
-	m.all = slices.DeleteFunc(slices.Clone(m.all), func(h Happened) bool { return h.row == -2-number })
+	m.all = slices.DeleteFunc(slices.Clone(m.all), func(h Happened) bool { return h.row == checkRow(number) })
 }
 
 func (m *moments) has(row int) bool {
@@ -187,7 +192,7 @@ func (m *moments) forgetAfter(t sim.Time, last sim.EventID) {
 	n := 0
 	m.crashed = false
 	for n < len(m.all) && m.all[n].At <= t && m.all[n].event <= last {
-		m.crashed = m.crashed || m.all[n].row == -1
+		m.crashed = m.crashed || m.all[n].IsCrash()
 		n++
 	}
 	m.all, m.seen = m.all[:n:n], last

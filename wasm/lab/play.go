@@ -2,6 +2,7 @@ package lab
 
 import (
 	"fmt"
+	"slices"
 	"sort"
 
 	"grapevine/wasm/sim"
@@ -217,9 +218,5 @@ func (p *Play) Script() (actions []Action, scripted bool) {
 	for _, a := range p.World.Net.Script() {
 		actions = append(actions, Action{a.At, a.Text})
 	}
-	scripted = len(actions) != len(p.own)
-	for i := 0; !scripted && i < len(actions); i++ {
-		scripted = actions[i] != p.own[i]
-	}
-	return actions, scripted
+	return actions, !slices.Equal(actions, p.own)
 }

@@ -107,7 +107,7 @@ func (e *edge) linkBehind(r *http.Request, address string) (link string, ok bool
 // lead writes the page behind a short link for who only looks. An old browser goes on
 // from it to the run.
 func (p preview) lead(w http.ResponseWriter, from string) {
-	text := func(s string) string { return html.EscapeString(s) }
+	text := html.EscapeString
 	run := "/#" + p.link
 	header := w.Header()
 	header.Set("Content-Type", "text/html; charset=utf-8")

@@ -86,7 +86,7 @@ func Main(args []string, out, problems io.Writer) int {
 	case len(args) == 0:
 		err = errors.New("no lab named: expected for example queue/kafka; -list shows the labs that have nodes to talk to, and -help tells more")
 	case err == nil && request.Help:
-		fmt.Fprint(out, strings.ReplaceAll(usage, "./build.sh", cmdline.Program))
+		cmdline.PrintUsage(out, usage)
 		return ended
 	case err == nil && request.List:
 		list(out)

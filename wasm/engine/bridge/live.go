@@ -190,11 +190,7 @@ func (l *live) do(text string) error {
 		return errors.New("the run is over")
 	}
 	l.advance(l.now())
-	net := l.play.World.Net
-	action, err := net.ParseAction(net.Now()+1, text)
-	if err == nil {
-		err = net.Schedule(action)
-	}
+	action, err := l.play.World.Net.Insert(text)
 	if err != nil {
 		return err
 	}

@@ -18,6 +18,11 @@ import (
 // Program is how people call these commands here, for texts that tell them what to type.
 var Program = "./build.sh"
 
+// PrintUsage prints a command's help, which is written for ./build.sh, with the name of Program.
+func PrintUsage(out io.Writer, usage string) {
+	fmt.Fprint(out, strings.ReplaceAll(usage, "./build.sh", Program))
+}
+
 // Request is what a command line asks for.
 type Request struct {
 	Run      api.Run
@@ -260,8 +265,8 @@ func (r *Request) where(action string) string {
 // WarnOfLink prints what of the link may not be read or played as it was meant, a line each
 // behind the command's name.
 func (r *Request) WarnOfLink(to io.Writer, command string, which *lab.Lab) {
-	if older := r.OlderVersion(which); older != "" {
-		fmt.Fprintf(to, "%s: %s\n", command, older)
+	if !r.runOf(which).Repeats() {
+		fmt.Fprintf(to, "%s: the link was made with version %d of %s, this is version %d: the run may differ\n", command, r.Run.Version, which.ID, which.Version)
 	}
 	for _, n := range r.Notices {
 		fmt.Fprintf(to, "%s: %v\n", command, n)
@@ -273,15 +278,6 @@ func WarnOfScript(to io.Writer, command string, p *lab.Play) {
 	for _, doubt := range p.Doubts() {
 		fmt.Fprintf(to, "%s: %s\n", command, doubt.En)
 	}
-}
-
-// OlderVersion says that a link was made with another version of the lab, whose
-// runs were others, "" if not.
-func (r *Request) OlderVersion(which *lab.Lab) string {
-	if v := r.Run.Version; !r.runOf(which).Repeats() {
-		return fmt.Sprintf("the link was made with version %d of %s, this is version %d: the run may differ", v, which.ID, which.Version)
-	}
-	return ""
 }
 
 // Find returns the lab that the line names. The error says which one comes

@@ -7,7 +7,6 @@ import (
 	"io"
 	"math"
 	"os"
-	"strings"
 
 	"grapevine/wasm/engine/cmdline"
 	"grapevine/wasm/engine/export"
@@ -52,7 +51,7 @@ func carryOut(args []string, out *bufio.Writer, problems io.Writer) int {
 	}
 	l, err := r.Find(labs.All)
 	if r.Help {
-		fmt.Fprint(out, strings.ReplaceAll(usage, "./build.sh", cmdline.Program))
+		cmdline.PrintUsage(out, usage)
 		if l != nil {
 			describe(out, l)
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"strings"
 
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs"
@@ -30,14 +31,11 @@ func describe(out io.Writer, l *lab.Lab) {
 func limits(p *lab.Param) string {
 	switch p.Kind {
 	case lab.Choice:
-		s := ""
-		for i, c := range p.Choices {
-			if i > 0 {
-				s += "|"
-			}
-			s += c.Value
+		var values []string
+		for _, c := range p.Choices {
+			values = append(values, c.Value)
 		}
-		return s + ", " + p.Format(p.Default)
+		return strings.Join(values, "|") + ", " + p.Format(p.Default)
 	case lab.Bool:
 		return "true|false, " + p.Format(p.Default)
 	}

@@ -105,7 +105,7 @@ func judge(args []string, out io.Writer, problems *shared) (status int, err erro
 	case err != nil:
 		return notRun, err
 	case request.Help:
-		fmt.Fprint(out, strings.ReplaceAll(usage, "./build.sh", cmdline.Program))
+		cmdline.PrintUsage(out, usage)
 		return passed, nil
 	case request.List:
 		for _, l := range own.Labs {

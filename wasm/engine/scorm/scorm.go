@@ -69,7 +69,7 @@ func (r *request) run(args []string, out, problems io.Writer) error {
 	}
 	switch {
 	case r.Help:
-		fmt.Fprint(out, strings.ReplaceAll(usage, "./build.sh", cmdline.Program))
+		cmdline.PrintUsage(out, usage)
 		return nil
 	case r.List:
 		for _, l := range labs.All {

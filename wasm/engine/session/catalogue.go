@@ -42,7 +42,7 @@ func Catalogue(labs []*lab.Lab) []byte {
 	return api.MarshalFrame(h)
 }
 
-func text(t lab.Text) api.Text { return api.Text{En: t.En, Zh: t.Zh} }
+func text(t lab.Text) api.Text { return api.Text(t) }
 
 func describe(l *lab.Lab) api.Lab {
 	d := api.Lab{ID: l.ID, Version: l.Version, Title: text(l.Title), Claim: text(l.Claim), Deeds: buttons(), File: l.File}

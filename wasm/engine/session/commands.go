@@ -219,7 +219,7 @@ func (s *Session) doSave(c api.Command) error {
 		journal, lacks := export.ShiViz(s.play, maxShiVizBytes)
 		file.Name, file.Bytes = "journal.shiviz.txt", journal
 		for _, t := range lacks {
-			file.Lacks = append(file.Lacks, api.Text(t))
+			file.Lacks = append(file.Lacks, text(t))
 		}
 	default:
 		return fmt.Errorf("save: expected journal, measures or curves, got %q", c.Do)

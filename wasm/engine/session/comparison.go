@@ -41,7 +41,7 @@ func (s *Session) doCompare(c api.Command) error {
 	if there.World.Net.Nodes() > maxScoutNodes {
 		return tooLarge
 	}
-	s.comparison = &comparison{here: newTeller(openAgain(runs.Of(s.play.Lab, Run(s.play)))), there: newTeller(there), out: api.Compared{Frame: "compared"}}
+	s.comparison = &comparison{here: newTeller(openAgain(s.run())), there: newTeller(there), out: api.Compared{Frame: "compared"}}
 	return nil
 }
 
@@ -78,8 +78,8 @@ func (c *comparison) slice(clock func() int64) error {
 		c.compare()
 		if c.here.over && c.there.over {
 			c.out.Over = true
-			c.out.HereMetrics, c.out.HereChecks = Metrics(c.here.play.World), Checks(c.here.play)
-			c.out.ThereMetrics, c.out.ThereChecks = Metrics(c.there.play.World), Checks(c.there.play)
+			c.out.HereMetrics, c.out.HereChecks = Metrics(c.here.play.World), checksOf(c.here.play)
+			c.out.ThereMetrics, c.out.ThereChecks = Metrics(c.there.play.World), checksOf(c.there.play)
 		}
 	}
 	return nil

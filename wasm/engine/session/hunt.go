@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"grapevine/wasm/api"
-	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -51,7 +50,7 @@ func (s *Session) beginHunt(name string) *search {
 	if check < 0 || net.Nodes() > maxScoutNodes {
 		return nil
 	}
-	h := &hunt{base: runs.Of(s.play.Lab, Run(s.play)), check: check, name: name}
+	h := &hunt{base: s.run(), check: check, name: name}
 	for i := s.play.World.Spared; i < min(net.Nodes(), lab.MaxCardNodes); i++ {
 		h.nodes = append(h.nodes, net.Name(sim.NodeID(i)))
 	}

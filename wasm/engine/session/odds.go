@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"grapevine/wasm/api"
-	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -47,7 +46,7 @@ func (s *Session) beginOdds(name string) *search {
 	if failed < 0 || s.play.World.Net.Nodes() > maxScoutNodes {
 		return nil
 	}
-	o := &odds{run: runs.Of(s.play.Lab, Run(s.play)), check: failed, name: checks[failed].Check.Name}
+	o := &odds{run: s.run(), check: failed, name: checks[failed].Check.Name}
 	actions, _ := s.play.Script()
 	o.run.Script, o.run.Scripted = actions, true
 	// Just before each thing that happened, and once it had.

@@ -2,6 +2,7 @@ package session
 
 import (
 	"grapevine/wasm/api"
+	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/lab"
 )
 
@@ -38,3 +39,6 @@ func Run(p *lab.Play) api.Run {
 	}
 	return r
 }
+
+// run is the visitor's run, to be played once more.
+func (s *Session) run() lab.Run { return runs.Of(s.play.Lab, Run(s.play)) }

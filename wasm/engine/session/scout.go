@@ -1,7 +1,6 @@
 package session
 
 import (
-	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -34,7 +33,7 @@ func (c *scout) send(s *Session) {
 		return
 	}
 	// What the visitor's own play understood, the scout's does too.
-	c.run = runs.Of(s.play.Lab, Run(s.play))
+	c.run = s.run()
 	c.run.Once = true
 	c.steps = maxScoutSteps
 }

@@ -16,7 +16,7 @@ func (s *Session) status() api.Status {
 	st := api.Status{
 		Frame: "status", Now: int64(n.Now()), Playing: s.playing, Seeking: s.seeking, Finished: s.play.Finished(),
 		End: int64(s.end()), Speed: s.speed, Events: n.Journal.Total(), InFlight: n.InFlight(),
-		Digest: n.Journal.Digest(), Link: run.Link(), Metrics: Metrics(w), Checks: Checks(s.play), Counts: s.counts(),
+		Digest: n.Journal.Digest(), Link: run.Link(), Metrics: Metrics(w), Checks: checksOf(s.play), Counts: s.counts(),
 		CutOff: s.play.CutOff(),
 		Cut:    slices.ContainsFunc(n.Rules(), func(r sim.Rule) bool { return r.Verdict.Drop != sim.Alive }),
 	}
@@ -71,8 +71,8 @@ func Metrics(w *lab.World) []api.Metric {
 	return out
 }
 
-// Checks are a play's checks as they stand.
-func Checks(p *lab.Play) []api.Check {
+// checksOf are a play's checks as they stand.
+func checksOf(p *lab.Play) []api.Check {
 	var out []api.Check
 	for _, c := range p.Checks() {
 		out = append(out, api.Check{Name: c.Check.Name, Kind: c.Check.Kind.String(), State: c.State.String(),

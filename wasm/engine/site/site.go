@@ -43,7 +43,7 @@ func Main(args []string, out, problems io.Writer) int {
 		return wrongUsage
 	}
 	files, _ := fs.Sub(embedded, "files")
-	if !Complete() {
+	if _, err := fs.Stat(files, "_headers"); err != nil {
 		fmt.Fprintln(problems, "serve: this program was built without the site; ./build.sh binary FILE, in a checkout of Grapevine, makes one that has it")
 		return wrongUsage
 	}
@@ -67,10 +67,4 @@ func Main(args []string, out, problems io.Writer) int {
 		return cannotServe
 	}
 	return ended
-}
-
-// Complete reports whether this program was built with the site.
-func Complete() bool {
-	_, err := fs.Stat(embedded, "files/_headers")
-	return err == nil
 }

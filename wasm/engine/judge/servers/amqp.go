@@ -113,7 +113,7 @@ func (a *amqpServer) tune() error {
 func (a *amqpServer) enter() (*amqpLine, error) {
 	l, err := a.login()
 	if err == nil {
-		_, err = l.ask(0, &amqp.ConnectionOpen{VirtualHost: "/"}, &amqp.ConnectionOpenOk{})
+		err = l.ask(0, &amqp.ConnectionOpen{VirtualHost: "/"}, &amqp.ConnectionOpenOk{})
 	}
 	return l, err
 }
@@ -127,7 +127,7 @@ func (a *amqpServer) vhost() error {
 func (a *amqpServer) connect() (*amqpLine, error) {
 	l, err := a.enter()
 	if err == nil {
-		_, err = l.ask(ownChannel, &amqp.ChannelOpen{}, &amqp.ChannelOpenOk{})
+		err = l.ask(ownChannel, &amqp.ChannelOpen{}, &amqp.ChannelOpenOk{})
 	}
 	return l, err
 }
@@ -240,14 +240,12 @@ func (l *amqpLine) published(frames []byte, queue string, messages int) error {
 // redeclare waits until the server has read what was sent. A server may count its
 // messages later, so their number is only for a fault to show.
 func (l *amqpLine) redeclare(queue string, messages int) error {
-	_, err := l.ask(l.on, &amqp.QueueDeclare{Queue: queue, Durable: true}, &amqp.QueueDeclareOk{Queue: queue, Messages: uint32(messages)})
-	return err
+	return l.ask(l.on, &amqp.QueueDeclare{Queue: queue, Durable: true}, &amqp.QueueDeclareOk{Queue: queue, Messages: uint32(messages)})
 }
 
 // consume begins to, with acknowledgements.
 func (l *amqpLine) consume(queue string) error {
-	_, err := l.ask(l.on, &amqp.BasicConsume{Queue: queue, ConsumerTag: "judge"}, &amqp.BasicConsumeOk{ConsumerTag: "judge"})
-	return err
+	return l.ask(l.on, &amqp.BasicConsume{Queue: queue, ConsumerTag: "judge"}, &amqp.BasicConsumeOk{ConsumerTag: "judge"})
 }
 
 // consumer is a new connection that consumes.
@@ -418,7 +416,7 @@ func (l *amqpLine) notFound(m amqp.Method, done string) error {
 	if err := l.do(ownChannel, &amqp.ChannelCloseOk{}); err != nil {
 		return err
 	}
-	_, err = l.ask(ownChannel, &amqp.ChannelOpen{}, &amqp.ChannelOpenOk{})
+	err = l.ask(ownChannel, &amqp.ChannelOpen{}, &amqp.ChannelOpenOk{})
 	return when("the channel that was closed is opened again", err)
 }
 

@@ -18,7 +18,7 @@ func (a *amqpServer) twoChannels(teas, coffees string, mixed bool) (*amqpLine, e
 		return nil, lacking("connection.tune allows only one channel")
 	}
 	l.opened = otherChannel
-	if _, err := l.ask(otherChannel, &amqp.ChannelOpen{}, &amqp.ChannelOpenOk{}); err != nil {
+	if err := l.ask(otherChannel, &amqp.ChannelOpen{}, &amqp.ChannelOpenOk{}); err != nil {
 		return nil, when("a second channel is opened", err)
 	}
 	tea := amqp.AppendMessage(nil, ownChannel, &amqp.BasicPublish{RoutingKey: teas}, &amqp.Message{Body: []byte("a tea")}, l.frameMax)
@@ -84,7 +84,7 @@ func (a *amqpServer) channelClose() error {
 	if err != nil {
 		return when("channel 2 has acknowledged its message, and another was published", err)
 	}
-	if _, err := l.ask(ownChannel, &amqp.ChannelClose{Closing: amqp.Closing{ReplyCode: amqp.ReplySuccess, ReplyText: "bye"}}, &amqp.ChannelCloseOk{}); err != nil {
+	if err := l.ask(ownChannel, &amqp.ChannelClose{Closing: amqp.Closing{ReplyCode: amqp.ReplySuccess, ReplyText: "bye"}}, &amqp.ChannelCloseOk{}); err != nil {
 		return when("channel 2 has acknowledged one message and holds another, and channel 1 is closed", err)
 	}
 	if err = other.consume(teas); err == nil {

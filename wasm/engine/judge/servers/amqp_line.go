@@ -28,12 +28,12 @@ func (l *amqpLine) do(channel uint16, m amqp.Method) error {
 }
 
 // ask says a method and waits for its answer, of want's type.
-func (l *amqpLine) ask(channel uint16, m, want amqp.Method) (amqp.Method, error) {
+func (l *amqpLine) ask(channel uint16, m, want amqp.Method) error {
 	if err := l.do(channel, m); err != nil {
-		return nil, err
+		return err
 	}
-	got, _, err := l.hear(channel, want)
-	return got, err
+	_, _, err := l.hear(channel, want)
+	return err
 }
 
 func await[M amqp.Method](l *amqpLine, channel uint16, want M) (M, *amqp.Message, error) {
@@ -142,7 +142,7 @@ func (l *amqpLine) wrong(channel uint16, want amqp.Method, format string, args .
 
 // bye ends the connection in good order. A server may wait for the hang-up before it tidies up.
 func (l *amqpLine) bye() error {
-	_, err := l.ask(0, &amqp.ConnectionClose{Closing: amqp.Closing{ReplyCode: amqp.ReplySuccess, ReplyText: "bye"}}, &amqp.ConnectionCloseOk{})
+	err := l.ask(0, &amqp.ConnectionClose{Closing: amqp.Closing{ReplyCode: amqp.ReplySuccess, ReplyText: "bye"}}, &amqp.ConnectionCloseOk{})
 	l.conn.Close()
 	return err
 }

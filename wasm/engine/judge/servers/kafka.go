@@ -58,7 +58,17 @@ type kafkaServer struct {
 
 // newest are the versions above which a request looks otherwise than the judge writes
 // it: topics without names, several groups in one.
-var newest = map[int16]int16{0: 12, 1: 12, 8: 9, 9: 7, 10: 3}
+var newest = map[int16]int16{produceKey: 12, fetchKey: 12, offsetCommitKey: 9, offsetFetchKey: 7, findCoordinatorKey: 3}
+
+// The keys of requests.
+const (
+	produceKey         = 0
+	fetchKey           = 1
+	offsetCommitKey    = 8
+	offsetFetchKey     = 9
+	findCoordinatorKey = 10
+	apiVersionsKey     = 18
+)
 
 // speak gives a request the version that both sides know.
 func (k *kafkaServer) speak(r kmsg.Request) error {
@@ -74,7 +84,7 @@ func (k *kafkaServer) speak(r kmsg.Request) error {
 	if limit, ok := newest[r.Key()]; ok {
 		most = limit
 	}
-	if r.Key() <= 1 && offer.MinVersion > most { // they have topic ids, which we know
+	if (r.Key() == produceKey || r.Key() == fetchKey) && offer.MinVersion > most { // they have topic ids, which we know
 		most = min(offer.MinVersion, own.Max)
 	}
 	version := min(most, offer.MaxVersion)
@@ -93,7 +103,7 @@ func apiVersions(version int16) *kmsg.ApiVersionsRequest {
 	return r
 }
 
-const apiVersionsKey, errUnsupported = 18, 35
+const errUnsupported = 35
 
 // askVersions asks which requests the server knows, once.
 func (k *kafkaServer) askVersions() error {
@@ -145,18 +155,17 @@ func (k *kafkaServer) tooNew() error {
 	}
 	const version = 99
 	l.tooNew = true
-	k.correlation++
 	// All that the newest version has: kfake reads it before it looks at the version.
 	newer := apiVersions(0)
 	newer.Version = newer.MaxVersion()
-	b := wire.AppendRequest(nil, k.correlation, "judge", apiVersions(0))
+	id, b := k.encode(apiVersions(0))
 	b = newer.AppendTo(append(b, 0)) // the header's tags
 	binary.BigEndian.PutUint32(b, uint32(len(b)-sizeBytes))
 	binary.BigEndian.PutUint16(b[6:], version)
 	if err := l.say(b); err != nil {
 		return err
 	}
-	answered, err := l.hear(k.correlation, apiVersions(0))
+	answered, err := l.hear(id, apiVersions(0))
 	if err != nil {
 		return err
 	}
@@ -203,11 +212,11 @@ func (k *kafkaServer) pieces() error {
 	if err != nil {
 		return err
 	}
-	k.correlation++
-	if err := l.dribble(wire.AppendRequest(nil, k.correlation, "judge", apiVersions(0))); err != nil {
+	id, b := k.encode(apiVersions(0))
+	if err := l.dribble(b); err != nil {
 		return err
 	}
-	_, err = l.hear(k.correlation, apiVersions(0))
+	_, err = l.hear(id, apiVersions(0))
 	return err
 }
 
@@ -238,9 +247,7 @@ func (k *kafkaServer) twoClients() error {
 	if err != nil {
 		return err
 	}
-	k.correlation++
-	id := k.correlation
-	b := wire.AppendRequest(nil, id, "judge", apiVersions(0))
+	id, b := k.encode(apiVersions(0))
 	if err := slow.say(b[:len(b)/2]); err != nil {
 		return err
 	}

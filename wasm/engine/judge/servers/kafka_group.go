@@ -8,7 +8,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// The errors by which a leader or a coordinator asks a client to come again.
+// Error codes. By the first four, a leader or a coordinator asks a client to come again.
 const (
 	errNotLeader    = 6
 	errLoading      = 14

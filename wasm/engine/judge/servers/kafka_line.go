@@ -56,11 +56,16 @@ func (l *kafkaLine) names(came []byte) []field.Field {
 	})
 }
 
+// encode writes a request with the next correlation id.
+func (k *kafkaServer) encode(r kmsg.Request) (id int32, b []byte) {
+	k.correlation++
+	return k.correlation, wire.AppendRequest(nil, k.correlation, "judge", r)
+}
+
 // ask sends a request and waits for its answer.
 func (l *kafkaLine) ask(r kmsg.Request) (kmsg.Response, error) {
-	l.k.correlation++
-	id := l.k.correlation
-	if err := l.say(wire.AppendRequest(nil, id, "judge", r)); err != nil {
+	id, b := l.k.encode(r)
+	if err := l.say(b); err != nil {
 		return nil, err
 	}
 	return l.hear(id, r)

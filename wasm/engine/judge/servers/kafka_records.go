@@ -208,7 +208,7 @@ func (k *kafkaServer) unknownTopic() error {
 		return err
 	}
 	want := int16(unknownTopic)
-	if r.Version > newest[1] {
+	if r.Version > newest[fetchKey] {
 		want = unknownID
 	}
 	l, err := k.connect()
@@ -250,9 +250,8 @@ func (k *kafkaServer) longPoll() error {
 	if err != nil {
 		return err
 	}
-	k.correlation++
-	id := k.correlation
-	if err := l.say(wire.AppendRequest(nil, id, "judge", r)); err != nil {
+	id, b := k.encode(r)
+	if err := l.say(b); err != nil {
 		return err
 	}
 	if early, _ := l.listen(l.moment(300 * time.Millisecond)); early {
@@ -301,8 +300,7 @@ func (k *kafkaServer) lost() error {
 	if err != nil {
 		return err
 	}
-	k.correlation++
-	b := wire.AppendRequest(nil, k.correlation, "judge", apiVersions(0))
+	_, b := k.encode(apiVersions(0))
 	if err := l.say(b[:len(b)-3]); err != nil {
 		return err
 	}

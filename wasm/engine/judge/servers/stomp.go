@@ -55,7 +55,7 @@ func (s *stompServer) connect(heartBeat string) (*stompLine, stomp.Frame, error)
 				f.Headers[i].Value = stomp.V12.String()
 			}
 		}
-		return nil, f, l.instead(&f, "CONNECTED has version:%s, expected one that the client offers: %s", came, offeredVersions)
+		return nil, f, l.wrong(&f, "CONNECTED has version:%s, expected one that the client offers: %s", came, offeredVersions)
 	}
 	l.reader.Version = version
 	return l, f, nil
@@ -174,7 +174,7 @@ func (l *stompLine) message(queue, body string) (stomp.Frame, error) {
 	f, err := l.expect(want)
 	if err == nil && f.Get("message-id") == "" {
 		f.Add("message-id", "1")
-		return f, l.instead(&f, "MESSAGE lacks the header message-id, by which clients tell messages apart")
+		return f, l.wrong(&f, "MESSAGE lacks the header message-id, by which clients tell messages apart")
 	}
 	return f, err
 }
@@ -241,7 +241,7 @@ func (l *stompLine) acknowledge(m *stomp.Frame) error {
 	id := m.Get("ack")
 	if id == "" {
 		m.Add("ack", "1")
-		return l.instead(m, "MESSAGE lacks the header ack, by which a client of version 1.2 acknowledges it")
+		return l.wrong(m, "MESSAGE lacks the header ack, by which a client of version 1.2 acknowledges it")
 	}
 	return l.sendAndAwait(frame("ACK", "", "id", id))
 }
@@ -420,7 +420,7 @@ func (s *stompServer) nonsense() error {
 		return err
 	}
 	if f.Command != "ERROR" {
-		return l.instead(frame("ERROR", "", "message", "there is no command BREW"), "%s came, expected ERROR", f.Command)
+		return l.wrong(frame("ERROR", "", "message", "there is no command BREW"), "%s came, expected ERROR", f.Command)
 	}
 	if l.reader.Version < stomp.V12 {
 		return nil

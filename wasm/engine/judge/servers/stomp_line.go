@@ -63,8 +63,8 @@ func (l *stompLine) unpad(f *stomp.Frame) {
 	}
 }
 
-// instead tells of the frame that came last, beside what it should have been.
-func (l *stompLine) instead(want *stomp.Frame, format string, args ...any) error {
+// wrong tells of the frame that came last, beside what it should have been.
+func (l *stompLine) wrong(want *stomp.Frame, format string, args ...any) error {
 	b := stomp.Append(nil, l.reader.Version, want)
 	return l.beside(b[:len(b)-1], format, args...) // without the new line behind the frame
 }
@@ -85,7 +85,7 @@ func (l *stompLine) expect(want *stomp.Frame) (stomp.Frame, error) {
 		if message := got.Get("message"); message != "" {
 			text += " (" + message + ")"
 		}
-		return got, l.instead(want, "%s came, expected %s", text, name)
+		return got, l.wrong(want, "%s came, expected %s", text, name)
 	}
 	right := stomp.Frame{Command: got.Command, Headers: append([]stomp.Header(nil), got.Headers...), Body: want.Body}
 	var wrong []string
@@ -116,7 +116,7 @@ func (l *stompLine) expect(want *stomp.Frame) (stomp.Frame, error) {
 		wrong = append(wrong, fmt.Sprintf("has the body %q, expected %q", got.Body, want.Body))
 	}
 	if wrong != nil {
-		return got, l.instead(&right, "%s %s", got.Command, strings.Join(wrong, " and "))
+		return got, l.wrong(&right, "%s %s", got.Command, strings.Join(wrong, " and "))
 	}
 	return got, nil
 }
