@@ -17,4 +17,14 @@
 //
 // What people type, paste or save is put into plain signs here before anything
 // reads it: see Plain, Value and ParseActions.
+//
+// # Where things are
+//
+//	command.go  the Commands; message.go writes and reads them, and the small frames
+//	frame.go    the small frames about the open run; others are in catalogue.go,
+//	            inspection.go, why.go and search.go
+//	scene.go    the renderer's frames, with sequence.go and cards.go
+//	run.go      a Run; link.go: as a link; locate.go finds one in pasted text; script.go reads actions
+//	typed.go    plain signs; nearest.go: the name that was meant
+//	text.go     words in both languages
 package api

@@ -1,13 +1,6 @@
 package lab
 
-import (
-	"fmt"
-	"slices"
-	"strconv"
-	"strings"
-
-	"grapevine/wasm/sim"
-)
+import "grapevine/wasm/sim"
 
 // CheckKind says when a check must hold.
 type CheckKind uint8
@@ -50,16 +43,6 @@ type Standing struct {
 // failed: the worst of many, for instance. The causes of that one lie after At.
 func (s *Standing) MovedOn() bool { return s.State == Failed && firstNamed(s.Detail.En) != s.first }
 
-// firstNamed is the number of the first message that a text names; -1 if it names none.
-func firstNamed(text string) int {
-	for _, rest := range strings.Split(text, "#")[1:] {
-		if number, err := strconv.Atoi(strings.TrimSuffix(rest, strings.TrimLeft(rest, "0123456789"))); err == nil {
-			return number
-		}
-	}
-	return -1
-}
-
 // Found is what speaks against the check: Detail once it has failed, and before that what
 // it finds now, if it does not hold.
 func (s *Standing) Found() Text {
@@ -97,36 +80,6 @@ func (c Check) Naming(which func() string) Check {
 		return said
 	}
 	return c
-}
-
-// Numbers names some messages in a sentence, each once: "#3 #4"; of many in a row
-// "#3 … #9", and of many others "#3 #7 … #19".
-func Numbers(numbers []int) string {
-	const most = 4
-	numbers = slices.Clone(numbers)
-	slices.Sort(numbers)
-	numbers = slices.Compact(numbers)
-	if len(numbers) > most {
-		first, last := numbers[0], numbers[len(numbers)-1]
-		if last-first == len(numbers)-1 {
-			return fmt.Sprintf("#%d … #%d", first, last)
-		}
-		return fmt.Sprintf("#%d #%d … #%d", first, numbers[1], last)
-	}
-	var names []string
-	for _, number := range numbers {
-		names = append(names, fmt.Sprintf("#%d", number))
-	}
-	return strings.Join(names, " ")
-}
-
-// Some names the first of some nodes, or of what else has a name.
-func Some(names []string) string {
-	const most = 3
-	if len(names) > most {
-		names = append(names[:most:most], "…")
-	}
-	return strings.Join(names, ", ")
 }
 
 // CheckState is what is known about a check.

@@ -26,7 +26,7 @@
 //	play.go     a Play; seek.go: going back; curves.go: its samples
 //	objections.go: why an action is refused, or may not do what its writer expects
 //	past.go     a Past; cause.go: what its answers are made of
-//	text.go     words in both languages
+//	text.go     words in both languages; names.go: messages and nodes in them
 //
 // # Duties of a lab
 //

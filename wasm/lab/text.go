@@ -72,13 +72,3 @@ func Explain(err error) Text {
 	}
 	return Text{err.Error(), "原因（英文）：" + err.Error()}
 }
-
-// Fact is something that a node holds in its memory, for people to look at.
-type Fact struct {
-	Label Text
-	Value Text
-	Parts []Fact
-}
-
-// NumberFact is a Fact that is a number.
-func NumberFact(label Text, n int) Fact { return Fact{Label: label, Value: Plain(strconv.Itoa(n))} }

@@ -1,11 +1,6 @@
 package lab
 
-import (
-	"strconv"
-	"strings"
-
-	"grapevine/wasm/sim"
-)
+import "grapevine/wasm/sim"
 
 // Trace is what a lab knows of one message, beside the notes that name it by its
 // number: "#12".
@@ -44,19 +39,4 @@ func Beside(names []string, traces []Trace) (all Trace) {
 		all.Fate.Zh += names[i] + "：" + t.Fate.Zh
 	}
 	return all
-}
-
-// Names reports whether a text speaks of a message by its number.
-func Names(text string, number int) bool {
-	name := "#" + strconv.Itoa(number)
-	for {
-		_, rest, found := strings.Cut(text, name)
-		if !found {
-			return false
-		}
-		if rest == "" || rest[0] < '0' || rest[0] > '9' {
-			return true
-		}
-		text = rest
-	}
 }

@@ -1,6 +1,8 @@
 package lab
 
 import (
+	"strconv"
+
 	"grapevine/protocols/field"
 	"grapevine/wasm/sim"
 )
@@ -124,3 +126,13 @@ type Listener struct {
 	// programs; none is set where it does from the first instant.
 	Serves func() bool
 }
+
+// Fact is something that a node holds in its memory, for people to look at.
+type Fact struct {
+	Label Text
+	Value Text
+	Parts []Fact
+}
+
+// NumberFact is a Fact that is a number.
+func NumberFact(label Text, n int) Fact { return Fact{Label: label, Value: Plain(strconv.Itoa(n))} }

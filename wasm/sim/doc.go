@@ -104,4 +104,19 @@
 // Contents change at once; what takes time is the device, and what is lost in a
 // crash is what it has not done. What that means, and what it costs, is told in
 // disk.go.
+//
+// # Where things are
+//
+//	network.go   a Network; advance.go: its loop; time.go; luck.go
+//	role.go      what a role is; each.go: one made of structs; ctx.go: what it may use
+//	link.go      what befalls a packet; rule.go: what the script adds; flights.go: those under way
+//	actions.go   the table of actions; script.go reads and schedules them; life.go: crashes and
+//	             pauses; faults.go: which were in force at some time
+//	journal.go   events and the digest; journal_kept.go: their memory
+//	wheel.go     the queue; slab.go and batch.go hold its events, cells.go their payloads;
+//	             poison_*.go: the tag simdebug
+//	hosts.go     a role of Apps; host.go: one node's stack; segment.go: its packets
+//	stream*.go   one end of a stream; bytequeue.go: its buffers
+//	disk*.go     files, page cache and device
+//	snapshot.go  going back
 package sim

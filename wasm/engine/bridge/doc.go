@@ -1,6 +1,8 @@
 // Package bridge plays a lab in real time with its server nodes listening on
 // TCP, and some on UDP too: `./build.sh bridge`. Any program that speaks the
 // protocol can talk to the virtual cluster.
+// The command is in main.go, and the Bridge, which labtest uses too, in bridge.go.
+// listen.go opens its ports, and advertise.go chooses the address that programs are told.
 //
 // # One connection's life
 //

@@ -11,11 +11,12 @@
 // network at once, and travels there with the lab's delays, losses and cuts.
 //
 // The clock waits until all programs have answered init, and clients wait while one starts
-// anew: nobody is to blame for a slow interpreter. Where the
-// machine itself has stood still, the network's clock has, too.
+// anew: nobody is to blame for a slow interpreter. Where the machine itself has stood
+// still, the network's clock has, too.
 //
 // A crash by the script ends the process and all that it has started, a restart starts a
-// new one, and a pause stops it. What a program may not do ends the run, and is told.
+// new one, and a pause stops it. What a program may not do ends the run, and stands in
+// the verdict (verdict.go).
 //
 // Servers that students have written, and that listen by themselves, are judged by servers.
 package judge

@@ -5,7 +5,6 @@ import (
 	"math"
 
 	"grapevine/wasm/api"
-	"grapevine/wasm/engine/export"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -175,57 +174,6 @@ func (s *Session) doAct(c api.Command) error {
 func (s *Session) forgetFindings() {
 	s.ended, s.sentSamples, s.sentMoments, s.dissected = 0, 0, -1, dissection{}
 	s.odds, s.hunt, s.comparison, s.inquiry, s.history, s.lineage = nil, nil, nil, nil, nil, nil
-}
-
-func (s *Session) doImport(c api.Command) error {
-	if s.play.World.Import == nil {
-		return fmt.Errorf("import: this lab takes no files")
-	}
-	if c.File == nil {
-		return fmt.Errorf("import: expected a file")
-	}
-	do, err := s.play.World.Import(c.File.Bytes)
-	if err != nil {
-		return err
-	}
-	return s.doAct(api.Command{Do: do})
-}
-
-func (s *Session) doExport(api.Command) error {
-	if s.play.World.Export == nil {
-		return lab.Text{En: "export: this lab writes no files", Zh: "这个实验没有可导出的文件"}
-	}
-	file, err := s.play.World.Export()
-	if err == nil {
-		s.send(api.File{Frame: "file", Name: s.play.Lab.File, Bytes: file})
-	}
-	return err
-}
-
-// maxShiVizBytes is what a tab has room for: the file is copied several times on its way out.
-const maxShiVizBytes = 20e6
-
-// doSave sends a file for other programs.
-func (s *Session) doSave(c api.Command) error {
-	file := api.File{Frame: "file", Name: c.Do + ".csv"}
-	switch c.Do {
-	case "measures":
-		file.Bytes = export.Measures(s.play)
-	case "curves":
-		file.Bytes = export.Curves(s.play)
-	case "journal":
-		for s.refill() {
-		}
-		journal, lacks := export.ShiViz(s.play, maxShiVizBytes)
-		file.Name, file.Bytes = "journal.shiviz.txt", journal
-		for _, t := range lacks {
-			file.Lacks = append(file.Lacks, text(t))
-		}
-	default:
-		return fmt.Errorf("save: expected journal, measures or curves, got %q", c.Do)
-	}
-	s.send(file)
-	return nil
 }
 
 func (s *Session) doInspect(c api.Command) error {

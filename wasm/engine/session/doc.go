@@ -16,6 +16,7 @@
 //
 //	session.go     the clock: slices, and which frames are due
 //	commands.go    the table of Commands, and what the simple ones do
+//	files.go       the files that a visitor brings or saves
 //	open.go        opens a run; run.go writes it back as an api.Run
 //	notices.go     what a visitor is told when something cannot be done
 //	memory.go      has a run wait that needs too much

@@ -3,7 +3,6 @@ package session
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"grapevine/wasm/api"
@@ -84,28 +83,6 @@ func tooLate(p *lab.Play, at sim.Time) []api.Text {
 			"链接指向 %v，但运行最迟在 %v 结束，现在显示的是结尾。", at, end)))
 	}
 	return notices
-}
-
-// labOf finds the lab that a run names, or else the one whose name comes nearest, and
-// says so.
-func labOf(r api.Run, labs []*lab.Lab) (*lab.Lab, []api.Text) {
-	if r.Lab == "" {
-		return labs[0], nil
-	}
-	names := make([]string, len(labs))
-	for i, l := range labs {
-		names[i] = l.ID
-	}
-	nearest, _ := api.Nearest(r.Lab, names)
-	l := labs[slices.Index(names, nearest)]
-	if l.ID == r.Lab {
-		return l, olderVersion(l, r)
-	}
-	name := api.Shorten(r.Lab)
-	return l, []api.Text{{
-		En: fmt.Sprintf("There is no lab “%s” here. This is %s; the others are in the list.", name, l.ID),
-		Zh: fmt.Sprintf("这里没有名为“%s”的实验，已打开 %s，其他实验见列表。", name, l.ID),
-	}}
 }
 
 func olderVersion(l *lab.Lab, r api.Run) []api.Text {

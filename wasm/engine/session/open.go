@@ -2,6 +2,7 @@ package session
 
 import (
 	"fmt"
+	"slices"
 
 	"grapevine/wasm/api"
 	"grapevine/wasm/engine/runs"
@@ -81,4 +82,26 @@ func (s *Session) openRun(r api.Run, at int64, play bool, notices []api.Text) er
 		return s.seek(sim.Time(at))
 	}
 	return nil
+}
+
+// labOf finds the lab that a run names, or else the one whose name comes nearest, and
+// says so.
+func labOf(r api.Run, labs []*lab.Lab) (*lab.Lab, []api.Text) {
+	if r.Lab == "" {
+		return labs[0], nil
+	}
+	names := make([]string, len(labs))
+	for i, l := range labs {
+		names[i] = l.ID
+	}
+	nearest, _ := api.Nearest(r.Lab, names)
+	l := labs[slices.Index(names, nearest)]
+	if l.ID == r.Lab {
+		return l, olderVersion(l, r)
+	}
+	name := api.Shorten(r.Lab)
+	return l, []api.Text{{
+		En: fmt.Sprintf("There is no lab “%s” here. This is %s; the others are in the list.", name, l.ID),
+		Zh: fmt.Sprintf("这里没有名为“%s”的实验，已打开 %s，其他实验见列表。", name, l.ID),
+	}}
 }

@@ -17,6 +17,9 @@
 //     came as little as it takes, so that the first difference is the fault.
 //   - a lacking is a stage that the server does not offer. It is passed over.
 //
+// A line (kafka_line.go and its like) is a talk that reads one protocol. server.go dials,
+// queues.go has what AMQP and STOMP share, and report.go and print.go write the result.
+//
 // Only servers on this machine are spoken to (local.go), and only at the address
 // that was named: a Kafka that names other brokers is not followed there.
 //

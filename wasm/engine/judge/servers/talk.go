@@ -2,7 +2,6 @@ package servers
 
 import (
 	"bytes"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"math/big"
@@ -13,22 +12,6 @@ import (
 
 	"grapevine/protocols/field"
 )
-
-// server is the one that is judged.
-type server struct {
-	system, address string
-	dials           []string // where it may listen
-	wait            time.Duration
-	method          string // gRPC's
-	talks           []*talk
-	names           int
-}
-
-// fresh makes a name that the server has not heard before, however often it is judged, also by several at once.
-func (s *server) fresh() string {
-	s.names++
-	return fmt.Sprintf("judge-%s-%d", strings.ToLower(rand.Text()[:10]), s.names)
-}
 
 // talk is one connection to the server, with all that was said on it.
 type talk struct {
@@ -45,34 +28,6 @@ type talk struct {
 	until          time.Time // when the answer that is looked at has to be whole
 
 	answered bool // since the last time that something was said
-}
-
-// listens is every system's first stage.
-func (s *server) listens() error {
-	_, err := s.dial(nil, nil)
-	return err
-}
-
-func (s *server) dial(dissect, meant func([]byte) []field.Field) (*talk, error) {
-	var why error
-	for _, at := range s.dials {
-		conn, err := net.DialTimeout("tcp", at, s.wait)
-		if err == nil {
-			t := &talk{conn: conn, wait: s.wait, dissect: dissect, meant: meant}
-			s.talks = append(s.talks, t)
-			return t, nil
-		}
-		why = errors.Join(why, err)
-	}
-	return nil, &fault{text: fmt.Sprintf("nothing takes a connection at %s: %v. Start your server, and have it listen there", s.address, why)}
-}
-
-// hangUp ends what connections a stage has left open.
-func (s *server) hangUp() {
-	for _, t := range s.talks {
-		t.conn.Close()
-	}
-	s.talks = nil
 }
 
 // say sends bytes. That the server has hung up shows when its answer is waited for,
@@ -148,32 +103,6 @@ func (t *talk) soon(came func() bool) bool {
 		}
 	}
 	return true
-}
-
-// gets says whether a message with this body comes soon.
-func (t *talk) gets(body string) bool {
-	t.next()
-	return t.soon(func() bool { return bytes.Contains(t.answer(), []byte(body)) })
-}
-
-// What AMQP's and STOMP's stages say of a queue with two consumers.
-const (
-	forOne      = "a tea for one"
-	stillHeld   = "a second consumer got a message that the first still has, expected it to come again only when that one's connection breaks"
-	whileWaited = "a consumer waited while the connection of another broke, which had not acknowledged its message"
-)
-
-// onlyOneGets waits until one of a queue's two consumers has the message forOne, and sees that the other has not.
-func onlyOneGets(one, other *talk) error {
-	for until := time.Now().Add(other.wait); !one.gets(forOne) && !other.gets(forOne); {
-		if time.Now().After(until) {
-			return other.fault("neither of two consumers of a queue got its message within %v", other.wait)
-		}
-	}
-	if one.gets(forOne) && other.gets(forOne) {
-		return other.fault("both consumers of a queue got the same message, expected only one of them to get it")
-	}
-	return nil
 }
 
 // next begins to look at the answer that follows.
