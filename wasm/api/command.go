@@ -15,11 +15,11 @@ const (
 	Inspect Verb = "inspect" // Node: report this node with every Status until told otherwise; -1 for none
 	Follow  Verb = "follow"  // Packet: report this packet; 0 for none
 	Trace   Verb = "trace"   // Message: report what became of the message with this number; -1 for none
-	Why     Verb = "why"     // Question: answered by an Answer, once; none: the last one needs none any more
-	AskOdds Verb = "odds"    // Play: find out when the failed check named Do, or else the first, became bound to fail; or stop that
+	Why     Verb = "why"     // Question: answered once, by an Answer; nil withdraws the last question
+	AskOdds Verb = "odds"    // Do, Play: find out when the check named Do ("": the first that failed) became bound to fail; without Play, stop that
 	AskHunt Verb = "hunt"    // Do: find a run in which the check of this name fails; "": stop that
 	Compare Verb = "compare" // Run: say how that run differs from this one
-	Try     Verb = "try"     // Run, Trial: play it for another engine, and answer with Tried, which is for that one
+	Try     Verb = "try"     // Run, Trial: play it for another engine, and send that engine a Tried
 	Tried   Verb = "tried"   // Trial: how it has ended
 	Watch   Verb = "watch"   // Span, At, Hide: report so many microseconds as a Sequence until told otherwise; 0 for none. They end at At, or now if it is 0
 	Import  Verb = "import"  // File: act by what a visitor's file says, as with Act

@@ -89,9 +89,9 @@ func ParseLink(s string) (Link, error) {
 	return l, err
 }
 
-// ReadLink is ParseLink for who opens the run. One with a seed is an exact run,
-// and if it names no version it is from when there was only the first: typed
-// then, or made by an embed code. Without a seed it is the lab as it is today.
+// ReadLink is ParseLink for opening the run. A link with a seed and no version means
+// version 1: early links and embed codes named none. A link with neither means the
+// lab as it is today.
 func ReadLink(s string) (Link, error) {
 	l, exact, err := parseLink(s)
 	if exact && l.Run.Version == 0 {
@@ -150,7 +150,7 @@ func (l *Link) set(name, escaped string, last bool) error {
 	if name == "do" {
 		return l.setScript(escaped, last)
 	}
-	// No value has an escape in it.
+	// No value contains an escape: if one is left, the link was escaped twice.
 	value, err := readText(escaped, func(text string) bool { return unescape(text) == text })
 	if err != nil {
 		return err
@@ -192,7 +192,7 @@ func (l *Link) setScript(escaped string, last bool) error {
 	l.Run.Scripted, l.Run.Script = true, nil
 	var script []Action
 	for part := range strings.SplitSeq(escaped, ";") {
-		// Every action has a space in it.
+		// Every action contains a space: without one, it is still escaped.
 		text, err := readText(part, func(text string) bool { return strings.Contains(text, " ") })
 		if err != nil {
 			return err

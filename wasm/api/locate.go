@@ -8,8 +8,8 @@ import (
 // What happens to a link on its way. Chats take the full stop and the bracket
 // behind a link for a part of it; mails wrap it, write "&amp;" and put it into
 // "<>"; services that count clicks escape it once more, hang it onto an address
-// of their own or add parameters; phones make the first letter a capital. The
-// run is the same all the same.
+// of their own or add parameters; phones make the first letter a capital. None
+// of this may change the run.
 
 // maxWraps is how many times over a link may have been escaped.
 const maxWraps = 4
@@ -126,8 +126,8 @@ func isTracking(part string) bool {
 	return strings.HasPrefix(name, "utm_")
 }
 
-// readText undoes the escapes of a link, in which '+' is a space. Where done says
-// that it cannot have been meant yet, it was escaped more than once.
+// readText undoes the escapes of a link, in which '+' is a space. A link may have been
+// escaped several times, so it goes on until done accepts the text.
 func readText(escaped string, done func(text string) bool) (string, error) {
 	text := unescape(strings.ReplaceAll(escaped, "+", " "))
 	for i := 0; i < maxWraps && !done(text); i++ {

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Nearest is which of these names has the fewest letters changed, added or left out in
-// what somebody typed; near says that there are so few that it was meant. A lab's family
+// Nearest is the name with the least edit distance from what somebody typed; near says
+// that it is close enough to have been meant. A lab's family
 // may be left out. public/program.js finds the lab that a link means in the same way.
 func Nearest(typed string, names []string) (nearest string, near bool) {
 	least := math.MaxInt

@@ -121,8 +121,8 @@ func (p *Play) watchChecks() {
 	}
 }
 
-// WatchOnly is for a run that is played for nothing but this check, from its beginning
-// to where the check is decided: no other is, and neither curves nor moments are kept.
+// WatchOnly has a run that has not begun decide this check alone. The others count as held,
+// and neither curves nor moments are kept.
 func (p *Play) WatchOnly(check int) {
 	net := p.World.Net
 	net.Journal.OnEvent, net.AfterEvent = nil, nil
@@ -181,7 +181,7 @@ func (p *Play) forgetChecksAfter(t sim.Time) {
 	for i := range p.checks {
 		s := &p.checks[i]
 		atEnd := s.Check.Kind == Finally || s.Check.Kind == Always && s.State == Held || s.Check.Kind == Sometimes && s.State == Failed
-		// One that asks whether the run is over has failed with its last step, and holds again now.
+		// A check may have failed only because the run was over. The run goes on, so it is open again.
 		if p.finished && s.Check.Kind == Always && s.State == Failed && s.At == t && s.Check.Holds() {
 			atEnd = true
 			p.moments.forgetFailure(i)

@@ -25,8 +25,8 @@ type Doings struct {
 	what  []Doing
 }
 
-// Next keeps what a node does from the note on that it writes next: before it, because who
-// watches the journal hears it at once.
+// Next records what a node does from its next note on. Call it just before that note is
+// written: Journal.OnEvent sees the note at once.
 func (d *Doings) Next(net *sim.Network, what Doing) {
 	d.notes, d.what = Append(d.notes, sim.EventID(net.Journal.Total())+1), Append(d.what, what)
 }

@@ -10,7 +10,7 @@ import (
 // silent for long, with messages still to deliver.
 
 // Severed says whether a crash, a pause or a cut has parted two nodes at any instant from one until
-// another: what is merely lost or slow, their stream gets through.
+// another: losses and delays do not count, since a stream gets through them.
 func Severed(net *sim.Network, a, b sim.NodeID, from, until sim.Time) bool {
 	faults := slices.Concat(net.FaultsOf(a, from, until), net.FaultsOf(b, from, until), net.FaultsBetween(a, b, from, until), net.FaultsBetween(b, a, from, until))
 	return slices.ContainsFunc(faults, func(f sim.Action) bool { return f.Verb() == "crash" || f.Verb() == "pause" || f.Verb() == "cut" })

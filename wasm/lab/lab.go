@@ -132,9 +132,9 @@ type Preset struct {
 // Setting is one parameter's name and its value as text.
 type Setting struct{ Name, Value string }
 
-// Settings makes a preset's settings of names and values in turn. It stays a
-// call: in the code that sets up a family's labs its loop would stand thirty
-// times, and the browser would take that code, which runs once, for hot.
+// Settings makes a preset's settings of names and values in turn. It is not inlined:
+// the code that sets up the labs would have thirty copies of its loop, and the browser
+// would spend time optimizing that code, which runs once.
 //
 //go:noinline
 func Settings(pairs ...string) (all []Setting) {

@@ -10,7 +10,7 @@ type Metric struct {
 	// another with the same Label are shown as one row, with a column for each Of.
 	Of    Text
 	Value float64
-	Unit  string // "", "us", "cycles", "bytes", "ratio"
+	Unit  string // "", "us", "cycles", "bytes", "ratio", "%"
 }
 
 // Traffic is what all nodes have sent: a lab's last metrics.

@@ -13,7 +13,7 @@ import (
 const (
 	keeperSteps      = 50_000 // between two at first, of populations that save themselves
 	hostSteps        = 5_000  // of other networks, where a step takes longer
-	leastPlaying     = 10     // steps for each that could have been made while a keyframe was taken
+	leastPlaying     = 10     // times as long as a keyframe took to make is played before the next
 	maxKeyframeBytes = 32 << 20
 	maxImageBytes    = 32 << 20 // of other networks
 	maxFollowSteps   = 500_000  // that are played again at once for the few events of one node
@@ -163,8 +163,8 @@ func (p *Play) Spare() bool {
 }
 
 // Append is append for a list that has an entry for each message or call of a run. Keyframes keep
-// every array that such a list has outgrown. With Go's steps of a quarter those are four times
-// as large as the last one, all together; with doubling, as large.
+// every array that such a list has outgrown. Go grows long lists by a quarter, so these would
+// take four times the list's memory. Append doubles, so they take as much as the list.
 func Append[T any](list []T, entry T) []T {
 	if len(list) == cap(list) {
 		list = append(make([]T, 0, max(2*len(list), 8)), list...)

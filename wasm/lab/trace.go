@@ -7,8 +7,8 @@ import "grapevine/wasm/sim"
 type Trace struct {
 	// Fate is where the message is, or how it ended: one of a few.
 	Fate Text
-	// Place is where the nodes keep it, "" while nobody knows. At another place other
-	// events are about it.
+	// Place is where the nodes keep it, "" while nobody knows. When it changes, the
+	// story is gathered anew: Has may then answer differently.
 	Place string
 	// Has reports whether an event is about the message too that does not name it. It is
 	// asked of all notes, crashes and starts in their order; nil: none are.

@@ -32,7 +32,7 @@ type World struct {
 	Dissect func(kind uint8, payload []byte) field.Field
 	// Talk returns how the bytes behind a segment's or a datagram's header are
 	// dissected, nil if the lab speaks nothing there. With it, the packets of
-	// streams need no Dissect: the session knows their headers.
+	// streams need no Dissect: DissectPacket knows their headers.
 	Talk func(t Talk) Dissect
 	// Doing says what a node does from one of its notes on.
 	Doing func(e *sim.Event) Doing

@@ -78,8 +78,8 @@ func (r *Realm) counted(f func(goja.FunctionCall) goja.Value, by measure, each c
 	}
 }
 
-// filled is its argument, or an iterator in place of a list with holes. goja loses count of
-// these, as in map and pop, and its new Set(list) panics at one that it does not expect.
+// filled returns its argument, or an iterator over it if it is an array with holes. goja miscounts
+// holes after map or pop, and its new Set(array) then panics.
 func (r *Realm) filled(c goja.FunctionCall) goja.Value {
 	if list, is := c.Argument(0).(*goja.Object); is && list.ClassName() == "Array" {
 		for i := range r.sizeOf(list) {

@@ -44,11 +44,11 @@ func Compile(source string) (_ *Code, err error) {
 			err = ErrInterpreter
 		}
 	}()
-	// By itself first, so that no bracket of it closes one of ours.
+	// It is parsed alone first, so that a stray bracket cannot close the function around it.
 	if _, err := parse(source); err != nil {
 		return nil, mistakeOf(err)
 	}
-	// In a block of its own: there it may call something "log", or "state", that is none of ours.
+	// In a block of its own: there it may shadow our names, such as "log" or "state".
 	tree, err := parse("(function (tick, made, filled, power, me, nodes, state, on, send, rpc, after, every, now, log, holder, key) { 'use strict'; { " + source + "\n}})")
 	if err != nil {
 		return nil, mistakeOf(err)

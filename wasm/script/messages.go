@@ -24,12 +24,13 @@ func (r *Realm) send(c goja.FunctionCall) goja.Value {
 	return nil
 }
 
-// post hands the host a body; nil: JSON has no words for it.
+// post hands the host a body; nil stands for a value that JSON cannot encode.
 func (r *Realm) post(to goja.Value, body []byte) {
 	if body == nil {
 		panic(r.vm.NewTypeError("send(to, body): expected an object as body"))
 	}
-	if !r.charge(1, int64(len(body))*spelling.letter) { // not as so many letters: the host tells of a body that is too long
+	// The body counts as one item, so maxSize does not apply: the host has a better error for one that is too long.
+	if !r.charge(1, int64(len(body))*spelling.letter) {
 		return
 	}
 	if bytes.Contains(body, []byte(noPrimitive)) {
@@ -48,7 +49,7 @@ func steady(text string) string {
 	return address.ReplaceAllLiteralString(text, "Could not convert an object to primitive")
 }
 
-// ask is rpc(to, body, within). What is wrong with these, its promise says.
+// ask is rpc(to, body, within). Wrong arguments reject its promise; nothing is thrown.
 func (r *Realm) ask(c goja.FunctionCall) goja.Value {
 	n, body := r.at, c.Argument(1)
 	n.asked++
@@ -65,7 +66,7 @@ func (r *Realm) ask(c goja.FunctionCall) goja.Value {
 	return r.vm.ToValue(promise)
 }
 
-// takeQuestion is the one that an answer is for, which waits no longer; nil: there is none.
+// takeQuestion removes and returns the question that an answer is for; nil if there is none.
 func (n *Node) takeQuestion(inReplyTo goja.Value) *question {
 	if !goja.IsNumber(inReplyTo) {
 		return nil
@@ -95,7 +96,7 @@ type handled struct {
 
 func handledAs(kind goja.Value) handled {
 	if _, object := kind.(*goja.Object); object {
-		return handled{} // to spell it would run code
+		return handled{} // converting it to a string would run its toString
 	}
 	return handled{kind.String(), goja.IsString(kind)}
 }
@@ -130,7 +131,7 @@ func (n *Node) receive(from string, text []byte) error {
 }
 
 // settle is settle(from, id, value): what a handler returns goes to whoever asked, if somebody
-// waits for it. It says false of a promise, and does nothing.
+// waits for it. For a promise it does nothing, and returns false.
 func (r *Realm) settle(c goja.FunctionCall) goja.Value {
 	from, id, value := c.Argument(0), c.Argument(1), c.Argument(2)
 	switch {

@@ -97,7 +97,7 @@ func (r *reader) word(word string) bool {
 	return true
 }
 
-// string is one of plain letters.
+// string reads one of ASCII without escapes.
 func (r *reader) string() (string, bool) {
 	from := r.at + 1
 	end := from + plainLetters(r.text[from:])
@@ -118,7 +118,8 @@ func plainLetters(text string) int {
 	return len(text)
 }
 
-// number is a whole one. Of another, the rest is left, and nobody knows it.
+// number reads an integer. It stops before a fraction or an exponent: the caller then fails, and
+// JSON.parse takes over.
 func (r *reader) number() goja.Value {
 	negative := r.takes('-')
 	from, n := r.at, int64(0)

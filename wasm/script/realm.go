@@ -40,7 +40,7 @@ type Realm struct {
 	at      *Node // whose code runs
 	spent   effort
 	maxWork int64           // of one call
-	alone   []*goja.Promise // have failed, and nobody has heard of it yet
+	alone   []*goja.Promise // rejected, and without a handler so far
 	broken  bool            // goja has panicked, and is not to be trusted any more
 
 	// See around.js.
@@ -125,7 +125,7 @@ func mustCall(f goja.Callable, args ...goja.Value) goja.Value {
 	return value
 }
 
-// must throws on what has come of such a call.
+// must rethrows an error into the code that runs.
 func must(err error) {
 	if err != nil {
 		panic(err)

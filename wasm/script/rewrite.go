@@ -9,7 +9,7 @@ import (
 	"github.com/dop251/goja/unistring"
 )
 
-// The names of what rewritten code uses. No code can say them.
+// The names of what rewritten code uses. With their spaces, they clash with no identifier.
 const (
 	tick   = "a tick"        // see limits.go
 	made   = "what was made" // the same

@@ -132,7 +132,7 @@ type file struct {
 	name   string
 	number uint32
 	content
-	safe  int64       // bytes of it that survive a crash, but for those that pages and writes under way have changed
+	safe  int64       // its length after a crash; what was overwritten within it and is not safe yet is then put back
 	dirty []dirtyPage // by place
 }
 

@@ -86,8 +86,8 @@ func (d *Disk) readCached(f *file, offset, length int64) Time {
 	return at
 }
 
-// keep puts a page into the cache, and the one out that was not used for
-// longest. One that is dirty is written back first, with all others.
+// keep puts a page into the cache, and evicts the least recently used one if it is full.
+// If that one is dirty, all dirty pages are written back first.
 func (d *Disk) keep(f *file, number int64) {
 	if d.cache.full() {
 		oldest := d.cache.oldest()

@@ -84,7 +84,7 @@ func DefaultLimits() Limits {
 }
 
 // Widen gives each stream as much room as those of the bridge have, for servers that programs
-// outside talk to. By the usual window, 1 MB takes 16 round trips each way.
+// outside talk to. With the usual window, 1 MB takes 16 round trips each way.
 func (l *Limits) Widen() { l.SendBytes, l.ReceiveBytes = 256<<10, 256<<10 }
 
 const maxStreamBytes = 16 << 20

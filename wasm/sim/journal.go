@@ -239,7 +239,8 @@ func (j *Journal) load(kept *Journal) {
 	}
 }
 
-// beginHere is for when nothing can be promised of the events so far, nor of those ahead.
+// beginHere has the journal begin at the present: what it has of the past may have gaps, and what
+// lay ahead is forgotten.
 func (j *Journal) beginHere() {
 	j.forgetAfter(j.total)
 	j.after, j.since = j.total, j.latest

@@ -117,9 +117,9 @@ func (n *Network) parseRules(args []string, v Verdict) ([]Rule, error) {
 	return rules, nil
 }
 
-// overlaps reports whether two places have a link in common: two nodes or more. With one,
-// both directions name only its packets to itself, which none but students' code sends.
-// These count twice, so that "lose a/0 a 10%" keeps its runs and needs no notice.
+// overlaps reports whether two places have a link in common: two nodes or more. If they share
+// one node, a rule counts twice for that node's packets to itself, which only students' code sends.
+// That is left so: "lose a/0 a 10%" keeps its runs, and needs no notice.
 func (s Span) overlaps(t Span) bool {
 	_, both, _ := s.split(t)
 	return both.Count > 1

@@ -12,9 +12,8 @@ import (
 // network that made it.
 //
 // If all roles are Keepers, it has a copy of the kernel's state and theirs. Of any
-// other network it is an image of the memory that can be reached from it: by way of
-// its nodes also what they have in common, such as a lab's counters, once they have
-// started.
+// other network it is an image of the memory that can be reached from it. Once the
+// nodes have started, that includes what they share, such as a lab's counters.
 type Snapshot struct {
 	Now   Time
 	Steps uint64

@@ -16,8 +16,8 @@ type Stream struct {
 	// Label and User are the app's own.
 	Label int
 	User  any
-	// For is whom the app dials for, if not for itself: the other end reads it
-	// by From. Set it when you have dialled.
+	// For names on whose behalf the app has dialled, if not on its own: the other
+	// end reads it by From. Set it right after Dial.
 	For string
 
 	host      *Host
@@ -63,10 +63,8 @@ func (s *Stream) LocalPort() uint16 { return s.localPort }
 // Incoming reports whether the peer dialled.
 func (s *Stream) Incoming() bool { return s.incoming }
 
-// From is whom the stream was dialled for, as its dialler says by For; "" for
-// most, which are dialled by a node for itself. It is no part of the bytes: a
-// node that stands for many others, as those of the bridge do, tells by it who
-// they are.
+// From is the For of the end that has dialled; "" for most streams. It does not travel
+// in the packets. The bridge tells servers by it which host a program is at.
 func (s *Stream) From() string {
 	if !s.incoming {
 		return s.For

@@ -1,7 +1,7 @@
 package sim
 
 // timing is when a stream does something by itself. Each of its two timers
-// has at most one event on its way through the network's queue; when the time
+// waits for one event in the network's queue; when the time
 // has been put off meanwhile, the event finds that out and is set again. So a
 // busy stream costs one wake a timeout, and an idle one nothing.
 type timing struct {

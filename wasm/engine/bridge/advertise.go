@@ -29,8 +29,8 @@ func advertised(listening netip.AddrPort, asked string, machine []netip.Addr) st
 	return net.JoinHostPort(host, fmt.Sprint(listening.Port()))
 }
 
-// choice says that there was one among these addresses, "" if not: other
-// machines may reach this one by another only.
+// choice is a notice that the machine has more addresses than the one that programs are told,
+// which others may be unable to reach; "" if it has only that one.
 func choice(machine []netip.Addr) string {
 	if len(machine) < 2 {
 		return ""

@@ -22,7 +22,7 @@ type Bridge struct {
 	live      *live
 	listeners []net.Listener
 	addrs     []string     // of the listeners, as programs are told
-	chosen    []netip.Addr // the machine's, if the first of them is told for want of another
+	chosen    []netip.Addr // the machine's addresses, if programs are told the first for want of Advertise
 }
 
 // Open is New for the lab that the request names.

@@ -239,11 +239,11 @@ func (c *conn) over(err error) {
 		c.end(reset)
 		return
 	}
-	c.draw(maxOut + streamBytes) // there is no later
+	c.draw(maxOut + streamBytes) // all that is left: the stream is not read again
 	c.end(closeAll)
 }
 
-// end lets the goroutines of the connection come to theirs.
+// end gives up the connection, and has its reader and its writer return.
 func (c *conn) end(how finish) {
 	if c.gone {
 		return

@@ -27,8 +27,8 @@ type mail struct {
 }
 
 const (
-	maxTold     = 100 // programs that somebody is told of
-	socketTries = 10  // for ports that are free for both, if the system chooses
+	maxTold     = 100 // senders of wrong datagrams that are reported
+	socketTries = 10  // to find ports that are free for TCP and UDP, if the system chooses them
 )
 
 func (l *live) takesDatagrams() bool { return len(l.targets) > 0 && l.targets[0].Datagrams != nil }

@@ -36,7 +36,7 @@ type live struct {
 	remote  bool         // other machines' programs may come
 	alive   atomic.Int32 // connections, those included that are still to be written to
 
-	mu      sync.Mutex // guards what follows, the network, and the connections' own
+	mu      sync.Mutex // guards what follows, the network, and a part of each conn
 	play    *lab.Play
 	hosts   hosts
 	zero    time.Time
@@ -108,7 +108,7 @@ func (l *live) start() {
 	net := l.play.World.Net
 	until := longestLeap
 	if script := net.Script(); len(script) > 0 {
-		// The script is for programs to see.
+		// Programs are to see the script act, unless it does so within longestStart.
 		until = min(until, max(script[0].At-step, sim.Time(longestStart/time.Microsecond)))
 	}
 	for !l.serves() && net.Now() < until {

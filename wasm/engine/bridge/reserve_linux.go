@@ -5,8 +5,8 @@ import (
 	"syscall"
 )
 
-// reserve binds a socket that does not listen: connections are refused, and the system gives
-// the port to nobody who asks for any. We can listen there beside it. It does what it can.
+// reserve binds a socket that does not listen: connections are refused, and the system does
+// not hand the port out as a free one. The bridge can still listen there. Errors are ignored.
 func reserve(addr string) (release func()) {
 	at, err := netip.ParseAddrPort(addr)
 	if err != nil {

@@ -27,8 +27,8 @@ import (
 // read nothing else. All others get bytes. Those of STOMP and Thrift get one of their
 // protocol's messages in each frame.
 //
-// Any page that somebody visits could try this. Those from elsewhere are other
-// machines' programs, and refused unless these may come: -allow-remote.
+// Any page that somebody visits could try this. So pages whose origin is not this
+// machine are refused, unless -allow-remote is given.
 
 // page is the WebSocket that a connection has become.
 type page struct {

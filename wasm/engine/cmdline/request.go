@@ -40,8 +40,8 @@ type Request struct {
 	lines []string        // FILE:LINE, of each action in a script's file
 }
 
-// Flag is one that a command has of its own: it takes a value, or none. A name
-// that is one of those here stands in for it.
+// Flag is one that a command has of its own: it takes a value, or none. It
+// replaces a common flag of the same name.
 type Flag struct {
 	Name  string
 	Value func(value string) error

@@ -81,7 +81,7 @@ func (p *progress) seed() {
 	p.trouble = ""
 }
 
-// stuck notes why there is to wait.
+// stuck notes why nothing comes.
 func (p *progress) stuck(err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -106,7 +106,7 @@ func (p *progress) show(passed time.Duration) {
 		fmt.Fprintln(p.out, text)
 		return
 	}
-	// One that goes on in the next row could not be written over.
+	// A line that wraps could not be written over.
 	fmt.Fprintf(p.out, "%s%.79s", clearLine, text)
 	p.shown = true
 }

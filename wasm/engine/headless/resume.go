@@ -73,7 +73,7 @@ func (s *sweep) take(file *os.File) (k known, whole int64, err error) {
 		return k, whole, err
 	}
 	// What a line does not say (-until, the program's version) shows when its
-	// run is played again. Another -until tells in the longest run, if in any.
+	// run is played again. If another -until changes any run, it changes the longest.
 	again, err := s.play(longest.Seed)
 	if err == nil && !bytes.Equal(again.line, longest.line) {
 		err = fmt.Errorf("seed %d goes otherwise now: with another -until or -script, or another version of Grapevine; the file stays as it is, name another", longest.Seed)

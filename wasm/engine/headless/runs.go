@@ -105,7 +105,7 @@ func (r *Runs) population() int {
 }
 
 // Write plays the runs and writes the line of each, with one call, when it is
-// over. In the place of one with too many events stands {"error", "seed"}. It
+// over. In the place of one that is beyond a limit stands {"error", "seed"}. It
 // ends early with its context, and when nobody takes the lines.
 func (r *Runs) Write(ctx context.Context, out io.Writer) error {
 	for seed := r.request.first; ; seed++ {

@@ -46,7 +46,7 @@ type said struct {
 const (
 	mostWaiting = 10_000      // messages that a program has not read
 	mostUnread  = 256 << 20   // bytes in them
-	lastWords   = time.Second // that those may hold its output open whom it has started
+	lastWords   = time.Second // for which a process's children may keep its output open after its end
 )
 
 // start starts a node's program. What it says comes by heard, and what it writes on
@@ -103,7 +103,7 @@ func (p *process) kill() {
 	}
 }
 
-// sweep ends those whom a process has started that is over.
+// sweep kills the children of a process that has ended.
 func (p *process) sweep() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -155,7 +155,7 @@ type lines struct {
 	rest []byte
 }
 
-// longestLine is more than any message may have: whoever takes one can tell.
+// longestLine is where a line is cut: one byte beyond the limit, so that it is still refused.
 const longestLine = own.LongestLine + 1
 
 func (l *lines) Write(b []byte) (int, error) {

@@ -8,7 +8,7 @@ import (
 	"syscall"
 )
 
-// apart gives a process a group of its own: whom it starts ends with it, and Ctrl-C in
+// apart gives a process a group of its own: its children end with it, and Ctrl-C in
 // the terminal does not reach it before us.
 func apart(command *exec.Cmd) { command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }
 

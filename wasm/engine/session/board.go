@@ -47,8 +47,8 @@ func board(b *lab.Board) *api.Board {
 
 func columnOf(b *lab.Box) int { return min(max(b.Column, 0), lab.MaxBoardColumns-1) }
 
-// lines are those between boxes at these places. Of too many, or to a box that
-// stands for others, one stands for all between the same boxes.
+// lines are those between boxes at these places. Lines between the same two boxes become
+// one if the board has too many, or if either box stands for several.
 func lines(all []lab.Line, boxes []api.Box, places []int) (out []api.Line) {
 	out = []api.Line{}                            // the page wants a list, though it be empty
 	between := make([]int, len(boxes)*len(boxes)) // the first line from box to box, counted from 1

@@ -111,8 +111,8 @@ func (s *Session) doSpeed(c api.Command) error {
 	return nil
 }
 
-// doStep makes one event happen. After the end it is the first one of the run:
-// in one whose delays are all zero nothing else leads between its events.
+// doStep makes one event happen. After the end it begins the run again: if all delays
+// are zero, no seek can stop between its events.
 func (s *Session) doStep(api.Command) error {
 	s.playing = false
 	s.touch()

@@ -100,8 +100,8 @@ func (h *hunt) trial(after int) (trial, bool) {
 	return trial{run: run, check: h.check}, number < maxHunted
 }
 
-// fault is the place of the fault that is so many after the one to be left out next; -1:
-// there is none.
+// fault is the index in the found script of a fault that may still be left out: the first for 0,
+// the second for 1, and so on; -1 if there is none.
 func (h *hunt) fault(after int) int {
 	for i := h.drop; i < len(h.found.run.Script); i++ {
 		if sim.IsFault(h.found.run.Script[i].Do) {

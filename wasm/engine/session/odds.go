@@ -96,8 +96,8 @@ func (o *odds) judge(failed bool, _ sim.Time) bool {
 		o.next = 0
 		o.luck++
 	}
-	// If it fails wherever one begins, an order may be what decides: so that all begins
-	// again without them.
+	// If the check fails from every instant, an order may be the cause. Then the search begins
+	// again, and leaves later orders out too.
 	if o.luck < fewOddsRounds || o.next > 0 || o.alone || !slices.ContainsFunc(o.run.Script, func(a lab.Action) bool { return isOrder(a.Do) }) ||
 		slices.ContainsFunc(o.points, func(c api.Chance) bool { return c.Failed < c.Runs }) {
 		return false

@@ -19,7 +19,7 @@ func (s *Session) refill() bool {
 		return false
 	}
 	s.play.Refill()
-	if !s.play.CanRefill() { // who reads it does so from its beginning: once is enough
+	if !s.play.CanRefill() { // each report reads the journal anew, so only the last stretch gets one
 		s.touch()
 		s.report()
 	}

@@ -6,7 +6,7 @@ import (
 	"grapevine/wasm/lab"
 )
 
-// A run has one form in messages and links, and another for who plays it.
+// A run has one form in messages and links, and another in package lab.
 
 func settings(in []lab.Setting) []api.Setting {
 	var out []api.Setting

@@ -13,12 +13,12 @@ const searchMicros = 250_000 // between two reports to the page
 // the other and hears of them in that order, however many engines play them: so the
 // answer does not depend on that.
 type question interface {
-	// trial is the one that comes so many after the one whose turn it is, if those until
-	// then end as most do. ok is false if there is none.
+	// trial looks ahead: 0 is the next trial to be judged, 1 the one behind it, and so on, provided
+	// that no result changes the plan. ok is false if there is none.
 	trial(after int) (t trial, ok bool)
-	// judge hears how the one whose turn it was has ended, and when. other says that those after
-	// it are now others than were named.
-	judge(failed bool, at sim.Time) (other bool)
+	// judge hears how the next trial has ended, and when. changed says that the plan has changed:
+	// the trials that were named ahead are void.
+	judge(failed bool, at sim.Time) (changed bool)
 	// over reports whether the answer is found.
 	over() bool
 	// frame tells the page how far it is; rate is how many trials end in a second.

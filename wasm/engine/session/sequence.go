@@ -198,7 +198,7 @@ func (q *sequence) fill(spans []doing) {
 	}
 }
 
-// add appends to a column. There are many, and it is smaller than an append for each.
+// add appends to a column. It compiles to less code than an append at each call.
 func add[S ~[]E, E any](column *S, x E) { *column = append(*column, x) }
 
 func bit(is bool) uint8 {

@@ -120,8 +120,8 @@ func same(a, b unsafe.Pointer, size int) bool {
 	return bytes.Equal(x, y)
 }
 
-// sum hashes memory. It decides nothing: what has equal sums is compared, but for
-// a map's entries, which are in another order each time.
+// sum hashes memory. Copies with equal sums are still compared. Only maps go by their sums
+// alone, because their entries come in another order each time.
 func sum(at unsafe.Pointer, size int) uint64 {
 	b := raw(at, size)
 	h := uint64(size)

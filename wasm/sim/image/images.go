@@ -72,8 +72,8 @@ func (m *Images) Bytes() int {
 	return m.copies.bytes + m.objects.bytes()
 }
 
-// Work is how much the last Take or Load had to look at: bytes, and for what
-// takes longer so many as could have been compared meanwhile.
+// Work is how much the last Take or Load had to look at: in bytes compared.
+// An object or a map's entry counts as many bytes as take equally long.
 func (m *Images) Work() int { return m.work }
 
 const (
@@ -133,7 +133,7 @@ func (m *Images) follow(at unsafe.Pointer, l *link) {
 			return
 		}
 		if p := m.plans.behind(at, l.to); len(p.links) > 0 {
-			value := f.data // which nobody can change, but what it names may be
+			value := f.data // immutable itself, but what it points to may change
 			if p.direct {
 				value = unsafe.Pointer(&f.data)
 			}

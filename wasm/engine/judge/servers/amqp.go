@@ -79,7 +79,7 @@ func (a *amqpServer) greet() (*amqpLine, error) {
 	return l, nil
 }
 
-// login goes on to the limits.
+// login connects, up to connection.tune-ok.
 func (a *amqpServer) login() (*amqpLine, error) {
 	l, err := a.greet()
 	if err != nil {
@@ -243,7 +243,7 @@ func (l *amqpLine) redeclare(queue string, messages int) error {
 	return l.ask(l.on, &amqp.QueueDeclare{Queue: queue, Durable: true}, &amqp.QueueDeclareOk{Queue: queue, Messages: uint32(messages)})
 }
 
-// consume begins to, with acknowledgements.
+// consume starts a consumer that has to acknowledge.
 func (l *amqpLine) consume(queue string) error {
 	return l.ask(l.on, &amqp.BasicConsume{Queue: queue, ConsumerTag: "judge"}, &amqp.BasicConsumeOk{ConsumerTag: "judge"})
 }
@@ -257,13 +257,13 @@ func (a *amqpServer) consumer(queue string) (*amqpLine, error) {
 	return l, err
 }
 
-// message waits for one of a queue, which somebody has had before or not.
+// message waits for a delivery from a queue, and checks its body and its flag redelivered.
 func (l *amqpLine) message(queue, body string, redelivered bool) error {
 	_, _, err := l.delivery(queue, body, redelivered)
 	return err
 }
 
-// delivery is message for those who look further.
+// delivery is message, and returns what came.
 func (l *amqpLine) delivery(queue, body string, redelivered bool) (*amqp.BasicDeliver, *amqp.Message, error) {
 	before := l.tags[l.on]
 	want := &amqp.BasicDeliver{ConsumerTag: "judge", DeliveryTag: before + 1, Redelivered: redelivered, RoutingKey: queue}

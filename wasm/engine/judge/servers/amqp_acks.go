@@ -6,13 +6,14 @@ import (
 	"grapevine/protocols/amqp"
 )
 
-// acknowledge does so with the last delivery.
+// acknowledge sends basic.ack for the last delivery.
 func (l *amqpLine) acknowledge() error {
 	return l.do(l.on, &amqp.BasicAck{DeliveryTag: l.tags[l.on]})
 }
 
-// following waits by get for a delivery to a consumer that holds the one before. AMQP lets a server send
-// nothing in advance, and one that is being built may not know basic.ack yet: so that is only said when the wait was in vain.
+// following calls get to wait for the next delivery, while the last one is not acknowledged. A server
+// may hold it back until then. But an unfinished server may not know basic.ack yet, so that is sent
+// only after a wait has timed out.
 func (a *amqpServer) following(l *amqpLine, get func() error) error {
 	if err := a.makeRoom(l); err != nil {
 		return err

@@ -22,7 +22,7 @@ type talk struct {
 	begin int    // where in came the answer begins that is looked at
 	end   int    // where it ends; not above begin: it is still to come
 	blank string // bytes that mean nothing before an answer
-	// dissect names all bytes that came, and meant those of questions.
+	// dissect names the bytes that came; meant names those that were sent.
 	dissect, meant func([]byte) []field.Field
 	closed         error
 	until          time.Time // when the answer that is looked at has to be whole
