@@ -32,7 +32,7 @@
 //	search.go      plays other runs like it, to answer a visitor's question: when a check was bound
 //	               to fail (odds.go), or how it could fail (hunt.go, and finding.go for what it finds).
 //	               A trial (trial.go) is one such run; other engines of the page, the helpers
-//	               (helpers.go), play trials, too
+//	               (helpers.go), play trials too, as their errands (errands.go)
 //	comparison.go  how another run differs
 //	record.go      the first seconds of a run, for the site
 package session

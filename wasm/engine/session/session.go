@@ -19,7 +19,7 @@ type Config struct {
 	MaxBytes int64
 	// Helpers is how many other engines of this program can play runs for what the
 	// visitor wants to be found out. Help sends one of them a command, and starts it if
-	// need be; nil ends it. What it sends is a command for this session.
+	// need be; a nil command ends it. What a helper sends is a command for this session.
 	Helpers int
 	Help    func(helper int, command []byte)
 
@@ -40,15 +40,18 @@ const (
 	statusMicros = 100_000
 	seriesMicros = 100_000
 	watchMicros  = 100_000
-	chunkSteps   = 2_000 // between two looks at the clock
 	// A seek shows nothing of its way if it arrives within wayMicros, and what takes
 	// long to find out there only when the visitor has stayed for stayMicros.
 	wayMicros  = 200_000
 	stayMicros = 150_000
-	// pictureShare keeps pictures of huge populations from eating the time of a run
-	// that is behind: the next one waits this many times as long as the last one took.
-	pictureShare = 6
 )
+
+// chunkSteps are played between two looks at the clock.
+const chunkSteps = 2_000
+
+// pictureShare leaves most of the time to a run that is behind: the next picture
+// waits this many times as long as the last one took.
+const pictureShare = 6
 
 // Idle is what Slice returns when nothing will happen until a command comes.
 const Idle = int64(-1)
@@ -78,7 +81,7 @@ type Session struct {
 	seeking  bool
 	target   sim.Time // where the seek goes
 	showsWay int64    // from this real time on it shows where it is
-	stays    int64    // when the visitor will have stayed where it arrived; 0: there is no more to say
+	stays    int64    // the real time after a seek at which the slow parts of a report are due; 0: they are sent
 
 	node       int     // inspected, -1 for none
 	packet     uint64  // followed, 0 for none
