@@ -8,8 +8,8 @@ import (
 )
 
 // glossary is one Chinese word for each thing, and the words that must not stand
-// in its place. Several stand apart by spaces; except are
-// longer words that hold one of them and are fine.
+// in its place. except has longer words that contain one of those and are fine.
+// Both are lists, separated by spaces.
 var glossary = []struct{ english, say, avoid, except string }{
 	{"stub", "存根", "桩", ""},
 	{"serialize", "序列化", "编组 翻译", ""},

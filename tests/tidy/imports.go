@@ -24,8 +24,8 @@ type room struct {
 	noStd []string
 }
 
-// What a room must not know: the world outside; a pure one not even the words
-// for time, which it counts in int64 microseconds.
+// Standard packages that a room may be denied: those that reach outside the program
+// (world), and for a room that counts time in int64 microseconds also package time (pure).
 var (
 	world = []string{"net", "os", "sync", "math/rand", "syscall"}
 	pure  = append([]string{"time"}, world...)
@@ -43,7 +43,7 @@ var rooms = []room{
 	{dir: "protocols/cborhead", noStd: pure},
 	{dir: "protocols/splitmix", noStd: pure},
 	{dir: "protocols/machine", noStd: pure},
-	{dir: "protocols/prototest", may: []string{"protocols/field", "protocols/machine"}, noStd: world},
+	{dir: "protocols/prototest", may: []string{"protocols/machine"}, noStd: world},
 	{dir: "protocols/rpc/pipeline", may: []string{"protocols/rpc"}, noStd: pure}, // its messages are those of protocols/rpc
 	{dir: "protocols/rpc", may: []string{"protocols/field", "protocols/field/shape", "protocols/strictcbor", "protocols/arraycbor", "protocols/cborhead", "protocols/http1", "protocols/http2", "protocols/rpc", "protocols/rpc/*", "protocols/thrift/wire", "protocols/dubbo/hessian", cborLib, protowireLib}, noStd: pure},
 	{dir: "protocols/grpc", may: []string{"protocols/field", "protocols/http2", "protocols/grpc", "protocols/grpc/*", protowireLib}, noStd: pure},
@@ -70,11 +70,11 @@ var rooms = []room{
 	{dir: "wasm/lab", may: []string{"wasm/sim", "protocols/field"}, noStd: world},
 	{dir: "wasm/labs", alone: true, may: []string{"wasm/lab", "wasm/sim", "wasm/labs/*"}, noStd: world},
 	{dir: "wasm/labs/rpc", may: []string{"wasm/lab", "wasm/labs/*"}, noStd: world},
-	{dir: "wasm/labs/queue", may: []string{"wasm/lab", "wasm/labs/*"}, noStd: world},
+	{dir: "wasm/labs/queue", may: []string{"wasm/labs/*"}, noStd: world},
 	{dir: "wasm/labs/messages", may: []string{"wasm/lab", "wasm/sim"}, noStd: world},
 	{dir: "wasm/labs/frameworks", may: []string{"wasm/lab", "wasm/sim", "wasm/driver", "wasm/labs/orders", "wasm/labs/thrift", "wasm/labs/dubbo", "protocols/*"}, noStd: world},
 	{dir: "wasm/labs/own", may: []string{"wasm/lab", "wasm/sim", "wasm/script", "protocols/field", "protocols/maelstrom", "github.com/anishathalye/porcupine"}, noStd: world},
-	{dir: "wasm/labs/compare", may: []string{"wasm/lab", "wasm/sim", "wasm/labs/*", "protocols/field"}, noStd: world},
+	{dir: "wasm/labs/compare", may: []string{"wasm/lab", "wasm/sim", "wasm/labs/*"}, noStd: world},
 	{dir: "wasm/labs/orders", may: []string{"wasm/lab", "wasm/sim"}, noStd: world},
 	{dir: "wasm/labs", may: []string{"wasm/lab", "wasm/sim", "wasm/driver", "wasm/labs/messages", "wasm/labs/orders", "wasm/labs/stompclient", "protocols/*"}, noStd: world},
 	{dir: "wasm/script", may: []string{"wasm/script/exact", "github.com/dop251/goja", "github.com/dop251/goja/*"}, noStd: world},
@@ -90,11 +90,11 @@ var rooms = []room{
 	{dir: "wasm/engine/worker", may: []string{"wasm/engine/session", "wasm/lab", "wasm/labs", "wasm/api"}},
 	{dir: "wasm/engine/judge/servers", may: []string{"protocols/*", "wasm/engine/cmdline", "wasm/engine/labtest", "github.com/twmb/franz-go/pkg/kmsg"}},
 	{dir: "wasm/engine/judge", may: []string{"protocols/maelstrom", "wasm/lab", "wasm/labs", "wasm/labs/own", "wasm/sim", "wasm/engine/cmdline", "wasm/engine/headless", "wasm/engine/judge/servers"}},
-	{dir: "wasm/engine", may: []string{"wasm/api", "wasm/lab", "wasm/labs", "wasm/sim", "wasm/engine/*"}},
+	{dir: "wasm/engine", may: []string{"wasm/api", "wasm/lab", "wasm/labs", "wasm/engine/*"}},
 	{dir: "wasm/page", alone: true, may: []string{"ui", "wasm/engine/worker", "wasm/lab"}},
 	{dir: "wasm/page", may: []string{"wasm/page", "wasm/labs/*"}},
 	{dir: "wasm/edge", may: []string{"wasm/api", "wasm/lab", "wasm/labs", "wasm/sim", "wasm/engine/headless", "wasm/engine/site", "wasm/edge/*"}},
-	{dir: "ui", may: []string{"ui/*", "wasm/api", "protocols/field"}},
+	{dir: "ui", may: []string{"wasm/api", "protocols/field"}},
 }
 
 // Every room may import this one: it is arithmetic, and knows of nothing.

@@ -3,6 +3,7 @@ package tidy
 import (
 	"go/ast"
 	"go/types"
+	"slices"
 	"strings"
 )
 
@@ -58,18 +59,25 @@ type checker struct {
 // the keys or values of one, unsorted.
 func (c *checker) isMap(x ast.Expr) bool {
 	if call, ok := x.(*ast.CallExpr); ok {
-		name, ok := call.Fun.(*ast.SelectorExpr)
-		return ok && isPackage(name.X, "maps")
+		if name, ok := call.Fun.(*ast.SelectorExpr); ok && isPackage(name.X, "maps") {
+			return true
+		}
 	}
 	typ := c.info.TypeOf(x)
-	if typ == nil {
-		return false
+	return typ != nil && isMapType(typ)
+}
+
+// isMapType also looks into the constraint of a type parameter.
+func isMapType(typ types.Type) bool {
+	switch typ := typ.Underlying().(type) {
+	case *types.Map:
+		return true
+	case *types.Interface:
+		return slices.ContainsFunc(slices.Collect(typ.EmbeddedTypes()), isMapType)
+	case *types.Union:
+		return isMapType(typ.Term(0).Type()) // a range needs all terms to be alike
 	}
-	if param, ok := typ.(*types.TypeParam); ok {
-		typ = param.Constraint()
-	}
-	_, isMap := typ.Underlying().(*types.Map)
-	return isMap
+	return false
 }
 
 // Import makes a checker the importer of its own packages.

@@ -34,7 +34,7 @@ func checkMachineNames(t *tree) []finding {
 }
 
 var (
-	markdownLink = regexp.MustCompile(`\]\(([^)#:]+)\)`)
+	markdownLink = regexp.MustCompile(`\]\(([^)#:]+)(?:#[^)]*)?\)`)
 	quotedPath   = regexp.MustCompile("`((?:docs|npm|protocols|public|tests|tools|ui|wasm)/[a-z\\d_./-]+\\.[a-z]+)`")
 	sourceFile   = regexp.MustCompile(`[ (]((?:\w+/)*[a-z]\w*\.go)\b`)
 )
