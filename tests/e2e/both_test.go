@@ -15,8 +15,7 @@ func TestBothRuns(t *testing.T) {
 	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#queue/kafka-replicas?seed=3&v=2&do=6s+crash+broker/0;12s+restart+broker/0")
 	run := live.Attach(t, tab)
 	run.Send(api.Command{Verb: api.Pause})
-	run.Send(api.Command{Verb: api.Seek, At: 4_000_000})
-	run.Until("went back", func(s api.Status) bool { return s.Now == 4_000_000 && !s.Seeking })
+	run.GoTo(4_000_000)
 	run.Send(api.Command{Verb: api.Act, Do: "crash broker/1"})
 	run.Finish()
 	tab.Click("#caption p > .number") // compare with the run before

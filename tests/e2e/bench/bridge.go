@@ -49,7 +49,7 @@ const rounds = 5
 // bridged lets a stock client talk to a virtual server through the bridge, and
 // to a stock server, in turn.
 func (s stockPair) bridged(b *bench) []figure {
-	part := &browser.Program{Name: "bridge"}
+	part := b.t.Part("bridge")
 	defer part.Close()
 	bridge := exec.Command(browser.Built(part, "engine"), append([]string{"bridge", "-json"}, s.lab...)...)
 	var complaints strings.Builder

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"strconv"
 	"strings"
 
 	"grapevine/tests/e2e/browser"
@@ -48,12 +49,12 @@ var measures = []struct {
 	{"seek Thrift", seek("rpc/thrift?calls=60000")},
 	{"a million nodes", million},
 	{"memory", memory},
-	{"calls", callRate("remote calls", "of our own", "returned", "rpc/call?transport=stream&clients=10&servers=3&calls=5000&stub=0s&execute=0s&think=0s&delay=100us", 20_000)},
-	{"gRPC calls", callRate("remote calls", "gRPC, unary", "ok", "rpc/grpc?kind=unary&clients=10&servers=3&tasks=16&calls=10000&work=0s&read=0s&gap=0s&think=0s", 5_000)},
-	{"Thrift calls", callRate("remote calls", "Thrift, binary in frames", "placed", "rpc/thrift?protocol=binary&clients=10&servers=3&calls=10000&sold-out=0&work=0s&think=0s&delay=100us", 20_000)},
-	{"Dubbo calls", callRate("remote calls", "Dubbo, Hessian 2", "placed", "rpc/dubbo?consumers=10&providers=3&calls=5000&work=0s&think=1ms&delay=100us&do=", 15_000)},
-	{"records", callRate("records", "acks=all, 3 brokers", "acked", "queue/kafka-replicas?faults=none&partitions=6&producers=4&records=50000&every=0s&size=100&delay=100us", 50_000)},
-	{"messages", callRate("messages", "persistent, confirmed, 2 mirrors", "acked", "queue/rabbitmq-mirrors?producers=2&messages=50000&every=0s&work=0s&prefetch=1000&from=0s&delay=100us&do=", 30_000)},
+	{"calls", rate("remote calls", "of our own", "returned", "rpc/call?transport=stream&clients=10&servers=3&calls=5000&stub=0s&execute=0s&think=0s&delay=100us", 20_000)},
+	{"gRPC calls", rate("remote calls", "gRPC, unary", "ok", "rpc/grpc?kind=unary&clients=10&servers=3&tasks=16&calls=10000&work=0s&read=0s&gap=0s&think=0s", 5_000)},
+	{"Thrift calls", rate("remote calls", "Thrift, binary in frames", "placed", "rpc/thrift?protocol=binary&clients=10&servers=3&calls=10000&sold-out=0&work=0s&think=0s&delay=100us", 20_000)},
+	{"Dubbo calls", rate("remote calls", "Dubbo, Hessian 2", "placed", "rpc/dubbo?consumers=10&providers=3&calls=5000&work=0s&think=1ms&delay=100us&do=", 15_000)},
+	{"records", rate("records", "acks=all, 3 brokers", "acked", "queue/kafka-replicas?faults=none&partitions=6&producers=4&records=50000&every=0s&size=100&delay=100us", 50_000)},
+	{"messages", rate("messages", "persistent, confirmed, 2 mirrors", "acked", "queue/rabbitmq-mirrors?producers=2&messages=50000&every=0s&work=0s&prefetch=1000&from=0s&delay=100us&do=", 30_000)},
 	{"trials", trials("queue/kafka-replicas", 2)},
 	{"trials own draft", trials("own/broadcast?nodes=25", 2)},
 	{"trials own answer", trials("own/broadcast?program=answer&nodes=25", 2)},
@@ -67,7 +68,7 @@ var measures = []struct {
 
 // bench is what the measures share.
 type bench struct {
-	t    browser.T
+	t    *browser.Program
 	root string
 	dir  string // of the site, compressed as for a real host
 	site string // its address
@@ -105,3 +106,5 @@ func load() string {
 	}
 	return "load over 1, 5 and 15 minutes " + strings.Join(strings.Fields(string(averages))[:3], " ")
 }
+
+func number(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }

@@ -2,12 +2,7 @@ package main
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
-	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"grapevine/tests/e2e/browser"
@@ -26,9 +21,9 @@ func begin(t browser.T, tab *browser.Tab) (*live.Run, api.Status) {
 	return run, run.Until("paused", func(s api.Status) bool { return !s.Playing })
 }
 
-// finish plays the tab's run from its beginning to its end, as fast as it
-// goes, and returns how it ended.
-func (b *bench) finish(t browser.T, tab *browser.Tab) (*live.Run, float64, time.Duration) {
+// finish plays the tab's run to its end, as fast as it
+// goes, and returns it with the number of events played and the time that took.
+func finish(t browser.T, tab *browser.Tab) (*live.Run, float64, time.Duration) {
 	run, before := begin(t, tab)
 	began := time.Now()
 	end := run.Finish()
@@ -48,11 +43,11 @@ const arrivals = `void (() => {
 // seek goes to instants of a long run, all over it.
 func seek(link string) func(*bench) []figure {
 	return func(b *bench) []figure {
-		part := &browser.Program{Name: "seek in " + link}
+		part := b.t.Part("seek in " + link)
 		defer part.Close()
 		chromium := browser.Start(part)
 		tab := chromium.Open(b.site + "#" + link)
-		run, _, _ := b.finish(part, tab)
+		run, _, _ := finish(part, tab)
 		end := run.Status()
 		browser.Eval[any](tab, arrivals)
 		const seeks = 100
@@ -61,8 +56,7 @@ func seek(link string) func(*bench) []figure {
 			at := end.Now * (i*37%seeks*10 + 5) / (seeks * 10) // each hundredth once, far from the last
 			browser.Eval[any](tab, "void (globalThis.began = performance.now(), globalThis.arrived = 0)")
 			before := threads(chromium)
-			run.Send(api.Command{Verb: api.Seek, At: at})
-			run.Until("arrived", func(s api.Status) bool { return !s.Seeking && s.Now == at })
+			run.GoTo(at)
 			worked = append(worked, longest(before, threads(chromium)))
 			took = append(took, browser.Eval[float64](tab, "arrived - began"))
 		}
@@ -77,45 +71,22 @@ func seek(link string) func(*bench) []figure {
 	}
 }
 
-// threads is how long each thread of the pages has run, in milliseconds.
-func threads(chromium *browser.Chromium) map[string]float64 {
-	ran := map[string]float64{}
-	for _, pid := range chromium.Renderers() {
-		files, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", pid))
-		for _, file := range files {
-			text, _ := os.ReadFile(file)
-			nanos := 0.0
-			fmt.Sscan(string(text), &nanos)
-			ran[file] = nanos / 1e6
-		}
-	}
-	return ran
-}
-
-// longest is how long the thread has run that ran most: the engine's.
-func longest(before, after map[string]float64) (most float64) {
-	for thread, ran := range after {
-		most = max(most, ran-before[thread])
-	}
-	return most
-}
-
-// callRate plays a lab of remote calls to its end in the tab, as fast as it
+// rate plays a lab to its end in the tab, as fast as it
 // goes, with the journal at its default level and the stage live. metric counts
-// the calls.
-func callRate(what, kind, metric, link string, target float64) func(*bench) []figure {
+// what is measured: calls, records or messages.
+func rate(what, kind, metric, link string, target float64) func(*bench) []figure {
 	return func(b *bench) []figure {
-		part := &browser.Program{Name: "calls " + kind}
+		part := b.t.Part(what + ", " + kind)
 		defer part.Close()
 		tab := browser.Start(part).Open(b.site + "#" + link)
-		run, _, took := b.finish(part, tab)
-		returned := 0.0
+		run, _, took := finish(part, tab)
+		counted := 0.0
 		for _, m := range run.Status().Metrics {
 			if m.Name == metric {
-				returned = m.Value
+				counted = m.Value
 			}
 		}
-		return []figure{{what + " a second in the tab", returned / took.Seconds(), "1/s", ">= " + number(target), kind + ": " + link}}
+		return []figure{{what + " a second in the tab", counted / took.Seconds(), "1/s", ">= " + number(target), kind + ": " + link}}
 	}
 }
 
@@ -123,7 +94,7 @@ func callRate(what, kind, metric, link string, target float64) func(*bench) []fi
 // looks on and clicks.
 func million(b *bench) []figure {
 	const link = "gossip/faults?n=1000000&fanout=3&crash=0%25&loss=0%25&cut=0s"
-	part := &browser.Program{Name: "a million nodes"}
+	part := b.t.Part("a million nodes")
 	defer part.Close()
 	chromium := browser.Start(part)
 	tab := chromium.Open(b.site + "#" + link)
@@ -148,13 +119,12 @@ func million(b *bench) []figure {
 // memory plays a busy run to its end, goes back to its middle, and plays on.
 func memory(b *bench) []figure {
 	const link = "queue/kafka-replicas?faults=none&records=100000&every=10ms"
-	part := &browser.Program{Name: "memory"}
+	part := b.t.Part("memory")
 	defer part.Close()
 	chromium := browser.Start(part)
-	run, _, _ := b.finish(part, chromium.Open(b.site+"#"+link))
+	run, _, _ := finish(part, chromium.Open(b.site+"#"+link))
 	end := run.Status()
-	run.Send(api.Command{Verb: api.Seek, At: end.Now / 2})
-	run.Until("arrived", func(s api.Status) bool { return !s.Seeking && s.Now == end.Now/2 })
+	run.GoTo(end.Now / 2)
 	if again := run.Finish(); again.Digest != end.Digest {
 		part.Fatalf("%s ends with %s, and played again from its middle with %s", link, end.Digest, again.Digest)
 	}
@@ -169,7 +139,7 @@ func memory(b *bench) []figure {
 func trials(link string, check int) func(*bench) []figure {
 	return func(b *bench) []figure {
 		const first, last = 100, 300 // before the first the program is yet being compiled
-		part := &browser.Program{Name: "trials of " + link}
+		part := b.t.Part("trials of " + link)
 		defer part.Close()
 		chromium := browser.Start(part)
 		tab := chromium.Open(b.site + "?lang=en#" + link)
@@ -189,44 +159,4 @@ func trials(link string, check int) func(*bench) []figure {
 			{"runs a second in the tab", (after - before) / ended.Sub(began).Seconds(), "1/s", ">= 50", "by the clock, with all Workers; the same"},
 		}
 	}
-}
-
-// processorSeconds is what the page's process, with its Workers, has worked so far.
-func processorSeconds(chromium *browser.Chromium) float64 {
-	const ticks = 100 // a second, on Linux
-	sum := 0.0
-	for _, pid := range chromium.Renderers() {
-		stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-		_, rest, _ := strings.Cut(string(stat), ") ")
-		if fields := strings.Fields(rest); len(fields) > 12 {
-			for _, field := range fields[11:13] { // in the program, and for it in the system
-				used, _ := strconv.ParseFloat(field, 64)
-				sum += used / ticks
-			}
-		}
-	}
-	return sum
-}
-
-var anonymous = regexp.MustCompile(`RssAnon:\s+(\d+) kB`)
-
-// tabMemory is what the page's process holds for itself, in bytes: the browser's
-// program, which all tabs share, does not count. WebAssembly's memory never
-// shrinks, so this is nearly the most that it ever was.
-func tabMemory(chromium *browser.Chromium) float64 {
-	most := 0.0
-	for _, pid := range chromium.Renderers() {
-		status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
-		if match := anonymous.FindSubmatch(status); err == nil && match != nil {
-			kilobytes, _ := strconv.ParseFloat(string(match[1]), 64)
-			most = max(most, kilobytes*1024)
-		}
-	}
-	return most
-}
-
-func number(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }
-
-func fmtNodes(nodes, packets float64) string {
-	return fmt.Sprintf("%s nodes, up to %s packets", number(nodes), number(packets))
 }

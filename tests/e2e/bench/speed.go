@@ -39,10 +39,10 @@ func speed(b *bench) []figure {
 	}
 	chromium := b.inChromium()
 	node := b.headless("node", "tests/digests/engine.mjs", "build/engine-slim.wasm")
-	part := &browser.Program{Name: "speed"}
+	part := b.t.Part("speed")
 	defer part.Close()
 	tab := browser.Start(part).Open(b.site + "#" + speedRun)
-	_, events, took := b.finish(part, tab)
+	_, events, took := finish(part, tab)
 	return []figure{
 		{"native", native / 1e6, "M events/s", "", speedRun},
 		{"WebAssembly in Chromium, of native", chromium / native, "ratio", ">= 0.5", "the same, in a worker"},
@@ -101,16 +101,16 @@ var enginePage embed.FS
 
 // inChromium plays the speed run as Node does, with the same program.
 func (b *bench) inChromium() float64 {
-	part := &browser.Program{Name: "speed in Chromium"}
+	part := b.t.Part("speed in Chromium")
 	defer part.Close()
 	dir, err := os.MkdirTemp("", "grapevine-bench-")
 	if err != nil {
-		b.t.Fatalf("%v", err)
+		part.Fatalf("%v", err)
 	}
 	part.Cleanup(func() { os.RemoveAll(dir) })
 	goRoot, err := exec.Command("go", "env", "GOROOT").Output()
 	if err != nil {
-		b.t.Fatalf("go env GOROOT: %v", err)
+		part.Fatalf("go env GOROOT: %v", err)
 	}
 	for name, from := range map[string]string{
 		"index.html": "", "worker.js": "", "engine.wasm": browser.Built(part, "engine-slim.wasm"),
@@ -124,7 +124,7 @@ func (b *bench) inChromium() float64 {
 			err = os.WriteFile(filepath.Join(dir, name), bytes, 0o644)
 		}
 		if err != nil {
-			b.t.Fatalf("%v", err)
+			part.Fatalf("%v", err)
 		}
 	}
 	tab := browser.Start(part).Open(browser.ServeFolder(part, dir))
@@ -134,7 +134,7 @@ func (b *bench) inChromium() float64 {
 	lines := strings.Split(tab.Script(`printed.map((p) => p.line).join("\n")`), "\n")
 	most, err := fastest(lines, browser.Eval[[]float64](tab, "printed.map((p) => p.at)"))
 	if err != nil {
-		b.t.Fatalf("the engine in Chromium printed %q: %v", lines, err)
+		part.Fatalf("the engine in Chromium printed %q: %v", lines, err)
 	}
 	return most
 }

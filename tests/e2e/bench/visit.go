@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -10,11 +9,8 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
-	"time"
 
 	"grapevine/tests/e2e/browser"
-	"grapevine/tests/e2e/live"
-	"grapevine/wasm/api"
 )
 
 // dotPage does nothing but move a dot: no page has its first moving picture sooner.
@@ -30,8 +26,8 @@ let x = 0;
 </script>`
 
 // dot opens that page in a browser of its own, and returns when its dot moved.
-func dot() float64 {
-	part := &browser.Program{Name: "a dot"}
+func (b *bench) dot() float64 {
+	part := b.t.Part("a dot")
 	defer part.Close()
 	dir, err := os.MkdirTemp("", "dot")
 	if err == nil {
@@ -58,8 +54,8 @@ func firstVisit(megabytes float64, link, what string) func(*bench) []figure {
 		var millis, later []float64
 		var bytes float64
 		for range visits {
-			least := dot()
-			part := &browser.Program{Name: "first visit"}
+			least := b.dot()
+			part := b.t.Part("first visit")
 			site, received := count(part, b.site)
 			tab := browser.Start(part).OpenView(site+link, browser.View{Rested: true})
 			at := pictured(tab)
@@ -82,7 +78,7 @@ func firstVisit(megabytes float64, link, what string) func(*bench) []figure {
 // plainVisit is a first visit where the host sends all files as they are, like
 // python3 -m http.server and, but for HTML, a default nginx.
 func plainVisit(b *bench) []figure {
-	part := &browser.Program{Name: "first visit, plain host"}
+	part := b.t.Part("first visit, plain host")
 	defer part.Close()
 	listener, err := net.Listen("tcp4", "127.0.0.1:0")
 	if err != nil {
@@ -133,67 +129,4 @@ type counter atomic.Int64
 func (c *counter) Write(bytes []byte) (int, error) {
 	(*atomic.Int64)(c).Add(int64(len(bytes)))
 	return len(bytes), nil
-}
-
-// frames plays a lab of some size and counts what the stage draws, and how
-// long a click waits for its answer meanwhile.
-func frames(link string, target float64) func(*bench) []figure {
-	return func(b *bench) []figure {
-		part := &browser.Program{Name: "frames " + link}
-		defer part.Close()
-		tab := browser.Start(part).Open(b.site + "#" + link)
-		busiest(b.finish(part, tab))
-		stats := browser.Eval[struct {
-			Frames float64 `json:"frames"`
-			Nodes  float64 `json:"nodes"`
-			Most   float64 `json:"most"`
-		}](tab, `(async () => {
-			const seconds = 5, refresh = () => new Promise((done) => requestAnimationFrame((at) => setTimeout(done, 0, at)));
-			let most = 0, now = await refresh();
-			const began = now, before = grapevine.stage.stats();
-			while (now < began + seconds * 1000) {
-				now = await refresh();
-				most = Math.max(most, grapevine.stage.stats().packets);
-			}
-			const after = grapevine.stage.stats();
-			return { frames: (after.framesDrawn - before.framesDrawn) * 1000 / (now - began), nodes: after.nodes, most };
-		})()`)
-		at := fmtNodes(stats.Nodes, stats.Most)
-		return []figure{
-			{"frames a second", stats.Frames, "1/s", ">= " + number(target), at},
-			{"click to painted answer, worst", clicks(tab), "ms", "<= 100", "of 6; " + at},
-		}
-	}
-}
-
-// busiest goes to the instant of the run at which most packets are in flight,
-// and plays on from there, slowly.
-func busiest(run *live.Run, _ float64, _ time.Duration) {
-	end := run.Status().Now
-	at, most := int64(0), -1
-	goTo := func(t int64) int {
-		run.Send(api.Command{Verb: api.Seek, At: t})
-		return run.Until("arrived", func(s api.Status) bool { return !s.Seeking && s.Now == t }).InFlight
-	}
-	for percent := int64(10); percent < 100; percent += 10 {
-		if n := goTo(end * percent / 100); n > most {
-			at, most = end*percent/100, n
-		}
-	}
-	goTo(at)
-	run.Send(api.Command{Verb: api.Speed, Speed: 0.1})
-	run.Send(api.Command{Verb: api.Play})
-}
-
-// clicks presses buttons of the page, and the stage, and returns the longest
-// wait, from the event's own time stamp to the end of the frame that shows the
-// answer.
-func clicks(tab *browser.Tab) float64 {
-	browser.Eval[any](tab, `void (globalThis.answers = [], addEventListener("click", (e) =>
-		requestAnimationFrame(() => setTimeout(() => answers.push(performance.now() - e.timeStamp))), true))`)
-	for i, what := range []string{"#tab-inspect", "canvas", "#tab-measures", "#tab-inspect", "canvas", "#tab-measures"} {
-		tab.Click(what)
-		tab.Wait(fmt.Sprintf("answers.length > %d", i))
-	}
-	return browser.Eval[float64](tab, `Math.max(...answers)`)
 }

@@ -55,6 +55,20 @@ func (tab *Tab) WaitFor(expression string, limit time.Duration) {
 	}
 }
 
+// Await waits until the JavaScript expression is true in a page of another browser than
+// Chromium, whose Tab has a WaitFor of its own.
+func Await(t T, page interface {
+	Script(expression string) string
+}, expression string, limit time.Duration) {
+	t.Helper()
+	for deadline := time.Now().Add(limit); page.Script("Boolean("+expression+")") != "true"; time.Sleep(50 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatalf("did not see within %v that %s\nthe page shows: %s", limit, expression,
+				page.Script(`location.href + "\n" + document.body.innerText.slice(0, 2000)`))
+		}
+	}
+}
+
 // Click clicks the middle of the first element that the CSS selector names,
 // once it can be seen.
 func (tab *Tab) Click(selector string) {

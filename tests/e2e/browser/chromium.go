@@ -30,7 +30,7 @@ func Start(t T, flags ...string) *Chromium {
 		// Each window would load two pages of Chromium's own for its address bar, which
 		// take more of the processor than most of ours.
 		chromedp.Flag("disable-features", "Translate,WebUIOmniboxPopup,WebUIOmniboxAimPopup"),
-		chromedp.ExecPath(executable(t, "chromium", "chromium-browser", "google-chrome")),
+		chromedp.ExecPath(Executable(t, "chromium", "chromium-browser", "google-chrome")),
 	)
 	for _, flag := range flags {
 		options = append(options, chromedp.Flag(flag, true))
@@ -48,8 +48,8 @@ func Start(t T, flags ...string) *Chromium {
 	return &Chromium{t, ctx}
 }
 
-// executable finds the first of names on the PATH.
-func executable(t T, names ...string) string {
+// Executable finds the first of names on the PATH.
+func Executable(t T, names ...string) string {
 	t.Helper()
 	for _, name := range names {
 		if file, err := exec.LookPath(name); err == nil {

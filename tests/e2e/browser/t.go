@@ -3,7 +3,6 @@ package browser
 import (
 	"fmt"
 	"os"
-	"time"
 )
 
 // T is the part of *testing.T that is needed here.
@@ -14,26 +13,17 @@ type T interface {
 	Cleanup(func())
 }
 
-// Await waits until the JavaScript expression is true in a page of another browser than
-// Chromium, whose Tab has a WaitFor of its own.
-func Await(t T, page interface {
-	Script(expression string) string
-}, expression string, limit time.Duration) {
-	t.Helper()
-	for deadline := time.Now().Add(limit); page.Script("Boolean("+expression+")") != "true"; time.Sleep(50 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatalf("did not see within %v that %s\nthe page shows: %s", limit, expression,
-				page.Script(`location.href + "\n" + document.body.innerText.slice(0, 2000)`))
-		}
-	}
-}
-
 // A Program is the T of a command: Fatalf cleans up, prints and exits.
 type Program struct {
 	Name     string
+	whole    *Program // of which this is a part, if any
 	failed   bool
 	cleanups []func()
 }
+
+// Part is a piece of the program's work that is closed by itself. If it fails, the
+// whole program cleans up and ends.
+func (p *Program) Part(name string) *Program { return &Program{Name: name, whole: p} }
 
 // Helper does nothing: a program prints no line numbers.
 func (p *Program) Helper() {}
@@ -41,7 +31,7 @@ func (p *Program) Helper() {}
 // Errorf prints; the program goes on, and Close will end it with status 1.
 func (p *Program) Errorf(format string, args ...any) {
 	p.failed = true
-	fmt.Fprintf(os.Stderr, p.Name+": "+format+"\n", args...)
+	fmt.Fprintf(os.Stderr, "%s: %s\n", p.Name, fmt.Sprintf(format, args...))
 }
 
 // Fatalf prints and ends the program with status 1.
@@ -61,6 +51,9 @@ func (p *Program) Close() {
 		last()
 	}
 	if p.failed {
+		if p.whole != nil {
+			p.whole.Close()
+		}
 		os.Exit(1)
 	}
 }

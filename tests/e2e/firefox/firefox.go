@@ -44,15 +44,7 @@ type Window struct {
 // Open starts Firefox with an empty profile and opens the address; it ends with t.
 func Open(t browser.T, address string) *Window {
 	t.Helper()
-	program := ""
-	for _, name := range []string{"firefox-esr", "firefox"} {
-		if file, err := exec.LookPath(name); err == nil && program == "" {
-			program = file
-		}
-	}
-	if program == "" {
-		t.Fatalf("no firefox-esr on this machine: ./build.sh test installs it or says how")
-	}
+	program := browser.Executable(t, "firefox-esr", "firefox")
 	profile, err := os.MkdirTemp("", "grapevine-firefox-")
 	if err != nil {
 		t.Fatalf("no folder for Firefox's profile: %v", err)
@@ -157,14 +149,4 @@ func (w *Window) Click(selector string) {
 	for _, id := range found.Value {
 		w.call("WebDriver:ElementClick", map[string]any{"id": id})
 	}
-}
-
-// Screenshot is the window as a PNG file.
-func (w *Window) Screenshot() []byte {
-	w.t.Helper()
-	var shot struct{ Value []byte }
-	if err := json.Unmarshal(w.call("WebDriver:TakeScreenshot", map[string]any{"full": false}), &shot); err != nil {
-		w.t.Fatalf("screenshot: %v", err)
-	}
-	return shot.Value
 }

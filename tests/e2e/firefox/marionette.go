@@ -17,7 +17,7 @@ type connection struct {
 	next int
 }
 
-// maxMessageBytes is more than any screenshot.
+// maxMessageBytes is more than any script returns.
 const maxMessageBytes = 64 << 20
 
 // greet reads what Firefox says first.

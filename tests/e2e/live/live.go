@@ -24,7 +24,7 @@ type Run struct {
 	page Page
 }
 
-// hook keeps a copy of the latest small frame of each kind, in base64. The
+// hook keeps a copy of the latest small frame of each kind. The
 // frame's name stands near its beginning: {"frame": "status", ...}. A page that
 // has the hook only forgets what it heard.
 const hook = `(() => {
@@ -109,8 +109,15 @@ func (r *Run) Finish() api.Status {
 	return r.Until("ended", func(s api.Status) bool { return s.Finished && s.Speed == 0 })
 }
 
+// GoTo seeks to an instant, in microseconds, and returns the status there. The run must not be playing.
+func (r *Run) GoTo(at int64) api.Status {
+	r.t.Helper()
+	r.Send(api.Command{Verb: api.Seek, At: at})
+	return r.Until("arrived", func(s api.Status) bool { return !s.Seeking && s.Now == at })
+}
+
 // Until waits for a status that holds, and returns it. The engine sends a few
-// a second; what is the wish in words, for the failure.
+// a second; what completes the failure's message, "the run never ...".
 func (r *Run) Until(what string, holds func(api.Status) bool) api.Status {
 	r.t.Helper()
 	for deadline := time.Now().Add(r.Limit); ; time.Sleep(20 * time.Millisecond) {

@@ -134,7 +134,7 @@ func (s shooter) shoot(file, lab, theme, lang string, view browser.View) {
 // settle waits until the page stands at the instant and has drawn it.
 func settle(t browser.T, tab *browser.Tab, at time.Duration) {
 	run := live.Attach(t, tab)
-	run.Until("stands at the instant", func(s api.Status) bool {
+	run.Until("stood at the instant", func(s api.Status) bool {
 		return !s.Seeking && !s.Playing && s.Now >= at.Microseconds()
 	})
 	// Two frames: the stage draws in the one after it was told.

@@ -41,10 +41,7 @@ const keeper = `"$@" & exec 3>&-; read -r _; trap "" TERM; kill 0; wait`
 // keep makes the command that runs a program so.
 func keep(t browser.T, program string, args ...string) *exec.Cmd {
 	t.Helper()
-	if _, err := exec.LookPath(program); err != nil {
-		t.Fatalf("%v: ./build.sh test installs it or says how", err)
-	}
-	return exec.Command("sh", append([]string{"-c", keeper, "sh", program}, args...)...)
+	return exec.Command("sh", append([]string{"-c", keeper, "sh", browser.Executable(t, program)}, args...)...)
 }
 
 // start starts what keep made; it ends with t.
