@@ -24,7 +24,7 @@ func TestReceiptComesBeforeItsMessage(t *testing.T) {
 				if ok {
 					return f.Command
 				}
-				c.SetReadDeadline(time.Now().Add(patient))
+				c.SetReadDeadline(time.Now().Add(patience))
 				b := make([]byte, 4096)
 				n, err := c.Read(b)
 				must(t, err)

@@ -4,6 +4,8 @@ import (
 	_ "embed"
 	"os/exec"
 	"testing"
+
+	"grapevine/tests/interop/external"
 )
 
 //go:embed testdata/talk.py
@@ -13,10 +15,8 @@ var talk string
 // in a version of STOMP: "10", "11" or "12". It returns what that has printed.
 func RunPython(t *testing.T, addr, version string, what ...string) string {
 	t.Helper()
-	if err := exec.Command("/usr/bin/python3", "-c", "import stomp").Run(); err != nil {
-		t.Skip("no python3-stomp here (on Debian: apt-get install python3-stomp)")
-	}
-	run := exec.Command("/usr/bin/python3", append([]string{"-c", talk, addr, version}, what...)...)
+	external.NeedPython(t, "stomp")
+	run := exec.Command(external.Python, append([]string{"-c", talk, addr, version}, what...)...)
 	run.Stderr = t.Output()
 	out, err := run.Output()
 	if err != nil {

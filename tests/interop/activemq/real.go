@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"grapevine/protocols/activemq/activemqtest"
+	"grapevine/tests/interop/external"
 	"grapevine/tests/interop/ports"
 )
 
@@ -43,9 +44,7 @@ type real struct {
 // needReal skips a test where there is no ActiveMQ.
 func needReal(t testing.TB) {
 	t.Helper()
-	if _, err := exec.LookPath("java"); err != nil {
-		t.Skip("no java here: the real ActiveMQ is not asked (on Debian: apt-get install activemq default-jre-headless)")
-	}
+	external.Need(t, "java", "activemq default-jre-headless")
 	if _, err := os.Stat("/usr/share/java/activemq-stomp.jar"); err != nil {
 		t.Skip("no ActiveMQ here: the real one is not asked (on Debian: apt-get install activemq)")
 	}
@@ -110,7 +109,7 @@ func (r *real) greets() bool {
 		return false
 	}
 	defer c.Close()
-	c.SetDeadline(time.Now().Add(patient))
+	c.SetDeadline(time.Now().Add(patience))
 	io.WriteString(c, "CONNECT\n\n\x00")
 	_, err = c.Read(make([]byte, 1))
 	return err == nil

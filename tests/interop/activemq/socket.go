@@ -15,8 +15,8 @@ import (
 type sockets struct{ serve.Sockets }
 
 const (
-	quiet   = 200 * time.Millisecond // after which a broker has said all, while recording
-	patient = 20 * time.Second       // for what it is known to say
+	quiet    = 200 * time.Millisecond // after which a broker has said all, while recording
+	patience = 20 * time.Second       // for what it is known to say
 )
 
 // Read takes frame after frame, or what comes until it is quiet.
@@ -28,7 +28,7 @@ func (s *sockets) Read(conn string, want int) (b []byte, closed bool) {
 	frames.Lenient = true
 	buffer := make([]byte, 64<<10)
 	for got := 0; want < 0 || got < want; {
-		wait := patient
+		wait := patience
 		if want < 0 {
 			wait = quiet
 			if want == activemqtest.AwaitAndFindOut && got == 0 {

@@ -8,18 +8,17 @@ import (
 	"testing"
 	"time"
 
-	"grapevine/wasm/engine/labtest"
-
 	amqp "github.com/rabbitmq/amqp091-go"
+
+	"grapevine/tests/interop/external"
+	"grapevine/wasm/engine/labtest"
 )
 
 // TestRabbitMQ: Debian's amqp-tools talk to a virtual cluster, before and after the
 // node crashes that has the queue's master.
 func TestRabbitMQ(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("amqp-publish"); err != nil {
-		t.Skip("no amqp-tools here (on Debian: apt-get install amqp-tools)")
-	}
+	external.Need(t, "amqp-publish", "amqp-tools")
 	cluster := labtest.Start(t, "queue/rabbitmq-mirrors", "messages=1", "delay=0s", "from=0s")
 	tool := func(broker int, name string, args ...string) (string, error) {
 		out, err := exec.Command(name, append([]string{"-u", "amqp://guest:guest@" + cluster.Nodes[broker].Addr}, args...)...).CombinedOutput()

@@ -2,5 +2,5 @@
 // as consumer and as provider, over dubbo:// and over Triple, and its Hessian 2
 // with ours. It needs no registry, and everything is on 127.0.0.1.
 //
-// It has a module of its own: what dubbo-go needs is old, and much.
+// It has a module of its own: dubbo-go has many dependencies, at old versions.
 package dubbo

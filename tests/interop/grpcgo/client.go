@@ -113,7 +113,7 @@ func (c *Client) Call(method string, o grpc.Options) (*Call, error) {
 	return call, err
 }
 
-// Send sends a message, and waits until the last one is on its way.
+// Send sends a message, once the call has room for it.
 func (call *Call) Send(m grpc.Message) error {
 	for {
 		var err error

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"grapevine/protocols/grpc"
+	"grapevine/tests/interop/external"
 	"grapevine/tests/interop/ports"
 )
 
@@ -42,7 +43,7 @@ func stockServer(t testing.TB) string {
 	t.Helper()
 	port := strconv.Itoa(ports.Free(t, 1)[0])
 	addr := "127.0.0.1:" + port
-	cmd := exec.Command(tool(t, "server"), "-port", port)
+	cmd := exec.Command(external.Tool(t, "server"), "-port", port)
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}

@@ -5,7 +5,8 @@ import (
 
 	"grapevine/protocols/grpc"
 	"grapevine/protocols/grpc/services"
-	"grapevine/tests/interop/h2spec"
+	"grapevine/protocols/machine"
+	"grapevine/tests/interop/serve"
 )
 
 // serving is a connection's machine and the services that answer its calls.
@@ -23,10 +24,11 @@ func Serve(l net.Listener, config grpc.Config) {
 			return
 		}
 		s := serving{grpc.NewServer(config), services.NewRouter(services.NewRegistry(), services.Goods)}
-		go h2spec.Talk(socket, s, func(now int64) {
+		go serve.Talk(socket, machine.FromHTTP2(s), func(now int64) bool {
 			for e, ok := s.Poll(); ok; e, ok = s.Poll() {
 				s.router.Handle(now, e)
 			}
+			return s.Closed()
 		})
 	}
 }

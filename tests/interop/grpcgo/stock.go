@@ -17,6 +17,8 @@ import (
 	testing_pb "google.golang.org/grpc/interop/grpc_testing"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
+
+	"grapevine/tests/interop/external"
 )
 
 // RunStock tries a server that has the TestService and Health with the stock
@@ -206,7 +208,7 @@ func RunGrpcurl(t *testing.T, addr string) {
 		{[]string{"-d", `{"name":"tea","count":-1}`, addr, "grapevine.shop.v1.Shop/Price"}, []string{"InvalidArgument", "google.rpc.BadRequest", `"field": "count"`}},
 		{[]string{"-d", `{"service":""}`, addr, "grpc.health.v1.Health/Check"}, []string{"SERVING"}},
 	} {
-		out, _ := exec.Command(tool(t, "grpcurl"), append([]string{"-plaintext"}, c.args...)...).CombinedOutput()
+		out, _ := exec.Command(external.Tool(t, "grpcurl"), append([]string{"-plaintext"}, c.args...)...).CombinedOutput()
 		for _, want := range c.want {
 			if !strings.Contains(string(out), want) {
 				t.Errorf("grpcurl %s: expected %q in\n%s", strings.Join(c.args, " "), want, out)

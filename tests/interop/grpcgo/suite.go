@@ -4,10 +4,10 @@ import (
 	"net"
 	"os/exec"
 	"strings"
-	"sync"
 	"testing"
 
 	"grapevine/protocols/grpc"
+	"grapevine/tests/interop/external"
 )
 
 // RunInteropClient plays gRPC's interoperability tests, with the stock client,
@@ -17,7 +17,7 @@ func RunInteropClient(t *testing.T, addr string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	client := tool(t, "client")
+	client := external.Tool(t, "client")
 	passed := 0
 	for _, c := range Cases {
 		play := func() ([]byte, error) {
@@ -54,22 +54,4 @@ func RunInteropServer(t *testing.T, addr string) {
 		client.Close()
 	}
 	t.Logf("our interop client: %d of %d", passed, len(Cases))
-}
-
-// tools are the paths of those that were asked for: finding one takes a second.
-var tools sync.Map
-
-// tool returns the path of a program that go.mod names.
-func tool(t testing.TB, name string) string {
-	t.Helper()
-	if path, ok := tools.Load(name); ok {
-		return path.(string)
-	}
-	out, err := exec.Command("go", "tool", "-n", name).Output()
-	if err != nil {
-		t.Fatalf("go tool -n %s: %v", name, err)
-	}
-	path := strings.TrimSpace(string(out))
-	tools.Store(name, path)
-	return path
 }

@@ -1,69 +1,21 @@
 package h2spec
 
 import (
-	"errors"
 	"net"
-	"time"
 
 	"grapevine/protocols/http2"
+	"grapevine/protocols/machine"
+	"grapevine/tests/interop/serve"
 )
 
-// Machine is a connection's: of HTTP/2, or of what stands on it.
-type Machine interface {
-	Receive(now int64, b []byte)
-	Output() []byte
-	Sent(n int)
-	Closed() bool
-	Deadline() (at int64, ok bool)
-	Tick(now int64)
-	Disconnected()
-}
-
-// Talk carries bytes between a machine and a socket until one of them is over,
-// and has the machine's events drained. It returns why it stopped.
-func Talk(socket net.Conn, c Machine, drain func(now int64)) error {
-	defer socket.Close()
-	began := time.Now()
-	now := func() int64 { return time.Since(began).Microseconds() }
-	buf := make([]byte, 1<<16)
-	for {
-		for len(c.Output()) > 0 {
-			if _, err := socket.Write(c.Output()); err != nil {
-				return err
-			}
-			c.Sent(len(c.Output()))
-			drain(now()) // room in Output may be what a stream waits for
-		}
-		if c.Closed() {
-			return nil
-		}
-		deadline := time.Time{}
-		if at, ok := c.Deadline(); ok {
-			deadline = began.Add(time.Duration(at) * time.Microsecond)
-		}
-		socket.SetReadDeadline(deadline)
-		n, err := socket.Read(buf)
-		at := now()
-		var late net.Error
-		switch {
-		case n > 0:
-			c.Receive(at, buf[:n])
-		case errors.As(err, &late) && late.Timeout():
-			c.Tick(at)
-		default:
-			c.Disconnected()
-		}
-		drain(at)
-	}
-}
-
-// each drains a machine, event by event.
-func each(c *http2.Conn, handle func(http2.Event)) (drain func(now int64)) {
-	return func(int64) {
+// talk runs a machine on a socket until the connection is over, and hands on its events.
+func talk(socket net.Conn, c *http2.Conn, handle func(http2.Event)) error {
+	return serve.Talk(socket, machine.FromHTTP2(c), func(int64) bool {
 		for e, ok := c.Poll(); ok; e, ok = c.Poll() {
 			handle(e)
 		}
-	}
+		return c.Closed()
+	})
 }
 
 // Serve gives each connection that comes in to a server machine of its own,
@@ -76,7 +28,7 @@ func Serve(l net.Listener, config http2.Config, handler func(*http2.Conn) func(h
 		}
 		go func() {
 			c := http2.NewServer(config)
-			Talk(socket, c, each(c, handler(c)))
+			talk(socket, c, handler(c))
 		}()
 	}
 }

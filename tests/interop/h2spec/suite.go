@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"testing"
+
+	"grapevine/tests/interop/external"
 )
 
 // EarlyResets are the cases that a gRPC server leaves out: its clients reset streams that
@@ -22,7 +24,7 @@ func RunSuite(t testing.TB, addr, path string, left ...string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	out, _ := exec.Command("go", "tool", "h2spec", "-h", host, "-p", port, "-P", path, "-o", "10").CombinedOutput() // it fails if a case does
+	out, _ := exec.Command(external.Tool(t, "h2spec"), "-h", host, "-p", port, "-P", path, "-o", "10").CombinedOutput() // it fails if a case does
 	_, list, _ := bytes.Cut(out, []byte("Failures:"))
 	var failed []string
 	for _, line := range regexp.MustCompile(`× (.+)`).FindAllSubmatch(list, -1) {

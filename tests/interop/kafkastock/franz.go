@@ -12,100 +12,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
-	"github.com/twmb/franz-go/pkg/kmsg"
 )
-
-// patience is how long any one step may take, on a busy machine.
-const patience = time.Minute
-
-// client makes a franz-go client that is closed when the test ends.
-func client(t *testing.T, brokers []string, opts ...kgo.Opt) *kgo.Client {
-	t.Helper()
-	c, err := kgo.NewClient(append([]kgo.Opt{kgo.SeedBrokers(brokers...)}, opts...)...)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(c.Close)
-	return c
-}
-
-func within(t *testing.T) context.Context {
-	t.Helper()
-	ctx, stop := context.WithTimeout(context.Background(), patience)
-	t.Cleanup(stop)
-	return ctx
-}
-
-// Topic makes a topic, waits until all brokers know it, and returns its name.
-func Topic(t *testing.T, brokers []string, partitions int32, replicas int16, configs map[string]*string) string {
-	t.Helper()
-	topic := fmt.Sprintf("t-%s-%d", slug(t.Name()), time.Now().UnixNano())
-	c := client(t, brokers)
-	got, err := kadm.NewClient(c).CreateTopic(within(t), partitions, replicas, configs, topic)
-	if err != nil || got.Err != nil {
-		t.Fatalf("create %s: %v %v", topic, err, got.Err)
-	}
-	// A broker whose disk is busy may hear of it later than the client.
-	all, err := kadm.NewClient(c).BrokerMetadata(within(t))
-	if err != nil {
-		t.Fatal(err)
-	}
-	ask := kmsg.NewPtrMetadataRequest()
-	ask.Topics = []kmsg.MetadataRequestTopic{{Topic: &topic}}
-	for _, id := range all.Brokers.NodeIDs() {
-		Until(t, fmt.Sprintf("broker %d knows %s", id, topic), func() bool {
-			answer, err := c.Broker(int(id)).Request(within(t), ask)
-			return err == nil && answer.(*kmsg.MetadataResponse).Topics[0].ErrorCode == 0
-		})
-	}
-	return topic
-}
-
-func slug(name string) string {
-	b := []byte(name)
-	for i, c := range b {
-		if !('a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9') {
-			b[i] = '-'
-		}
-	}
-	return string(b)
-}
-
-// produce writes n records, "0" to "n-1", with keys of which there are ten.
-func produce(t *testing.T, c *kgo.Client, topic string, first, n int) {
-	t.Helper()
-	var records []*kgo.Record
-	for i := first; i < first+n; i++ {
-		records = append(records, &kgo.Record{Topic: topic, Key: fmt.Appendf(nil, "key-%d", i%10), Value: fmt.Appendf(nil, "%d", i)})
-	}
-	if err := c.ProduceSync(within(t), records...).FirstErr(); err != nil {
-		t.Fatalf("produce to %s: %v", topic, err)
-	}
-}
-
-// consume reads until n records came, and returns their values in the order of
-// arrival.
-func consume(t *testing.T, c *kgo.Client, n int) (values []string) {
-	t.Helper()
-	ctx := within(t)
-	for len(values) < n {
-		f := c.PollFetches(ctx)
-		if errs := f.Errors(); len(errs) > 0 {
-			t.Fatalf("after %d of %d records: %+v", len(values), n, errs)
-		}
-		f.EachRecord(func(r *kgo.Record) { values = append(values, string(r.Value)) })
-	}
-	return values
-}
-
-// want are the values that produce writes, sorted.
-func want(n int) (values []string) {
-	for i := range n {
-		values = append(values, fmt.Sprint(i))
-	}
-	slices.Sort(values)
-	return values
-}
 
 // RunFranz tries all that an application does by franz-go.
 func RunFranz(t *testing.T, brokers []string) {
@@ -150,24 +57,13 @@ func RunFranz(t *testing.T, brokers []string) {
 			}
 		})
 	}
-	t.Run("group of three, one killed", func(t *testing.T) { runGroup(t, brokers, replicas) })
+	t.Run("group of three, one leaves", func(t *testing.T) { runGroup(t, brokers, replicas) })
 	t.Run("transactions", func(t *testing.T) { runTransactions(t, brokers, replicas) })
 	t.Run("admin", func(t *testing.T) { runAdmin(t, brokers, replicas) })
 }
 
-// poll hands over the values of the records that a client reads, until it is closed.
-func poll(ctx context.Context, c *kgo.Client, take func(value string)) {
-	for ctx.Err() == nil {
-		f := c.PollFetches(ctx)
-		if f.IsClientClosed() {
-			return
-		}
-		f.EachRecord(func(r *kgo.Record) { take(string(r.Value)) })
-	}
-}
-
-// runGroup has three members share six partitions; one is killed without a
-// word, and the others read what it would have.
+// runGroup has three members share six partitions; one leaves,
+// and the others read what it would have.
 func runGroup(t *testing.T, brokers []string, replicas int16) {
 	topic := Topic(t, brokers, 6, replicas, nil)
 	var mu sync.Mutex
@@ -187,23 +83,16 @@ func runGroup(t *testing.T, brokers []string, replicas int16) {
 	}
 	wait := func(n int) {
 		t.Helper()
-		for {
+		Until(t, fmt.Sprintf("the group reads %d records", n), func() bool {
 			mu.Lock()
-			have := len(seen)
-			mu.Unlock()
-			if have >= n {
-				return
-			}
-			if ctx.Err() != nil {
-				t.Fatalf("%d of %d records came", have, n)
-			}
-			time.Sleep(20 * time.Millisecond)
-		}
+			defer mu.Unlock()
+			return len(seen) >= n
+		})
 	}
 	producer := client(t, brokers)
 	produce(t, producer, topic, 0, 300)
 	wait(300)
-	members[0].CloseAllowingRebalance() // leaves
+	members[0].CloseAllowingRebalance()
 	produce(t, producer, topic, 300, 300)
 	wait(600)
 	// The one that left may have had no partition yet: then all is read before the rebalance ends.
@@ -213,12 +102,10 @@ func runGroup(t *testing.T, brokers []string, replicas int16) {
 	})
 }
 
-// runTransactions commits one and aborts one; then a group's offsets move in a
-// transaction, and a zombie is fenced.
+// runTransactions commits two and aborts one; then a zombie is fenced.
 func runTransactions(t *testing.T, brokers []string, replicas int16) {
 	topic := Topic(t, brokers, 2, replicas, nil)
-	id := slug(topic)
-	p := client(t, brokers, kgo.TransactionalID(id))
+	p := client(t, brokers, kgo.TransactionalID(topic))
 	for round, commit := range []kgo.TransactionEndTry{kgo.TryCommit, kgo.TryAbort, kgo.TryCommit} {
 		if err := p.BeginTransaction(); err != nil {
 			t.Fatal(err)
@@ -239,7 +126,7 @@ func runTransactions(t *testing.T, brokers []string, replicas int16) {
 		}
 	}
 	zombie := p
-	q := client(t, brokers, kgo.TransactionalID(id))
+	q := client(t, brokers, kgo.TransactionalID(topic))
 	if err := q.BeginTransaction(); err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 )
 
 // kcat runs Debian's kcat and returns what it printed.
@@ -86,14 +85,4 @@ func readGroup(t *testing.T, at, group, topic string, n int) []string {
 	t.Helper()
 	out := kcat(t, "", "-b", at, "-G", group, "-c", fmt.Sprint(n), "-q", "-X", "auto.offset.reset=earliest", "-X", "session.timeout.ms=6000", topic)
 	return strings.Fields(out)
-}
-
-// Until calls try again and again until it returns true.
-func Until(t *testing.T, what string, try func() bool) {
-	t.Helper()
-	for end := time.Now().Add(patience); !try(); time.Sleep(50 * time.Millisecond) {
-		if time.Now().After(end) {
-			t.Fatalf("in vain: %s", what)
-		}
-	}
 }

@@ -96,7 +96,7 @@ func (c *cluster) knows(node sim.NodeID) string {
 }
 
 func find(addr string) (sim.NodeID, error) {
-	a, err := net.ResolveUDPAddr("udp", addr) // of numbers: nobody is asked
+	a, err := net.ResolveUDPAddr("udp", addr) // numeric, so no DNS
 	if err != nil || a.IP.To4() == nil {
 		return 0, fmt.Errorf("%s is not in the virtual network", addr)
 	}

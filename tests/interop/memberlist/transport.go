@@ -28,7 +28,7 @@ type end struct {
 }
 
 func (h *hub) join(last byte) *end {
-	e := &end{hub: h, addr: &net.UDPAddr{IP: net.IPv4(10, 0, 0, last).To4(), Port: 7946},
+	e := &end{hub: h, addr: &net.UDPAddr{IP: net.IPv4(10, 0, 0, last).To4(), Port: port},
 		packets: make(chan *memberlist.Packet, 1000), streams: make(chan net.Conn, 10)}
 	h.mutex.Lock()
 	defer h.mutex.Unlock()

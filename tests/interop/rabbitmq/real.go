@@ -127,7 +127,7 @@ func (r *real) log() string {
 	return string(b)
 }
 
-// stop ends the broker in order: it closes its connections with a word.
+// stop ends the broker in order: it tells its clients why their connections close.
 func (r *real) stop() { r.end(syscall.SIGTERM) }
 
 // crash ends it at once.

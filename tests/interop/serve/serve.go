@@ -28,8 +28,8 @@ const (
 	Hangup // when all is sent
 )
 
-// Server serves one. One goroutine has the machine; what the others read and wrote
-// they hand to it as functions.
+// Server serves a Machine. One goroutine owns the machine; those that read and write
+// the sockets hand it functions to call.
 type Server[ID comparable] struct {
 	listener net.Listener
 	begun    time.Time

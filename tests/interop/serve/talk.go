@@ -8,23 +8,24 @@ import (
 )
 
 // Talk carries bytes between a socket and a machine of one connection, until one of
-// them is over. drain takes the machine's events, and says whether it is.
-func Talk(socket net.Conn, m machine.Conn, drain func(now int64) (over bool)) {
+// them is over. drain takes the machine's events, and says whether the machine is over.
+// The error is that of a failed write.
+func Talk(socket net.Conn, m machine.Conn, drain func(now int64) (over bool)) error {
 	defer socket.Close()
 	begun := time.Now()
 	now := func() int64 { return time.Since(begun).Microseconds() + 1 }
 	buffer := make([]byte, 64<<10)
-	for {
-		over := drain(now())
-		for len(m.Output()) > 0 {
-			n, err := socket.Write(m.Output())
-			if m.Sent(n); err != nil {
-				over = true
-				break
+	for over := false; ; {
+		over = drain(now()) || over
+		if b := m.Output(); len(b) > 0 {
+			if _, err := socket.Write(b); err != nil {
+				return err
 			}
+			m.Sent(len(b))
+			continue // the machine may have waited for room in Output
 		}
 		if over {
-			return
+			return nil
 		}
 		var deadline time.Time // none
 		if at := m.Deadline(); at != machine.Never {

@@ -6,10 +6,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	_ "github.com/apache/thrift/lib/go/thrift" // go.mod says which version
+
+	"grapevine/tests/interop/external"
 )
 
 // apache is where Apache's test programs are, and the code generated for them.
@@ -18,12 +19,8 @@ type apache struct{ module, generated string }
 // needApache skips a test where Thrift is not installed.
 func needApache(t testing.TB) apache {
 	t.Helper()
-	if _, err := exec.LookPath("thrift"); err != nil {
-		t.Skip("no thrift here (on Debian: apt-get install thrift-compiler)")
-	}
-	if err := exec.Command("/usr/bin/python3", "-c", "import thrift").Run(); err != nil {
-		t.Skip("no python3-thrift here (on Debian: apt-get install python3-thrift)")
-	}
+	external.Need(t, "thrift", "thrift-compiler")
+	external.NeedPython(t, "thrift")
 	a := apache{module(t), t.TempDir()}
 	if out, err := exec.Command("thrift", "--gen", "py", "-out", a.generated, filepath.Join(a.module, "test", "ThriftTest.thrift")).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
@@ -34,11 +31,7 @@ func needApache(t testing.TB) apache {
 // module is the folder of Apache Thrift's Go module, which has much besides Go.
 func module(t testing.TB) string {
 	t.Helper()
-	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "github.com/apache/thrift").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return strings.TrimSpace(string(out))
+	return external.ModuleDir(t, "github.com/apache/thrift")
 }
 
 // told is what testdata/run.py says of a program.
@@ -56,7 +49,7 @@ func (a apache) run(t testing.TB, what string, jobs [][]string, hear func(told))
 		t.Fatal(err)
 	}
 	defer log.Close()
-	python := exec.Command("/usr/bin/python3", "../thrift/testdata/run.py", filepath.Join(a.module, "test", "py"), a.generated, what)
+	python := exec.Command(external.Python, "../thrift/testdata/run.py", filepath.Join(a.module, "test", "py"), a.generated, what)
 	python.Env = append(os.Environ(), "PYTHONDONTWRITEBYTECODE=1") // the module's folder stays as it is
 	python.Stderr = log
 	in, err := python.StdinPipe()

@@ -108,10 +108,11 @@ func threw[T any, E interface {
 	}
 }
 
+// o is the default options, which every call here has.
 var o thrift.Options
 
-// cases are those of Apache's TestClient.py, in its order. Only testOneway does not
-// ask the server to sleep.
+// cases are those of Apache's TestClient.py, in its order. Unlike there, the oneway
+// calls do not ask the server to sleep.
 var cases = []struct {
 	name string
 	try  func(c *caller)

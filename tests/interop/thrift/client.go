@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strconv"
 	"testing"
+
+	"grapevine/tests/interop/external"
 )
 
 // Server is where a server listens, and what Apache's client is told to speak there.
@@ -45,7 +47,7 @@ func RunOrders(t *testing.T, address string, busy bool) {
 	if out, err := exec.Command("thrift", "--gen", "py", "-out", stubs, "../../../protocols/thrift/services/orders.thrift").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	if out, err := exec.Command("/usr/bin/python3", "../thrift/testdata/orders.py", stubs, address, fmt.Sprint(busy)).CombinedOutput(); err != nil {
+	if out, err := exec.Command(external.Python, "../thrift/testdata/orders.py", stubs, address, fmt.Sprint(busy)).CombinedOutput(); err != nil {
 		t.Errorf("%v\n%s", err, out)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"grapevine/protocols/zeromq/zeromqtest"
+	"grapevine/tests/interop/external"
 )
 
 var target = flag.String("target", "", "`HOST:PORT` of a PULL that the benchmark sends to instead of one of ours")
@@ -63,7 +64,7 @@ func push(b *testing.B, address string) {
 
 // python runs a program until the benchmark ends.
 func python(b *testing.B, args ...string) (in io.Writer, out *bufio.Reader) {
-	run := exec.Command("/usr/bin/python3", args...)
+	run := exec.Command(external.Python, args...)
 	run.Stderr = os.Stderr
 	to, err := run.StdinPipe()
 	if err != nil {

@@ -173,7 +173,7 @@ func (h *host) write(id zeromq.PipeID, c *conn) {
 	}()
 }
 
-// wait waits until something is so, which the machine's talk makes so; false: it did not.
+// wait waits until the condition holds, and reports whether it did in time. The caller holds the lock.
 func (h *host) wait(until func() bool) bool {
 	late := time.Now().Add(patience)
 	alarm := time.AfterFunc(patience, h.changed.Broadcast)
@@ -187,7 +187,7 @@ func (h *host) wait(until func() bool) bool {
 	return true
 }
 
-// send waits until the message can be sent, if it is to.
+// send sends a message; with wait it blocks until there is room.
 func (h *host) send(wait bool, parts [][]byte) (err error) {
 	h.Lock()
 	defer h.Unlock()
@@ -199,7 +199,7 @@ func (h *host) send(wait bool, parts [][]byte) (err error) {
 	return err
 }
 
-// take waits until a message can be taken, if it is to.
+// take receives a message; with wait it blocks until one has come.
 func (h *host) take(wait bool) (parts [][]byte, err error) {
 	h.Lock()
 	defer h.Unlock()

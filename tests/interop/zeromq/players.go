@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"grapevine/protocols/zeromq/zeromqtest"
+	"grapevine/tests/interop/external"
 	"grapevine/tests/interop/ports"
 )
 
@@ -32,10 +33,8 @@ type Libzmq struct {
 // StartLibzmq starts one, which ends with the test.
 func StartLibzmq(t testing.TB) *Libzmq {
 	t.Helper()
-	if err := exec.Command("/usr/bin/python3", "-c", "import zmq").Run(); err != nil {
-		t.Skip("no libzmq here: on Debian, apt-get install python3-zmq")
-	}
-	run := exec.Command("/usr/bin/python3", "-c", sockets)
+	external.NeedPython(t, "zmq")
+	run := exec.Command(external.Python, "-c", sockets)
 	in, _ := run.StdinPipe()
 	out, _ := run.StdoutPipe()
 	errors, _ := run.StderrPipe()
@@ -174,10 +173,9 @@ func newMixed(t testing.TB, which func(name string) zeromqtest.Player) *mixed {
 
 // Do has the socket's player do a call.
 func (m *mixed) Do(verb, name string, args []string) (parts [][]byte, said string) {
-	if verb == "new" {
-		m.players[name] = m.which(name)
-	}
 	switch verb {
+	case "new":
+		m.players[name] = m.which(name)
 	case "bind":
 		args = []string{m.port(name)}
 	case "connect":

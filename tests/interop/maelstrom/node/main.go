@@ -19,7 +19,7 @@ type message struct {
 
 type body map[string]any
 
-// node is one, with a goroutine for each message.
+// node handles each message in a goroutine of its own.
 type node struct {
 	task  string
 	wrong bool
