@@ -4,7 +4,7 @@
 # Everything it makes lies in build/, and nothing that did not change is made
 # again: Go and npm know what has changed, tools/site/assemble.mjs compares contents.
 set -euo pipefail
-readonly caller=$PWD # names of files are meant from there
+readonly caller=$PWD # file names in arguments are relative to it
 cd "$(dirname "${BASH_SOURCE[0]}")"
 readonly out=build
 
@@ -129,20 +129,20 @@ need_browsers() {
 # ---- building ----
 
 # build_site DIR QUALITY [first|rest]: the static site; QUALITY is brotli's, 11 at most.
-# "first" makes that of gossip alone, and "rest" all of it while somebody has the first open.
+# "first" builds gossip's labs alone; "rest" builds all, and keeps the files of "first", which may be open in a tab.
 build_site() {
-  local dir=$1 quality=$2 part=${3:-} tags= worlds=
-  [[ $part != first ]] || tags=first worlds=gossip # see wasm/labs/first.go
+  local dir=$1 quality=$2 part=${3:-} tags= family=
+  [[ $part != first ]] || tags=first family=gossip # see wasm/labs/first.go
   need_go
   need_npm_packages
-  step "labs${worlds:+ of $worlds}"
+  step "labs${family:+ of $family}"
   build_engine_wasm -tags="$tags"
   step "programs"
   list_labs & # it takes one core, and so does most of what Go has left to do
   local listing=$!
   # All at once: Go makes them side by side, and only those that changed.
   mkdir -p "$out/programs"
-  build_wasm -o "$out/programs/" ./wasm/page/$worlds*/
+  build_wasm -o "$out/programs/" ./wasm/page/$family*/
   wait $listing
   step "site in $dir"
   ((quality < 11)) || step "what is new there is compressed as hard as brotli can: up to some minutes"
@@ -159,7 +159,7 @@ build_site() {
 # compiles all labs once, and not natively too.
 list_labs() {
   cmp -s "$out/engine.wasm" "$out/listed.wasm" && return
-  # Go takes no more than 8 KB of environment there.
+  # Go in Node takes at most 8 KB of arguments and environment.
   local engine=(env -i "PATH=$PATH" "HOME=${HOME:-}" node "$(go env GOROOT)/lib/wasm/wasm_exec_node.js" "$out/engine.wasm")
   "${engine[@]}" catalogue >"$out/catalogue.cbor"
   "${engine[@]}" titles >"$out/titles.cbor"
@@ -232,7 +232,7 @@ serve() {
     build_site "$out/site" 6
     exec "${server[@]}"
   fi
-  # The first time there is a page to open while most protocols are yet compiled.
+  # The first time there is a page to open while most protocols are still being compiled.
   build_site "$out/site" 6 first
   step "gossip's labs can be opened now, while the others are built"
   "${server[@]}" &
@@ -257,8 +257,8 @@ binary() {
   build_native -ldflags="-s -w" -overlay "$out/overlay.json" -o "$(from_caller "$1")" ./wasm/engine
 }
 
-# package makes what the npm package holds besides npm/. Whoever installs it from git
-# waits for that; npm pack makes it as small as a real host's.
+# package makes what the npm package holds besides npm/. An install from git waits for
+# that, so it compresses quickly; npm pack compresses as hard as brotli can.
 package() {
   local site=$out/site quality=6
   [[ ${npm_command:-} != pack ]] || site=$out/bench quality=11
@@ -306,7 +306,7 @@ exec_engine() {
   exec "$engine" "$@"
 }
 
-# from_caller FILE: its name from anywhere.
+# from_caller FILE: its absolute path.
 from_caller() {
   case $1 in
     /*) echo "$1" ;;

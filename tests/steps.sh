@@ -83,7 +83,7 @@ is_quick() { [[ $extent == quick ]]; }
 # The longest comes first, and the others run beside it.
 readonly in_virtual_time=(./wasm/labs/... ./wasm/engine/session ./tests/released ./wasm/sim ./protocols/...)
 
-# Vet is among the linters, for all tests.
+# Vet runs in steps of its own.
 go_test() { go test -vet=off "$@"; }
 
 # Tests that play thousands of short runs leave much garbage and keep little.
@@ -91,7 +91,7 @@ unit_tests() { GOGC=400 GOMEMLIMIT=2GiB go_test "$@"; }
 
 other_go_tests() { unit_tests "$@" $(go list ./... | grep -vxFf <(go list "${in_virtual_time[@]}")); }
 
-# virtual_time_tests FLAG...: they may last as long as all the others together, whose turn comes first.
+# virtual_time_tests FLAG...: the timeout is long, since all other tests have priority.
 virtual_time_tests() {
   lint
   check "Go tests in virtual time" unit_tests "$@" -timeout=1h "${in_virtual_time[@]}"
@@ -99,8 +99,8 @@ virtual_time_tests() {
 
 backgrounds=()
 
-# in_background WHAT COMMAND...: what only computes takes what the other tests leave of the
-# processors, for many of those wait for a socket or a browser.
+# in_background WHAT COMMAND...: runs it at the lowest priority, in the processor time that
+# the other tests leave while they wait for a socket or a browser.
 in_background() {
   step "$1, in the background"
   set -m # a group of processes, to be ended together
