@@ -140,3 +140,12 @@ func TestImportTwiceNearTheLimit(t *testing.T) {
 		}
 	}
 }
+
+// A broker could write such arguments into its journal, and not read them back.
+func TestDefinitionsDeeperThanATable(t *testing.T) {
+	deep := strings.Repeat("[", 33) + strings.Repeat("]", 33)
+	_, err := rabbitmq.ReadDefinitions([]byte(`{"queues": [{"name": "q", "arguments": {"x": ` + deep + `}}]}`))
+	if err == nil || !strings.Contains(err.Error(), "nested too deep") {
+		t.Errorf("got %v", err)
+	}
+}

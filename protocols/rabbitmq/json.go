@@ -15,8 +15,8 @@ import (
 // JSON, as far as definitions have it. encoding/json would be 80 KB of the download of
 // every lab in which RabbitMQ runs; the tests compare this with it.
 
-// maxJSONDepth is how deep objects and lists may lie in one another.
-const maxJSONDepth = 100
+// maxJSONDepth is how deep objects and lists may lie in one another: no deeper than AMQP's tables, as which a broker keeps them.
+const maxJSONDepth = 32
 
 // jsonReader reads a text. Its first error stays.
 type jsonReader struct {
