@@ -63,3 +63,16 @@ func TestANewNodeIsTheFirstDifference(t *testing.T) {
 		t.Errorf("the first difference is %+v", answer.Here)
 	}
 }
+
+func TestAnotherRuleAtTheSameNodeIsTheFirstDifference(t *testing.T) {
+	s, latest := visit(t, "queue/rabbitmq?do=1s+slow+producer/0+100ms")
+	other, err := api.ParseLink("queue/rabbitmq?do=1s+slow+producer/0+900ms")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Command(api.Command{Verb: api.Compare, Run: &other.Run})
+	rest(s)
+	if answer, _ := latest["compared"].(api.Compared); answer.Here == nil || answer.Here.Kind != "rule" || answer.Here.At != 1_000_000 {
+		t.Errorf("the first difference is %+v", answer.Here)
+	}
+}
