@@ -72,6 +72,8 @@ export class Editor {
     this.yours = action("other", words.yours, () => this.bringBack());
     this.yours.hidden = true;
     const code = make("div", "code");
+    // The page would take what is typed here for its shortcuts, also in the field that Ctrl+F opens.
+    code.addEventListener("keydown", (event) => event.stopPropagation());
     // A root of its own: there the editor may have its styles, whatever the page's policy.
     const root = code.attachShadow({ mode: "open" });
     this.view = new EditorView({
@@ -80,7 +82,6 @@ export class Editor {
       extensions: [
         EditorView.domEventHandlers({
           keydown: (event) => {
-            event.stopPropagation(); // the page has keys of its own
             if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return false;
             this.run();
             return true;
