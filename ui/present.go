@@ -1,7 +1,8 @@
 package ui
 
 // A presentation has no panels. A question whose answer stands in one interrupts it, and
-// it goes on when the answer or the panel is closed. Choosing another tab or lab ends it.
+// it goes on when that panel, or the answer to "Why?", is closed. Choosing another tab or
+// lab ends it.
 
 // interrupt is called before a question opens its panel.
 func (m *Model) interrupt() {
