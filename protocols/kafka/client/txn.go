@@ -15,6 +15,7 @@ type txn struct {
 	state  txnState
 	err    error // why it is broken
 	asking bool  // a request is under way
+	live   bool  // it was made while the transaction could still commit: its refusal is not fatal
 	paused bool
 	alarm  timers.Timer[alarm]
 	tries  int // of the present request
@@ -206,16 +207,16 @@ func (t *txn) proceed() {
 	if !t.on() || t.asking || t.paused || t.p.closed || t.state == over {
 		return
 	}
-	live := t.state == within || t.state == committing
+	t.live = t.state == within || t.state == committing
 	switch {
 	case t.state == able || t.state == broken:
 	case t.coordinator.node < 0:
 		t.find(t.coordinator)
 	case t.state == initializing || t.state == bumping:
 		t.identify()
-	case live && len(t.adding) > 0:
+	case t.live && len(t.adding) > 0:
 		t.addPartitions()
-	case live && len(t.offsets) > 0:
+	case t.live && len(t.offsets) > 0:
 		t.sendOffsets(t.offsets[0])
 	case t.state == committing && t.p.pending == 0, t.state == aborting && !t.p.hasFlying():
 		t.end()
@@ -269,7 +270,7 @@ func (t *txn) after(err error, done func()) {
 		t.p.timers.Set(&t.alarm, t.p.client.now+t.p.client.retryPause(t.tries))
 		t.tries++
 		return
-	case final(err) || err == kerr.InvalidProducerEpoch || err == kerr.InvalidTxnState || t.state != within && t.state != committing:
+	case final(err) || err == kerr.InvalidProducerEpoch || err == kerr.InvalidTxnState || !t.live:
 		t.stop(err)
 		return
 	default:

@@ -73,3 +73,28 @@ func TestAbortLeavesNoBatchBehind(t *testing.T) {
 		t.Errorf("the log has %q, expected 0 1 3: record 2 was aborted", got)
 	}
 }
+
+// A program aborts because it has lost its partitions, and the group refuses its offsets for
+// the same reason. That ends the transaction, not the producer.
+func TestAbortWhileOffsetsAreRefused(t *testing.T) {
+	const commitOffsets = 28
+	s := newSender(t, ProducerConfig{Acks: AcksAll, TransactionalID: "x"})
+	s.transactionsOf()
+	s.answers[commitOffsets] = func(*asked) kmsg.Response {
+		refused := []kmsg.TxnOffsetCommitResponseTopicPartition{{ErrorCode: kerr.IllegalGeneration.Code}}
+		return &kmsg.TxnOffsetCommitResponse{Topics: []kmsg.TxnOffsetCommitResponseTopic{{Topic: "t", Partitions: refused}}}
+	}
+	s.take()
+	s.until("initialized", func() bool { return s.p.Transaction() == "able" })
+	s.delay = 500_000
+	s.do(func(now int64) {
+		_ = s.p.Begin(now)
+		_ = s.p.SendOffsets(now, GroupMetadata{Group: "g"}, []Offset{{Topic: "t"}})
+	})
+	s.until("offsets sent", func() bool { return s.requests[commitOffsets] == 1 })
+	s.do(func(now int64) { _ = s.p.Abort(now) })
+	s.until("ended", func() bool { return s.p.Transaction() != "aborting" })
+	if got := s.p.Transaction(); got != "able" {
+		t.Errorf("the producer is %s, expected able", got)
+	}
+}
