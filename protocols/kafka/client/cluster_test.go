@@ -374,3 +374,20 @@ func TestCommittedBeyondAnOldLeader(t *testing.T) {
 		}
 	}
 }
+
+// A group with members refuses the commits of a consumer that assigns its own partitions.
+// Nobody would give them back to it, so it keeps them.
+func TestRefusedCommitLeavesWhatWasAssigned(t *testing.T) {
+	w := newWorld(t, 1, broker.Settings{Partitions: 1})
+	p := w.producer(client.ProducerConfig{Acks: client.AcksAll})
+	p.send(0, 10)
+	member := w.consumer(client.ConsumerConfig{Group: "g", Topics: []string{"t"}, Reset: client.ResetEarliest})
+	w.until("the member reads", func() bool { return len(member.values) == 10 })
+	k := w.consumer(client.ConsumerConfig{Group: "g", Assign: []client.TopicPartition{{Topic: "t"}}, Reset: client.ResetEarliest, AutoCommitMicros: 100_000})
+	w.Run(kafkatest.Second)
+	p.send(10, 20)
+	w.Run(kafkatest.Second)
+	if len(k.values) != 20 {
+		t.Errorf("%d records were read, expected 20", len(k.values))
+	}
+}

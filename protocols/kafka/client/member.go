@@ -96,7 +96,9 @@ func (k *Consumer) notice(err error) {
 	case kerr.RebalanceInProgress:
 		k.member.rejoin(k.member.toRevoke())
 	case kerr.IllegalGeneration, kerr.UnknownMemberID:
-		k.member.expel()
+		if k.member.state != alone { // its partitions are not the group's to take
+			k.member.expel()
+		}
 	case kerr.FencedInstanceID:
 		k.stop(err)
 	}
