@@ -88,6 +88,7 @@ func (b *Broker) activate(now int64) {
 	}
 	b.applyAll(now)
 	b.attend(now, ownHeartbeat)
+	b.attend(now, ownIDs) // if some were needed while it registered again
 }
 
 func (b *Broker) heartbeat() kmsg.Request {
