@@ -28,8 +28,9 @@ func (c *commits) init(k *Consumer) {
 	}
 }
 
-// Commit commits offsets, or, if there are none, the positions of all that was
-// taken. Committed or CommitFailed comes. Between two generations of the group
+// Commit commits offsets, or, if there are none, the positions of the partitions
+// that are ours, which those just Revoked are not. Committed or CommitFailed comes,
+// unless there was nothing to commit. Between two generations of the group
 // only what is ours can be committed, once the next one has begun: what was
 // given back may be another's, and gets REBALANCE_IN_PROGRESS at once.
 func (k *Consumer) Commit(now int64, offsets []Offset) error {

@@ -82,7 +82,7 @@ type ConsumerEventKind uint8
 // Events of a Consumer.
 const (
 	Assigned      ConsumerEventKind = iota + 1 // Partitions are ours now, besides those that were
-	Revoked                                    // Partitions are no longer ours; a Commit before the next Tick still counts
+	Revoked                                    // Partitions are no longer ours; a Commit that names their offsets before the next Tick still counts
 	Lost                                       // as Revoked, but others may have them already: a commit is of no use
 	Ready                                      // Take has something
 	Committed                                  // Offsets

@@ -4,7 +4,7 @@
 //
 // It speaks the classic protocol whole (Kafka protocol guide, "Membership API";
 // KIP-62, KIP-134, KIP-211, KIP-345, KIP-394, KIP-429, KIP-447, KIP-496,
-// KIP-518, KIP-709, KIP-800, KIP-814). The newer consumer-group protocol
+// KIP-518, KIP-709, KIP-814). The newer consumer-group protocol
 // (KIP-848) is not spoken: the broker refuses ConsumerGroupHeartbeat, and clients
 // fall back to this one or say what to set.
 //
