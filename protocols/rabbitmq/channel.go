@@ -72,6 +72,16 @@ type unacked struct {
 
 func (u unacked) ofStream() bool { return u.queue != nil && u.queue.isStream() }
 
+// detach makes it harmless to settle what a queue's former master has delivered: the next one
+// may have the same ids for other messages.
+func detach(all []unacked, q *queue) {
+	for i := range all {
+		if all[i].queue == q {
+			all[i].queue = nil
+		}
+	}
+}
+
 func (ch *channel) ref() ref { return ref{ch.conn.broker.self, ch.conn.id, ch.number, ch.life} }
 
 // send gives a command to a queue.
@@ -344,10 +354,9 @@ func (b *Broker) moved(now int64, q *queue, gone bool) {
 }
 
 func (ch *channel) moved(now int64, q *queue, gone bool) {
-	for i, u := range ch.unacked.all() {
-		if u.queue == q {
-			ch.unacked.all()[i].queue = nil
-		}
+	detach(ch.unacked.all(), q)
+	for _, s := range ch.tx.settled {
+		detach(s.done, q)
 	}
 	ch.late.lose(q)
 	// What a queue that is no more had not confirmed counts as confirmed; what its old

@@ -116,3 +116,30 @@ func TestExpiresAfterConsumersNodeIsLost(t *testing.T) {
 		t.Errorf("the node still has %+v", left)
 	}
 }
+
+// An empty mirror takes over while a transaction is open, and numbers its messages anew. The commit
+// must not acknowledge the message that has the old one's number.
+func TestCommitAfterFailover(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 2)
+	w.run(1_000_000)
+	w.crash(1)
+	w.run(5_000_000)
+	first := w.client(0)
+	first.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	first.publish("q", "old")
+	w.start(1)
+	w.run(5_000_000)
+	c := w.client(1)
+	c.ask(&amqp.TxSelect{})
+	c.ask(&amqp.BasicConsume{Queue: "q"})
+	c.say(1, &amqp.BasicAck{DeliveryTag: 1})
+	w.crash(0)
+	w.run(5_000_000)
+	w.client(1).publish("q", "new")
+	if _, ok := c.ask(&amqp.TxCommit{}).(*amqp.TxCommitOk); !ok {
+		t.Fatal("the transaction cannot be committed")
+	}
+	if held := c.life.Queue("/", "q"); len(held) != 1 {
+		t.Errorf("the queue has %v, expected the new message, which nobody has acknowledged", held)
+	}
+}
