@@ -235,7 +235,8 @@ func (c *conn) sayMessage(channel uint16, m amqp.Method, msg *amqp.Message) {
 // serve writes what is to be written to a connection and reads what comes next.
 func (c *conn) serve(now int64) {
 	c.deliver()
-	for _, ch := range c.noted {
+	for i := 0; i < len(c.noted); i++ { // a report may delete a queue, and so add to them
+		ch := c.noted[i]
 		ch.noted = false
 		ch.report()
 	}

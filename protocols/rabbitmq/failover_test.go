@@ -117,6 +117,26 @@ func TestExpiresAfterConsumersNodeIsLost(t *testing.T) {
 	}
 }
 
+// The last node deletes a queue in the instant in which it takes it over. The channel that has asked
+// for that hears of its consumer's end, and still gets confirms.
+func TestConfirmsAfterDeleteDuringFailover(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, Policy: Policy{Mirrors: -1}, TickMicros: 2_000_000}, 2)
+	w.run(1_000_000)
+	w.client(0).ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c := w.client(1)
+	c.life.conns[c.conn].canCancel = true
+	c.ask(&amqp.ConfirmSelect{})
+	c.ask(&amqp.BasicConsume{Queue: "q"})
+	w.crash(0)
+	c.say(1, &amqp.QueueDelete{Queue: "q"})
+	w.run(5_000_000)
+	c.publish("q", "to nowhere")
+	w.run(1_000_000)
+	if heard, want := methodsOf(c.hear()), "[basic.cancel queue.delete-ok basic.ack]"; heard != want {
+		t.Errorf("the client hears %s, expected %s", heard, want)
+	}
+}
+
 // An empty mirror takes over while a transaction is open, and numbers its messages anew. The commit
 // must not acknowledge the message that has the old one's number.
 func TestCommitAfterFailover(t *testing.T) {
