@@ -319,6 +319,11 @@ func (s *Socket) retry(p *pipe) {
 		}
 		s.part(p)
 		p.name = "" // the next greeting names it anew
+		if s.closed {
+			s.remove(p) // nothing is left to linger for
+			s.end()
+			return
+		}
 	}
 	if s.kind.subscribes() && p.joined {
 		p.out.clear()

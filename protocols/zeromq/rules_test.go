@@ -307,3 +307,15 @@ func TestImmediateRouterKnowsItsPeerAgain(t *testing.T) {
 	expect(t, router.send("ann", "tea"), nil)
 	expect(t, dealer.take(), "tea")
 }
+
+// An Immediate socket drops its queue with the connection, and then has nothing to linger for.
+func TestImmediateLingersNoLongerThanItsPeer(t *testing.T) {
+	w, push, pull := two(t, zeromq.Push, zeromq.Options{Immediate: true, LingerMicros: -1}, zeromq.Pull, zeromq.Options{})
+	push.s.Send(w.now, []byte("encoded"))
+	push.s.Send(w.now, []byte("waits"))
+	push.s.Close(w.now)
+	push.poll()
+	pull.open = false
+	w.cut(w.links[0])
+	expect(t, fmt.Sprint(push.gone, " ", push.reasons()), "true [waits cut]")
+}
