@@ -245,6 +245,9 @@ func (c *Conn) over(call *Call, status Status, trailers Metadata) {
 // wasReset ends a call that the peer has reset, or that http has because of
 // what the peer did.
 func (c *Conn) wasReset(call *Call, e http2.Event) {
+	if c.client && call.ended {
+		return // the answer is whole, and held: only the request is broken off (RFC 9113 section 8.1)
+	}
 	status := Errorf(ofReset(e.Code), "the stream was reset: %v", e.Code)
 	if e.Err != nil {
 		status.Message = e.Err.Error()

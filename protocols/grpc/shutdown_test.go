@@ -25,3 +25,26 @@ func TestAHeldAnswerOutlastsItsConnection(t *testing.T) {
 		})
 	}
 }
+
+// A server that finishes before the request has ended resets the stream behind its status.
+// The answer counts all the same (RFC 9113 section 8.1).
+func TestAHeldAnswerOutlastsItsStream(t *testing.T) {
+	p := newPair(t, Config{}, Config{})
+	all := p.tell(func(e Event) {
+		if e.Kind == Received {
+			e.Call.Send(Raw(e.Message))
+			e.Call.Finish(Status{}, Metadata{{"t", "1"}})
+		}
+	})
+	call := p.call(Options{})
+	call.Hold()
+	call.Send(Raw("a"))
+	p.run()
+	if err := call.Send(Raw("b")); err != ErrOver {
+		t.Errorf("sending on: %v, expected ErrOver", err)
+	}
+	all.client = append(all.client, "resumed")
+	call.Resume()
+	p.run()
+	all.expect(t, "header, resumed, received 1 a, finished OK t=1", "start /s/m, received 1 a")
+}
