@@ -43,7 +43,7 @@ type Step struct {
 	Handler int  // its place in the chain, from 0; -1 for the head
 	Out     bool // it took the message on its way out
 	Bytes   int  // of the message it took, if that was bytes
-	Made    int  // messages it passed on: 0 when a decoder waits for more
+	Made    int  // messages it passed on, plus one for Again: 0 when a decoder waits for more
 }
 
 // Receive takes bytes from the connection and says how many. They are copied.
