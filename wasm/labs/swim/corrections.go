@@ -66,3 +66,14 @@ func comeAndGo(v lab.Values, script []lab.Action) bool {
 	}
 	return 30*moves > v.Int("n")
 }
+
+// overloadsAgain reports whether a member may be overloaded while timers of its last overload still
+// run, which a pause puts off. In version 7 these had it read the new packets too soon.
+func overloadsAgain(v lab.Values, script []lab.Action) bool {
+	pauses := lab.Mentions("pause")(v, script)
+	return slices.ContainsFunc(script, func(again lab.Action) bool {
+		return strings.Contains(again.Do, " overload") && slices.ContainsFunc(script, func(relief lab.Action) bool {
+			return strings.Contains(relief.Do, " relieve") && relief.At <= again.At && (pauses || again.At <= relief.At+v.Time("lag"))
+		})
+	})
+}

@@ -47,6 +47,7 @@ type member struct {
 type datagram struct {
 	from  swim.Addr
 	bytes []byte
+	came  sim.Time
 }
 
 // Start lets the first members begin with a list of all. Who comes back has none.
@@ -149,7 +150,7 @@ func (m *member) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, b
 	if m.swim == nil || port != swimPort {
 		return
 	}
-	m.inbox = append(m.inbox, datagram{m.group.addrOf(from, fromPort), b})
+	m.inbox = append(m.inbox, datagram{m.group.addrOf(from, fromPort), b, h.Now()})
 	if m.busy {
 		m.inbox[len(m.inbox)-1].bytes = append([]byte(nil), b...)
 		h.After(m.group.lag, timerRead)
@@ -174,7 +175,7 @@ func (m *member) Wake(h *sim.Host, t sim.Timer) {
 	if t == driver.TimerMachine {
 		m.Tick(h)
 		m.settle(h)
-	} else if len(m.inbox) > 0 {
+	} else if len(m.inbox) > 0 && m.inbox[0].came+m.group.lag <= h.Now() { // the timer may be left from an earlier overload
 		m.read(h)
 	}
 }

@@ -204,3 +204,23 @@ func TestALongSuspicionIsWaitedFor(t *testing.T) {
 		t.Error("of the links of version 1, those with a long suspicion are to get a notice, and only those")
 	}
 }
+
+// The timers of an overload that was relieved must not have a member read sooner in the next one.
+func TestSecondOverloadReadsAsLate(t *testing.T) {
+	const again, lag = 5 * sim.Second, 7 * sim.Second
+	script := []lab.Action{{At: sim.Second, Do: "send member/4 overload"}, {At: 4 * sim.Second, Do: "send member/4 relieve"},
+		{At: again, Do: "send member/4 overload"}, {At: 20 * sim.Second, Do: "send member/4 relieve"}}
+	p := play(t, 1, script, func(p *lab.Play) { p.World.Net.Journal.Keep(sim.All) }, "lag", lag.String())
+	first := sim.Forever
+	p.World.Net.Journal.WalkOn(0, func(e *sim.Event) {
+		if e.Kind == sim.KindSend && e.Node == 4 && uint8(e.Code) == kindAck && e.At > again {
+			first = min(first, e.At)
+		}
+	})
+	if first < again+lag || first >= script[3].At {
+		t.Errorf("overloaded again at %v, it reads %v late, and sends its first ack at %v", again, lag, first)
+	}
+	if (lab.Run{Lab: &Membership, Version: 7, Script: script}).Repeats() || !(lab.Run{Lab: &Membership, Version: 7, Script: script[:2]}).Repeats() {
+		t.Error("of these two links of version 7, just the one with a second overload is to get a notice")
+	}
+}
