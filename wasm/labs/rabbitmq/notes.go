@@ -9,7 +9,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// The notes; the value is a message's number, if nothing else is said.
+// The notes. Unless said otherwise, the value is a message's number, or 0 if a note is about no message.
 const (
 	noteSent uint16 = iota
 	noteConfirmed
@@ -38,7 +38,7 @@ const (
 	noteLostDown
 	noteLostMirror
 	noteBroken
-	noteTrouble
+	noteTrouble // why a channel was closed, by its place in world.troubles
 	noteImports
 	noteUrgent
 	noteGathers
