@@ -72,7 +72,7 @@ func (w *world) unserved() *op {
 	return nil
 }
 
-// checkBudget is the claim that they are not too many.
+// checkBudget is the claim that nodes do not send one another too many messages.
 func (w *world) checkBudget() lab.Check {
 	return lab.Check{Name: "budget", Kind: lab.Finally,
 		Claim: lab.Say("For each request nodes send one another %d messages at most.", "为每个请求，节点之间最多发 %d 条消息。", w.plan.budget),
