@@ -17,12 +17,12 @@ const (
 // Registry is the lab rpc/registry: servers that register, clients that look
 // them up, and what goes wrong when somebody in between is not there.
 var Registry = lab.Lab{
-	ID: "rpc/registry", Version: 4, SameSince: 1,
+	ID: "rpc/registry", Version: 5, SameSince: 1,
 	// A watch ended after a server's lease, even if that was before its renewal.
 	Corrections: []lab.Correction{{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool {
 		p := registryPlan{link: lab.Physics(v)}
 		return v.Choice("follow") == "watch" && v.Time("refresh")+p.retry() > v.Time("lease")
-	}}, {Version: 3, Touches: changesMayCross}, {Version: 4, Touches: weighsShares}},
+	}}, {Version: 3, Touches: changesMayCross}, {Version: 4, Touches: weighsShares}, {Version: 5, Touches: mayPileUp}},
 	Title: lab.Text{En: "A service registry", Zh: "服务注册中心"},
 	Claim: lab.Text{
 		En: "Service addressing: servers register, clients look up who is there. A crashed server stays listed until its lease ends, and calls go on when the registry itself is down.",
@@ -117,6 +117,16 @@ func changesMayCross(v lab.Values, script []lab.Action) bool {
 // weighsShares says whether users are shared out among servers of unequal weights. Version 3
 // allowed every server the share of server/0.
 func weighsShares(v lab.Values, _ []lab.Action) bool { return goesByUser(v) && v.Int("weight") > 1 }
+
+// mayPileUp says whether 4,096 calls of a client may wait for one server. Version 4 sent no
+// further one then, and took that for an empty list.
+func mayPileUp(v lab.Values, _ []lab.Action) bool {
+	open := v.Time("timeout")
+	if v.Bool("failover") {
+		open *= sim.Time(v.Int("servers"))
+	}
+	return min(open, v.Time("length"))/v.Time("think") >= 4096
+}
 
 func goesByUser(v lab.Values) bool {
 	return v.Choice("balance") == "hash" || v.Choice("balance") == "modulo"

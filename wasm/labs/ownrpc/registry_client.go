@@ -84,8 +84,9 @@ func (c *registryClient) Start(h *sim.Host) {
 	c.drain(h)
 }
 
-// maxOutstanding is how many calls of a client wait at most for one server.
-const maxOutstanding = 4096
+// maxOutstanding is more calls than a client can make in a run, so that only an empty list
+// keeps one from being sent.
+const maxOutstanding = 1 << 20
 
 func (c *registryClient) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, payload []byte) {
 	now := int64(h.Now())
@@ -214,6 +215,9 @@ func (c *registryClient) returns(h *sim.Host, server int) {
 		c.open = slices.Delete(c.open, i, i+1)
 		l.active--
 		l.failed = e.Err != nil
+		if call := c.w.history.of(o.call); call != nil && l.failed && e.Err.Code == rpc.Busy {
+			call.tries[len(call.tries)-1].refused = true
+		}
 		t := &c.w.tally
 		switch {
 		case !l.failed:

@@ -25,11 +25,14 @@ type registryServer struct {
 	timer   driver.Timer
 }
 
+// maxThreads is how many calls a server runs at once. It refuses further ones.
+const maxThreads = 1024
+
 func (s *registryServer) Start(h *sim.Host) {
 	p := &s.w.plan
 	s.w.died[s.member] = -1
 	s.w.lives[s.member]++
-	s.calls = rpc.NewServer(rpc.ServerConfig{Boot: s.w.lives[s.member], Table: calculatorByID, Semantics: rpc.Maybe})
+	s.calls = rpc.NewServer(rpc.ServerConfig{Boot: s.w.lives[s.member], Table: calculatorByID, Semantics: rpc.Maybe, MaxRunning: maxThreads})
 	s.pipes = map[sim.NodeID]*pipe{}
 	instance := registry.Instance{ID: address(s.member), Life: s.w.lives[s.member], Address: address(s.member), Weight: 1}
 	if s.member == 0 {

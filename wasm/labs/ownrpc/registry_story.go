@@ -28,6 +28,7 @@ type try struct {
 	age          sim.Time    // for how long nobody had confirmed that list
 	died         sim.Time    // when the server had crashed, -1: it was up
 	registryDied sim.Time    // when the registry had, likewise
+	refused      bool        // the server has answered that it has no thread free
 }
 
 type registryFate uint8
@@ -57,6 +58,8 @@ func (o *registryCall) became(w *registryWorld) lab.Text {
 		return lab.Text{En: "answered by another server, after one had failed", Zh: "换了一台服务器后得到应答"}
 	case o.fate == fateAnswered:
 		return lab.Text{En: "answered", Zh: "得到了应答"}
+	case o.fate == fateFailed && o.tries[len(o.tries)-1].refused:
+		return lab.Text{En: "failed: its server had no thread free", Zh: "失败：服务器没有空闲线程"}
 	case o.fate == fateFailed && o.tries[len(o.tries)-1].died >= 0:
 		return lab.Text{En: "failed: its server had crashed, and was still on the list", Zh: "失败：服务器已崩溃，却还在列表上"}
 	case o.fate == fateFailed:
@@ -129,6 +132,9 @@ func (s *registryStory) tellTry(e *sim.Event, o *registryCall, t *try) lab.Text 
 	case sim.KindDeliver:
 		switch {
 		case e.Node == server && slices.Contains(s.asks, e.Cause):
+			if t.refused {
+				return lab.Say("refuses #%d: all its threads are busy", "拒绝 #%d：线程都在忙", s.number)
+			}
 			s.runs = append(s.runs, e.ID)
 			s.works[t.server] = true
 			return lab.Say("takes #%d, and runs it", "收到 #%d，开始执行", s.number)
@@ -191,6 +197,12 @@ func (s *registryStory) tellLost(e *sim.Event) lab.Text {
 func (w *registryWorld) note(h *sim.Host, code uint16, value int64, number int) {
 	w.said.next(number)
 	h.Note(code, value)
+}
+
+// refused reports whether a server has refused the call that a client's note is about.
+func (w *registryWorld) refused(e *sim.Event, server int64) bool {
+	o := w.history.of(w.said.about(e))
+	return o != nil && slices.ContainsFunc(o.tries, func(t try) bool { return t.refused && t.server == int(server) })
 }
 
 // numberOf finds a call by what its request says, 0 if it is forgotten.

@@ -91,3 +91,29 @@ func TestCallsBeforeTheFirstAddressAreTold(t *testing.T) {
 	}
 	expectCheck(t, p, "addresses", lab.Held, fmt.Sprintf("had not heard of any server yet: %d;", unsent))
 }
+
+// However many calls wait for a crashed server, it is on the list until its lease ends.
+func TestManyOpenCallsAreNoEmptyList(t *testing.T) {
+	settings := lab.Settings("clients", "1", "servers", "1", "think", "10ms", "timeout", "60s", "lease", "60s", "length", "45s")
+	p := played(t, &Registry, settings, 44*sim.Second, lab.Action{At: 2 * sim.Second, Do: "crash server/0"})
+	for _, c := range p.World.Checks {
+		if !c.Holds() {
+			t.Errorf("%s fails: %s", c.Name, c.Detail().En)
+		}
+	}
+}
+
+// A server without a free thread answers at once: that is no timeout.
+func TestAFullServerIsNotSilent(t *testing.T) {
+	settings := lab.Settings("clients", "1", "servers", "1", "think", "10ms", "timeout", "30s", "execute", "20s", "jitter", "0s")
+	p := played(t, &Registry, settings, 12*sim.Second)
+	if fate := p.World.Trace(1025).Fate.En; fate != "failed: its server had no thread free" {
+		t.Errorf("#1025 %s", fate)
+	}
+	past := p.Recall(p.Now())
+	for !past.Advance(1 << 20) {
+	}
+	if said := fmt.Sprint(past.WhyMessage(1025).Clauses()); !strings.Contains(said, "all 1024 threads of server/0 are busy") {
+		t.Errorf("why #1025 has failed: %s", said)
+	}
+}

@@ -226,8 +226,14 @@ func (w *registryWorld) say(e *sim.Event) lab.Text {
 		}
 		return lab.Say("sends %d users to another server", "把 %d 个用户改派到别的服务器", e.Value)
 	case noteFailed:
+		if w.refused(e, e.Value) {
+			return lab.Say("is refused #%d by server/%d", "调用 #%d 失败：被 server/%d 拒绝", w.said.about(e), e.Value)
+		}
 		return lab.Say("gets no answer to #%d from server/%d", "调用 #%d 失败：server/%d 没有应答", w.said.about(e), e.Value)
 	case noteElsewhere:
+		if w.refused(e, e.Value>>16) {
+			return lab.Say("is refused #%d by server/%d: tries server/%d", "调用 #%d 被 server/%d 拒绝：改试 server/%d", w.said.about(e), e.Value>>16, e.Value&0xffff)
+		}
 		return lab.Say("gets no answer to #%d from server/%d: tries server/%d", "调用 #%d 没有得到 server/%d 的应答：改试 server/%d", w.said.about(e), e.Value>>16, e.Value&0xffff)
 	}
 	return lab.Say("has nobody to call for #%d", "没有服务器可以执行 #%d", w.said.about(e))

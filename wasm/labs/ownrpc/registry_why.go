@@ -108,6 +108,9 @@ func (w *registryWorld) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 		return lab.All(past.Event(past.Last(e, lab.Noted(e.Node, noteKnows))), rule)
 	case noteFailed, noteElsewhere:
 		if c, t := w.call(past, w.said.about(e), e); c != nil {
+			if t.refused {
+				return lab.At(0, "all %[2]d threads of %[1]s are busy", "%s 的 %d 个线程都在忙", w.net.Name(c.Server), maxThreads).Because(c.Work, past.Setting("think"))
+			}
 			return lab.All(c.TimedOut("timeout"), w.listedStill(past, c, t), past.Setting("failover"))
 		}
 	case noteNoServer:
