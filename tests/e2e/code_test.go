@@ -251,6 +251,20 @@ func TestTyping(t *testing.T) {
 	}
 }
 
+// TestSearchInTheEditor: its field keeps the keys that are shortcuts of the page.
+func TestSearchInTheEditor(t *testing.T) {
+	t.Parallel()
+	const root = `document.querySelector("#editor .code")?.shadowRoot`
+	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#own/echo")
+	opened(tab, "own/echo")
+	tab.Click("#tab-code")
+	tab.Wait(root + `.querySelector(".cm-content").textContent.includes("echo")`)
+	tab.Script(root + `.querySelector(".cm-content").dispatchEvent(new KeyboardEvent("keydown", { key: "f", ctrlKey: true }))`)
+	tab.Wait(root + `.activeElement?.name === "search"`)
+	tab.Press("r", "u", "n", " ", ".")
+	tab.Wait(root + `.activeElement.value === "run ."`)
+}
+
 // TestHandingIn: the link has the student's code and no word of the answer that they looked at
 // before, whatever its comments look like; and when there is no link to copy, the page says so.
 func TestHandingIn(t *testing.T) {
