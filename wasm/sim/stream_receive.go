@@ -290,7 +290,11 @@ func (s *Stream) land(l island) bool {
 		}
 		last++
 	}
-	if first == last && len(s.islands) >= maxIslands {
+	// A full segment that is next in order is always taken, or the stream would never get past it.
+	// The peer's segments may have this host's size or the default one. take removes the island at once.
+	size := ahead(l.to, l.from)
+	needed := l.from == s.rcvNxt && (size >= s.host.shared.limits.SegmentBytes || size == DefaultLimits().SegmentBytes)
+	if first == last && len(s.islands) >= maxIslands && !needed {
 		return false
 	}
 	s.islands = slices.Replace(s.islands, first, last, l)

@@ -18,7 +18,7 @@ const (
 
 // Dubbo is the lab rpc/dubbo.
 var Dubbo = lab.Lab{
-	ID: "rpc/dubbo", Version: 6, SameSince: 1,
+	ID: "rpc/dubbo", Version: 7, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A subscription ended after a provider's lease, before it was renewed.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("follow") == "watch" }},
@@ -42,6 +42,7 @@ var Dubbo = lab.Lab{
 			return v.Choice("protocol") == "tri" && (v.Int("calls")+len(script))*(1+max(v.Int("retries"), 3)) > 500
 		}},
 		{Version: 6, Touches: mayLeaveTwice},
+		{Version: 7, Touches: lab.MayLeaveManyGaps("calls")},
 	},
 	Title: lab.Text{En: "Dubbo: what happens when a provider fails", Zh: "Dubbo：服务提供者失败时会怎样"},
 	Claim: lab.Text{

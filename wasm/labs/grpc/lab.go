@@ -13,7 +13,7 @@ import (
 
 // GRPC is the lab rpc/grpc: the four kinds of call, and what ends them.
 var GRPC = lab.Lab{
-	ID: "rpc/grpc", Version: 8, SameSince: 1,
+	ID: "rpc/grpc", Version: 9, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Over 1,000 frames of cancelled calls ended a connection.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("calls")*v.Int("messages") > 200 }},
@@ -41,6 +41,7 @@ var GRPC = lab.Lab{
 		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
 			return orders.HungUntilCrash(v, script, v.Time("deadline"))
 		}},
+		{Version: 9, Touches: lab.MayLeaveManyGaps("calls", "messages")},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{

@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 18, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 19, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -90,6 +90,8 @@ var Mirrors = lab.Lab{
 		{Version: 17, Touches: declaresAtShutdown},
 		// A master that had been shut down still synchronised its mirrors.
 		{Version: 18, Touches: syncsAfterShutdown},
+		// A channel that deleted a queue during a failover got no more confirms.
+		{Version: 19, Touches: lab.Mentions("delete-queue")},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -11,7 +11,7 @@ import (
 
 // ZeroMQ is the lab queue/zeromq.
 var ZeroMQ = lab.Lab{
-	ID: "queue/zeromq", Version: 4, SameSince: 1,
+	ID: "queue/zeromq", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before a sender had found its receiver again.
 		{Version: 2, Touches: lab.Mentions("restart")},
@@ -23,6 +23,11 @@ var ZeroMQ = lab.Lab{
 		// A question that waited for a peer to the end counted as asked.
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Choice("pattern") == patternNames[reqRep] && (v.Bool("immediate") || v.Bool("relaxed") && v.Int("hwm") < v.Int("messages"))
+		}},
+		{Version: 5, Touches: lab.MayLeaveManyGaps("messages")},
+		// A closed socket with IMMEDIATE lingered on when it had lost its peer.
+		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Bool("immediate") && (len(script) > 0 || lab.EndedEarly(v, script))
 		}},
 	},
 	Title: lab.Text{En: "ZeroMQ: queues without a broker", Zh: "ZeroMQ：没有代理的消息队列"},
