@@ -391,3 +391,41 @@ func TestRefusedCommitLeavesWhatWasAssigned(t *testing.T) {
 		t.Errorf("%d records were read, expected 20", len(k.values))
 	}
 }
+
+// The leader epochs of a topic that is made anew begin at 0 again. Its leader is not
+// stale for that.
+func TestReadingATopicMadeAnew(t *testing.T) {
+	w := newWorld(t, 1, broker.Settings{Partitions: 1})
+	p := w.producer(client.ProducerConfig{Acks: client.AcksAll})
+	p.send(0, 10)
+	w.until("acknowledged", func() bool { return p.p.Pending() == 0 })
+	old := int(w.Broker(0).Image().Topic("t").Partitions[0].Leader)
+	w.Crash(old)
+	w.Run(15 * kafkatest.Second)
+	if err := w.Restart(old); err != nil {
+		t.Fatal(err)
+	}
+	w.Run(15 * kafkatest.Second)
+	p.send(10, 20)
+	takers := []*taker{
+		w.consumer(client.ConsumerConfig{Assign: []client.TopicPartition{{Topic: "t"}}, Reset: client.ResetEarliest}),
+		w.consumer(client.ConsumerConfig{Group: "g", Topics: []string{"t"}, Reset: client.ResetEarliest, AutoCommitMicros: 100_000}),
+	}
+	for _, k := range takers {
+		w.until("the old topic is read", func() bool { return len(k.values) == 20 })
+		clear(k.last)
+	}
+	w.Run(kafkatest.Second)
+	remove := kmsg.NewPtrDeleteTopicsRequest()
+	remove.Topics = []kmsg.DeleteTopicsRequestTopic{{Topic: kmsg.StringPtr("t")}}
+	if _, err := w.Ask(0, remove); err != nil {
+		t.Fatal(err)
+	}
+	w.Run(kafkatest.Second)
+	p.send(20, 30)
+	w.until("acknowledged", func() bool { return p.p.Pending() == 0 })
+	for _, k := range takers {
+		w.until("the new topic is read", func() bool { return len(k.values) == 30 })
+		k.check(p, 30)
+	}
+}

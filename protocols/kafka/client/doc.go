@@ -70,6 +70,9 @@
 // fetched meanwhile. A consumer that is slower than one partition grows comes to
 // its others only when that stops; Java's goes on to them after each Fetch's worth.
 //
+// A consumer keeps its offset in a topic that is deleted and made anew. If the new
+// log has grown past it by then, the records before it are skipped.
+//
 // The files:
 //
 //   - the Client: client.go, node.go (brokers), link.go (connections), versions.go,

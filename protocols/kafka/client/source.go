@@ -35,6 +35,7 @@ const (
 // source is a partition that a consumer reads.
 type source struct {
 	topic       *topic
+	topicID     [16]byte // of the topic that the epochs below belong to; zero: not known
 	partition   int32
 	state       sourceState
 	asking      bool  // its ListOffsets or OffsetForLeaderEpoch is under way
@@ -93,6 +94,7 @@ func (k *Consumer) own(partitions []TopicPartition) {
 		}
 		s := &source{topic: k.client.topic(tp.Topic), partition: tp.Partition, next: -1, epoch: -1, done: -1, doneEpoch: -1,
 			committed: -1, sent: -1, fetchAt: -1, fetchEpoch: -1, leaderEpoch: -1, high: -1, stable: -1, start: -1}
+		s.topicID = s.topic.id
 		if k.config.Group == "" {
 			k.outOfRange(s) // nothing is committed
 		}
@@ -161,6 +163,12 @@ func (s *source) become(state sourceState) {
 // follow takes note of a new leader: what was read from the old one may not be
 // in its log.
 func (s *source) follow() {
+	if id := s.topic.id; id != s.topicID && id != [16]byte{} {
+		if s.topicID != [16]byte{} {
+			s.forgetEpochs()
+		}
+		s.topicID = id
+	}
 	now := s.topic.leads(s.partition)
 	if now.epoch <= s.leaderEpoch {
 		return
@@ -168,6 +176,17 @@ func (s *source) follow() {
 	s.leaderEpoch = now.epoch
 	if s.state == reading && s.fetchEpoch >= 0 {
 		s.become(validating)
+	}
+}
+
+// forgetEpochs is for a topic that was deleted and made anew: its epochs begin at 0
+// again, and its leaders would all look stale. The offset stays, and Reset applies
+// if the new log does not have it.
+func (s *source) forgetEpochs() {
+	s.epoch, s.doneEpoch, s.leaderEpoch = -1, -1, -1
+	s.retreat()
+	if s.state == validating {
+		s.state = reading
 	}
 }
 
