@@ -260,6 +260,7 @@ func (b *Broker) beginFile(now int64) {
 		}
 		for _, e := range q.process.entries() {
 			if e.kept {
+				e.again = e.again || b.config.Guests && e.count > 0 // its mark goes with the old file
 				j.store(q, e)
 			}
 		}

@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"strings"
 	"testing"
 
 	"grapevine/protocols/amqp"
@@ -97,5 +98,29 @@ func TestConsumerEndsDuringElection(t *testing.T) {
 		if got := marksOf(c.hear()); q.Consumers != 0 || q.Unacked > 0 && got == "" {
 			t.Errorf("at node %d the client has got %q, and the queue is %+v", node, got, q)
 		}
+	}
+}
+
+// Other messages fill the journal, so that a new file is begun while a client has one.
+func TestNewJournalKeepsWhatWasDelivered(t *testing.T) {
+	w := newWorld(t, Config{Guests: true}, 1)
+	w.run(1_000_000)
+	c := w.client(0)
+	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c.ask(&amqp.QueueDeclare{Queue: "busy", Durable: true})
+	c.publish("q", "a")
+	c.publish("q", "b")
+	c.ask(&amqp.BasicGet{Queue: "q"})
+	for file := c.life.journal.file; c.life.journal.file == file; w.run(1_000_000) {
+		c.publish("busy", strings.Repeat("x", 4000))
+		c.ask(&amqp.QueuePurge{Queue: "busy"})
+	}
+	w.crash(0)
+	w.start(0)
+	w.run(1_000_000)
+	c = w.client(0)
+	c.say(1, &amqp.BasicConsume{Queue: "q"})
+	if got, want := marksOf(c.hear()), "a again, b, "; got != want {
+		t.Errorf("%q, expected %q", got, want)
 	}
 }
