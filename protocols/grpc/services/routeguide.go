@@ -1,6 +1,7 @@
 package services
 
 import (
+	"errors"
 	"math"
 
 	"grapevine/protocols/grpc"
@@ -31,8 +32,11 @@ type trip struct {
 	last        pb.Point
 }
 
-// chat is what is known of a RouteChat call: the latest notes.
-type chat struct{ notes []*pb.RouteNote }
+// chat is what is known of a RouteChat call.
+type chat struct {
+	notes  []*pb.RouteNote // the latest
+	unsent []*pb.RouteNote // answers for which the call's queue had no room
+}
 
 const maxNotes = 100
 
@@ -64,6 +68,9 @@ func (RouteGuide) Handle(now int64, e grpc.Event) {
 		}
 	case grpc.Writable:
 		e.Call.Resume()
+		if c, ok := e.Call.User.(*chat); ok {
+			c.send(e.Call)
+		}
 	case grpc.HalfClosed:
 		if e.Call.User == nil {
 			missing(e.Call)
@@ -143,14 +150,22 @@ func (c *chat) say(e grpc.Event) {
 	at := orZero(note.Location)
 	for _, old := range c.notes {
 		if left := orZero(old.Location); left.Latitude == at.Latitude && left.Longitude == at.Longitude {
-			e.Call.Send(old)
+			c.unsent = append(c.unsent, old)
 		}
 	}
 	c.notes = append(c.notes, note)
 	if len(c.notes) > maxNotes {
 		c.notes = c.notes[1:]
 	}
-	throttle(e.Call)
+	c.send(e.Call)
+}
+
+// send sends as many answers as the call takes, and holds it while any wait.
+func (c *chat) send(call *grpc.Call) {
+	for len(c.unsent) > 0 && !errors.Is(call.Send(c.unsent[0]), grpc.ErrFull) {
+		c.unsent = c.unsent[1:]
+	}
+	throttle(call)
 }
 
 // distance is that between two points in centimetres, as on a map: right for the steps

@@ -65,7 +65,7 @@ func end(c *grpc.Conn, clock Timed, handle func(now int64, e grpc.Event)) protot
 // returns its messages and its status.
 func ask(t *testing.T, n *node, method string, messages ...grpc.Message) (got [][]byte, status grpc.Status) {
 	t.Helper()
-	client := grpc.NewClient(grpc.Config{})
+	client := grpc.NewClient(grpc.Config{MaxQueuedBytes: 1 << 20})
 	call, err := client.Call(0, method, grpc.Options{TimeoutMicros: 3_000_000})
 	if err != nil {
 		t.Fatal(err)
@@ -308,6 +308,11 @@ func TestRouteGuide(t *testing.T) {
 		if words := strings.Join(said, "|"); words != c.want || status.Code != grpc.OK {
 			t.Errorf("%s: %q, %v, expected %q", c.method, words, status, c.want)
 		}
+	}
+	// The answers to one note may be more than the window and the call's queue hold together.
+	long := slices.Repeat([]grpc.Message{note(trail, strings.Repeat("x", 30_000))}, 10)
+	if got, status := ask(t, newNode(), pb.RouteGuideRouteChat, long...); len(got) != 45 || status.Code != grpc.OK {
+		t.Errorf("ten long notes have %d answers, %v; expected 45", len(got), status)
 	}
 	// From Newark to New York it is 14,252 m on a globe, from pole to pole 20,015 km.
 	for _, c := range []struct {
