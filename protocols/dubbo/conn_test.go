@@ -220,6 +220,10 @@ func TestGeneric(t *testing.T) {
 	if !ok || back.Method != "place" || back.Types != i.Types || fmt.Sprint(back.Arguments) != fmt.Sprint(i.Arguments) {
 		t.Errorf("%+v, expected %+v", back, i)
 	}
+	g.Arguments[1], g.Arguments[2].Items[3] = hessian.Value{}, hessian.Reference(1)
+	if back, _ := FromGeneric(g); fmt.Sprint(back.Arguments) != fmt.Sprint(i.Arguments) {
+		t.Errorf("with null for the types: %+v, expected %+v", back.Arguments, i.Arguments)
+	}
 	if _, ok := FromGeneric(i); ok {
 		t.Error("any call is generic")
 	}

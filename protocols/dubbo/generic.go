@@ -38,10 +38,13 @@ func FromGeneric(i Invocation) (Invocation, bool) {
 	for _, name := range i.Arguments[1].Items {
 		names = append(names, name.Text)
 	}
-	arguments := i.Arguments[2].Items
+	arguments, lists := i.Arguments[2].Items, 2
+	if i.Arguments[1].IsNull() { // a consumer may leave the types out
+		lists = 1
+	}
 	i.Method, i.Types, i.Arguments = i.Arguments[0].Text, Signature(names), nil
 	for _, a := range arguments {
-		i.Arguments = append(i.Arguments, realize(a, -2))
+		i.Arguments = append(i.Arguments, realize(a, -lists))
 	}
 	return i, true
 }
