@@ -24,6 +24,11 @@ func TestKV(t *testing.T) {
 		{`{"type":"cas","key":"a","from":{"y":[{"w":2,"v":3}],"x":1},"to":5}`, `{"type":"error","code":22,"text":"expected {\"y\":[{\"w\":2,\"v\":3}],\"x\":1}, but had {\"x\":1,\"y\":[{\"v\":2,\"w\":3}]}"}`},
 		{`{"type":"cas","key":"a","from":{"y":[{"w":3,"v":2}],"x":1},"to":5}`, `{"type":"cas_ok"}`},
 		{`{"type":"read","key":1}`, `{"type":"error","code":20,"text":"key does not exist"}`},
+		{`{"type":"write","key":"b","value":"<é/"}`, `{"type":"write_ok"}`},
+		{`{"type":"read","key":"b"}`, `{"type":"read_ok","value":"\u003cé/"}`},
+		{`{"type":"cas","key":"b","from":"\u003cé/","to":["\u00e9\/"]}`, `{"type":"cas_ok"}`},
+		{`{"type":"cas","key":"b","from":["é/"],"to":"\n"}`, `{"type":"cas_ok"}`},
+		{`{"type":"cas","key":"b","from":"n","to":1}`, `{"type":"error","code":22,"text":"expected \"n\", but had \"\\n\""}`},
 		{`{"type":"delete","key":1}`, `{"type":"error","code":10,"text":"this service knows read, write and cas, not \"delete\""}`},
 		{`[]`, `{"type":"error","code":12,"text":"expected a body with a key"}`},
 	} {

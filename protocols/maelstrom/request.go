@@ -62,17 +62,20 @@ func (r *kvRequest) serve(k store) []byte {
 func name(key json.RawMessage) string { return string(compact(key)) }
 
 // same reports whether two values are equal. The fields of an object may come in any order:
-// some languages write them in another one each time.
+// some languages write them in another one each time. A character may be escaped or not:
+// read itself answers with < escaped.
 func same(a, b json.RawMessage) bool {
 	a, b = compact(a), compact(b)
-	if bytes.Equal(a, b) || len(a) != len(b) || !bytes.Contains(a, []byte{'{'}) {
-		return bytes.Equal(a, b)
+	if bytes.Equal(a, b) {
+		return true
 	}
-	return bytes.Equal(sorted(a), sorted(b))
+	mayBeReordered := len(a) == len(b) && bytes.IndexByte(a, '{') >= 0
+	hasEscapes := bytes.IndexByte(a, '\\') >= 0 || bytes.IndexByte(b, '\\') >= 0
+	return (mayBeReordered || hasEscapes) && bytes.Equal(canonical(a), canonical(b))
 }
 
-// sorted is a value with all fields in the order of their names.
-func sorted(value json.RawMessage) []byte {
+// canonical is a value with all fields in the order of their names, and one spelling of each string.
+func canonical(value json.RawMessage) []byte {
 	d := json.NewDecoder(bytes.NewReader(value))
 	d.UseNumber() // 1 and 1.0 are two
 	var v any
