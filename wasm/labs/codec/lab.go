@@ -13,7 +13,7 @@ const maxCalls = 1000
 // Codec is the lab rpc/codec: one call's arguments in several formats, side by
 // side, and what becomes of them when only one of two programs was updated.
 var Codec = lab.Lab{
-	ID: "rpc/codec", Version: 3, SameSince: 1, Older: []lab.OldDefault{{Version: 1, Setting: lab.Setting{Name: "format", Value: "all"}}},
+	ID: "rpc/codec", Version: 4, SameSince: 1, Older: []lab.OldDefault{{Version: 1, Setting: lab.Setting{Name: "format", Value: "all"}}},
 	Corrections: []lab.Correction{
 		// Hessian 2 refused a number for a text.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -21,6 +21,7 @@ var Codec = lab.Lab{
 		}},
 		// A client that crashed during its last call made one more.
 		{Version: 3, Touches: lab.Mentions("restart client")},
+		{Version: 4, Touches: ordersOutlast},
 	},
 	Title: lab.Text{En: "Serialization: structures as bytes", Zh: "序列化：结构体怎样变成字节"},
 	Claim: lab.Text{
@@ -81,6 +82,13 @@ var Codec = lab.Lab{
 		return []lab.Action{{At: quarter, Do: "send " + roles[0] + " update"}, {At: 3 * quarter, Do: "send " + roles[1] + " update"}}
 	},
 	Build: build,
+}
+
+// ordersOutlast reports whether a client may be done before its last order is read: it gives that
+// up, forgets it, or takes another's receipt for it. Version 3 ended the run there.
+func ordersOutlast(v lab.Values, script []lab.Action) bool {
+	return lab.Physics(v).Duplicate > 0 || slices.ContainsFunc([]string{"slow", "resume", "restart client", "duplicate"},
+		func(words string) bool { return lab.Mentions(words)(v, script) })
 }
 
 // Formats that are shown side by side: those of the frameworks, and JSON; or those

@@ -172,3 +172,18 @@ func TestNoOrderHasNoSize(t *testing.T) {
 		}
 	}
 }
+
+// An order that its client has given up is still read, and judged.
+func TestARunWaitsForOrdersOnTheirWay(t *testing.T) {
+	for _, script := range [][]lab.Action{
+		{{Do: "slow client server 10s"}},
+		{{Do: "pause server"}, {At: 9 * sim.Second, Do: "resume server"}},
+		{{At: 100 * sim.Millisecond, Do: "crash client"}, {At: 200 * sim.Millisecond, Do: "restart client"}},
+	} {
+		p := played(t, lab.Settings("format", "json", "change", "retype", "calls", "1"), sim.Forever,
+			append([]lab.Action{{Do: "send server update"}}, script...)...)
+		if read := p.Checks()[0]; read.State != lab.Failed || p.CutOff() {
+			t.Errorf("%s: ends at %v with %q, expected a refusal", script[0].Do, p.Now(), read.Detail.En)
+		}
+	}
+}

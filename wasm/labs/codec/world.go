@@ -6,6 +6,7 @@ import (
 	"grapevine/protocols/field"
 	"grapevine/protocols/rpc/codec"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -111,7 +112,7 @@ func (w *world) build(seed uint64) *lab.World {
 	client, server := w.net.AddRole("client", n, w.writers), w.net.AddRole("server", n, w.readers)
 	w.net.Connect(client, server, p.link)
 	w.net.Connect(server, client, p.link)
-	w.net.Finished = func() bool { return w.done == n }
+	w.net.Finished = w.over
 	round := p.think + 2*(p.link.Delay+p.link.Jitter)
 	world := &lab.World{
 		Net: w.net, End: sim.Time(p.calls)*(round+p.patience()) + 30*sim.Second,
@@ -125,6 +126,22 @@ func (w *world) build(seed uint64) *lab.World {
 		world.CurveMax = max(world.CurveMax, int64(p.calls*len(f.Write(p.schema(true), p.order(p.schema(true))))))
 	}
 	return world
+}
+
+// over says that all calls are made, and no unread order is on its way to a server that runs.
+func (w *world) over() bool {
+	if w.done < len(w.pairs) {
+		return false
+	}
+	comes := false
+	w.net.Flights(func(f sim.Flight) bool {
+		if f.Kind == kindOrder && f.Why == sim.Alive && orders.Runs(w.net, f.To) {
+			o := w.order(int(f.From), w.pairs[f.From].sentBy(f.ID))
+			comes = o != nil && !o.read
+		}
+		return !comes
+	})
+	return !comes
 }
 
 // read is what a program with one schema makes of an order that was written by another.
