@@ -43,6 +43,11 @@ var Dubbo = lab.Lab{
 		}},
 		{Version: 6, Touches: mayLeaveTwice},
 		{Version: 7, Touches: lab.MayLeaveManyGaps("calls")},
+		// The run's time was up while a consumer still had attempts to make.
+		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool {
+			p := planOf(v)
+			return p.allAttempts() > p.leeway()
+		}},
 	},
 	Title: lab.Text{En: "Dubbo: what happens when a provider fails", Zh: "Dubbo：服务提供者失败时会怎样"},
 	Claim: lab.Text{
@@ -186,6 +191,10 @@ var presets = []lab.Preset{
 }
 
 func build(v lab.Values, seed uint64) (*lab.World, error) {
+	return newWorld(planOf(v), seed).world(), nil
+}
+
+func planOf(v lab.Values) plan {
 	p := plan{
 		triple: v.Choice("protocol") == "tri", watch: v.Choice("follow") == "watch",
 		consumers: v.Int("consumers"), providers: v.Int("providers"), calls: v.Int("calls"),
@@ -193,7 +202,7 @@ func build(v lab.Values, seed uint64) (*lab.World, error) {
 		think: v.Time("think"), work: v.Time("work"), slowly: v.Time("slowly"), timeout: v.Time("timeout"), refresh: v.Time("refresh"),
 		link: lab.Physics(v),
 	}
-	p.cluster = cluster.Config{Retries: v.Int("retries"), KeepWhenEmpty: v.Bool("protect")}
+	p.cluster = cluster.Config{Retries: v.Int("retries"), RetryMicros: int64(failbackAfter), KeepWhenEmpty: v.Bool("protect")}
 	switch {
 	case v.Choice("set-at") == "provider":
 		p.cluster.Retries = 0 // the default
@@ -210,5 +219,5 @@ func build(v lab.Values, seed uint64) (*lab.World, error) {
 			p.cluster.Balance = b
 		}
 	}
-	return newWorld(p, seed).world(), nil
+	return p
 }

@@ -187,6 +187,26 @@ func (w *world) over() bool {
 // length bounds how long a run goes on.
 func (w *world) length() sim.Time {
 	p := &w.plan
-	tries := sim.Time(max(p.cluster.Retries, 0)+1) * p.timeout
-	return sim.Time(p.calls)*p.think + 2*tries + max(p.work, p.slowly)*sim.Time(1+p.queue/p.threads) + 50*sim.Second + 10*p.heartbeat()
+	return sim.Time(p.calls)*p.think + max(p.leeway(), p.allAttempts()) + max(p.work, p.slowly)*sim.Time(1+p.queue/p.threads) + 10*p.heartbeat()
+}
+
+// leeway is the least time that a run has for faults and retries.
+func (p *plan) leeway() sim.Time {
+	return 2*sim.Time(max(p.cluster.Retries, 0)+1)*p.timeout + 50*sim.Second
+}
+
+// failbackAfter is how long Dubbo's failback waits before it asks again.
+const failbackAfter = 5 * sim.Second
+
+// allAttempts is how long a consumer is at one order if each attempt times out.
+func (p *plan) allAttempts() sim.Time {
+	switch retries := sim.Time(cluster.New(p.cluster).Retries()); p.cluster.Strategy {
+	case cluster.Failover:
+		return p.timeout + retries*p.timeout
+	case cluster.Failback:
+		return p.timeout + retries*(failbackAfter+p.timeout)
+	case cluster.Broadcast:
+		return sim.Time(p.providers) * p.timeout
+	}
+	return p.timeout
 }

@@ -121,3 +121,15 @@ func TestOnlyLinksThatLeaveTwiceAreCorrected(t *testing.T) {
 		}
 	}
 }
+
+func TestARunHasTimeForAllAttempts(t *testing.T) {
+	for _, settings := range [][]string{
+		{"cluster", "failback", "retries", "20", "work", "2s"},
+		{"cluster", "failback", "set-at", "provider", "timeout", "50s", "work", "51s"},
+		{"cluster", "broadcast", "providers", "24", "timeout", "6s", "work", "5s"},
+	} {
+		if w := played(t, nil, append(settings, "calls", "2")...); !w.Net.Finished() {
+			t.Errorf("%v: the time is up at %v", settings, w.Net.Now())
+		}
+	}
+}
