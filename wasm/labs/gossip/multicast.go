@@ -1,6 +1,7 @@
 package gossip
 
 import (
+	"cmp"
 	"slices"
 
 	"grapevine/wasm/lab"
@@ -16,10 +17,17 @@ const (
 // Multicast is the lab gossip/multicast: one source, many members, four ways
 // to carry a message to all of them.
 var Multicast = lab.Lab{
-	ID: "gossip/multicast", Version: 2, SameSince: 1,
-	// A message that a visitor ordered took the place of the source's last one.
-	Corrections: []lab.Correction{{Version: 2, Touches: lab.Mentions(" message")}},
-	Title:       lab.Text{En: "One to many", Zh: "应用层多播：一对多"},
+	ID: "gossip/multicast", Version: 3, SameSince: 1,
+	Corrections: []lab.Correction{
+		// A message that a visitor ordered took the place of the source's last one.
+		{Version: 2, Touches: lab.Mentions(" message")},
+		// A run ended while messages still went from hop to hop, and called them missed.
+		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
+			c, way := multicastOf(v)
+			return c.heldUp(way) > spareTime
+		}},
+	},
+	Title: lab.Text{En: "One to many", Zh: "应用层多播：一对多"},
 	Claim: lab.Text{
 		En: "One to one, one to all, one to some: a structure among the nodes themselves carries each message, and decides who bears the load and what a crash does.",
 		Zh: "点对点、多播、广播：消息靠节点之间搭起的结构来传送，结构决定谁来分担，也决定一个节点崩溃会怎样。"},
@@ -81,25 +89,27 @@ var Multicast = lab.Lab{
 // crashFirst stops the source's first child in the tree between two messages.
 var crashFirst = []lab.Action{{At: 3 * sim.Second, Do: "crash member/0"}}
 
-func buildMulticast(v lab.Values, seed uint64) (*lab.World, error) {
-	n, group := v.Int("n"), v.Int("group")
-	if group == 0 {
-		group = n - 1
-	}
-	if group > n-1 {
-		return nil, lab.Say("group=%d, but with n=%d there are only %d members beside the source",
-			"接收组 group=%d，可是 n=%d 时除源头外只有 %d 个成员", group, n, n-1)
-	}
-	c := multicastConfig{
-		method: v.Choice("method"), group: group, fanout: v.Int("fanout"), pushes: v.Int("pushes"),
+// multicastOf reads the parameters. The neighbours, which depend on the seed, are left out.
+func multicastOf(v lab.Values) (multicastConfig, sim.Link) {
+	way := lab.Physics(v)
+	way.RateBytes = int64(v.Int("uplink"))
+	return multicastConfig{
+		method: v.Choice("method"), group: cmp.Or(v.Int("group"), v.Int("n")-1), fanout: v.Int("fanout"), pushes: v.Int("pushes"),
 		count: v.Int("count"), interval: v.Time("interval"), period: v.Time("period"),
+	}, way
+}
+
+func buildMulticast(v lab.Values, seed uint64) (*lab.World, error) {
+	c, way := multicastOf(v)
+	n := v.Int("n")
+	if c.group > n-1 {
+		return nil, lab.Say("group=%d, but with n=%d there are only %d members beside the source",
+			"接收组 group=%d，可是 n=%d 时除源头外只有 %d 个成员", c.group, n, n-1)
 	}
 	c.neighbours = overlay(&c, seed)
 	m := newMulticast(c, n)
 	net := sim.New(seed)
 	source, member := net.AddRole("source", 1, sourceRole{m}), net.AddRole("member", n-1, memberRole{m})
-	way := lab.Physics(v)
-	way.RateBytes = int64(v.Int("uplink"))
 	for _, from := range []sim.RoleID{source, member} {
 		net.Connect(from, source, way)
 		net.Connect(from, member, way)
@@ -112,23 +122,47 @@ func buildMulticast(v lab.Values, seed uint64) (*lab.World, error) {
 	return w, nil
 }
 
-// tail is a bound for how long the messages are under way after the last was
-// sent: all hops, rounds and queues; and half a minute in which a visitor can
-// order more. (A run ends by itself when nothing is under way any more.)
+// spareTime is for the messages that a visitor orders, and for copies that are held up.
+const spareTime = 30 * sim.Second
+
+// tail is a bound for how long the messages are under way after the last was sent: all hops,
+// rounds and queues. (A run ends by itself when nothing is under way any more.)
 func (c *multicastConfig) tail(l sim.Link) sim.Time {
-	hops := 20
-	if c.fanout == 1 {
-		hops = c.group // a chain, or a ring
-	}
-	tail := 30*sim.Second + sim.Time(hops)*(l.Delay+l.Jitter)
+	tail := max(spareTime, c.heldUp(l)) + sim.Time(c.hops())*(l.Delay+l.Jitter) + timeToSend(c.count*c.mostCopies(), l)
 	if c.method == "gossip" {
-		tail += sim.Time(hops+c.pushes) * c.period
-	}
-	if l.RateBytes > 0 {
-		const copyBytes = 20
-		tail += sim.Time(c.count*c.mostCopies()*copyBytes) * sim.Second / sim.Time(l.RateBytes)
+		tail += sim.Time(c.hops()+c.pushes) * c.period
 	}
 	return tail
+}
+
+// hops is a bound for how often a message is passed on until all have it.
+func (c *multicastConfig) hops() int {
+	if c.fanout == 1 {
+		return c.group // a chain, or a ring
+	}
+	return 20
+}
+
+// heldUp is how long a message may wait along those hops: for each member's uplink, and where
+// the network reorders.
+func (c *multicastConfig) heldUp(l sim.Link) sim.Time {
+	if c.method == "unicast" {
+		return 0 // no member passes it on
+	}
+	each := timeToSend(2*c.fanout, l) // the graph has that many neighbours
+	if l.Reorder > 0 {
+		each += l.Delay + l.Jitter
+	}
+	return sim.Time(c.hops()) * each
+}
+
+// timeToSend is how long so many copies take on a node's uplink, at most.
+func timeToSend(copies int, l sim.Link) sim.Time {
+	const copyBytes = 20
+	if l.RateBytes == 0 {
+		return 0
+	}
+	return sim.Time(copies*copyBytes) * sim.Second / sim.Time(l.RateBytes)
 }
 
 // mostCopies is how many copies of one message a node sends at most.

@@ -116,3 +116,19 @@ func TestUselessCopiesAreNoFewerThanNone(t *testing.T) {
 		}
 	}
 }
+
+// Without a fault all hear, however long the copies wait at each hop.
+func TestMulticastHasTimeForEveryHop(t *testing.T) {
+	for _, settings := range [][]string{
+		{"n=1000", "fanout=1", "jitter=0s"},
+		{"n=200", "fanout=1", "uplink=50"},
+		{"n=500", "fanout=1", "reorder=80%"},
+		{"uplink=1", "count=1"},
+		{"uplink=1", "count=1", "method=flood", "fanout=1"},
+		{"uplink=1", "count=1", "method=gossip", "n=200"},
+	} {
+		t.Run(fmt.Sprint(settings), func(t *testing.T) {
+			mustHold(t, playOut(t, &Multicast, 1, nil, settings...), "without a fault")
+		})
+	}
+}
