@@ -256,16 +256,18 @@ func TestHostsTakeOrders(t *testing.T) {
 // A receiver that keeps track of as many gaps as it can still lets the first be filled,
 // though one segment is too short for it.
 func TestStreamFillsALongGapBeforeManyOthers(t *testing.T) {
-	r := newRaw(t)
-	size := r.hosts.Limits.SegmentBytes
-	r.wait(1)
-	r.hosts.Host(0).Listen(80)
-	r.say(80, SYN, 0, 0, "")
-	r.say(80, ACK, 1, 1, "")
-	for i := range maxIslands {
-		r.say(80, ACK, 2*size+2*i, 1, "x")
-	}
-	if got, want := r.say(80, ACK, 1, 1, strings.Repeat("x", size)), fmt.Sprintf("ACK 1 %d 0", 1+size); got != want {
-		t.Errorf("got %q, want %q", got, want)
+	for _, size := range []struct{ own, peer int }{{1400, 1400}, {32 << 10, 1400}, {64_000, 32 << 10}} {
+		r := newRaw(t)
+		r.hosts.Limits.SegmentBytes = size.own
+		r.wait(1)
+		r.hosts.Host(0).Listen(80)
+		r.say(80, SYN, 0, 0, "")
+		r.say(80, ACK, 1, 1, "")
+		for i := range maxIslands {
+			r.say(80, ACK, size.peer+1400+2*i, 1, "x")
+		}
+		if got, want := r.say(80, ACK, 1, 1, strings.Repeat("x", size.peer)), fmt.Sprintf("ACK 1 %d 0", 1+size.peer); got != want {
+			t.Errorf("segments of %+v bytes: got %q, want %q", size, got, want)
+		}
 	}
 }

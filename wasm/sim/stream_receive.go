@@ -291,14 +291,20 @@ func (s *Stream) land(l island) bool {
 		last++
 	}
 	// A full segment that is next in order is always taken, or the stream would never get past it.
-	// The peer's segments may have this host's size or the default one. take removes the island at once.
-	size := ahead(l.to, l.from)
-	needed := l.from == s.rcvNxt && (size >= s.host.shared.limits.SegmentBytes || size == DefaultLimits().SegmentBytes)
+	// take removes its island at once. Shorter ones come again as part of a full one.
+	needed := l.from == s.rcvNxt && s.mayBeFull(ahead(l.to, l.from))
 	if first == last && len(s.islands) >= maxIslands && !needed {
 		return false
 	}
 	s.islands = slices.Replace(s.islands, first, last, l)
 	return true
+}
+
+// mayBeFull reports whether a segment may be the longest that the peer sends. The peer has this
+// host's limit, the default one, or that of the bridge.
+func (s *Stream) mayBeFull(bytes int) bool {
+	const bridgeBytes = 32 << 10
+	return bytes >= min(s.host.shared.limits.SegmentBytes, bridgeBytes) || bytes == DefaultLimits().SegmentBytes
 }
 
 // reach is where the window could end now.

@@ -36,8 +36,8 @@ func (*outside) Data(_ *sim.Host, s *sim.Stream)     { connOf(s).drain() }
 func (*outside) Writable(_ *sim.Host, s *sim.Stream) { connOf(s).fill() }
 func (*outside) Closed(_ *sim.Host, s *sim.Stream)   { connOf(s).over(s.Err()) }
 
-// Room of the outside's streams, in bytes. A segment may be as long as a packet
-// can: the lab's own nodes keep to their own limits.
+// Room of the outside's streams, in bytes. The lab's own nodes keep to their own limits.
+// mayBeFull in wasm/sim counts on segments of this size at least.
 const (
 	segmentBytes = 32 << 10
 	streamBytes  = 256 << 10
