@@ -97,8 +97,9 @@ func (o *odds) judge(failed bool, _ sim.Time) bool {
 		o.luck++
 	}
 	// If the check fails from every instant, an order may be the cause. Then the search begins
-	// again, and leaves later orders out too.
-	if o.luck < fewOddsRounds || o.next > 0 || o.alone || !slices.ContainsFunc(o.run.Script, func(a lab.Action) bool { return isOrder(a.Do) }) ||
+	// again, and leaves later orders out too. Those at 0, such as a student's code, are never later.
+	isLaterOrder := func(a lab.Action) bool { return a.At > 0 && isOrder(a.Do) }
+	if o.luck < fewOddsRounds || o.next > 0 || o.alone || !slices.ContainsFunc(o.run.Script, isLaterOrder) ||
 		slices.ContainsFunc(o.points, func(c api.Chance) bool { return c.Failed < c.Runs }) {
 		return false
 	}
