@@ -153,7 +153,7 @@ func latest(causes Causes) Causes {
 }
 
 // Action is the script's action that a rule's or an order's event records; nil for any
-// other event. The journal has only the length of its text: among those of one instant and
+// other event. The journal does not keep its text: among those of one instant and
 // one length, the order tells.
 func (p *Past) Action(e *sim.Event) *sim.Action {
 	alike := func(f *sim.Event) bool {

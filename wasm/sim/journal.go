@@ -73,8 +73,8 @@ type Event struct {
 	Value int64
 	Node  NodeID
 	Peer  NodeID // the other node, where there is one
-	Size  uint32 // bytes of payload
-	Sum   uint32 // a hash of the payload
+	Size  uint32 // bytes of payload; of a rule or an order, of its text
+	Sum   uint32 // a hash of those bytes
 	Code  uint16
 	Kind  Kind
 	Why   Why

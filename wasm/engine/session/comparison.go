@@ -1,8 +1,6 @@
 package session
 
 import (
-	"slices"
-
 	"grapevine/wasm/api"
 	"grapevine/wasm/engine/runs"
 	"grapevine/wasm/lab"
@@ -63,16 +61,6 @@ func (t *teller) advance() {
 	})
 }
 
-// actionsAt is what the script does at an instant: the journal does not keep an action's words.
-func (t *teller) actionsAt(at sim.Time) (texts []string) {
-	for _, a := range t.play.World.Net.Script() {
-		if a.At == at {
-			texts = append(texts, a.Text)
-		}
-	}
-	return texts
-}
-
 var errLongRuns = lab.Text{En: "runs are compared if both end within a million steps: choose shorter ones", Zh: "两次运行都在一百万步之内结束才能比较：请缩短运行"}
 
 // slice plays on for a few milliseconds.
@@ -120,11 +108,8 @@ func (c *comparison) compare() {
 }
 
 // alike goes by the nodes' names: one more node in a role gives all behind it other numbers.
+// Of a rule or an order, Sum is the hash of its words.
 func (c *comparison) alike(here, there *sim.Event) bool {
-	isAction := here.Kind == sim.KindRule || here.Kind == sim.KindOrder
-	if isAction && !slices.Equal(c.here.actionsAt(here.At), c.there.actionsAt(there.At)) {
-		return false
-	}
-	return here.At == there.At && here.Kind == there.Kind && here.Code == there.Code && here.Value == there.Value &&
+	return here.At == there.At && here.Kind == there.Kind && here.Code == there.Code && here.Value == there.Value && here.Sum == there.Sum &&
 		c.here.play.World.Net.Name(here.Node) == c.there.play.World.Net.Name(there.Node)
 }

@@ -76,3 +76,17 @@ func TestAnotherRuleAtTheSameNodeIsTheFirstDifference(t *testing.T) {
 		t.Errorf("the first difference is %+v", answer.Here)
 	}
 }
+
+func TestARuleThatBothRunsHaveIsNoDifference(t *testing.T) {
+	const both = "queue/rabbitmq?do=1s+slow+producer/0+100ms"
+	s, latest := visit(t, both+";1s+crash+consumer/0")
+	other, err := api.ParseLink(both)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Command(api.Command{Verb: api.Compare, Run: &other.Run})
+	rest(s)
+	if answer, _ := latest["compared"].(api.Compared); answer.Here == nil || answer.Here.Kind != "crash" {
+		t.Errorf("the first difference is %+v", answer.Here)
+	}
+}
