@@ -97,6 +97,7 @@ export class Editor {
         }),
       ],
     });
+    this.blank = this.view.state; // no text, and nothing to undo
     const actions = [
       action("run", words.run, () => this.run()),
       action("", words.open, () => this.choose()),
@@ -147,6 +148,7 @@ export class Editor {
   begin() {
     const { text } = this.drafts;
     const ahead = this.fresh && this.drafts.isAhead(linked());
+    if (this.fresh) this.view.setState(this.blank); // or Ctrl+Z would write another lab's code over this one's draft
     this.show(ahead ? text : this.runs);
     this.mine = ahead || linked() !== ""; // also who comes back by a link
     const other = this.fresh && text && text !== this.runs;
