@@ -53,7 +53,7 @@ func (m *frameMarks) Mark(b []byte) (kind uint8, bytes int) {
 }
 
 func (m *frameMarks) frame(b []byte) (kind uint8, bytes int) {
-	if len(b) < frameOverhead+4 && b[0] != byte(amqp.HeartbeatFrame) || b[0] == amqp.Header[0] {
+	if len(b) < frameOverhead || b[0] == amqp.Header[0] {
 		return kindControl, min(len(b), len(amqp.Header))
 	}
 	bytes = frameOverhead + int(binary.BigEndian.Uint32(b[3:]))
