@@ -11,7 +11,7 @@ import { forMaelstrom } from "./maelstrom.js";
 test("code saved for Maelstrom speaks its protocol by itself", async () => {
   const dir = await mkdtemp(path.join(tmpdir(), "node-"));
   const file = path.join(dir, "node.cjs");
-  await writeFile(file, forMaelstrom('on("echo", async (body) => { rpc("n1", {}, 0); await new Promise((done) => after(5, done)); return { type: "echo_ok", echo: `${me} of ${nodes.length}: ${body.echo}` }; }); on("time", () => ({ now: now() }));'));
+  await writeFile(file, forMaelstrom('on("echo", async (body) => { rpc("n1", {}, 0); after(0, () => { throw { code: 13 }; }); await new Promise((done) => after(5, done)); return { type: "echo_ok", echo: `${me} of ${nodes.length}: ${body.echo}` }; }); on("time", () => ({ now: now() }));'));
   const before = Date.now();
   const program = spawn(process.execPath, [file], { stdio: ["pipe", "pipe", "inherit"] });
   const lines = createInterface({ input: program.stdout })[Symbol.asyncIterator]();

@@ -16,8 +16,8 @@ const now = () => Date.now(); // one clock for all nodes, which goes on after a 
 const log = (...all) => console.error(...all);
 const on = (type, handler) => void handlers.set(type, handler);
 const send = (dest, body) => console.log(JSON.stringify({ src: me, dest, body }));
-const after = (ms, f) => void setTimeout(f, ms);
-const every = (ms, f) => void setInterval(f, ms);
+const after = (ms, f) => void setTimeout(async () => f(), ms); // async: what f throws ends nothing
+const every = (ms, f) => void setInterval(async () => f(), ms);
 const rpc = (to, body, within = 1000) =>
   new Promise((resolve, reject) => {
     const id = ++asked;
