@@ -178,7 +178,7 @@ export class Editor {
     this.status = null;
     if (!about.file?.endsWith(".js")) return; // a lab without code: the editor keeps its text until the visitor returns
     const wrong = (notices ?? []).find(lineIn);
-    if (wrong) {
+    if (wrong && lab === this.lab) {
       this.runs = ""; // the nodes have some other code
       const told = (/** @type {"en" | "zh"} */ lang) => wrong[lang].slice(wrong[lang].search(/line \d+ of|代码第/)) + words.draft[lang];
       this.tell({ en: told("en"), zh: told("zh") }, lineIn(wrong));
