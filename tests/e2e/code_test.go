@@ -265,6 +265,21 @@ func TestSearchInTheEditor(t *testing.T) {
 	tab.Wait(root + `.activeElement.value === "run ."`)
 }
 
+// TestUndoStaysInItsLab: Ctrl+Z does not bring the code of the lab before, which would be kept as this one's.
+func TestUndoStaysInItsLab(t *testing.T) {
+	t.Parallel()
+	const code = `document.querySelector("#editor .code")?.shadowRoot.querySelector(".cm-content")`
+	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#own/echo")
+	opened(tab, "own/echo")
+	tab.Click("#tab-code")
+	tab.Wait(code + `.textContent.includes("echo")`)
+	tab.Wait(`performance.now() > (window.shownAt ??= performance.now()) + 600`) // quicker changes are undone as one
+	tab.Script(`location.hash = "own/broadcast"`)
+	tab.Wait(code + `.textContent.includes("broadcast")`)
+	tab.Script(code + `.dispatchEvent(new KeyboardEvent("keydown", { key: "z", ctrlKey: true }))`)
+	tab.Wait(`!` + code + `.textContent.includes("echo")`)
+}
+
 // TestHandingIn: the link has the student's code and no word of the answer that they looked at
 // before, whatever its comments look like; and when there is no link to copy, the page says so.
 func TestHandingIn(t *testing.T) {
