@@ -79,15 +79,15 @@ func TestDocumentEqualsTheViews(t *testing.T) {
 		}
 	}
 	check("the beginning")
-	for _, m := range visit {
+	for _, m := range tour {
 		s.send(m)
 		s.show()
 		check(fmt.Sprintf("%T", m))
 	}
 }
 
-// visit is a path through the page.
-var visit = []Msg{
+// tour is a path through the page.
+var tour = []Msg{
 	Picked{"node", 3}, PairUp{}, Picked{"node", 5}, Follow{9}, api.Inspection{Node: &api.NodeReport{Node: 3, Health: "up",
 		Recent: []api.EventReport{{ID: 3, Kind: "send", Packet: 3}, {ID: 2, Kind: "note"}}}, Packet: fakePacket},
 	MarkSpan{2, 4}, MarkSpan{}, api.Inspection{Node: &api.NodeReport{Node: 3, Health: "crashed",
@@ -111,7 +111,7 @@ const translation = `
 func TestTranslatedPage(t *testing.T) {
 	s := newScreen(t)
 	translate := js.Global().Get("Function").New("root", translation)
-	for _, m := range visit {
+	for _, m := range tour {
 		for _, r := range Regions() {
 			translate.Invoke(s.hosts[r.ID])
 		}
