@@ -225,7 +225,7 @@ func (p *Past) done(a *sim.Action, node string) Causes {
 	const mostWords = 6 // an order may carry a whole program
 	words := strings.Fields(a.Text)
 	if len(words) > mostWords || len(a.Text) > 20*mostWords {
-		words = append(words[:3], "…")
+		words = append(words[:min(3, len(words))], "…")
 	}
 	said := Plain(strings.Join(words, " "))
 	if order := p.play.Lab.orderInChinese(words); order != "" {
