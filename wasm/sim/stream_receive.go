@@ -292,19 +292,13 @@ func (s *Stream) land(l island) bool {
 	}
 	// A full segment that is next in order is always taken, or the stream would never get past it.
 	// take removes its island at once. Shorter ones come again as part of a full one.
-	needed := l.from == s.rcvNxt && s.mayBeFull(ahead(l.to, l.from))
+	full := min(s.host.shared.limits.SegmentBytes, DefaultLimits().SegmentBytes) // the peer's limit may be the lower one
+	needed := l.from == s.rcvNxt && ahead(l.to, l.from) >= full
 	if first == last && len(s.islands) >= maxIslands && !needed {
 		return false
 	}
 	s.islands = slices.Replace(s.islands, first, last, l)
 	return true
-}
-
-// mayBeFull reports whether a segment may be the longest that the peer sends. The peer has this
-// host's limit, the default one, or that of the bridge.
-func (s *Stream) mayBeFull(bytes int) bool {
-	const bridgeBytes = 32 << 10
-	return bytes >= min(s.host.shared.limits.SegmentBytes, bridgeBytes) || bytes == DefaultLimits().SegmentBytes
 }
 
 // reach is where the window could end now.
