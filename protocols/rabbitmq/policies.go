@@ -40,7 +40,16 @@ func (m *policyMade) Arguments(see func(string, any)) {
 }
 func (*policyMade) durable(*Broker) bool { return true }
 func (m *policyMade) apply(b *Broker, now int64) {
+	var was []settings
+	for _, p := range b.processes {
+		was = append(was, p.queue.settings)
+	}
 	m.set(b)
+	for i, p := range b.processes {
+		if b.standing == running {
+			p.heed(now, was[i])
+		}
+	}
 	if v := b.vhosts[m.VHost]; v != nil {
 		for _, name := range sorted(v.queues) {
 			b.mirrorAnew(now, v.queues[name])
@@ -65,6 +74,19 @@ func (m *policyMade) set(b *Broker) {
 	}
 }
 
+// heed has a queue keep to its new limits, even if nobody uses it. That is left to a tick, as
+// it may propose a change.
+func (p *process) heed(now int64, was settings) {
+	s := &p.queue.settings
+	if s.expires != was.expires {
+		p.used = now
+	} else if !p.full(0, 0) {
+		return
+	}
+	p.againAt = now
+	p.host.soon(now)
+}
+
 func (p *policy) made(v *vhost) *policyMade {
 	return &policyMade{v.name, p.name, amqp.LongString(p.pattern.String()), p.applyTo, uint64(p.priority), p.definition}
 }
@@ -80,10 +102,10 @@ func (v *vhost) policyOf(name string, kinds ...string) *policy {
 }
 
 // alternate is the exchange that gets what this one has no binding for. The default exchange
-// is never one: an empty name means none.
+// has none, and is never one: an empty name means none.
 func (x *exchange) alternate(v *vhost) (name string, ok bool) {
 	const argument = "alternate-exchange"
-	if name, ok = x.declared.Get(argument).(string); !ok && len(v.policies) > 0 {
+	if name, ok = x.declared.Get(argument).(string); !ok && len(v.policies) > 0 && x.name != "" {
 		if p := v.policyOf(x.name, "all", "exchanges"); p != nil {
 			name, _ = p.definition.Get(argument).(string)
 		}

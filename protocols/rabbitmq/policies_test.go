@@ -47,3 +47,44 @@ func TestPolicies(t *testing.T) {
 	expect("old", 1, 2)
 	expect("new", 2, 9)
 }
+
+// setForAll imports a policy for all queues and exchanges.
+func (w *world) setForAll(name string, value any) {
+	d := &Definitions{Policies: []PolicyDefinition{{Name: "p", Pattern: ".*", ApplyTo: "all", Definition: Arguments{{Name: name, Value: value}}}}}
+	if err := w.nodes[0].broker.Import(w.agenda.Now, d); err != nil {
+		w.t.Fatal(err)
+	}
+	w.drain(w.nodes[0])
+	w.run(1_000_000)
+}
+
+func TestPolicyGivesDefaultExchangeNoAlternate(t *testing.T) {
+	w := newWorld(t, Config{}, 1)
+	w.setForAll("alternate-exchange", "amq.fanout")
+	c := w.client(0)
+	c.ask(&amqp.QueueDeclare{Queue: "rest"})
+	c.ask(&amqp.QueueBind{Queue: "rest", Exchange: "amq.fanout"})
+	c.publish("nowhere", "a")
+	if held := c.life.Queue("/", "rest"); len(held) != 0 {
+		t.Errorf("the alternate exchange has got %v", held)
+	}
+}
+
+func TestPolicyLimitsIdleQueue(t *testing.T) {
+	w := newWorld(t, Config{}, 1)
+	w.run(1_000_000)
+	c := w.client(0)
+	c.ask(&amqp.QueueDeclare{Queue: "q"})
+	c.publish("q", "a")
+	c.publish("q", "b")
+	w.setForAll("max-length", int64(1))
+	if held := c.life.Queue("/", "q"); len(held) != 1 {
+		t.Errorf("the queue has %d messages, expected 1", len(held))
+	}
+	if w.setForAll("expires", int64(1500)); len(c.life.Queues("/")) != 1 {
+		t.Error("the queue has expired early: its time counts from the policy on")
+	}
+	if w.run(1_000_000); len(c.life.Queues("/")) != 0 {
+		t.Error("the queue has not expired")
+	}
+}

@@ -22,7 +22,7 @@ type process struct {
 	taken    fifo   // delivered, and not acknowledged yet
 	turns    uint64 // how many were delivered
 	leaving  fifo   // dead letters that have not arrived
-	againAt  int64  // when the first of them is sent again
+	againAt  int64  // when the first of them is sent again; heed asks for a tick by it, too
 	marks    marks
 	received received
 	segment  int64 // bytes that have come since a stream has last looked for old messages

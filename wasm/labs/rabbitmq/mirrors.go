@@ -92,6 +92,9 @@ var Mirrors = lab.Lab{
 		{Version: 18, Touches: syncsAfterShutdown},
 		// A channel that deleted a queue during a failover got no more confirms.
 		{Version: 19, Touches: lab.Mentions("delete-queue")},
+		// An imported policy left idle queues alone, and gave the default exchange an alternate one.
+		{Version: 19, Touches: lab.Mentions("policies")},
+		{Version: 19, Touches: lab.MayLeaveManyGaps("producers", "messages")},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
