@@ -62,6 +62,11 @@ func (b *Broker) handleMetadata(now int64, k *call, r *kmsg.MetadataRequest) {
 			answer.Topics = append(answer.Topics, b.describeTopic(t, k.conn.listener, r.Version))
 		}
 	default:
+		for i := range r.Topics {
+			if t := &r.Topics[i]; t.Topic != nil && *t.Topic == "" && t.TopicID != (meta.ID{}) {
+				t.Topic = nil // Java's admin client asks by id with an empty name
+			}
+		}
 		topics := coordinator.Once(r.Topics, func(t *kmsg.MetadataRequestTopic) (name [2]string) {
 			if t.Topic == nil {
 				return [2]string{1: string(t.TopicID[:])}
