@@ -429,3 +429,26 @@ func TestReadingATopicMadeAnew(t *testing.T) {
 		k.check(p, 30)
 	}
 }
+
+// A topic's committed offsets are deleted with it. Reaching the same offset in the new
+// topic is news to the coordinator.
+func TestCommittingInATopicMadeAnew(t *testing.T) {
+	w := newWorld(t, 1, broker.Settings{Partitions: 1})
+	p := w.producer(client.ProducerConfig{Acks: client.AcksAll})
+	k := w.consumer(client.ConsumerConfig{Group: "g", Assign: []client.TopicPartition{{Topic: "t"}}, Reset: client.ResetEarliest, AutoCommitMicros: 5 * kafkatest.Second})
+	committed := func() bool {
+		return max(w.Broker(0).Committed("g", "t", 0), w.Broker(1).Committed("g", "t", 0), w.Broker(2).Committed("g", "t", 0)) == 10
+	}
+	p.send(0, 10)
+	w.until("committed in the old topic", committed)
+	clear(k.last)
+	if _, err := w.Ask(0, &kmsg.DeleteTopicsRequest{Topics: []kmsg.DeleteTopicsRequestTopic{{Topic: kmsg.StringPtr("t")}}}); err != nil {
+		t.Fatal(err)
+	}
+	if w.Run(7 * kafkatest.Second); committed() {
+		t.Fatal("the old offset is committed in the new topic")
+	}
+	p.send(10, 20)
+	w.until("the new topic is read", func() bool { return len(k.values) == 20 })
+	w.until("committed in the new topic", committed)
+}

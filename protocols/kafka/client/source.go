@@ -165,7 +165,7 @@ func (s *source) become(state sourceState) {
 func (s *source) follow() {
 	if id := s.topic.id; id != s.topicID && id != [16]byte{} {
 		if s.topicID != [16]byte{} {
-			s.forgetEpochs()
+			s.forgetOldTopic()
 		}
 		s.topicID = id
 	}
@@ -179,10 +179,11 @@ func (s *source) follow() {
 	}
 }
 
-// forgetEpochs is for a topic that was deleted and made anew: its epochs begin at 0
-// again, and its leaders would all look stale. The offset stays, and Reset applies
-// if the new log does not have it.
-func (s *source) forgetEpochs() {
+// forgetOldTopic is for a topic that was deleted and made anew. Nothing is committed
+// in it, and its epochs begin at 0 again, so its leaders would all look stale. The
+// offset stays, and Reset applies if the new log does not have it.
+func (s *source) forgetOldTopic() {
+	s.done, s.sent, s.committed = -1, -1, -1
 	s.epoch, s.doneEpoch, s.leaderEpoch = -1, -1, -1
 	s.retreat()
 	if s.state == validating {
