@@ -156,9 +156,10 @@ func (p *Producer) begin(g *target) *outgoing {
 	return b
 }
 
-// endLinger makes all that lingers ripe.
+// endLinger makes all that lingers ripe. What waits for the metadata follows in placeWaiting.
 func (p *Producer) endLinger() {
 	p.flushed = p.batches
+	p.flushing = len(p.waiting) > 0 && p.config.LingerMicros > 0
 	for _, name := range p.names() {
 		for _, g := range p.topics[name].targets {
 			if g != nil && len(g.queue) > 0 {
@@ -211,6 +212,9 @@ func (p *Producer) placeWaiting() {
 		} else {
 			p.timers.Stop(&t.alarm)
 		}
+	}
+	if p.flushing {
+		p.endLinger()
 	}
 }
 

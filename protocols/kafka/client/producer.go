@@ -101,17 +101,18 @@ type Producer struct {
 	events queue[ProducerEvent]
 	timers timers.Heap[alarm]
 
-	topics  map[string]*outTopic
-	waiting []*outTopic // those with messages that wait for metadata
-	orphans []*target   // those with batches to send and no leader
-	sinks   []*sink     // a broker each, by ID
-	dirty   bool        // a sink has something ready
-	free    []*outgoing
-	packer  compress.Packer
-	batches int64 // made so far: the next one's number
-	pending int   // records
-	bytes   int   // of them
-	flushed int64 // batches of a lower number do not linger
+	topics   map[string]*outTopic
+	waiting  []*outTopic // those with messages that wait for metadata
+	orphans  []*target   // those with batches to send and no leader
+	sinks    []*sink     // a broker each, by ID
+	dirty    bool        // a sink has something ready
+	free     []*outgoing
+	packer   compress.Packer
+	batches  int64 // made so far: the next one's number
+	pending  int   // records
+	bytes    int   // of them
+	flushed  int64 // batches of a lower number do not linger
+	flushing bool  // nor will the records that wait for the metadata
 
 	identity identity // idempotence.go
 	txn      txn      // txn.go
