@@ -51,7 +51,9 @@ func steps(n *Node, lab *api.Lab, lang Lang) {
 		switch child.Tag {
 		case "button": // a choice, in which there can be no link
 		case "strong":
-			if run := presetNamed(lab, lang, plainText(child)); run != nil {
+			if hasLink(child) {
+				steps(child, lab, lang)
+			} else if run := presetNamed(lab, lang, plainText(child)); run != nil {
 				n.Children[i] = step(run.Link(), Folded, child)
 			} else if leads := fieldNamed(lab, lang, plainText(child)); leads != nil {
 				n.Children[i] = button("number", leads, child)
@@ -71,6 +73,8 @@ func steps(n *Node, lab *api.Lab, lang Lang) {
 		}
 	}
 }
+
+func hasLink(n *Node) bool { return n.Tag == "a" || slices.ContainsFunc(n.Children, hasLink) }
 
 func step(link string, panel Panel, inside any) *Node {
 	return el("a.try", attr("href", "#"+link), on("click", Tried{panel, link}), inside)

@@ -27,6 +27,8 @@ func TestLessonsAct(t *testing.T) {
 		{English, "**Ask** is none.", `<strong>Ask</strong> is none.`},
 		{English, "- Set *k* to [5](?k=5&t=2s#measures)", `<li>Set <em>k</em> to <a class="try" href="#gossip/rumor?k=5&amp;seed=1&amp;v=2&amp;t=2s">5</a></li>`},
 		{English, "[Play it](#queue/ptp?commit=before&do=5s+crash+consumer/0#measures)", `<a class="try" href="#queue/ptp?commit=before&amp;do=5s+crash+consumer/0">Play it</a>`},
+		{English, "**[Play it](#queue/ptp)**", `<strong><a class="try" href="#queue/ptp">Play it</a></strong>`},
+		{English, "**[Everybody](#queue/ptp) asks**", `<strong><a class="try" href="#queue/ptp">Everybody</a> asks</strong>`},
 		{English, "See [below](#the-theory).", `See <span>below</span>.`},
 		{English, "[a](https://b) [c](//d) [e]()", `[a](https://b) [c](//d) [e]()`},
 		{English, "[a](javascript:b) [] [c](?d", `[a](javascript:b) [] [c](?d`},
