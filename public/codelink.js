@@ -27,3 +27,6 @@ export function withProgram(link, packed) {
 
 /** The code in a link, packed; "" if it has none. */
 export const linked = (link = location.hash) => link.split(program)[1]?.split(/[;&]/)[0] ?? "";
+
+/** How often a link gives the nodes code. */
+export const programsIn = (link = "") => link.split("+send+n+program+").length - 1;

@@ -2,7 +2,7 @@
 // panel first opens. To run code is to open a link that has it.
 
 import { EditorView } from "codemirror";
-import { linked, pack, withProgram } from "./codelink.js";
+import { linked, pack, programsIn, withProgram } from "./codelink.js";
 import { encodeCommand } from "./draw/commands.js";
 import { decode, frameName } from "./draw/frames.js";
 import { language, say } from "./draw/language.js";
@@ -139,7 +139,9 @@ export class Editor {
     if (frame === "opened") this.opened(decode(bytes));
     if (frame === "status") {
       this.status = bytes;
-      this.judge(decode(bytes));
+      const status = decode(bytes);
+      if (!this.wanted && programsIn(status.link) > programsIn(this.link)) this.imported(status.link);
+      else this.judge(status);
     }
     return false;
   }
@@ -191,6 +193,13 @@ export class Editor {
     this.lab = lab;
     this.drafts = new Drafts(lab);
     this.fresh = true;
+  }
+
+  /** The Inspect panel has given the nodes a file, in the run that is open. @param {string} link */
+  imported(link) {
+    this.link = link;
+    this.mine ||= this.source !== this.runs;
+    this.ask();
   }
 
   /**

@@ -1,0 +1,25 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import "codemirror"; // before there is a document: it would look into it
+import { encodeCommand } from "./draw/commands.js";
+import { decode } from "./draw/frames.js";
+
+Object.assign(globalThis, { document: { adoptedStyleSheets: [] }, window: { CSSStyleSheet: class { replaceSync() {} } } });
+const { Editor } = await import("./editor.js");
+
+test("after a file is imported, the editor asks once what runs, and keeps what was typed", () => {
+  /** @type {string[]} */
+  const asked = [];
+  const editor = Object.assign(Object.create(Editor.prototype), {
+    link: "own/echo?seed=1", runs: "the lab's", mine: false, view: { state: { doc: "typed" } },
+    post: (/** @type {Uint8Array} */ command) => asked.push(decode(command).verb),
+  });
+  const hear = (/** @type {string} */ script) => editor.hear(encodeCommand({ frame: "status", link: `own/echo?seed=1&do=${script}` }));
+  hear("1s+crash+n/0");
+  assert.deepEqual(asked, []);
+  hear("1s+crash+n/0;2s+send+n+program+FILE");
+  editor.wanted = false; // the engine has answered
+  hear("1s+crash+n/0;2s+send+n+program+FILE");
+  assert.deepEqual(asked, ["export"]);
+  assert.ok(editor.mine);
+});
