@@ -38,6 +38,7 @@ type Config struct {
 	//   - A queue that is about to be deleted counts as gone.
 	//   - All messages of a promoted mirror count as redelivered, not only those that had gone out.
 	//   - A delivered message counts as redelivered after a crash, even if the journal was begun anew meanwhile.
+	//   - A node that is briefed while its disk syncs keeps its old journal until the new one is safe.
 	//   - A consumer moves to a new master without a second answer to its basic.consume.
 	//   - A change that all nodes agree to is answered at once, not with the next heartbeat.
 	//   - The last running node answers a durable change when its disk has it.

@@ -37,7 +37,7 @@ type Disk interface {
 //
 // Each life of the broker begins a new file with all that is still needed, ending
 // with begun; so does a file that is mostly history. The old one is deleted when
-// the new one is safe.
+// the new one is safe, but see Config.Guests.
 type journal struct {
 	disk    Disk
 	file    string
@@ -51,8 +51,9 @@ type journal struct {
 
 	waiting []confirmation // of what was written since the last sync began
 	syncing []confirmation
-	at      int64 // when that sync is done; 0: there is none
-	lazyAt  int64 // when the next one begins though nobody waits; 0: all is synced
+	at      int64  // when that sync is done; 0: there is none
+	syncOf  uint64 // the number of its file
+	lazyAt  int64  // when the next one begins though nobody waits; 0: all is synced
 	old     []string
 	last    bool // the broker stops, and then nothing may be missing
 
@@ -183,7 +184,7 @@ func (j *journal) flush(now int64) error {
 			return fmt.Errorf("rabbitmq: syncing %s: %w", j.file, err)
 		}
 		j.syncing, j.waiting, j.at, j.lazyAt = j.waiting, j.syncing[:0], max(at, now+1), 0
-		j.membersSynced = j.members
+		j.syncOf, j.membersSynced = j.number, j.members
 	}
 	return nil
 }
@@ -213,10 +214,12 @@ func (b *Broker) synced(now int64) {
 		return
 	}
 	j.at = 0
-	for _, file := range j.old {
-		j.disk.Delete(now, file)
+	if j.syncOf == j.number || !b.config.Guests { // a briefing may have begun another file meanwhile
+		for _, file := range j.old {
+			j.disk.Delete(now, file)
+		}
+		j.old = nil
 	}
-	j.old = nil
 	for _, c := range j.syncing {
 		switch {
 		case c.then != nil:
