@@ -338,3 +338,10 @@ func TestNoReceiptIsSaid(t *testing.T) {
 		t.Errorf("%s: %v, %q", s.Check.Name, s.State, s.Found().En)
 	}
 }
+
+func TestASlowWarehouseHasTimeForAllCopies(t *testing.T) {
+	p := play(t, lab.Run{Seed: 1, Settings: lab.Settings("pack", "5s", "jitter", "100ms", "timeout", "650ms", "orders", "30")})
+	if got := failed(p); p.CutOff() || got != "once" {
+		t.Errorf("cut off: %v; failed %q, expected only once", p.CutOff(), got)
+	}
+}

@@ -51,3 +51,9 @@ func waitsUnseen(v lab.Values, script []lab.Action) bool {
 		return strings.HasPrefix(a.Do, "crash "+names[roleCustomer]) && a.At > begins+orders.MaxWait
 	}) && (lab.Mentions("pause")(v, script) || v.Time("period") > sim.Second)
 }
+
+// mayPackLonger reports whether version 6 may have ended a run while the warehouse still packed.
+func mayPackLonger(v lab.Values, _ []lab.Action) bool {
+	p := planOf(v)
+	return p.allPacked() > p.usualEnd()
+}

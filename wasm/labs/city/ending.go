@@ -29,8 +29,21 @@ func (w *world) over() bool {
 }
 
 // length bounds how long a run goes on.
-func (w *world) length() sim.Time {
-	p := &w.plan
-	each := max(p.timeout*sim.Time(1+p.retries), p.work+8*(p.link.Delay+p.link.Jitter)) + p.think
-	return begins + sim.Time(p.orders)*(each+sim.Time(p.customers)*p.pack) + 60*sim.Second
+func (w *world) length() sim.Time { return max(w.plan.usualEnd(), w.plan.allPacked()) }
+
+// perOrder is how long a customer takes from one order to the next, at most.
+func (p *plan) perOrder() sim.Time {
+	return max(p.timeout*sim.Time(1+p.retries), p.work+8*(p.link.Delay+p.link.Jitter)) + p.think
+}
+
+// usualEnd leaves time to place each order and pack it once, and a minute for faults.
+func (p *plan) usualEnd() sim.Time {
+	return begins + sim.Time(p.orders)*(p.perOrder()+sim.Time(p.customers)*p.pack) + 60*sim.Second
+}
+
+// allPacked is when a busy warehouse is done if every attempt at an order puts a copy into the queue.
+// It gets the next copy a round trip after it has packed one.
+func (p *plan) allPacked() sim.Time {
+	copies := sim.Time(p.customers * p.orders * (1 + p.retries))
+	return begins + p.perOrder() + copies*(p.pack+2*(p.link.Delay+p.link.Jitter))
 }

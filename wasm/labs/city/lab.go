@@ -11,7 +11,7 @@ var Labs = []*lab.Lab{&Shop}
 
 // Shop is the lab city/shop.
 var Shop = lab.Lab{
-	ID: "city/shop", Version: 6, SameSince: 1,
+	ID: "city/shop", Version: 7, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: misended}, {Version: 2, Touches: stranded}, {Version: 2, Touches: opensSoon},
 		// A client waited for ever for a CONNECTED that was lost.
@@ -23,6 +23,7 @@ var Shop = lab.Lab{
 		{Version: 6, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Int("customers")*v.Int("orders")*(1+v.Int("retries")) > 50_000
 		}},
+		{Version: 7, Touches: mayPackLonger},
 	},
 	Title: lab.Text{En: "A shop in the city", Zh: "城里的商店"},
 	Claim: lab.Text{
@@ -88,12 +89,16 @@ var Shop = lab.Lab{
 		return shopCrash(dies)
 	},
 	Build: func(v lab.Values, seed uint64) (*lab.World, error) {
-		return newWorld(plan{
-			customers: v.Int("customers"), shops: v.Int("shops"), orders: v.Int("orders"), retries: v.Int("retries"),
-			think: v.Time("think"), work: v.Time("work"), timeout: v.Time("timeout"), pack: v.Time("pack"), period: v.Time("period"),
-			early: v.Choice("answer") == "early", remembers: v.Bool("remembers"), link: lab.Physics(v),
-		}, seed).world(), nil
+		return newWorld(planOf(v), seed).world(), nil
 	},
+}
+
+func planOf(v lab.Values) plan {
+	return plan{
+		customers: v.Int("customers"), shops: v.Int("shops"), orders: v.Int("orders"), retries: v.Int("retries"),
+		think: v.Time("think"), work: v.Time("work"), timeout: v.Time("timeout"), pack: v.Time("pack"), period: v.Time("period"),
+		early: v.Choice("answer") == "early", remembers: v.Bool("remembers"), link: lab.Physics(v),
+	}
 }
 
 // begins is when the first order is placed: all have found one another by then.
