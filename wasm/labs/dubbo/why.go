@@ -124,7 +124,7 @@ func (w *world) strategy(past *lab.Past) lab.Causes {
 	switch c := &w.plan.cluster; {
 	case c.Strategy != cluster.Failover:
 		return past.Setting("cluster")
-	case c.Retries == 0: // see build
+	case c.Retries == 0: // see planOf
 		return lab.At(0, "the consumer retries twice, as by default: what providers say of retries does not count", "服务消费者按默认值重试两次：服务提供者那边设的重试次数不起作用").Because(past.Setting("set-at"))
 	}
 	return past.Setting("retries")
