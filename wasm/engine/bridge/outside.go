@@ -37,7 +37,6 @@ func (*outside) Writable(_ *sim.Host, s *sim.Stream) { connOf(s).fill() }
 func (*outside) Closed(_ *sim.Host, s *sim.Stream)   { connOf(s).over(s.Err()) }
 
 // Room of the outside's streams, in bytes. The lab's own nodes keep to their own limits.
-// mayBeFull in wasm/sim counts on segments of this size at least.
 const (
 	segmentBytes = 32 << 10
 	streamBytes  = 256 << 10
