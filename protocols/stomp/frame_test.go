@@ -81,7 +81,7 @@ func TestLenient(t *testing.T) {
 func TestWrite(t *testing.T) {
 	f := Frame{Command: "SEND", Headers: []Header{{"a:\\", "1\n2:3\\\r"}}, Body: []byte("x\x00y")}
 	for v, want := range []string{
-		`SEND [{"a" "\\:1 2:3\\"} {"content-length" "3"}] "x\x00y"`,
+		`SEND [{"a\\c\\" "1 2:3\\"} {"content-length" "3"}] "x\x00y"`,
 		`SEND [{"a:\\" "1\n2:3\\\r"} {"content-length" "3"}] "x\x00y"`,
 		`SEND [{"a:\\" "1\n2:3\\\r"} {"content-length" "3"}] "x\x00y"`,
 	} {

@@ -3,6 +3,7 @@ package stomp
 import (
 	"bytes"
 	"strconv"
+	"strings"
 )
 
 // Append writes a frame behind dst. A body that holds a NUL gets the
@@ -10,11 +11,15 @@ import (
 // and a new line, so that a person can read what was written.
 //
 // Where a version has no escapes, a line's end within a header becomes a
-// space: a value must not be able to inject a header.
+// space: a value must not be able to inject a header. A colon in a name
+// is escaped even there, or the header would be read as another.
 func Append(dst []byte, v Version, f *Frame) []byte {
 	dst = append(append(dst, f.Command...), '\n')
 	escapes := escapesOf(v, f.Command)
 	for _, h := range f.Headers {
+		if escapes == "" {
+			h.Name = strings.ReplaceAll(h.Name, ":", `\c`)
+		}
 		dst = appendEscaped(dst, h.Name, escapes)
 		dst = append(dst, ':')
 		dst = append(appendEscaped(dst, h.Value, escapes), '\n')

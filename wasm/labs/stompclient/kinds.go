@@ -27,8 +27,9 @@ func (k Kinds) Mark(b []byte) (kind uint8, length int) {
 	length = head + 2
 	if _, rest, ok := bytes.Cut(b[:head+1], []byte("\ncontent-length:")); ok {
 		value, _, _ := bytes.Cut(rest, []byte{'\n'})
-		n, _ := strconv.Atoi(string(value))
-		return kind, length + n + 2
+		if n, err := strconv.Atoi(string(value)); err == nil && n >= 0 && n <= len(b)-length-2 {
+			return kind, length + n + 2
+		}
 	}
 	if end := bytes.IndexByte(b[length:], 0); end >= 0 {
 		return kind, min(length+end+2, len(b))
