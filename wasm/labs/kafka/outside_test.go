@@ -55,3 +55,20 @@ func TestManyPartitionsStayInSync(t *testing.T) {
 		t.Errorf("%d of 2000 records are acknowledged, and 300 partitions have had %d in-sync sets", notes[noteAcked], notes[noteInSync])
 	}
 }
+
+// A bridged run has no end, so the race's producers have to stop by themselves.
+func TestRaceEndsAtTheBridge(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Disk, Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := p.World
+	w.Outside([]string{"127.0.0.1:1"})
+	w.Net.Finished = nil
+	inLog := w.Curves[0].Measure
+	w.Net.Advance(2*sim.Second, 1<<30)
+	was := inLog()
+	if w.Net.Advance(3*sim.Second, 1<<30); was == 0 || inLog() != was {
+		t.Errorf("the log has %d records after 2 s, and %d after 3 s", was, inLog())
+	}
+}

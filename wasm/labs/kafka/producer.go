@@ -93,6 +93,9 @@ func (s *producerNode) work(h *sim.Host) {
 
 // madeAll says whether the producer has made the records of the plan.
 func (s *producerNode) madeAll() bool {
+	if w := s.w; w.outside != nil && w.race != nil { // at the bridge no end of the run stops a race
+		return w.race.over()
+	}
 	return s.w.history.Made[s.member]-s.w.unplanned[s.member] >= s.w.plan.records
 }
 
