@@ -184,3 +184,18 @@ func TestDefaultService(t *testing.T) {
 		}
 	}
 }
+
+// Most libraries leave an empty name out; protobuf.js writes it.
+func TestEmptyNameIsGreeted(t *testing.T) {
+	for _, request := range []string{"", "\x0a\x00"} {
+		client, server := grpc.NewClient(grpc.Config{}), NewJSON(triple.NewServer(triple.Config{}), offer)
+		call, err := client.Call(0, "/helloworld.Greeter/SayHello", grpc.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		call.SendLast(grpc.Raw(request))
+		if got, _ := heard(client, server); got != "\x0a\x06Hello " {
+			t.Errorf("to %q the answer is %q", request, got)
+		}
+	}
+}

@@ -34,6 +34,7 @@ type call struct {
 	oneway     bool
 	threw      bool
 	came       bool // a message has come
+	empty      bool // it has no field, or only an empty text
 	message    wrapper
 	described  bool // by a .proto: the messages have one text each, and are not wrapped
 	result     dubbo.Result
@@ -234,6 +235,7 @@ func (c *Conn) happened(e grpc.Event) {
 // received takes the arguments, or the result.
 func (call *call) received(message []byte) {
 	call.came = true
+	call.empty = len(message) == 0 || string(message) == "\x0a\x00"
 	call.bytes += len(message)
 	call.message = wrapper{}
 	call.invocation.Arguments, call.err = call.message.read(message)
@@ -243,7 +245,7 @@ var errNoMessage = errors.New("the call has no message, expected one")
 
 func (c *Conn) called(id uint64, call *call) {
 	// A message of a .proto with one text reads as a wrapper that has only a serialization.
-	isText := call.err != nil && call.message.serialization != "" || call.bytes == 0 // an empty text is left out
+	isText := call.err != nil && call.message.serialization != "" || call.empty
 	if m := &call.message; isText && len(m.values)+len(m.classes) == 0 {
 		call.err, call.described = nil, true
 		call.invocation.Arguments = []hessian.Value{hessian.Text(m.serialization)}
