@@ -29,12 +29,12 @@ func Mentions(words string) func(Values, []Action) bool {
 }
 
 // MayLeaveManyGaps is the Touches of a correction of the streams: a receiver with 64 gaps refused
-// the segment that came next. The product of these parameters is how many messages a run sends.
+// the segment that came next. The product of these parameters is about how many messages a run sends.
 func MayLeaveManyGaps(factors ...string) func(Values, []Action) bool {
 	return func(v Values, script []Action) bool {
 		link, messages := Physics(v), 1
 		for _, name := range factors {
-			messages *= v.Int(name)
+			messages *= max(v.Int(name), 1)
 		}
 		return messages > 64 && (link.Loss > 0 || link.Reorder > 0 || link.Jitter > 0 || Mentions("lose")(v, script) || Mentions("reorder")(v, script))
 	}

@@ -24,6 +24,7 @@ var Shop = lab.Lab{
 			return v.Int("customers")*v.Int("orders")*(1+v.Int("retries")) > 50_000
 		}},
 		{Version: 7, Touches: mayPackLonger},
+		{Version: 7, Touches: lab.MayLeaveManyGaps("customers", "orders", "retries")},
 	},
 	Title: lab.Text{En: "A shop in the city", Zh: "城里的商店"},
 	Claim: lab.Text{

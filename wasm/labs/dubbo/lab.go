@@ -42,7 +42,7 @@ var Dubbo = lab.Lab{
 			return v.Choice("protocol") == "tri" && (v.Int("calls")+len(script))*(1+max(v.Int("retries"), 3)) > 500
 		}},
 		{Version: 6, Touches: mayLeaveTwice},
-		{Version: 7, Touches: lab.MayLeaveManyGaps("calls")},
+		{Version: 7, Touches: lab.MayLeaveManyGaps("calls", "retries")},
 		// The run's time was up while a consumer still had attempts to make.
 		{Version: 7, Touches: func(v lab.Values, _ []lab.Action) bool {
 			p := planOf(v)

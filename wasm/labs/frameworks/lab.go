@@ -8,7 +8,7 @@ import (
 
 // Frameworks is the lab rpc/frameworks.
 var Frameworks = lab.Lab{
-	ID: "rpc/frameworks", Version: 4, SameSince: 1,
+	ID: "rpc/frameworks", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before calls arrived that their clients had given up.
 		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return orders.EndedEarly(v, script, v.Time("timeout")) }},
@@ -19,6 +19,7 @@ var Frameworks = lab.Lab{
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
 			return orders.HungUntilCrash(v, script, v.Time("timeout")*sim.Time(1+v.Int("retries")))
 		}},
+		{Version: 5, Touches: lab.MayLeaveManyGaps("calls", "retries")},
 	},
 	Title: lab.Text{En: "gRPC, Thrift, Dubbo: one call, three ways", Zh: "gRPC、Thrift、Dubbo：同一个调用，三种做法"},
 	Claim: lab.Text{
