@@ -13,7 +13,7 @@ import (
 // them. The faults are the run's script, so a visitor sees each of them in the
 // timeline and can change them.
 var Faults = lab.Lab{
-	ID: "gossip/faults", Version: 2, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: healsNothingLast}},
+	ID: "gossip/faults", Version: 3, SameSince: 1, Corrections: []lab.Correction{{Version: 2, Touches: healsNothingLast}, {Version: 3, Touches: crashesOverlapped}},
 	Title: lab.Text{En: "Faults", Zh: "故障与容错"},
 	Claim: lab.Text{
 		En: "Nodes crash and come back empty, packets get lost, the network falls in two: nobody repairs anything, and still all hear in O(log N) rounds.",
@@ -90,12 +90,8 @@ func scriptFaults(v lab.Values, _ uint64) []lab.Action {
 			add(heal, "heal")
 		}
 	}
-	crashing := n * int(v.Ratio("crash")) / int(sim.Certain)
-	groups := min(crashing, crashGroups)
-	for g := range groups {
-		// Evenly along the ring, and never node 0.
-		size := crashing*(g+1)/groups - crashing*g/groups
-		some := nodes(1+(n-1)*g/groups, size)
+	groups, _ := crashing(v)
+	for g, some := range groups {
 		at := v.Time("crash-at") + crashGap*sim.Time(g)
 		add(at, "crash %s", some)
 		if back := v.Time("restart"); back > 0 {
@@ -111,6 +107,28 @@ func scriptFaults(v lab.Values, _ uint64) []lab.Action {
 		}
 	}
 	return steps
+}
+
+// crashing names the groups of nodes that crash: evenly along the ring, and never node 0.
+// moved says that one begins further on, since the one before reaches into its place.
+func crashing(v lab.Values) (groups []string, moved bool) {
+	n, free := v.Int("n"), 1
+	all := n * int(v.Ratio("crash")) / int(sim.Certain)
+	count := min(all, crashGroups)
+	for g := range count {
+		first, size := 1+(n-1)*g/count, all*(g+1)/count-all*g/count
+		if first < free {
+			first, moved = free, true
+		}
+		groups, free = append(groups, nodes(first, size)), first+size
+	}
+	return groups, moved
+}
+
+// crashesOverlapped reports whether the script of version 2 crashed a node twice, and so too few in all.
+func crashesOverlapped(v lab.Values, script []lab.Action) bool {
+	_, moved := crashing(v)
+	return moved && len(script) == 0
 }
 
 // nodes names count nodes from the first on.
