@@ -6,27 +6,47 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// usualPeriods is the time that stores get to agree, unless many packets are lost.
-const usualPeriods = 60
+// The time that stores get to agree: usually, and at most where packets are lost or slow.
+const (
+	usualPeriods = 60
+	mostPeriods  = 10 * usualPeriods
+)
 
-// periodsToAgree is how long gossip/exchange and gossip/anti-entropy wait for stores that differ. An exchange
-// brings a value only if all its packets arrive: there is time for enough of those, up to ten times the usual.
-func periodsToAgree(v lab.Values) sim.Time {
-	const enough = 25
+// periodsToAgree is how long gossip/exchange and gossip/anti-entropy wait for stores that differ.
+func periodsToAgree(v lab.Values) sim.Time { return max(periodsForLoss(v), periodsForDelay(v)) }
+
+// packetsInTurn is how many packets of an exchange follow one another until a value has come.
+func packetsInTurn(v lab.Values) int {
 	method, flow := compareOf(v), flowOf(v)
 	packets := [...]int{gossip.ByFull: 1, gossip.ByDigest: 2, gossip.ByChecksum: 3, gossip.ByMerkle: 5}[method]
 	if method == gossip.ByFull && flow == gossip.Take || method != gossip.ByFull && flow == gossip.Give {
 		packets++ // the values have to be asked for
 	}
+	return packets
+}
+
+// periodsForLoss leaves time for enough exchanges of which all packets arrive: only those bring a value.
+func periodsForLoss(v lab.Values) sim.Time {
+	const enough = 25
 	arrives, periods := sim.Time(sim.Certain-lab.Physics(v).Loss), enough*sim.Time(sim.Certain)
 	if arrives == 0 {
 		return usualPeriods
 	}
-	for range packets {
-		periods = min(periods*sim.Time(sim.Certain)/arrives, 10*usualPeriods*sim.Time(sim.Certain))
+	for range packetsInTurn(v) {
+		periods = min(periods*sim.Time(sim.Certain)/arrives, mostPeriods*sim.Time(sim.Certain))
 	}
 	return max(periods/sim.Time(sim.Certain), usualPeriods)
 }
 
-// waitsLonger corrects the runs that ended after the usual time, while loss only delayed the agreement.
-var waitsLonger = lab.Correction{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return periodsToAgree(v) > usualPeriods }}
+// periodsForDelay leaves a value time to be passed on by several exchanges, one after the other.
+func periodsForDelay(v lab.Values) sim.Time {
+	const hops = 8
+	l := lab.Physics(v)
+	return min(hops*sim.Time(packetsInTurn(v))*(l.Delay+l.Jitter)/v.Time("period"), mostPeriods)
+}
+
+// waitsLonger corrects the runs that ended while lost or slow packets only delayed the agreement.
+var waitsLonger = []lab.Correction{
+	{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return periodsForLoss(v) > usualPeriods }},
+	{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return periodsForDelay(v) > periodsForLoss(v) }},
+}

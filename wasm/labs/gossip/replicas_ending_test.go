@@ -32,3 +32,10 @@ func TestOnlyLinksWithHeavyLossAreToldOfTheLongerWait(t *testing.T) {
 		}
 	}
 }
+
+// Without a fault the stores agree, also where a packet takes many periods.
+func TestStoresHaveTimeForSlowPackets(t *testing.T) {
+	mustHold(t, playOut(t, &Exchange, 1, nil, "period=10ms"), "a short period")
+	mustHold(t, playOut(t, &Exchange, 1, nil, "period=100ms", "delay=5s", "mode=pull"), "a long delay")
+	mustHold(t, playOut(t, &AntiEntropy, 1, nil, "period=20ms", "compare=merkle", "join=0s"), "many packets in an exchange")
+}
