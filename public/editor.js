@@ -1,6 +1,7 @@
 // The editor of the labs whose nodes the visitor writes. boot.js fetches this file when its
 // panel first opens. To run code is to open a link that has it.
 
+import { Transaction } from "@codemirror/state";
 import { EditorView } from "codemirror";
 import { linked, pack, programsIn, withProgram } from "./codelink.js";
 import { encodeCommand } from "./draw/commands.js";
@@ -65,6 +66,7 @@ export class Editor {
     this.wanted = false; // the engine was asked for it
     this.mine = false; // what stands here is the visitor's own
     this.drafts = new Drafts(this.lab);
+    this.sent = false; // the run that opens next has this editor's code, not a pasted link's
     this.fresh = true; // nothing of this lab has stood here yet
     this.showing = false; // the page changes the text, not the visitor
     this.verdict = words.running; // what the run has said of its code so far
@@ -179,8 +181,9 @@ export class Editor {
     this.link = link;
     this.status = null;
     if (!about.file?.endsWith(".js")) return; // a lab without code: the editor keeps its text until the visitor returns
-    const wrong = (notices ?? []).find(lineIn);
-    if (wrong && lab === this.lab) {
+    const wrong = this.sent && lab === this.lab && (notices ?? []).find(lineIn);
+    this.sent = false;
+    if (wrong) {
       this.runs = ""; // the nodes have some other code
       const told = (/** @type {"en" | "zh"} */ lang) => wrong[lang].slice(wrong[lang].search(/line \d+ of|代码第/)) + words.draft[lang];
       this.tell({ en: told("en"), zh: told("zh") }, lineIn(wrong));
@@ -229,7 +232,8 @@ export class Editor {
   /** @param {string} source */
   show(source) {
     this.showing = true;
-    if (source !== this.source) this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert: source } });
+    const annotations = Transaction.addToHistory.of(!this.fresh); // a lab's first text cannot be undone
+    if (source !== this.source) this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert: source }, annotations });
     this.showing = false;
     this.verdict = words.running;
     this.tell(words.running);
@@ -246,7 +250,7 @@ export class Editor {
   }
 
   async run() {
-    this.mine = true;
+    this.mine = this.sent = true;
     this.runs = this.source;
     this.verdict = words.running;
     const packed = await pack(this.runs);

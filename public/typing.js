@@ -22,7 +22,8 @@ const looks = EditorView.theme({
   ".cm-gutters": { background: "var(--ground)", color: "var(--muted)", border: "0" },
   ".cm-activeLine, .cm-activeLineGutter": { background: "color-mix(in srgb, var(--accent) 7%, transparent)" },
   ".cm-cursor": { borderLeftColor: "var(--ink)" },
-  ".cm-tooltip": { background: "var(--ground)" }, // the list of completions
+  ".cm-tooltip, .cm-panels": { background: "var(--ground)", color: "var(--ink)" }, // completions, and the search bar
+  ".cm-textfield, .cm-button, .cm-button:active, .cm-panel [name=close]": { background: "transparent", color: "inherit" },
   "&.cm-focused": { outline: "2px solid var(--accent)", outlineOffset: "-2px" },
   ".cm-selectionBackground, &.cm-focused .cm-selectionBackground": { background: "color-mix(in srgb, var(--accent) 30%, transparent) !important" },
 });

@@ -277,7 +277,9 @@ func TestUndoStaysInItsLab(t *testing.T) {
 	tab.Script(`location.hash = "own/broadcast"`)
 	tab.Wait(code + `.textContent.includes("broadcast")`)
 	tab.Script(code + `.dispatchEvent(new KeyboardEvent("keydown", { key: "z", ctrlKey: true }))`)
-	tab.Wait(`!` + code + `.textContent.includes("echo")`)
+	if text := tab.Script(code + `.textContent`); !strings.Contains(text, "broadcast") {
+		t.Errorf("after Ctrl+Z the editor has %q", text)
+	}
 }
 
 // TestHandingIn: the link has the student's code and no word of the answer that they looked at
