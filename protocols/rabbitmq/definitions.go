@@ -361,12 +361,8 @@ func policyKnows(e amqp.Entry) bool {
 	case "ha-params", "ha-sync-batch-size":
 		return true
 	}
-	for _, a := range queueArguments {
-		if a.name == "x-"+e.Name {
-			return a.set(&settings{}, e.Value) == ""
-		}
-	}
-	return false
+	a := argumentFor(e.Name)
+	return a != nil && a.set(&settings{}, e.Value) == ""
 }
 
 // Arguments are a table as JSON has it.

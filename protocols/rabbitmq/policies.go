@@ -91,11 +91,38 @@ func (p *policy) made(v *vhost) *policyMade {
 	return &policyMade{v.name, p.name, amqp.LongString(p.pattern.String()), p.applyTo, uint64(p.priority), p.definition}
 }
 
-// policyOf is what holds for a queue or an exchange; nil: nothing does.
-func (v *vhost) policyOf(name string, kinds ...string) *policy {
+// policyOf is what holds for a queue of a kind, or with 0 for an exchange; nil: nothing does.
+func (v *vhost) policyOf(name string, kind kinds, applyTo ...string) *policy {
 	for _, p := range v.policies {
-		if slices.Contains(kinds, p.applyTo) && p.pattern.MatchString(name) {
+		if slices.Contains(applyTo, p.applyTo) && p.notFor()&kind == 0 && p.pattern.MatchString(name) {
 			return p
+		}
+	}
+	return nil
+}
+
+// notFor is the kinds of queues that cannot follow one of the policy's entries. They pass the
+// whole policy over, so one for mirrors does not hide another from quorum queues.
+func (p *policy) notFor() (others kinds) {
+	for _, e := range p.definition {
+		switch a := argumentFor(e.Name); {
+		case strings.HasPrefix(e.Name, "ha-"):
+			others |= quorumQueue | streamQueue
+		case e.Name == "queue-version": // RabbitMQ 3.10 lets all queues ignore it
+		case strings.HasPrefix(e.Name, "max-in-memory-"): // and classic queues these
+			others |= streamQueue
+		case a != nil:
+			others |= ^a.of
+		}
+	}
+	return others
+}
+
+// argumentFor is the argument that a policy's entry stands for; nil: none.
+func argumentFor(entry string) *argument {
+	for i := range queueArguments {
+		if a := &queueArguments[i]; strings.TrimPrefix(a.name, "x-") == entry {
+			return a
 		}
 	}
 	return nil
@@ -106,7 +133,7 @@ func (v *vhost) policyOf(name string, kinds ...string) *policy {
 func (x *exchange) alternate(v *vhost) (name string, ok bool) {
 	const argument = "alternate-exchange"
 	if name, ok = x.declared.Get(argument).(string); !ok && len(v.policies) > 0 && x.name != "" {
-		if p := v.policyOf(x.name, "all", "exchanges"); p != nil {
+		if p := v.policyOf(x.name, 0, "all", "exchanges"); p != nil {
 			name, _ = p.definition.Get(argument).(string)
 		}
 	}
@@ -121,7 +148,7 @@ func (b *Broker) govern(q *queue) {
 	if q.isStream() {
 		kind = "streams"
 	}
-	p := q.vhost.policyOf(q.name, "all", "queues", kind)
+	p := q.vhost.policyOf(q.name, queueKinds[q.settings.kind], "all", "queues", kind)
 	if p == nil {
 		return
 	}
@@ -135,8 +162,7 @@ func (s settings) under(definition, declared amqp.Table) settings {
 	both := slices.Clone(declared)
 	for _, e := range definition {
 		name := "x-" + e.Name
-		i := slices.IndexFunc(queueArguments, func(a argument) bool { return a.name == name })
-		if i < 0 || queueArguments[i].of&queueKinds[s.kind] == 0 {
+		if a := argumentFor(e.Name); a == nil || a.of&queueKinds[s.kind] == 0 {
 			continue // it is for other queues
 		}
 		mine, isNumber := amqp.Integer(declared.Get(name))

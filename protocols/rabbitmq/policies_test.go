@@ -2,6 +2,7 @@ package rabbitmq
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"grapevine/protocols/amqp"
@@ -86,5 +87,50 @@ func TestPolicyLimitsIdleQueue(t *testing.T) {
 	}
 	if w.run(1_000_000); len(c.life.Queues("/")) != 0 {
 		t.Error("the queue has not expired")
+	}
+}
+
+// governed is what holds for a new queue under policies with these definitions, by rising priority.
+func governed(t *testing.T, arguments string, definitions ...string) settings {
+	t.Helper()
+	var policies []string
+	for i, d := range definitions {
+		policies = append(policies, fmt.Sprintf(`{"name": "p%d", "pattern": "", "priority": %[1]d, "definition": {%s}}`, i, d))
+	}
+	d, err := ReadDefinitions(fmt.Appendf(nil, `{"queues": [{"name": "q", "durable": true, "arguments": {%s}}], "policies": [%s]}`, arguments, strings.Join(policies, ",")))
+	if err != nil {
+		t.Fatal(err)
+	}
+	b, err := New(0, Config{}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := b.Import(0, d); err != nil {
+		t.Fatal(err)
+	}
+	return b.vhosts["/"].queues["q"].settings
+}
+
+// The values are RabbitMQ 3.10's.
+func TestPolicyForOtherQueuesLetsTheNextHold(t *testing.T) {
+	for entry, holdsFor := range map[string]kinds{
+		`"ha-mode": "all"`:          classicQueue,
+		`"queue-mode": "lazy"`:      classicQueue,
+		`"delivery-limit": 1`:       quorumQueue,
+		`"max-age": "1D"`:           streamQueue,
+		`"message-ttl": 5`:          classicQueue | quorumQueue,
+		`"max-in-memory-length": 1`: classicQueue | quorumQueue,
+		`"queue-version": 2`:        classicQueue | quorumQueue | streamQueue,
+		`"alternate-exchange": "x"`: classicQueue | quorumQueue | streamQueue,
+	} {
+		for name, kind := range queueKinds {
+			want := int64(100)
+			if holdsFor&kind != 0 {
+				want = 200
+			}
+			if s := governed(t, `"x-queue-type": "`+name+`"`, `"max-length-bytes": 100`, `"max-length-bytes": 200, `+entry); s.maxBytes != want {
+				t.Errorf("%s, %s: the limit is %d, expected %d", name, entry, s.maxBytes, want)
+			}
+		}
 	}
 }
