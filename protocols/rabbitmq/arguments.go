@@ -212,15 +212,16 @@ func readSettings(declared amqp.Table) (s settings, bad *badArgument) {
 			return s, &badArgument{a.name, fault, a.name == masterLocator && s.kind == "classic"}
 		}
 	}
-	if s.hasDeadKey && !s.hasDeadExchange {
-		return s, &badArgument{name: "x-dead-letter-routing-key", fault: "needs an x-dead-letter-exchange"}
-	}
 	if s.kind == "quorum" && s.overflow == rejectPublishDLX {
 		s.overflow = dropHead // it knows no such thing, and says nothing
 	}
 	// Otherwise dead letters that nobody takes would keep new messages from being
 	// refused: it is then at most once, as with RabbitMQ.
 	s.atLeastOnce = s.atLeastOnce && s.hasDeadExchange && s.overflow == rejectPublish
+	// This comes last: a policy may give a key alone, and the settings hold all the same.
+	if s.hasDeadKey && !s.hasDeadExchange {
+		return s, &badArgument{name: "x-dead-letter-routing-key", fault: "needs an x-dead-letter-exchange"}
+	}
 	return s, nil
 }
 

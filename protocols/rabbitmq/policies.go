@@ -157,7 +157,7 @@ func (b *Broker) govern(q *queue) {
 }
 
 // under adds what a policy says. Of two limits the lower one counts; of anything
-// else, what the queue was declared with.
+// else, what the queue was declared with, except for a quorum queue's overflow.
 func (s settings) under(definition, declared amqp.Table) settings {
 	both := slices.Clone(declared)
 	for _, e := range definition {
@@ -167,7 +167,7 @@ func (s settings) under(definition, declared amqp.Table) settings {
 		}
 		mine, isNumber := amqp.Integer(declared.Get(name))
 		theirs, _ := amqp.Integer(e.Value)
-		if !declared.Has(name) || isNumber && theirs < mine {
+		if !declared.Has(name) || isNumber && theirs < mine || s.kind == "quorum" && e.Name == "overflow" {
 			both = both.Set(name, e.Value)
 		}
 	}

@@ -134,3 +134,20 @@ func TestPolicyForOtherQueuesLetsTheNextHold(t *testing.T) {
 		}
 	}
 }
+
+// The values are those of RabbitMQ 3.10 and 4.2.
+func TestOverflowUnderPolicy(t *testing.T) {
+	for _, c := range []struct {
+		arguments, definition string
+		want                  overflow
+	}{
+		{`"x-overflow": "drop-head"`, `"overflow": "reject-publish"`, dropHead},
+		{`"x-queue-type": "quorum", "x-overflow": "drop-head"`, `"overflow": "reject-publish"`, rejectPublish},
+		{`"x-queue-type": "quorum", "x-overflow": "reject-publish"`, `"overflow": "drop-head"`, dropHead},
+		{`"x-queue-type": "quorum"`, `"overflow": "reject-publish-dlx", "dead-letter-routing-key": "k"`, dropHead},
+	} {
+		if got := governed(t, c.arguments, c.definition).overflow; got != c.want {
+			t.Errorf("%s under %s: overflow %d, expected %d", c.arguments, c.definition, got, c.want)
+		}
+	}
+}
