@@ -103,7 +103,7 @@ func (m *Member) object(now int64, self *Entry, news State, n *Message) {
 	case news == Alive && n.Addr != self.Addr:
 		m.say(Event{Kind: Refused, Node: n.Node, Addr: n.Addr, Was: Alive, Is: Alive})
 		return
-	case news == Alive && n.Incarnation == self.Incarnation:
+	case news == Alive && n.Incarnation == self.Incarnation && n.Meta == self.Meta:
 		return
 	}
 	m.table.set(m.self, n.Incarnation+1, Alive, now)

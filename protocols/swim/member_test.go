@@ -187,3 +187,22 @@ func game(t testing.TB, draw func(n int) int) (step, finish func()) {
 func TestRandom(t *testing.T) { prototest.PlayRandom(t, 40, 200, game) }
 
 func FuzzGame(f *testing.F) { prototest.PlayFuzzed(f, 300, game) }
+
+// A member that restarts before anybody has missed it has its old incarnation number again.
+func TestRestartWithOtherMeta(t *testing.T) {
+	w := newWorld(t, 3, 1, nil)
+	w.members, w.wakes, w.addrs = append(w.members, nil), append(w.wakes, 0), append(w.addrs, addrOf(3))
+	for _, meta := range []Bytes{"shop", "warehouse"} {
+		c := DefaultConfig(nameOf(3), addrOf(3))
+		c.Meta = meta
+		w.members[3], w.wakes[3] = New(w.Now, c), 0
+		w.members[3].Join(w.Now, addrOf(0))
+		w.settle(3)
+		w.Run(w.Now + 20*second)
+		for i, m := range w.members {
+			if got := m.Of(nameOf(3)).Meta; got != meta {
+				t.Errorf("%d takes it for a %s, and it is a %s", i, got, meta)
+			}
+		}
+	}
+}
