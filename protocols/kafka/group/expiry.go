@@ -6,7 +6,8 @@ import "github.com/twmb/franz-go/pkg/kerr"
 // of groups without members, OffsetRetainMicros after the last member left or
 // the last commit, whichever was later; offsets of topics that a consumer group
 // does not subscribe to any more, as long after their commit; and groups of
-// which nothing is left. Offsets that an open transaction will replace stay.
+// which nothing is left. Offsets that an open transaction or a commit on its way
+// will replace stay.
 func (c *Coordinator) expire(now int64, p *partition) {
 	wall := c.config.Wall(now)
 	for _, g := range p.groups {
@@ -42,7 +43,7 @@ func (g *group) expired(wall, retainMillis int64) []position {
 			since = max(since, g.since)
 		}
 		switch {
-		case !committed || g.unstable[at] > 0,
+		case !committed || g.undecided(at),
 			o.expires >= 0 && wall < o.expires,
 			o.expires < 0 && wall-since < retainMillis,
 			subscribed != nil && subscribed(at.topic):

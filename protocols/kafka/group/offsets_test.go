@@ -370,3 +370,21 @@ func TestWhatAdministratorsSee(t *testing.T) {
 		t.Fatalf("in a rebalance: %+v", g)
 	}
 }
+
+// A tombstone behind a commit that is on its way would delete the new offset with the old.
+func TestExpirySparesACommitOnItsWay(t *testing.T) {
+	w := newWorld(t, Config{OffsetRetainMicros: 5 * second, ExpiryIntervalMicros: 10 * second})
+	ask[*kmsg.OffsetCommitResponse](w, commitReq(-1, "", 1))
+	w.Wait(9 * second)
+	w.Hold = true
+	token := w.Send(commitReq(-1, "", 42))
+	w.Wait(2 * second)
+	for w.C.outbox.Writes() > 0 {
+		w.Land()
+		w.Drain()
+	}
+	expect(t, "the commit", got[*kmsg.OffsetCommitResponse](w, token).Topics[0].Partitions[0].ErrorCode, nil)
+	if now, later := committed(w, false).Offset, committed(w.reload(), false).Offset; now != 42 || later != 42 {
+		t.Errorf("42 was committed: the offset is %d, and %d at the next coordinator", now, later)
+	}
+}
