@@ -113,3 +113,22 @@ func TestWhyAConsumerStaysWithADeposedLeader(t *testing.T) {
 	wantCause(t, idle(midst(t, &Replicas, "clean", 9500, pause)), stays+"broker/0 is paused", "committed")
 	wantCause(t, idle(midst(t, &Replicas, "clean", 12000, pause)), "waits for more", "broker/0")
 }
+
+// The controller knows of a paused leader's successor before the successor does: the run goes on until then.
+func TestARunWaitsForTheSuccessor(t *testing.T) {
+	run := lab.Run{Lab: &Replicas, Version: 11, Seed: 3, Settings: lab.Settings("records", "4", "delay", "300ms"), Scripted: true,
+		Script: []lab.Action{{At: 30 * sim.Second, Do: "pause broker/0"}}}
+	if run.Repeats() {
+		t.Error("older links get no notice")
+	}
+	p, faults, err := lab.Open(run)
+	if err != nil || len(faults) > 0 {
+		t.Fatal(err, faults)
+	}
+	p.Advance(200*sim.Second, 1<<30)
+	for _, s := range p.Checks() {
+		if !s.Check.Holds() {
+			t.Errorf("%s: %s", s.Check.Name, s.Detail.En)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"grapevine/protocols/kafka/broker"
+	"grapevine/protocols/kafka/meta"
 	"grapevine/wasm/lab"
 )
 
@@ -34,18 +35,25 @@ func (w *cluster) led(topic string, part int32) bool {
 // deposed says whether the controller has taken a partition's lead from a broker. One that is
 // paused or cut off still takes itself for the leader then.
 func (w *cluster) deposed(leader *brokerNode, state *broker.PartitionState) bool {
+	_, deposed := w.successor(leader, state)
+	return deposed
+}
+
+// successor is the broker that was last elected in the place of a deposed one, or meta.NoLeader.
+func (w *cluster) successor(leader *brokerNode, state *broker.PartitionState) (member int32, deposed bool) {
+	member, epoch := meta.NoLeader, state.LeaderEpoch
 	for i := range w.plan.brokers {
 		b := w.brokers.Member(i)
 		if b == nil || b.broker == nil || w.down(b) || lab.Reaches(w.net, w.brokerID(i), w.brokerID(leader.member)) {
 			continue
 		}
 		if t := b.broker.Image().Topic(state.Topic); t != nil && int(state.Part) < len(t.Partitions) {
-			if p := &t.Partitions[state.Part]; p.LeaderEpoch > state.LeaderEpoch && int(p.Leader) != leader.member {
-				return true
+			if p := &t.Partitions[state.Part]; p.LeaderEpoch > epoch && int(p.Leader) != leader.member {
+				member, epoch = p.Leader, p.LeaderEpoch
 			}
 		}
 	}
-	return false
+	return member, epoch > state.LeaderEpoch
 }
 
 // allLed says whether every partition has a leader.
@@ -59,10 +67,20 @@ func (w *cluster) allLed() bool {
 			if b == nil {
 				return false
 			}
-			if w.plan.losses && w.net.Paused(w.brokerID(b.member)) && !w.deposed(b, &state) { // another may yet be elected
+			if w.plan.losses && w.awaitsSuccessor(b, &state) {
 				return false
 			}
 		}
 	}
 	return true
+}
+
+// awaitsSuccessor says whether another may yet be elected for a paused leader, or one that runs
+// is elected and has not heard of it.
+func (w *cluster) awaitsSuccessor(leader *brokerNode, state *broker.PartitionState) bool {
+	next, deposed := w.successor(leader, state)
+	if !deposed {
+		return w.net.Paused(w.brokerID(leader.member))
+	}
+	return next != meta.NoLeader && w.net.Up(w.brokerID(int(next))) && !w.net.Paused(w.brokerID(int(next)))
 }

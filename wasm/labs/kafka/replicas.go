@@ -11,7 +11,7 @@ import (
 
 // Replicas is the lab queue/kafka-replicas.
 var Replicas = lab.Lab{
-	ID: "queue/kafka-replicas", Version: 11, SameSince: 1, Older: oneOwnReplica,
+	ID: "queue/kafka-replicas", Version: 12, SameSince: 1, Older: oneOwnReplica,
 	Corrections: []lab.Correction{
 		{Version: 3, Touches: correctedCluster},
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -44,6 +44,10 @@ var Replicas = lab.Lab{
 		{Version: 9, Touches: readsInstead},
 		{Version: 10, Touches: reorderedCluster},
 		{Version: 11, Touches: leavesUnopened},
+		// The run ended before the successor of a deposed leader had heard of its election.
+		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
+			return lostForGood(script, 0, "cut", "pause") && (len(script) > 1 || beyond(lab.Physics(v), nearBrokers) > 0)
+		}},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
