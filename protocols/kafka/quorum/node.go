@@ -23,6 +23,7 @@ const (
 	never        = math.MaxInt64
 
 	maxBatchBytes = 8 << 20 // what is decided at once
+	maxDoublings  = 4       // of the time that a candidate waits
 )
 
 // Config is what a Node is told when it starts. What is left at 0 has Kafka's
@@ -82,6 +83,7 @@ type Node struct {
 	lead       leading
 	successors []int32 // whom a leader that resigned recommends
 	asked      uint64  // the ID of the last Request
+	unanswered int     // our candidacies since the last leader that ran out though nobody had refused
 
 	highWatermark int64
 	delivered     int64 // what Committed has handed out ends here
@@ -251,6 +253,9 @@ func (n *Node) become(m move, epoch, leader int32) bool {
 		n.epoch, n.voted = epoch, nobody
 	}
 	n.state, n.leader, n.fetched = to, leader, false
+	if leader != nobody {
+		n.unanswered = 0
+	}
 	n.restartTimer()
 	for i := range waiting {
 		n.answerFetch(&waiting[i]) // no leader any more
@@ -270,7 +275,20 @@ func (n *Node) restartTimer() {
 	case n.state == Follower:
 		n.timer = n.now + n.c.FetchMicros
 	case n.state != Leader:
-		n.timer = n.now + n.c.ElectionMicros + int64(n.c.Rand()%uint64(n.c.ElectionMicros))
+		wait := n.c.ElectionMicros
+		if n.state == Candidate {
+			wait <<= min(max(n.unanswered-1, 0), maxDoublings)
+		}
+		n.timer = n.now + wait + int64(n.c.Rand()%uint64(wait))
+	}
+	n.allowForDisk()
+}
+
+// allowForDisk keeps a state's time from running out before a slow disk has let its events
+// out: nobody could have answered, and the next state would only give the disk more to write.
+func (n *Node) allowForDisk() {
+	if n.diskAt-n.now > n.c.ElectionMicros {
+		n.timer = max(n.timer, n.diskAt+n.c.FetchMicros)
 	}
 }
 
@@ -282,6 +300,9 @@ func (n *Node) timeOut() {
 	case n.state == Leader:
 		n.Resign(n.now)
 	default:
+		if n.state == Candidate && !slices.ContainsFunc(n.peers, func(p peer) bool { return p.rejected }) {
+			n.unanswered++
+		}
 		n.become(timeOut, n.epoch, nobody)
 		n.beginAsking()
 	}

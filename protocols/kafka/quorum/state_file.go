@@ -36,6 +36,7 @@ func (n *Node) save() {
 	}
 	n.diskAt = max(n.diskAt, at)
 	n.renameAt = n.diskAt
+	n.allowForDisk()
 	// What waits for the state before this one waits for this one: the file
 	// that held the former is gone.
 	for i := range n.held {

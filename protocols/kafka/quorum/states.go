@@ -23,6 +23,11 @@ package quorum
 // not fetched for one and a half fetch timeouts resigns: others may have
 // elected another, and it could not commit anything anyway.
 //
+// Elections allow for slow disks. A state's time does not run out while the node's own
+// slow disk holds its requests back. A candidate that has twice run out of time
+// without a refusal waits twice as long each further time: a voter's disk may be
+// slow. That is not in the KIPs.
+//
 // Observers move by the same table, but never time out to Prospective: without
 // a leader they ask any voter, by Fetch, who leads.
 

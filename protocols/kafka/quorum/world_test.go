@@ -20,13 +20,15 @@ type disk struct {
 	*log.Memory
 	syncMicros int64
 	syncs      map[string][]syncing
+	busyUntil  int64 // one sync waits for the other
 }
 
 type syncing struct{ at, size int64 }
 
 func (d *disk) Sync(now int64, file string) (int64, error) {
 	size, _ := d.Size(file)
-	at := now + d.syncMicros
+	at := max(now, d.busyUntil) + d.syncMicros
+	d.busyUntil = at
 	d.syncs[file] = append(d.syncs[file], syncing{at, size})
 	return at, nil
 }
@@ -65,7 +67,7 @@ func (d *disk) crash(now int64, luck *prototest.Rand) {
 		d.Put(file, b[:safe])
 		safeNow[file] = []syncing{{now, safe}}
 	}
-	d.syncs = safeNow
+	d.syncs, d.busyUntil = safeNow, now
 }
 
 // world is a quorum on a network with faults, whose claims are checked as they
@@ -108,7 +110,7 @@ type question struct {
 func newWorld(t *testing.T, seed uint64, voters, observers int) *world {
 	w := &world{t: t, luck: prototest.NewRand(seed), asked: map[uint64]question{}, cut: map[[2]int32]bool{}, leaders: map[int32]int32{}, voters: voters}
 	for i := range voters + observers {
-		m := &member{id: int32(i + 1), disk: &disk{log.NewMemory(), int64(w.luck.Below(20_000)), map[string][]syncing{}}}
+		m := &member{id: int32(i + 1), disk: &disk{log.NewMemory(), int64(w.luck.Below(20_000)), map[string][]syncing{}, 0}}
 		w.nodes = append(w.nodes, m)
 	}
 	for _, m := range w.nodes {

@@ -199,6 +199,13 @@ func readsInstead(v lab.Values, script []lab.Action) bool {
 	return (v.Bool("unclean") || !v.Bool("sync")) && !spared
 }
 
+// slowVotes reports whether controllers may have given elections up while the votes were still on
+// their way to a disk, or through the network.
+func slowVotes(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	return v.Int("brokers") > 1 && (link.Loss > 0 || lab.Mentions("slow ")(v, script) || lab.Mentions("lose ")(v, script))
+}
+
 // lostForGood reports whether a script does one of these to brokers, from an instant on, and never undoes it.
 func lostForGood(script []lab.Action, from sim.Time, verbs ...string) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {

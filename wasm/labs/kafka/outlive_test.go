@@ -87,3 +87,22 @@ func TestWhichRunsCrashAfterATruncation(t *testing.T) {
 		}
 	}
 }
+
+// Two controllers of three elect one of them, also where a button has slowed their disks down.
+func TestSlowControllersOutliveTheirLeader(t *testing.T) {
+	for _, who := range []string{"broker/1", "broker"} {
+		run := lab.Run{Lab: &Replicas, Version: 11, Seed: 1, Scripted: true,
+			Script: []lab.Action{{At: 5 * sim.Second, Do: "slow disk " + who + " 50x"}, {At: 8 * sim.Second, Do: "crash broker/0"}}}
+		if run.Repeats() {
+			t.Errorf("%s: older links get no notice", who)
+		}
+		p, faults, err := lab.Open(run)
+		if err != nil || len(faults) > 0 {
+			t.Fatal(err, faults)
+		}
+		p.Advance(60*sim.Second, 1<<30)
+		if !p.World.Net.Finished() {
+			t.Errorf("%s: records or partitions still wait after a minute", who)
+		}
+	}
+}

@@ -12,7 +12,7 @@ const raceDelay = sim.Millisecond
 
 // Disk is the lab queue/kafka-disk.
 var Disk = lab.Lab{
-	ID: "queue/kafka-disk", Version: 9, SameSince: 1,
+	ID: "queue/kafka-disk", Version: 10, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A rate counted the first batch, without its time.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("batch") > 1 }},
@@ -39,6 +39,10 @@ var Disk = lab.Lab{
 			return Reordered(v, script) || lab.Physics(v).Reorder > fewReordered && votersApart(v) > 0
 		}},
 		{Version: 9, Touches: func(v lab.Values, script []lab.Action) bool { return v.Int("brokers") > 1 && leavesUnopened(v, script) }},
+		// Here the disks are busy enough to hold up any election after the first.
+		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
+			return slowVotes(v, script) || v.Int("brokers") > 1 && lab.Mentions("broker")(v, script)
+		}},
 	},
 	Title: lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},
 	Claim: lab.Text{

@@ -44,6 +44,10 @@ var Replicas = lab.Lab{
 		{Version: 9, Touches: readsInstead},
 		{Version: 10, Touches: reorderedCluster},
 		{Version: 11, Touches: leavesUnopened},
+		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
+			random := v.Choice("faults") == "random" && v.Int("brokers") > 1
+			return random || slowVotes(v, script) && !lab.IsRun(v, script, leaderAlone, aheadAndGone)
+		}},
 		// The run ended before the successor of a deposed leader had heard of its election.
 		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
 			return lostForGood(script, 0, "cut", "pause") && (len(script) > 1 || beyond(lab.Physics(v), nearBrokers) > 0)

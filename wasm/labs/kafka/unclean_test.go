@@ -38,8 +38,10 @@ func TestWhyARecordIsReadTwiceAndIsInTheLogOnce(t *testing.T) {
 }
 
 func TestWhichRunsMayReadInThePlaceOfLostRecords(t *testing.T) {
+	upTo11 := Replicas // version 12 has changed other runs
+	upTo11.Corrections = slices.DeleteFunc(slices.Clone(Replicas.Corrections), func(c lab.Correction) bool { return c.Version > 11 })
 	for _, p := range Replicas.Presets {
-		run := lab.Run{Lab: &Replicas, Version: 8, Settings: p.Settings, Script: p.Script}
+		run := lab.Run{Lab: &upTo11, Version: 8, Settings: p.Settings, Script: p.Script}
 		if !run.Repeats() {
 			t.Errorf("%s: a notice is given", p.ID)
 		}
