@@ -37,6 +37,9 @@ var errNobody = lab.Say("no broker serves anybody now: wait a moment, or restart
 // importFile turns a file into an action that makes what it has.
 func (w *world) importFile(file []byte) (do string, err error) {
 	d, err := rabbitmq.ReadDefinitions(file)
+	if err == nil {
+		err = d.Validate()
+	}
 	if err != nil {
 		return "", explained(err)
 	}

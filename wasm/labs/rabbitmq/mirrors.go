@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 21, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 22, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -106,6 +106,8 @@ var Mirrors = lab.Lab{
 		{Version: 20, Touches: lab.Mentions("message-ttl")},
 		// A member of a quorum queue that was sent a snapshot threw away the entries behind it.
 		{Version: 21, Touches: compactsLog},
+		// An imported policy held for queues of other kinds, and did not go before a quorum queue's x-overflow.
+		{Version: 22, Touches: lab.Mentions("policies")},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -137,9 +137,9 @@ func TestARunWaitsForConsumersThatAreSlowToSubscribe(t *testing.T) {
 
 // A new leader takes what was kept for it at once, and a full queue throws its oldest messages away for that.
 func TestDroppedAtTakeoverIsNotLost(t *testing.T) {
-	const limit = `{"policies":[{"name":"p","pattern":"orders","definition":{"ha-mode":"all","max-length":5}}]}`
 	const want = "the broker had confirmed #0 … #10 and then threw them away, as the queue was full: 11 of 16 messages"
-	for _, queue := range []string{"mirrored", "quorum"} {
+	for queue, mirrors := range map[string]string{"mirrored": `"ha-mode":"all",`, "quorum": ""} {
+		limit := `{"policies":[{"name":"p","pattern":"orders","definition":{` + mirrors + `"max-length":5}}]}`
 		for _, at := range []string{"1s", "3s"} {
 			p := opened(t, &Mirrors, "queue="+queue, at+" send broker/1 import "+limit+"; 2400ms crash broker/0")
 			playTo(p, sim.Forever)
