@@ -64,7 +64,8 @@ type journal struct {
 type confirmation struct {
 	queue *queue // nil: nobody waits
 	id    uint64
-	to    ref // who hears of it if only the disk was waited for, by this number
+	term  uint64 // of that entry, in a quorum queue's log
+	to    ref    // who hears of it if only the disk was waited for, by this number
 	seq   uint64
 	then  func() // what waits for a change or a vote, and not for an entry
 }
@@ -226,7 +227,7 @@ func (b *Broker) synced(now int64) {
 			c.then()
 		case c.queue == nil || b.queues[c.queue.number] != c.queue || c.queue.process == nil:
 		case c.queue.quorum != nil:
-			c.queue.quorum.node.Stored(now, c.id)
+			c.queue.quorum.node.Synced(now, c.id, c.term)
 			c.queue.quorum.settle(now)
 		case c.queue.isQuorum(): // its member has left
 		case b.unheard != nil:

@@ -208,8 +208,9 @@ func (m *quorum) restore(now int64, snapshot []byte) {
 // save writes the log down from an index on, with the term and the vote.
 func (m *quorum) save(now int64, from uint64) {
 	b, s := m.broker, &m.node.Saved
+	last, term := s.Last()
 	if b.disk == nil {
-		m.node.Stored(now, s.Index+uint64(len(s.Log)))
+		m.node.Stored(now, last)
 		m.settle(now)
 		return
 	}
@@ -218,7 +219,7 @@ func (m *quorum) save(now int64, from uint64) {
 	b.journal.record(now, &quorumLogged{m.queue.number, s.Term, uint16(s.Vote + 1), from, packed})
 	b.journal.live += int64(len(packed))
 	m.bytes += int64(len(packed))
-	b.journal.waiting = append(b.journal.waiting, confirmation{queue: m.queue, id: s.Index + uint64(len(s.Log))})
+	b.journal.waiting = append(b.journal.waiting, confirmation{queue: m.queue, id: last, term: term})
 }
 
 // compact replaces a long log by what it has come to.

@@ -12,7 +12,7 @@
 //  3. Give Receive what Send has brought from other members, in order.
 //  4. After each call take all out of Poll: messages to send, what is to be written
 //     down, and what was decided. Hold a message back if it AwaitsDisk.
-//  5. Say Stored when the disk has what it was given, up to an index.
+//  5. Note Last when you write, and give it to Synced when the disk has all that.
 //  6. Call Tick when the Deadline is due. Time is in microseconds.
 //  7. Now and then, give Compact what the log so far has come to.
 //

@@ -6,33 +6,6 @@ import (
 	"slices"
 )
 
-// Entry is an entry of the log.
-type Entry struct {
-	Term uint64
-	Data []byte // nil: it only shows that a majority follows, as when a leader begins
-}
-
-// Saved is what a member's disk has to keep.
-type Saved struct {
-	Term uint64
-	Vote int // for whom in that term; -1: nobody
-	// Snapshot is what the log came to up to Index, whose entry had the term
-	// SnapshotTerm; Log is what follows.
-	Snapshot            []byte
-	Index, SnapshotTerm uint64
-	Log                 []Entry
-}
-
-// TakeSnapshot puts a snapshot in the place of the log up to index, whose entry has that term. If the log
-// has this entry, those that follow it stay: a majority may count on them (Raft, figure 13).
-func (s *Saved) TakeSnapshot(snapshot []byte, index, term uint64) {
-	var rest []Entry
-	if has, ok := s.termAt(index); ok && has == term {
-		rest = append(rest, s.Log[index-s.Index:]...)
-	}
-	s.Snapshot, s.Index, s.SnapshotTerm, s.Log = snapshot, index, term, rest
-}
-
 // Role is what a member does.
 type Role uint8
 
@@ -150,24 +123,6 @@ func (n *Node) Poll() (Event, bool) {
 	n.events[n.polled] = Event{}
 	n.polled++
 	return e, true
-}
-
-func (s *Saved) last() uint64 { return s.Index + uint64(len(s.Log)) }
-
-// termAt is the term of an entry; ok is false if the log has it not, or not any more.
-func (s *Saved) termAt(index uint64) (term uint64, ok bool) {
-	switch {
-	case index == s.Index:
-		return s.SnapshotTerm, true
-	case index < s.Index || index > s.last():
-		return 0, false
-	}
-	return s.Log[index-s.Index-1].Term, true
-}
-
-func (n *Node) lastTerm() uint64 {
-	term, _ := n.termAt(n.last())
-	return term
 }
 
 func (n *Node) majority() int { return len(n.members)/2 + 1 }
@@ -301,7 +256,17 @@ func (n *Node) Propose(data []byte) (index uint64, ok bool) {
 	return n.last(), true
 }
 
-// Stored says that the disk has the log up to an index, with the vote and the term.
+// Synced says that the disk has the log as it was when Last gave this index and term.
+func (n *Node) Synced(now int64, index, term uint64) {
+	if has, _ := n.termAt(index); has != term {
+		// Those entries were replaced since. What is decided has its majority without this disk.
+		index = min(index, n.commit)
+	}
+	n.Stored(now, index)
+}
+
+// Stored says that the disk has the log as it is now, up to an index, with the vote and the term.
+// A caller that goes on while its disk writes says Synced instead.
 func (n *Node) Stored(now int64, index uint64) {
 	n.now = now
 	n.stored = max(n.stored, min(index, n.last()))
@@ -414,11 +379,16 @@ func (n *Node) Receive(now int64, from int, m *Message) {
 
 // judge gives a vote, or not.
 func (n *Node) judge(from int, m *Message) {
-	newer := cmp.Or(cmp.Compare(m.EntryTerm, n.lastTerm()), cmp.Compare(m.Index, n.last())) >= 0
-	ok := newer
+	ahead := cmp.Or(cmp.Compare(m.EntryTerm, n.lastTerm()), cmp.Compare(m.Index, n.last()))
+	ok := ahead >= 0
 	if m.Preliminary {
 		if from == n.leader {
 			n.follow(n.Term, -1) // it was deposed: without heart-beats nothing else would tell
+		}
+		if n.leader < 0 && ahead > 0 && m.Term <= n.Term {
+			// It has the newer log and this member the newer term: neither can win until it has heard of that term.
+			n.send(from, &Message{Kind: Voted, Term: n.Term})
+			return
 		}
 		ok = ok && m.Term > n.Term && n.leader < 0
 	} else if ok = ok && m.Term == n.Term && (n.Vote < 0 || n.Vote == from) && n.role == Follower; ok {
