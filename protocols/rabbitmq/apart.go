@@ -29,9 +29,18 @@ func (b *Broker) meetApart(l *link) {
 	l.apart = true
 	b.eachQuorum(func(m *quorum) {
 		if m.leads {
-			m.proof = m.proposeBytes(nil)
+			m.prove()
 		}
 	})
+}
+
+// findApart is for a node that has joined one side: the other said hello before, and does not again.
+func (b *Broker) findApart() {
+	for node := range b.nodes {
+		if l := b.linkTo(node); l != nil && b.config.Partitions == Ignore && b.isOtherSide(node) {
+			b.meetApart(l)
+		}
+	}
 }
 
 // formsApart says whether a new quorum queue is made at all sides, because each node is a side of its
@@ -84,7 +93,12 @@ func (b *Broker) loseApart(now int64, node int) {
 
 // reachesLeader says whether a queue's leader listens to this node's channels.
 func (b *Broker) reachesLeader(q *queue) bool {
-	return b.running.has(q.leader) || q.across != nil && q.across == b.linkTo(q.leader)
+	return b.running.has(q.leader) || b.isLedApart(q)
+}
+
+// isLedApart says whether a queue's leader has told of itself from the other side, by a link that still stands.
+func (b *Broker) isLedApart(q *queue) bool {
+	return q.across != nil && q.across == b.linkTo(q.leader)
 }
 
 // version is how many changes the other end must have made before it takes a command: 0 if it is

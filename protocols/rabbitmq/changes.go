@@ -106,6 +106,8 @@ func (m *queueMade) apply(b *Broker, now int64) {
 		b.lastQueue = max(b.lastQueue, q.number)
 	} else if q.number != m.Number {
 		return // somebody else was first
+	} else if b.isLedApart(q) {
+		return // who briefs this node may not have heard of that leader, which says so only once
 	}
 	q.leader, q.synced, q.mirrors = int(m.Leader), nodeSet(m.Synced), nil
 	for _, node := range []byte(m.Mirrors) {

@@ -301,6 +301,7 @@ func (b *Broker) begin(now int64) {
 	b.standing, b.nodes[b.self].joined = running, b.version
 	b.tell(Event{Kind: Running, Node: b.self})
 	b.announce()
+	b.findApart()
 	b.followAll()
 	for _, number := range sorted(b.queues) {
 		if q := b.queues[number]; q.isQuorum() {

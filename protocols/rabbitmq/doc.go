@@ -73,4 +73,8 @@
 // acknowledgement, and moving messages to the disk when memory is short: all are in memory
 // as well. Nor is a message sent again to a stream's next leader: it is refused, and lost
 // if nobody waits for a confirm.
+//
+// Nodes do not wait for their disks when a queue is declared, a node comes or goes, or a mirror is
+// synchronised. If all nodes of a queue stop before the disks have caught up, a new queue may be
+// gone, and a mirrored one may begin from a copy that lacks confirmed messages.
 package rabbitmq

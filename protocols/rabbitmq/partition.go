@@ -31,10 +31,16 @@ func (b *Broker) pause(now int64) {
 	b.announce()
 }
 
-// checkPartition looks whether a node that runs has gone on without this one.
+// isOtherSide says whether a node that runs has gone on without this one.
+func (b *Broker) isOtherSide(node int) bool {
+	says := &b.nodes[node].says
+	return standing(says.Standing) == running && !b.running.has(node) && !nodeSet(says.Running).has(b.self)
+}
+
+// checkPartition does what Partitions asks for, if a node is of another side.
 func (b *Broker) checkPartition(now int64, node int) {
 	says := &b.nodes[node].says
-	if standing(says.Standing) != running || b.running.has(node) || nodeSet(says.Running).has(b.self) {
+	if !b.isOtherSide(node) {
 		return
 	}
 	b.tell(Event{Kind: Partitioned, Node: node})

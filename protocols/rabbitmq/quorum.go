@@ -69,6 +69,24 @@ func (m *queueLed) apply(b *Broker, now int64) {
 		q.process.leaveAll(now, func(r ref) bool { return b.running.has(r.node) }) // it may be told twice
 	}
 	b.ledBy(now, q, int(m.Node), nil)
+	if here != nil && here.isPassedOver() {
+		here.prove()
+	}
+}
+
+// isPassedOver says whether channels have turned to another member since they heard that this one
+// leads. Either it is deposed and does not know yet, or a former leader's word was long on its way.
+func (m *quorum) isPassedOver() bool {
+	return m.leads && m.known != math.MaxUint64 && m.queue.leader != m.broker.self
+}
+
+// prove finds out whether a majority still follows. If so, all who do not know it hear who leads.
+func (m *quorum) prove() { m.proof = m.proposeBytes(nil) }
+
+// announce has the channels of all nodes that run with this one turn to it.
+func (m *quorum) announce(now int64) {
+	m.known = math.MaxUint64
+	m.broker.change(now, &queueLed{m.queue.number, uint8(m.broker.self)}, nil)
 }
 
 // comesAgain says whether a command to a quorum queue's leader is from before its channel knew of
@@ -279,6 +297,9 @@ func (m *quorum) decided(now int64, e *raft.Event) {
 		}
 		if m.leads && e.Index >= m.proof {
 			m.tellApart()
+			if m.isPassedOver() {
+				m.announce(now)
+			}
 		}
 		if e.Index == m.stalled {
 			m.stalled = 0
@@ -311,14 +332,14 @@ func (m *quorum) decided(now int64, e *raft.Event) {
 // lead makes the member's process that of the queue. What others had comes back, and
 // dead letters that have not arrived are sent again.
 func (m *quorum) lead(now int64) {
-	m.leads, m.known = true, math.MaxUint64
+	m.leads = true
 	p := m.queue.process
 	p.leading, p.used = true, now
 	m.broker.processes = append(m.broker.processes, p)
 	p.leaveAll(now, func(ref) bool { return true })
 	p.sendAgain(machine.Never)
 	m.soon(p.deadline())
-	m.broker.change(now, &queueLed{m.queue.number, uint8(m.broker.self)}, nil)
+	m.announce(now)
 }
 
 // The process's host: what happens to entries goes into the log.

@@ -24,8 +24,6 @@ func TestStorm(t *testing.T) { prototest.PlayRandom(t, *storms, stormSteps, newS
 
 // Storms of five nodes that once failed. Other timings in the cluster make other stories of them.
 func TestFormerStorms(t *testing.T) {
-	defer func(was int) { *stormNodes = was }(*stormNodes)
-	*stormNodes = 5
 	for _, c := range []struct {
 		seed uint64
 		name string
@@ -45,14 +43,18 @@ func TestFormerStorms(t *testing.T) {
 		{10488, "two senior nodes are shut down in a row"},
 		{11333, "both sides of a partition make a quorum queue of one name"},
 	} {
-		t.Run(c.name, func(t *testing.T) {
-			step, finish := newStorm(t, prototest.NewRand(c.seed).Below)
-			for range stormSteps {
-				step()
-			}
-			finish()
-		})
+		t.Run(c.name, func(t *testing.T) { playStorm(t, newStorm, 5, c.seed) })
 	}
+}
+
+func playStorm(t *testing.T, storm prototest.Game, nodes int, seed uint64) {
+	defer func(was int) { *stormNodes = was }(*stormNodes)
+	*stormNodes = nodes
+	step, finish := storm(t, prototest.NewRand(seed).Below)
+	for range stormSteps {
+		step()
+	}
+	finish()
 }
 
 const stormSteps = 120
@@ -67,6 +69,7 @@ type storm struct {
 	names   []string // of queues; their first letter is their kind: classic, quorum, transient
 	count   int
 	stirred bool // a node has found something out
+	slow    bool // disks may be far behind their nodes: doc.go says what that can cost
 
 	declared  map[string]bool
 	confirmed map[string]string // a message's queue
@@ -86,6 +89,11 @@ type user struct {
 }
 
 func newStorm(t testing.TB, draw func(int) int) (step, finish func()) {
+	s := beginStorm(t, draw)
+	return s.step, s.finish
+}
+
+func beginStorm(t testing.TB, draw func(int) int) *storm {
 	s := &storm{t: t, draw: draw, cuts: draw(2) == 0, rate: 6 + draw(20), names: []string{"c", "q"},
 		declared: map[string]bool{}, confirmed: map[string]string{}, consumed: map[string]bool{}, unmarked: map[string]bool{}, forfeit: map[string]bool{}}
 	config := Config{TickMicros: 2_000_000, Guests: draw(2) == 0, Partitions: Partitions(draw(3)),
@@ -101,7 +109,7 @@ func newStorm(t testing.TB, draw func(int) int) (step, finish func()) {
 		s.ask(s.connect(draw(*stormNodes)), declaration(name))
 		s.wait(200_000)
 	}
-	return s.step, s.finish
+	return s
 }
 
 func declaration(name string) *amqp.QueueDeclare {
@@ -255,11 +263,15 @@ func (s *storm) act() {
 	case what < 10:
 		u.acknowledge()
 	default:
-		s.log("%d/%d publishes %s to %s", node, u.conn&0xFFFF, number, name)
-		u.sent = append(u.sent, [2]string{name, number})
-		p := amqp.Properties{DeliveryMode: amqp.Persistent}
-		u.write(amqp.AppendMessage(nil, 1, &amqp.BasicPublish{RoutingKey: name, Mandatory: true}, &amqp.Message{Properties: p.Encode(), Body: []byte(number)}, 0))
+		s.publish(u, name, number)
 	}
+}
+
+func (s *storm) publish(u *user, queue, body string) {
+	s.log("%d/%d publishes %s to %s", u.node.number, u.conn&0xFFFF, body, queue)
+	u.sent = append(u.sent, [2]string{queue, body})
+	p := amqp.Properties{DeliveryMode: amqp.Persistent}
+	u.write(amqp.AppendMessage(nil, 1, &amqp.BasicPublish{RoutingKey: queue, Mandatory: true}, &amqp.Message{Properties: p.Encode(), Body: []byte(body)}, 0))
 }
 
 func (u *user) acknowledge() {
@@ -444,7 +456,8 @@ func (s *storm) checkCopies() {
 func (s *storm) checkKept() {
 	for _, name := range s.names {
 		// What is declared during a partition may go with its side.
-		unsure := s.divided() && len(name) > 1
+		forgetful := s.divided() || s.slow
+		unsure := forgetful && len(name) > 1
 		if name[0] == 't' || !s.declared[name] || unsure && s.w.nodes[0].broker.vhosts["/"].queues[name] == nil {
 			continue
 		}
@@ -454,7 +467,7 @@ func (s *storm) checkKept() {
 				return
 			}
 		}
-		if unsure || name[0] == 'c' && (s.divided() || s.forfeit[name]) {
+		if unsure || name[0] == 'c' && (forgetful || s.forfeit[name]) {
 			continue
 		}
 		has := map[string]bool{}

@@ -82,8 +82,16 @@ func briefsAgain(v lab.Values, script []lab.Action) bool {
 // compactsLog says whether a quorum queue may make a snapshot, which it does from 4,096 entries on.
 // A message makes three, and two more whenever it comes back.
 func compactsLog(v lab.Values, script []lab.Action) bool {
-	hasQuorum := v.Choice("queue") == "quorum" || lab.Mentions("quorum")(v, script)
-	return hasQuorum && v.Int("producers")*v.Int("messages") > 400
+	return hasQuorum(v, script) && v.Int("producers")*v.Int("messages") > 400
+}
+
+func hasQuorum(v lab.Values, script []lab.Action) bool {
+	return v.Choice("queue") == "quorum" || importsQuorum(v, script)
+}
+
+// electsInTrouble says whether a quorum queue's members may differ in their logs when they elect a leader.
+func electsInTrouble(v lab.Values, script []lab.Action) bool {
+	return hasQuorum(v, script) && !lab.IsRun(v, script, quorumHalves, splits) && !lab.IsRun(v, script, lab.Settings("queue", "quorum"), nil)
 }
 
 // isUneven says whether some packets take longer than others.

@@ -108,6 +108,8 @@ var Mirrors = lab.Lab{
 		{Version: 21, Touches: compactsLog},
 		// An imported policy held for queues of other kinds, and did not go before a quorum queue's x-overflow.
 		{Version: 22, Touches: lab.Mentions("policies")},
+		// A quorum queue stayed without a leader, or some brokers did not hear of it. A member said that its disk had a new leader's entries too early.
+		{Version: 22, Touches: electsInTrouble},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

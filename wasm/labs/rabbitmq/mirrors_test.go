@@ -184,3 +184,17 @@ func TestNoticeWhereBrokersAreBriefedAgain(t *testing.T) {
 		}
 	}
 }
+
+// A broker that has joined one side of a partition leads the quorum queue for the other side too.
+func TestLeaderThatJoinedLateServesBothSides(t *testing.T) {
+	p := opened(t, &Mirrors, "queue=quorum producers=3 every=2s",
+		"1s crash broker/0; 2s cut broker/1; 5s restart broker/0; 12s heal; 15s crash broker/0; 16s restart broker/0; 20s crash broker/2")
+	playTo(p, sim.Forever)
+	if got, want := p.Checks()[0].Detail.En, "48 of 48 messages were worked on"; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+	actions, _ := p.Script()
+	if (lab.Run{Lab: &Mirrors, Version: 21, Settings: p.Values.Settings(false), Script: actions}).Repeats() {
+		t.Error("a link of version 21 gets no notice")
+	}
+}
