@@ -238,3 +238,15 @@ test("in a tree around its root on a phone, no name lies on a node", () => {
 test("curves count, so the ticks beside them are whole numbers", () => {
   assert.deepEqual([1, 5, 30].map(yTicks), [[0, 1], [0, 2, 5], [0, 15, 30]]);
 });
+
+test("a ring on a narrow stage leaves room for the numbers at its sides", () => {
+  const c = /** @type {any} */ ({ measureText: (/** @type {string} */ text) => ({ width: 8.3 * text.length }) });
+  for (const w of [280, 320, 344, 360, 390]) {
+    for (const h of [400, 600]) {
+      for (const n of [4, 8, 12, 14, 24]) {
+        const ring = scene(n);
+        assert.equal(placeLabels(c, ring, arrange(ring, w, h, 1, 1), 13, w).length, n, `${n} nodes on ${w} x ${h}`);
+      }
+    }
+  }
+});

@@ -89,10 +89,12 @@ function ringsPlan(n, w, h, scale) {
   const room = 13; // pixels between neighbours, at least
   const gap = 1.75 * room; // between one ellipse and the next
   // A single ellipse has its names around it; several have none and need no margin for them.
-  let padX = Math.min(60 * scale + 2 * nodeRadius(n, 1000, scale), w * 0.13);
+  const radius = nodeRadius(n, Math.max(room, perimeter(w / 2, h / 2) / n), scale); // at most
+  const numbered = Math.min(radius + 10 + 17 * scale, w * 0.2); // the margin for two digits beside a node
+  let padX = Math.max(numbered, Math.min(60 * scale + 2 * nodeRadius(n, 1000, scale), w * 0.13));
   let padY = Math.max(26 * scale + nodeRadius(n, 1000, scale), Math.min(52 * scale, h * 0.13));
   const labelled = h > 4 * padY && perimeter(w / 2 - padX, h / 2 - padY) >= n * room;
-  if (!labelled) padX = padY = Math.max(Math.min(28, 0.08 * Math.min(w, h)), 1 + nodeRadius(n, Math.max(room, perimeter(w / 2, h / 2) / n), scale));
+  if (!labelled) padX = padY = Math.max(Math.min(28, 0.08 * Math.min(w, h)), 1 + radius);
   const a = Math.max(10, w / 2 - padX);
   const b = Math.max(10, h / 2 - padY);
   /** @type {number[]} */
