@@ -2,25 +2,30 @@
 
 import { store, stored } from "./storage.js";
 
+const typedVersions = 2; // "Your other code" goes back and forth between them
+const otherKeys = ["before", "spared"];
+
 export class Drafts {
   /** @param {string} lab */
   constructor(lab) {
     this.key = `grapevine-code-${lab}`;
     this.latest = "";
-    this.before = stored(`${this.key}-before`); // what was theirs until they went on with other code
-    this.spared = stored(`${this.key}-spared`); // what was before, while the latest is empty or an unchanged file
+    this.others = this.storedOthers(); // what was theirs until they went on with other code, the newest first
     this.link = ""; // the code in the page's link, packed, when the latest was written
-    this.filed = ""; // the text of the file that was opened last
+    this.filed = stored(`${this.key}-file`); // the text of the file that was opened last
     this.seen = ""; // what the browser had when this page last looked; it may refuse the latest
   }
 
-  /** The latest, "" if there is none. Another tab may have written it: then its link and what was before come along. */
+  storedOthers() {
+    return otherKeys.map((key) => stored(`${this.key}-${key}`)).filter(Boolean);
+  }
+
+  /** The latest, "" if there is none. Another tab may have written it: then its link and the others come along. */
   get text() {
     const text = stored(this.key);
     if (text !== this.seen) {
       this.latest = this.seen = text;
-      this.before = stored(`${this.key}-before`);
-      this.spared = stored(`${this.key}-spared`);
+      this.others = this.storedOthers();
       this.link = stored(`${this.key}-link`);
       this.filed = stored(`${this.key}-file`);
     }
@@ -43,35 +48,29 @@ export class Drafts {
    */
   write(text, packed, anew, opened = false) {
     const last = this.text;
-    const typed = !opened && text !== "" && text !== this.filed;
-    // An unchanged file can be opened again, so it only takes a place that is free or becomes so.
-    const yields = last === this.filed && this.before !== "" && (this.before !== text || this.spared !== "");
-    if (anew && last && last !== text && !yields) {
-      if (![this.filed, last, text].includes(this.before)) this.spared = this.before;
-      this.before = last;
-    }
-    if (this.spared && this.before === text) [this.before, this.spared] = [this.spared, ""];
-    else if (typed) this.spared = ""; // a third version
+    const others = [...new Set(anew ? [last, ...this.others] : this.others)].filter((other) => other && other !== text);
+    const typed = others.filter((other) => other !== this.filed);
+    const room = opened || text === "" || text === this.filed ? typedVersions : typedVersions - 1;
+    // An unchanged file can be opened again, so it gives way to typed code and to the next file.
+    this.others = (typed.length > 0 || opened ? typed : others).slice(0, room);
     this.latest = text;
     this.link = packed;
     store(this.key, text);
-    store(`${this.key}-before`, this.before);
-    store(`${this.key}-spared`, this.spared);
+    otherKeys.forEach((key, i) => store(`${this.key}-${key}`, this.others[i] ?? ""));
     store(`${this.key}-link`, packed);
     this.seen = stored(this.key);
   }
 
-  /** Writes a file's text. An unchanged file can be opened again, so it does not push typed code out. @param {string} text @param {string} packed */
+  /** Writes a file's text. @param {string} text @param {string} packed */
   open(text, packed) {
-    this.write(text, packed, this.text !== this.filed, true);
+    this.write(text, packed, true, true);
     this.filed = text;
     store(`${this.key}-file`, text);
   }
 
   /** The student's other code, which "Your other code" brings back; "" if there is none. @param {string} source what the editor shows */
   beside(source) {
-    const other = (source !== this.text && this.text) || this.before;
-    return other === source ? "" : other;
+    return [this.text, ...this.others].find((text) => text && text !== source) ?? "";
   }
 }
 

@@ -131,6 +131,34 @@ test("a file that is changed is a third version, and pushes the oldest out", () 
   assert.equal(visit().beside("newer"), "a file, changed");
 });
 
+test("the two newest typed versions outlast every order of typing, files, deleting and going back", () => {
+  const visit = () => new Drafts("own/all-orders");
+  /** Tries all that can follow. @param {string[]} typed the newest first @param {string[]} story */
+  function explore(typed, story) {
+    for (const text of typed) assert.ok([...kept.values()].includes(text), `${text} is lost after: ${story.join(", ")}`);
+    if (story.length === 6) return;
+    const { text } = visit();
+    const [fresh, other, storage] = [`code ${story.length}`, visit().beside(text), [...kept]];
+    /** @type {[string, () => void, string[]][]} */
+    const steps = [
+      ["type on", () => visit().write(fresh, "", false), [fresh, ...typed.filter((t) => t !== text)]],
+      ["change a link's code", () => visit().write(fresh, "", true), [fresh, ...typed]],
+      ["open one file", () => visit().open("one file", ""), typed],
+      ["open another", () => visit().open("another", ""), typed],
+      ["delete", () => visit().write("", "", true), typed],
+      ["go back", () => visit().write(other, "", true), typed.includes(other) ? [...new Set([other, ...typed])] : typed],
+    ];
+    for (const [name, act, after] of steps) {
+      kept.clear();
+      for (const [key, value] of storage) kept.set(key, value);
+      act();
+      explore(after.slice(0, 2), [...story, name]);
+    }
+  }
+  kept.clear();
+  explore([], []);
+});
+
 test("where nothing can be stored, the page still knows", () => {
   Object.defineProperty(globalThis, "localStorage", { get: () => { throw new Error("denied"); } });
   const drafts = new Drafts("own/echo");
