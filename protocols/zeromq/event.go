@@ -19,6 +19,7 @@ const (
 	Dropped       // Message was thrown away, and Reason says why. Pipe is 0 if it belonged to none
 	Gone          // after Close: nothing is left to send
 	Left          // Pipe's peer has hung up in the greeting, as libzmq does at a socket of the wrong type or, if Err says so, of another mechanism
+	Ignored       // Pipe's peer has the identity of another one: a ROUTER or REP leaves it connected, and never hears it
 )
 
 // Event is what Poll gives. Fields that a kind does not name are zero.

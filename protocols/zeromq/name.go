@@ -16,6 +16,7 @@ func (s *Socket) identify(p *pipe) {
 	}
 	if s.names[name] != nil {
 		p.mute = true
+		s.tell(Event{Kind: Ignored, Pipe: p.id})
 		return
 	}
 	p.name, s.names[name] = name, p

@@ -137,7 +137,7 @@ func (n *node) happened(h *sim.Host, e *end, event zeromq.Event) {
 	case zeromq.Hangup:
 		n.advise(h, e, event)
 		e.Hangup(h, event.Pipe)
-	case zeromq.Left:
+	case zeromq.Left, zeromq.Ignored:
 		n.advise(h, e, event)
 	case zeromq.Room:
 		e.Resume(h, event.Pipe)
@@ -187,7 +187,7 @@ func markFrame(b []byte) (kind uint8, bytes int) {
 	return kindMessage, bytes
 }
 
-// rememberIgnored writes down a message that a ROUTER cannot deliver, if its DEALER is connected all the same. No event says so.
+// rememberIgnored writes down a message that a ROUTER cannot deliver, if its DEALER is connected all the same. Dropped does not say so.
 func (n *node) rememberIgnored(number int) {
 	w := n.w
 	if w.plan.pattern != routerDealer || n.place != sender || !w.net.Up(w.dealerOf(number)) {

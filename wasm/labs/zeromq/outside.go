@@ -45,6 +45,8 @@ func (n *node) advise(h *sim.Host, e *end, event zeromq.Event) {
 	case event.Kind == zeromq.Left:
 		peers := strings.ReplaceAll(zmtp.SocketTypes[t].Peers(), " ", " or ")
 		n.w.tell.Advise(fmt.Sprintf("a program leaves while it hears that %s is a %v socket: it has closed its socket that early, or has the wrong type (its own must be %s)", name, t, peers))
+	case event.Kind == zeromq.Ignored:
+		n.w.tell.Advise(name + " ignores a peer whose identity another connection has, as libzmq does. After a cut, that may be its own old connection: connect with another identity, or with none")
 	case event.Err != nil:
 		n.w.tell.Advise(fmt.Sprintf("%s hangs up on a program: %v", name, event.Err))
 	}

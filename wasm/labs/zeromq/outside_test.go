@@ -48,3 +48,21 @@ func TestBurstIsPassedOn(t *testing.T) {
 		}
 	}
 }
+
+// A peer that comes back while its old connection still has its identity is never heard, as
+// at libzmq. It gets no error, so whoever runs the bridge is told.
+func TestTakenIdentityIsTold(t *testing.T) {
+	w := newWorld(plan{pattern: routerDealer, senders: 1, receivers: 1, messages: 1, size: 10, wait: 60 * sim.Second}, 1)
+	told := ""
+	w.world().Tell = func(text string) { told += text }
+	for _, action := range []string{"cut router dealer", "crash dealer", "heal", "restart dealer"} {
+		w.net.Advance(w.net.Now()+sim.Second, 1<<20)
+		if _, err := w.net.Insert(action); err != nil || told != "" {
+			t.Fatalf("%s: %v; told before it: %q", action, err, told)
+		}
+	}
+	w.net.Advance(w.net.Now()+sim.Second, 1<<20)
+	if want := "router/0 ignores a peer whose identity another connection has"; !strings.Contains(told, want) {
+		t.Errorf("told %q, expected %q", told, want)
+	}
+}
