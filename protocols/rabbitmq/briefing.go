@@ -98,6 +98,7 @@ func (b *Broker) learned(now int64, from *link) {
 			}
 		})
 	}
+	b.inherit(now)
 }
 
 // hasOtherMembers says whether a quorum queue and the one that is taught were made apart, each by a

@@ -41,6 +41,7 @@ type cluster struct {
 	unheard      *ordered            // the latest nodeGone, until the other nodes have made it too
 	briefing     *briefing
 	briefed      uint64   // the version of the latest whole one
+	skipped      bool     // it has missed changes, which the next briefing makes up for
 	aside        []*queue // see setAside
 	early        []early
 	held         []confirmation // entries whose masters are to be told that they are here
@@ -405,6 +406,7 @@ func (b *Broker) takeOver(now int64) {
 	(b.running &^ only(b.self)).each(func(other int) {
 		b.teach(b.wayTo(other))
 	})
+	b.inherit(now)
 	b.proposeAgain(now)
 }
 

@@ -18,7 +18,7 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 	if _, joins := m.(*join); !joins || l.joined || b.senior != b.self { // or what waits is for its former life
 		l.sendUnsent()
 	}
-	if c, ok := m.(counting); ok && (c.since() > b.version || b.standing == joining) { // what it knows till then is of its former life
+	if c, ok := m.(counting); ok && (c.since() > b.version || b.standing == joining || b.mayInherit(m)) { // what it knows while it joins is of its former life
 		l.again[m.ID().Method()] = nil
 		b.early = append(b.early, early{l.node, m, msg})
 		return
@@ -109,6 +109,33 @@ type early struct {
 
 // counting is a method that counts on changes up to a version.
 type counting interface{ since() uint64 }
+
+// mayInherit says whether a method is for a master that may be here by changes which this node has missed.
+func (b *Broker) mayInherit(m amqp.Method) bool {
+	if !b.skipped {
+		return false
+	}
+	var q *queue
+	switch m := m.(type) {
+	case *follow:
+		q = b.queues[m.Queue]
+	case *wirePublish:
+		q = b.queues[m.Queue]
+	case *wireCommand:
+		q = b.queues[m.Queue]
+	default:
+		return false
+	}
+	return q == nil || !q.isQuorum() && q.leader != b.self
+}
+
+// inherit takes what mayInherit has held back, once this node knows what the senior one does.
+func (b *Broker) inherit(now int64) {
+	if b.skipped {
+		b.skipped = false
+		b.hearEarly(now)
+	}
+}
 
 func (b *Broker) hearEarly(now int64) {
 	waiting := b.early

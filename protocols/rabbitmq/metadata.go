@@ -262,6 +262,7 @@ func (b *Broker) known(o *ordered) {
 // the next senior node says it again, and masters wait for that.
 func (b *Broker) obeyChange(now int64, l *link, m *apply, c change) {
 	gone, isGone := c.(*nodeGone)
+	b.skipped = b.skipped || m.Version > b.version+1
 	b.make(now, c, m.Version)
 	switch {
 	case !isGone:

@@ -22,7 +22,7 @@ var (
 // tells its story.
 func TestStorm(t *testing.T) { prototest.PlayRandom(t, *storms, stormSteps, newStorm) }
 
-// Storms of five nodes that once failed. Other timings in the cluster make other stories of them.
+// Storms that once failed. Other timings in the cluster make other stories of them.
 func TestFormerStorms(t *testing.T) {
 	for _, c := range []struct {
 		seed uint64
@@ -45,6 +45,7 @@ func TestFormerStorms(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) { playStorm(t, newStorm, 5, c.seed) })
 	}
+	t.Run("only a briefing tells a mirror that it is the master", func(t *testing.T) { playStorm(t, newStorm, 3, 3945) })
 }
 
 func playStorm(t *testing.T, storm prototest.Game, nodes int, seed uint64) {
