@@ -77,6 +77,7 @@ func (b *Broker) learned(now int64, from *link) {
 	if b.disk != nil {
 		b.beginFile(now)
 	}
+	b.vanished, b.briefedAt = b.vanished|b.present&^l.running, now
 	b.senior, b.present, b.orphaned = l.from.node, l.running, false
 	added := l.running &^ b.running
 	b.setRunning(now, l.running)
@@ -89,7 +90,7 @@ func (b *Broker) learned(now int64, from *link) {
 		for _, number := range sorted(b.queues) {
 			if q := b.queues[number]; q != nil && !q.isQuorum() { // a new leader says so again
 				was, ok := leaders[q]
-				b.catchUpWith(now, q, ok && was != q.leader)
+				b.catchUpWith(now, q, ok && (was != q.leader || (b.vanished&l.running).has(was)))
 			}
 		}
 		b.eachQuorum(func(m *quorum) {
@@ -98,6 +99,7 @@ func (b *Broker) learned(now int64, from *link) {
 			}
 		})
 	}
+	b.vanished &^= l.running
 	b.inherit(now)
 }
 
@@ -124,6 +126,20 @@ func (b *Broker) catchUpWith(now int64, q *queue, moved bool) {
 	}
 	if moved {
 		b.moved(now, q, false)
+	}
+}
+
+// missMasters tells channels that their masters are gone, at those of these nodes that have vanished.
+// That cannot be done at the briefing: as a rule a nodeGone follows it, and promotes mirrors.
+func (b *Broker) missMasters(now int64, nodes nodeSet) {
+	if nodes &= b.vanished; nodes == 0 {
+		return
+	}
+	b.vanished &^= nodes
+	for _, number := range sorted(b.queues) {
+		if q := b.queues[number]; q != nil && !q.isQuorum() && nodes.has(q.leader) {
+			b.moved(now, q, false)
+		}
 	}
 }
 

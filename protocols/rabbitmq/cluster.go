@@ -42,6 +42,8 @@ type cluster struct {
 	briefing     *briefing
 	briefed      uint64   // the version of the latest whole one
 	skipped      bool     // it has missed changes, which the next briefing makes up for
+	briefedAt    int64    // when the latest one came
+	vanished     nodeSet  // the nodes that are gone by a briefing, and by no change since
 	aside        []*queue // see setAside
 	early        []early
 	held         []confirmation // entries whose masters are to be told that they are here

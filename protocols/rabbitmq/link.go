@@ -228,6 +228,9 @@ func (b *Broker) checkLinks(now int64) {
 		}
 		b.wake = min(b.wake, l.pulse.Deadline())
 	}
+	if now >= b.briefedAt+b.config.TickMicros {
+		b.missMasters(now, b.vanished)
+	}
 	// Of some it was only heard that they run: they have not said so, or it is their next life that answers.
 	(b.running &^ only(b.self)).each(func(node int) {
 		l, as := b.linkTo(node), standing(b.nodes[node].says.Standing)

@@ -56,6 +56,7 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 		return // it keeps what it has: who knows whether the others have heard
 	}
 	b.present &^= only(node) // first, or the end of its link would have this change ordered again, within itself
+	b.vanished &^= only(node)
 	if m.Orderly && b.standing == running && b.isMinority(b.running&^only(node)) {
 		b.pause(now)
 		return
@@ -129,6 +130,7 @@ func (m *nodeUp) apply(b *Broker, now int64) {
 		l.end(now) // it leads to the node's former life: later its end would be taken for that of this one
 	}
 	b.withdraw(only(node))
+	b.missMasters(now, only(node))
 	b.present |= only(node)
 	if b.setRunning(now, b.running|only(node)); node == b.self {
 		b.begin(now)
