@@ -1,6 +1,10 @@
 package rabbitmq
 
-import "grapevine/protocols/amqp"
+import (
+	"slices"
+
+	"grapevine/protocols/amqp"
+)
 
 // Nodes that are apart: a partition is over, they reach one another again, and each side
 // goes on by itself (Ignore). What is declared stays divided, and so do mirrored queues. A
@@ -32,6 +36,25 @@ func (b *Broker) meetApart(l *link) {
 			m.prove()
 		}
 	})
+}
+
+// remindApart says hello again to a node of the other side that has not heard of their parting, if it
+// may lead a quorum queue: a leader tells only those whom it knows to be apart.
+func (b *Broker) remindApart(l *link) {
+	if !l.apart || !l.with.has(l.node) || b.standing != running {
+		return
+	}
+	for _, number := range sorted(b.queues) {
+		if q := b.queues[number]; q.mayBeLedBy(l.node) && q.across != l {
+			l.say(b.hello(l))
+			return
+		}
+	}
+}
+
+// mayBeLedBy says whether a node may lead a quorum queue. Only members know who does.
+func (q *queue) mayBeLedBy(node int) bool {
+	return slices.Contains(q.quorumMembers(), node) && (q.quorum == nil || q.quorum.node.Leader() == node)
 }
 
 // findApart is for a node that has joined one side: the other said hello before, and does not again.

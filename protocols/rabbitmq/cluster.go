@@ -115,7 +115,7 @@ func (b *Broker) hello(l *link) *hello {
 	if b.leaving {
 		as = stopped // nobody is to join it any more
 	}
-	l.clients = uint32(len(b.conns))
+	l.with, l.clients = with, uint32(len(b.conns))
 	return &hello{uint8(b.self), uint8(as), l.number, b.life, b.version, uint64(with), uint8(b.senior), l.clients}
 }
 

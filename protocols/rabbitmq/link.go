@@ -24,12 +24,13 @@ type link struct {
 	told      bool // that there is Output
 	behind    bool // so much waits to be sent that publishers are not read from
 	pulse     machine.Pulse
-	greeted   bool   // it has said hello
-	used      bool   // it has said more than that
-	joined    bool   // its node was taken in by it
-	apart     bool   // it leads to the other side of a partition: see apart.go
-	weighed   bool   // it has carried this side's figures for Autoheal
-	clients   uint32 // how many of this node's the other has heard of
+	greeted   bool    // it has said hello
+	used      bool    // it has said more than that
+	joined    bool    // its node was taken in by it
+	apart     bool    // it leads to the other side of a partition: see apart.go
+	weighed   bool    // it has carried this side's figures for Autoheal
+	with      nodeSet // with whom this node runs, as the other has heard
+	clients   uint32  // how many of this node's the other has heard of
 }
 
 // redialMicros is how long a node waits before it tries another one again.
@@ -222,6 +223,7 @@ func (b *Broker) checkLinks(now int64) {
 			l.end(now)
 			continue
 		}
+		b.remindApart(l)
 		if l.pulse.Beat(now) {
 			l.out.items = amqp.AppendHeartbeat(l.out.items)
 			l.said()

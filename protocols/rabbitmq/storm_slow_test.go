@@ -16,6 +16,7 @@ func TestFormerStormsOnSlowDisks(t *testing.T) {
 	t.Run("a deposed leader is heard of after its successor", func(t *testing.T) { playStorm(t, newSlowStorm, 3, 3632) })
 	t.Run("a briefing knows nothing of a leader that is apart", func(t *testing.T) { playStorm(t, newSlowStorm, 5, 784) })
 	t.Run("only a briefing tells that a master is gone", func(t *testing.T) { playStorm(t, newSlowStorm, 5, 910) })
+	t.Run("only one end of a link knows that they are apart", func(t *testing.T) { playStorm(t, newSlowStorm, 5, 3873) })
 }
 
 func newSlowStorm(t testing.TB, draw func(int) int) (step, finish func()) {
