@@ -17,6 +17,8 @@ func TestFormerStormsOnSlowDisks(t *testing.T) {
 	t.Run("a briefing knows nothing of a leader that is apart", func(t *testing.T) { playStorm(t, newSlowStorm, 5, 784) })
 	t.Run("only a briefing tells that a master is gone", func(t *testing.T) { playStorm(t, newSlowStorm, 5, 910) })
 	t.Run("only one end of a link knows that they are apart", func(t *testing.T) { playStorm(t, newSlowStorm, 5, 3873) })
+	t.Run("a member begins term after term, and is lost", func(t *testing.T) { playStorm(t, newSlowStorm, 3, 7766) })
+	t.Run("the same, and its voters have started anew", func(t *testing.T) { playStorm(t, newSlowStorm, 3, 8816) })
 }
 
 func newSlowStorm(t testing.TB, draw func(int) int) (step, finish func()) {

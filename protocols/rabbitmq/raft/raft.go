@@ -80,6 +80,9 @@ const (
 	// for them: each further term doubles the times, up to maxDoublings.
 	fruitlessTerms = 20
 	maxDoublings   = 12
+	// lostDoublings is the limit once the member that got the vote is lost. That one may have begun
+	// term after term without doubling its own times, as it has led for a moment and the others never knew.
+	lostDoublings = 8
 )
 
 // New makes a member of a group.
@@ -128,11 +131,14 @@ func (n *Node) Poll() (Event, bool) {
 func (n *Node) majority() int { return len(n.members)/2 + 1 }
 
 // wait begins to wait for a leader.
-func (n *Node) wait() {
+func (n *Node) wait() { n.at = n.now + n.patience(maxDoublings) }
+
+// patience is how long the member waits in this term, if that is doubled so often at most.
+func (n *Node) patience(limit int64) int64 {
 	turn := (slices.Index(n.members, n.self) + int(n.Term)) % len(n.members)
 	micros := patienceMicros + n.slack + int64(turn)*(turnMicros+n.slack)
-	doublings := min(max(int64(n.Term-n.lastTerm())-fruitlessTerms, 0), maxDoublings)
-	n.at = n.now + micros<<doublings
+	doublings := min(max(int64(n.Term-n.lastTerm())-fruitlessTerms, 0), limit)
+	return micros << doublings
 }
 
 // Deadline is when Tick is to be called; math.MaxInt64: there is nothing to wait for.
@@ -167,6 +173,9 @@ func (n *Node) Lost(now int64, member int) {
 	n.reached[member] = false
 	if member == n.leader {
 		n.follow(n.Term, -1)
+	}
+	if member == n.Vote {
+		n.at = min(n.at, now+n.patience(lostDoublings))
 	}
 }
 
