@@ -141,7 +141,7 @@ func (b *Broker) hearEarly(now int64) {
 	waiting := b.early
 	b.early = nil
 	for _, e := range waiting {
-		if l := b.linkTo(e.from); l != nil {
+		if l := b.linkTo(e.from); l != nil && !b.isOvertaken(e.m) {
 			b.hear(now, l, e.m, e.msg)
 		}
 	}

@@ -3,6 +3,8 @@ package rabbitmq
 import (
 	"cmp"
 	"slices"
+
+	"grapevine/protocols/amqp"
 )
 
 // Messages that outlast their queue's leader. The node at which one is published keeps it, in
@@ -157,6 +159,17 @@ func (a *received) of(o origin) *entry {
 		}
 	}
 	return nil
+}
+
+// isOvertaken says whether a message that has waited for a change has left its outbox since. A briefing
+// may set its node's version back: the message is then sent again, and that copy does not wait.
+func (b *Broker) isOvertaken(m amqp.Method) bool {
+	p, ok := m.(*wirePublish)
+	if !ok || !p.Origin.posted() || b.led(p.Queue) == nil {
+		return false
+	}
+	from, _, _ := b.led(p.Queue).process.received.find(p.Origin)
+	return from.len() > 0 && from.all()[from.len()-1].origin.oldest > p.Origin.number
 }
 
 // add remembers an entry, and forgets those that its node has heard of.

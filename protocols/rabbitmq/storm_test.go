@@ -31,6 +31,7 @@ func TestFormerStorms(t *testing.T) {
 		{4, "a quorum queue is declared a second time"},
 		{74, "a node hears late that another was gone"},
 		{770, "a briefing comes after a lower node has joined"},
+		{1347, "a message waits for a change, and is overtaken by its second copy"},
 		{1516, "a leader hears of a publisher's node only by a briefing"},
 		{1556, "much has waited for a former life"},
 		{2746, "a mirror follows a quorum queue"},
