@@ -79,6 +79,11 @@ func briefsAgain(v lab.Values, script []lab.Action) bool {
 	return joinsInTrouble(v, script)
 }
 
+// missesChanges says whether the senior broker may be lost when only some of the others have heard all from it.
+func missesChanges(v lab.Values, script []lab.Action) bool {
+	return v.Int("brokers") > 2 && briefsAgain(v, script)
+}
+
 // compactsLog says whether a quorum queue may make a snapshot, which it does from 4,096 entries on.
 // A message makes three, and two more whenever it comes back.
 func compactsLog(v lab.Values, script []lab.Action) bool {

@@ -110,6 +110,8 @@ var Mirrors = lab.Lab{
 		{Version: 22, Touches: lab.Mentions("policies")},
 		// A quorum queue stayed without a leader, or some brokers did not hear of it. A member said that its disk had a new leader's entries too early.
 		{Version: 22, Touches: electsInTrouble},
+		// A broker that had missed the last changes of the senior one left clients waiting, or took a message twice.
+		{Version: 22, Touches: missesChanges},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

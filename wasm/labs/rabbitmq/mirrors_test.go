@@ -198,3 +198,17 @@ func TestLeaderThatJoinedLateServesBothSides(t *testing.T) {
 		t.Error("a link of version 21 gets no notice")
 	}
 }
+
+// Only a briefing tells broker/3 that the master has left. Its producer must not wait for ever.
+func TestMasterLeavesUnheard(t *testing.T) {
+	p := opened(t, &Mirrors, "queue=single brokers=4 producers=4",
+		"2s cut broker/0 broker/1; 2s cut broker/0 broker/3; 2500ms send broker/0 stop; 3s crash broker/0-1; 8s heal; 9s restart broker/0-1")
+	playTo(p, sim.Forever)
+	if got, want := p.Checks()[0].Detail.En, "64 of 64 messages were worked on"; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+	actions, _ := p.Script()
+	if (lab.Run{Lab: &Mirrors, Version: 21, Settings: p.Values.Settings(false), Script: actions}).Repeats() {
+		t.Error("a link of version 21 gets no notice")
+	}
+}
