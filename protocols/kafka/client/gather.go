@@ -54,6 +54,7 @@ type outgoing struct {
 	over     bool // its records are Acked or Failed
 	attempts int
 	sequence int32 // of its first record; -1: none yet
+	place    int64 // among the batches of its series
 	linger   timers.Timer[alarm]
 	expiry   timers.Timer[alarm]
 }

@@ -20,7 +20,9 @@ import (
 // sent, and batches in flight behind one that failed are refused and come
 // again, in order. A leader that has nothing yet of the producer cannot refuse:
 // it takes any number for the first. So nothing follows a partition's first
-// batch before that is acknowledged.
+// batch before that is acknowledged. And a leader recognises only the latest
+// five batches, so no more than four follow one that is not settled. MaxInFlight
+// alone does not see to that: the one may wait at a former leader.
 //
 // When the numbers of a partition are in doubt, since a batch was given up
 // that may have been written, or the leader has forgotten the producer, they
@@ -29,6 +31,9 @@ import (
 // Other partitions go over to the new epoch once nothing of the old one is
 // under way there. Batches behind one that was given up may have been written
 // too: they keep their numbers until the leader takes or refuses them.
+
+// rememberedBatches is how many of a producer's latest batches a leader recognises.
+const rememberedBatches = 5
 
 // identity is a producer's ID and epoch.
 type identity struct {
@@ -45,6 +50,7 @@ type series struct {
 	id          int64 // of the producer that the numbers belong to
 	epoch       int16
 	next        int32
+	batches     int64       // how many were numbered
 	outstanding []*outgoing // numbered and not settled, in order
 	known       bool        // the leader has taken one of these numbers
 	broken      bool        // begin anew once nothing is on the wire
@@ -76,13 +82,19 @@ func (p *Producer) inOrder(b *outgoing) bool {
 	return !stale && s.known || len(s.outstanding) == 0
 }
 
+// full says whether a further batch would make a leader forget one that may be sent again.
+func (s *series) full() bool {
+	return len(s.outstanding) > 0 && s.batches-s.outstanding[0].place >= rememberedBatches
+}
+
 // number gives a batch its sequence number.
 func (p *Producer) number(b *outgoing) {
 	s := &b.target.series
 	if s.id != p.identity.id || s.epoch != p.identity.epoch {
 		*s = series{id: p.identity.id, epoch: p.identity.epoch, outstanding: s.outstanding}
 	}
-	b.sequence = s.next
+	b.sequence, b.place = s.next, s.batches
+	s.batches++
 	s.next = batch.AddSequence(s.next, int32(len(b.ids)))
 	s.outstanding = append(s.outstanding, b)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"grapevine/protocols/kafka/batch"
+	"grapevine/protocols/kafka/log"
 )
 
 // sequenced is a broker that checks sequence numbers, as a leader does.
@@ -171,6 +172,42 @@ func TestTheBatchBehindOneGivenUp(t *testing.T) {
 		s.settle()
 		if got := s.values(0); got != want || len(s.failed) != 1 {
 			t.Errorf("written %v: the log has %q, expected %q; given up: %v", written, got, want, s.failed)
+		}
+	}
+}
+
+// A leader recognises only a producer's latest five batches. While one waits for a former
+// leader's answer, later ones must not push it out of the new leader's memory.
+func TestABatchWaitsAtAFormerLeader(t *testing.T) {
+	for _, waiting := range []int{1, 5} {
+		s := newSenderOf(t, newFake(t, Config{MetadataMaxAgeMicros: 1_000_000}), ProducerConfig{Acks: AcksAll, Idempotent: true})
+		replicated, err := log.Open(0, log.NewMemory(), "t-0", log.Config{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.answers[0] = func(a *asked) kmsg.Response {
+			resp := eachProduced(a, func(_ string, p *kmsg.ProduceRequestTopicPartition, to *kmsg.ProduceResponseTopicPartition) {
+				_, _, err := replicated.Append(s.now, p.Records, 1)
+				if refusal, ok := err.(*kerr.Error); ok {
+					to.ErrorCode = refusal.Code
+				}
+			})
+			if a.node == 0 && len(s.acked) > 0 {
+				return nil
+			}
+			return resp
+		}
+		s.send(0, 1)
+		s.settle()
+		s.send(0, waiting)
+		s.leader = func(string, int32) (int32, int32) { return 1, 2 }
+		for range 10 {
+			s.run(s.now + 2_000_000)
+			s.send(0, 1)
+		}
+		s.settle()
+		if replicated.End() != int64(s.sent) || len(s.acked) != s.sent {
+			t.Errorf("%d waited: of %d records, %d are written and %d acknowledged", waiting, s.sent, replicated.End(), len(s.acked))
 		}
 	}
 }

@@ -152,7 +152,7 @@ func (c ProducerConfig) wrong() string {
 		return "acks are 0, 1 or -1 (all)"
 	case c.Idempotent && c.Acks != AcksAll:
 		return "an idempotent producer needs acks=all: a leader alone may forget what it had"
-	case c.Idempotent && c.MaxInFlight > 5:
+	case c.Idempotent && c.MaxInFlight > rememberedBatches:
 		return "an idempotent producer may have 5 requests in flight: brokers remember 5 batches"
 	case c.Idempotent && c.NoRetries:
 		return "an idempotent producer has to retry"

@@ -162,7 +162,7 @@ func (p *Producer) split(b *outgoing) {
 		return
 	}
 	half := len(records) / 2
-	second := &outgoing{target: g, number: b.number, sequence: b.sequence, sealed: true, attempts: b.attempts}
+	second := &outgoing{target: g, number: b.number, sequence: b.sequence, place: b.place, sealed: true, attempts: b.attempts}
 	second.linger.Of.linger, second.expiry.Of.expiry = second, second
 	p.timers.Set(&second.expiry, b.expiry.At())
 	second.ids = slices.Clone(b.ids[half:])

@@ -89,6 +89,9 @@ func (p *Producer) produce(s *sink) bool {
 			p.ready(g)
 			continue
 		}
+		if b.sequence < 0 && g.series.full() {
+			continue // the answer to the oldest batch lists it again
+		}
 		p.takeOff(g, b)
 		size += len(b.bytes)
 		batches = append(batches, b)
