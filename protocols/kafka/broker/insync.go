@@ -216,6 +216,7 @@ func (b *Broker) altered(now int64, r *kmsg.AlterPartitionResponse) {
 					}
 				}
 				p.proposed = nil
+				b.touch(p) // the high watermark may have waited for them
 			}
 		}
 	}

@@ -363,3 +363,27 @@ func TestIdempotence(t *testing.T) {
 		}
 	}
 }
+
+// The high watermark waits for a follower that is proposed for the in-sync set, and no longer
+// when the controller has refused it.
+func TestWatermarkAfterARefusedFollower(t *testing.T) {
+	s := quick
+	s.SessionMicros = 10 * second
+	c := start(t, kafkatest.Config{Brokers: 3, Voters: 1, Settings: s})
+	createOn(t, c, 0, "t", 1, 2)
+	state := func() broker.PartitionState { p, _ := c.Broker(1).Partition("t", 0); return p }
+	c.Cut(1, 2)
+	produced2(t, c, 1, "a")
+	await(t, c, "the leader is alone", func() bool { return len(state().InSync) == 1 })
+	c.Heal()
+	c.Cut(1, 0)
+	await(t, c, "the follower has caught up", func() bool { return state().Followers[0].End == 1 })
+	c.Shutdown(2)
+	c.Run(second / 10)
+	c.Kill(2)
+	if _, err := c.Ask(1, produceTo("t", 0, 1, records("b"))); err != nil || state().HighWatermark != 1 {
+		t.Fatalf("while the follower is proposed: %+v, %v", state(), err)
+	}
+	c.Heal()
+	await(t, c, "consumers may read the last record", func() bool { return state().HighWatermark == 2 })
+}
