@@ -85,14 +85,15 @@ func decide(id meta.PartitionID, p *meta.Partition, c change, r rules) *meta.Cha
 }
 
 // completeReassignment drops the replicas that are to go once all that come
-// are in sync (KIP-455).
+// are in sync (KIP-455). Where more go than come, all that stay have to be, as in
+// Kafka: the in-sync set might fall below its minimum.
 func completeReassignment(p *meta.Partition) {
 	if len(p.Adding)+len(p.Removing) == 0 {
 		return
 	}
 	stay := minus(p.Replicas, p.Removing)
 	isr := only(p.ISR, func(b int32) bool { return slices.Contains(stay, b) })
-	if len(isr) == 0 || len(minus(p.Adding, isr)) > 0 {
+	if len(isr) == 0 || len(minus(p.Adding, isr)) > 0 || len(p.Adding) < len(p.Removing) && len(isr) < len(stay) {
 		return
 	}
 	p.Replicas, p.ISR = stay, isr
