@@ -38,7 +38,9 @@ func (n *Node) activate() {
 	a := &active{n: n, epoch: epoch, image: n.image.Clone(), proposed: n.image.End()}
 	n.active = a
 	for _, b := range a.image.Brokers() {
-		a.session(b.ID).heard = n.now // its time begins anew
+		s := a.session(b.ID)
+		s.heard = n.now // its time begins anew
+		s.handOver = a.proposed
 	}
 }
 

@@ -45,3 +45,18 @@ func TestFailedProposalIsAnswered(t *testing.T) {
 		t.Errorf("the answers are %v (error: %v, active: %v), expected NOT_CONTROLLER once, of a node that has stopped", codes, n.Err(), n.Active())
 	}
 }
+
+// A new controller, too, lets a broker go only when the others know who has taken over.
+func TestShutdownOutlastsAController(t *testing.T) {
+	o := newOne(t).brokers(2).create("t", nil, []int32{1, 2})
+	leave := func(r *kmsg.BrokerHeartbeatRequest) { r.WantShutdown = true }
+	o.beat(1, leave)
+	o.n.activate()
+	if o.beat(1, leave).ShouldShutdown {
+		t.Error("gone before the other knows")
+	}
+	o.beat(2)
+	if !o.beat(1, leave).ShouldShutdown {
+		t.Error("not gone when the other knows")
+	}
+}
