@@ -206,6 +206,25 @@ func slowVotes(v lab.Values, script []lab.Action) bool {
 	return v.Int("brokers") > 1 && (link.Loss > 0 || lab.Mentions("slow ")(v, script) || lab.Mentions("lose ")(v, script))
 }
 
+// busyVoters reports whether votes may have waited for disks that were busy with new segments.
+func busyVoters(v lab.Values, script []lab.Action) bool {
+	const overhead = 100 // of a record in a batch of its own, at most
+	bytes := int64(v.Int("producers")*v.Int("records")) * int64(v.Int("size")+overhead)
+	return v.Int("brokers") > 1 && bytes > int64(v.Int("segment")) && lab.Mentions("broker")(v, script)
+}
+
+// overtaken reports whether a new leader may have taken batches while an older one still waited at
+// the former leader, or a follower may have been fenced as it joined an in-sync set. That takes
+// producers that wait long, or more than one fault of the brokers.
+func overtaken(v lab.Values, script []lab.Action) bool {
+	faults := slices.DeleteFunc(slices.Clone(script), func(a lab.Action) bool {
+		verb, who, _ := strings.Cut(a.Do, " ")
+		return undoes[verb] == "" || !strings.Contains(who, "broker")
+	})
+	patient := bulky(v, script) || beyond(lab.Physics(v), nearClients) > 0
+	return v.Int("brokers") > 1 && (len(faults) > 1 || len(faults) == 1 && patient)
+}
+
 // lostForGood reports whether a script does one of these to brokers, from an instant on, and never undoes it.
 func lostForGood(script []lab.Action, from sim.Time, verbs ...string) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {

@@ -41,6 +41,8 @@ var Kafka = lab.Lab{
 		{Version: 8, Touches: reorderedCluster},
 		{Version: 9, Touches: leavesUnopened},
 		{Version: 10, Touches: slowVotes},
+		{Version: 10, Touches: busyVoters},
+		{Version: 10, Touches: overtaken},
 	},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{

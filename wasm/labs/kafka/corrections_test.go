@@ -1,0 +1,23 @@
+package kafka
+
+import (
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// These runs have changed with the next version, though nothing in them is slowed down or lost.
+func TestBusyClustersGetANotice(t *testing.T) {
+	at := func(millis sim.Time, do string) lab.Action { return lab.Action{At: millis * sim.Millisecond, Do: do} }
+	for _, run := range []lab.Run{
+		{Lab: &Kafka, Version: 9, Settings: lab.Settings("segment", "1000", "size", "1000", "producers", "10", "every", "50ms", "records", "100"),
+			Script: []lab.Action{at(5000, "crash broker/0"), at(7000, "restart broker/0")}},
+		{Lab: &Replicas, Version: 11, Settings: lab.Settings("brokers", "5", "replicas", "5", "size", "100000", "records", "60", "producers", "3"), Seed: 22,
+			Script: []lab.Action{at(3000, "cut broker/1"), at(3300, "crash broker/2"), at(4300, "restart broker/2"), at(8300, "pause broker/1"), at(8400, "resume broker/1"), at(60000, "heal")}},
+	} {
+		if run.Repeats() {
+			t.Errorf("%s: older links get no notice", run.Lab.ID)
+		}
+	}
+}
