@@ -68,6 +68,11 @@ export class Drafts {
     store(`${this.key}-file`, text);
   }
 
+  /** Makes one of the student's versions the latest. Other code, such as a link's, changes nothing. @param {string} text @param {string} packed */
+  returnTo(text, packed) {
+    if ([this.text, ...this.others, this.filed].includes(text)) this.write(text, packed, true);
+  }
+
   /** The student's other code, which "Your other code" brings back; "" if there is none. @param {string} source what the editor shows */
   beside(source) {
     return [this.text, ...this.others].find((text) => text && text !== source) ?? "";

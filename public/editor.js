@@ -17,6 +17,7 @@ import { hunt } from "./hunt.js";
 import { forMaelstrom } from "./maelstrom.js";
 import { reference } from "./reference.js";
 import { lineIn, Said } from "./said.js";
+import { isSwitch, markedSwitches, switchTo } from "./switches.js";
 import { typing } from "./typing.js";
 
 const patience = 3000; // milliseconds
@@ -64,10 +65,11 @@ export class Editor {
           },
         }),
         typing,
+        markedSwitches,
         EditorView.contentAttributes.of(() => ({ "aria-label": say(words.label) })),
         EditorView.updateListener.of((update) => {
           if (!update.docChanged) return;
-          if (!this.showing) this.keep(update.startState.doc.toString(), update.transactions.some((made) => made.isUserEvent("open")));
+          if (!this.showing) this.keep(update);
           const changed = this.drafts.isKept ? words.changed : words.notKept;
           this.tell(this.source === this.runs ? words.running : changed);
         }),
@@ -162,18 +164,20 @@ export class Editor {
     else if (this.status) this.judge(decode(this.status)); // the run may have ended long ago
   }
 
-  /** Keeps what the visitor has typed. @param {string} before what stood here @param {boolean} opened a file takes its place */
-  keep(before, opened) {
+  /** Keeps what the visitor has typed. @param {import("@codemirror/view").ViewUpdate} update */
+  keep({ startState, transactions }) {
+    const before = startState.doc.toString();
     const ours = this.source === this.runs && !linked(); // all changes are undone
     const text = ours ? "" : this.source;
-    if (opened) this.drafts.open(text, linked());
+    if (transactions.some((made) => made.isUserEvent("open"))) this.drafts.open(text, linked());
+    else if (transactions.some(isSwitch)) this.drafts.returnTo(this.source, linked());
     else this.drafts.write(text, linked(), before !== this.drafts.text || this.source === "");
   }
 
   /** Shows the other code that is the visitor's. */
   bringBack() {
     const text = this.drafts.beside(this.source);
-    this.drafts.write(text, linked(), true);
+    this.drafts.returnTo(text, linked());
     this.mine = true;
     this.show(text);
     if (text !== this.runs) this.offer();
@@ -237,7 +241,7 @@ export class Editor {
   show(source) {
     this.showing = true;
     const annotations = Transaction.addToHistory.of(!this.fresh); // a lab's first text cannot be undone
-    if (source !== this.source) this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert: source }, annotations });
+    if (source !== this.source) this.view.dispatch(switchTo(this.view.state, source), { annotations });
     this.showing = false;
     this.verdict = words.running;
     this.tell(words.running);
@@ -274,7 +278,7 @@ export class Editor {
 
   /** Puts a file's text in the place of the code. @param {string} insert */
   take(insert) {
-    this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert }, userEvent: "open" });
+    this.view.dispatch(switchTo(this.view.state, insert), { userEvent: "open" });
     if (insert.includes("\uFFFD")) this.tell(words.garbled, 0);
     else if (!this.yours.hidden && this.drafts.isKept) this.tell(words.opened);
   }

@@ -62,6 +62,49 @@ func TestFileOverTypedCode(t *testing.T) {
 	tab.Wait(inEditor + ` === "// typed"`)
 }
 
+// TestUndoingASwitch: Ctrl+Z and Ctrl+Y go between versions of code, and both typed ones are kept.
+func TestUndoingASwitch(t *testing.T) {
+	t.Parallel()
+	tab := choosingFiles(t)
+	shows := func(text string) {
+		t.Helper()
+		tab.Wait(fmt.Sprintf("%s === %q", inEditor, text))
+		tab.Script(`window.shownAt = performance.now()`)
+		tab.Wait(`performance.now() > shownAt + 600`) // quicker changes are undone as one
+	}
+	control := func(key, text string) {
+		t.Helper()
+		tab.Script(fmt.Sprintf(`document.querySelector("#editor .code").shadowRoot.querySelector(".cm-content")
+			.dispatchEvent(new KeyboardEvent("keydown", { key: %q, ctrlKey: true }))`, key))
+		shows(text)
+		if kept := tab.Script(`Object.values(localStorage).join()`); !strings.Contains(kept, "// first") || !strings.Contains(kept, "// second") {
+			t.Fatalf("after Ctrl+%s to %q the browser keeps only %q", key, text, kept)
+		}
+	}
+	paste(tab, "// first")
+	openFile(tab, "// a file")
+	shows("// a file")
+	paste(tab, "// second")
+	shows("// second")
+	tab.ClickOn(editorButton("Your other code"))
+	shows("// first")
+	control("z", "// second")
+	control("y", "// first")
+
+	openFile(tab, "// another")
+	shows("// another")
+	control("z", "// first")
+	control("y", "// another")
+
+	tab.Script(`location.hash = "` + withCode("own/echo", "// a friend's") + `"`)
+	tab.Wait(editorButton("Show theirs"))
+	tab.ClickOn(editorButton("Show theirs"))
+	shows("// a friend's")
+	tab.ClickOn(editorButton("Your other code"))
+	shows("// another")
+	control("z", "// a friend's")
+}
+
 // TestFileInAnotherEncoding: it is opened, and the visitor hears that letters are lost.
 func TestFileInAnotherEncoding(t *testing.T) {
 	t.Parallel()
