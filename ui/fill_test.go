@@ -66,6 +66,15 @@ func TestFilesComeAndGo(t *testing.T) {
 	}
 }
 
+func TestTheNextFileClearsARefusal(t *testing.T) {
+	b := newBrowser(t)
+	b.m.notify(api.Text{En: "Nothing was imported."})
+	b.send(FileRead{[]byte("{}")})
+	if len(b.m.Notices) > 0 {
+		t.Errorf("the page still says %v", b.m.Notices)
+	}
+}
+
 func TestThePageSaysWhatAFileLacks(t *testing.T) {
 	b := newBrowser(t)
 	file := api.File{Frame: "file", Name: "journal.shiviz.txt", Lacks: []api.Text{{En: "The file is full."}}}

@@ -78,6 +78,7 @@ func update(m Model, msg Msg) (Model, []Effect) {
 		return m, []Effect{ChooseFile{}}
 	case FileRead:
 		m.GoesOn = m.Status.Finished
+		m.Notices = nil // the refusal of an earlier file would seem to be this one's
 		return m, []Effect{command(api.Command{Verb: api.Import, File: &api.File{Frame: "file", Bytes: msg.Bytes}})}
 	case AskFile:
 		return m, []Effect{command(api.Command{Verb: api.Export})}
