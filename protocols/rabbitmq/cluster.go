@@ -334,10 +334,17 @@ func (b *Broker) noteMembers(now int64) {
 	if b.leaving && b.config.Partitions == PauseMinority {
 		return
 	}
-	if b.disk != nil && len(b.nodes) > 1 {
-		b.journal.members = b.present
-		b.journal.record(now, &members{uint64(b.present), b.version})
+	if b.disk == nil || len(b.nodes) == 1 {
+		return
 	}
+	b.journal.members = b.present
+	m := &members{uint64(b.present), b.version}
+	if o := b.unheard; o != nil && o.takes&^b.present != 0 {
+		// The disk must not know that a node is gone before it knows who has taken over its queues.
+		o.kept = amqp.AppendMethod(o.kept, 0, m)
+		return
+	}
+	b.journal.record(now, m)
 }
 
 // syncsAtOnce says whether a change is a join that the disk has to know at once: after a crash this

@@ -27,6 +27,7 @@ type ordered struct {
 	from   int
 	token  uint64
 	brings nodeSet // the node that joins by it
+	takes  nodeSet // the node that is gone by it, once it is made here
 	// declares says that a client is to hear that something is there.
 	declares bool
 	// What is to be written down of it, and who waits for that: nothing that counts on it
@@ -205,6 +206,7 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 	if b.make(now, c, b.version+1); isGone {
 		// This node may be the one that is cut off. Then it must not remember that the
 		// others were gone: so the disk hears of it when they have heard of it.
+		o.takes = only(int(gone.Node))
 		o.kept, o.safely = slices.Clone(j.pending[written:]), slices.Clone(j.waiting[waiting:])
 		j.pending, j.waiting = j.pending[:written], j.waiting[:waiting]
 	}

@@ -36,6 +36,7 @@ func TestFormerStorms(t *testing.T) {
 		{1556, "much has waited for a former life"},
 		{2746, "a mirror follows a quorum queue"},
 		{3512, "a briefing comes after the supposed senior has joined its teacher"},
+		{3820, "a senior node pauses before all have heard of a promotion"},
 		{4188, "a node that is leaving briefs a former life"},
 		{4224, "a briefing comes two seniors late"},
 		{5783, "a node is back before its end is proposed again"},

@@ -111,6 +111,7 @@ var Mirrors = lab.Lab{
 		// A quorum queue stayed without a leader, or some brokers did not hear of it. A member said that its disk had a new leader's entries too early.
 		{Version: 22, Touches: electsInTrouble},
 		// A broker that had missed the last changes of the senior one left clients waiting, or took a message twice.
+		// A senior one that stopped before all had heard of a promotion began again with the former master.
 		{Version: 22, Touches: missesChanges},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
