@@ -73,3 +73,18 @@ func TestDurableRemovedInATransaction(t *testing.T) {
 		}
 	}
 }
+
+// Long headers are not history: a journal of waiting messages is not begun anew for each further one.
+func TestJournalOfLongHeaders(t *testing.T) {
+	v := &virtual{now: 1, disk: &prototest.Disk{}}
+	v.start()
+	v.Open("a")
+	v.Write("a", []byte("CONNECT\naccept-version:1.2\n\n\x00"))
+	for range 500 {
+		v.Write("a", []byte("SEND\ndestination:/queue/q\npersistent:true\ntrace:"+strings.Repeat("x", 6000)+"\n\ntea\x00"))
+		v.Do("wait 100")
+	}
+	if j := &v.broker.journal; len(j.messages) != 500 || j.number > 3 {
+		t.Errorf("%d messages took %d files, expected 500 in 3 at most", len(j.messages), j.number)
+	}
+}
