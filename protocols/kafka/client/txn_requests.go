@@ -61,14 +61,17 @@ func (t *txn) addPartitions() {
 	t.unsure = true
 	t.request(t.coordinator, req, func(r kmsg.Response) error {
 		t.unsure = before // an earlier try may have come, whatever this one is told
+		var skipped error // because of another partition, whose error says why
 		for _, topic := range r.(*kmsg.AddPartitionsToTxnResponse).Topics {
 			for _, partition := range topic.Partitions {
-				if err := errorOf(partition.ErrorCode); err != nil {
+				if err := errorOf(partition.ErrorCode); err == kerr.OperationNotAttempted {
+					skipped = err
+				} else if err != nil {
 					return err
 				}
 			}
 		}
-		return nil
+		return skipped
 	}, func(kmsg.Response) {
 		t.touched = true
 		t.adding = t.adding[min(len(adding), len(t.adding)):] // an Abort has emptied it

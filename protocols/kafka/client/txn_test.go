@@ -98,3 +98,31 @@ func TestAbortWhileOffsetsAreRefused(t *testing.T) {
 		t.Errorf("the producer is %s, expected able", got)
 	}
 }
+
+// A coordinator that does not know one partition yet attempts none of the others. All are asked
+// for again, whichever stands first in its answer.
+func TestAddThatWasNotAttempted(t *testing.T) {
+	const add = 24
+	s := newSender(t, ProducerConfig{Acks: AcksAll, TransactionalID: "x"})
+	s.transactionsOf()
+	agree := s.answers[add]
+	s.answers[add] = func(a *asked) kmsg.Response {
+		resp := agree(a).(*kmsg.AddPartitionsToTxnResponse)
+		if p := resp.Topics[0].Partitions; len(p) == 2 {
+			p[0].ErrorCode, p[1].ErrorCode = kerr.OperationNotAttempted.Code, kerr.UnknownTopicOrPartition.Code
+			s.answers[add] = agree
+		}
+		return resp
+	}
+	s.take()
+	s.until("initialized", func() bool { return s.p.Transaction() == "able" })
+	s.delay = 10_000
+	s.do(func(now int64) { _ = s.p.Begin(now) })
+	for partition := range int32(3) {
+		s.send(partition, 1)
+	}
+	s.settle()
+	if len(s.acked) != 3 {
+		t.Errorf("%d of 3 records are acknowledged, and the transaction is %s", len(s.acked), s.p.Transaction())
+	}
+}
