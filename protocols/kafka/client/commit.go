@@ -188,10 +188,11 @@ func (c *commits) giveUp(err error) {
 	for offsets, ok := c.queue.pop(); ok; offsets, ok = c.queue.pop() {
 		c.k.emit(ConsumerEvent{Kind: CommitFailed, Offsets: offsets, Err: err})
 	}
+	c.retryAt, c.tries = math.MaxInt64, 0
 	if c.asking {
 		c.queue.push(underWay)
+		c.tries = maxCommitTries // this try is its last
 	}
-	c.retryAt, c.tries = math.MaxInt64, 0
 }
 
 // maxCommitTries is how often a commit is made again. Later ones cover it.

@@ -127,3 +127,22 @@ func TestCommitThatBeginsARebalance(t *testing.T) {
 		t.Errorf("offset %d is committed, expected 10; the consumer said: %s", got, r.said())
 	}
 }
+
+// A commit that is under way when its generation is lost, and gets no answer, is not made
+// again in the next one: it would undo what others have committed since.
+func TestCommitUnderWayWhenThrownOut(t *testing.T) {
+	const commit, heartbeat = 8, 12
+	f := newFake(t, Config{})
+	beat, committed := f.coordinatorOf()
+	r := newTaker(t, f, shared(ConsumerConfig{}))
+	r.until("assigned", func() bool { return r.k.Membership() == "stable" })
+	good := f.answers[commit]
+	f.answers[commit] = func(*asked) kmsg.Response { f.answers[commit] = good; return nil }
+	f.delay, *beat = 10_000, kerr.UnknownMemberID.Code
+	r.until("a heartbeat", func() bool { return f.requests[heartbeat] > 0 })
+	f.do(func(now int64) { _ = r.k.Commit(now, []Offset{{Topic: "t", LeaderEpoch: -1}}) })
+	r.run(f.now + 60_000_000)
+	if got := r.said(); !strings.Contains(got, "commit failed t-0@0") || len(committed) != 0 {
+		t.Error(got)
+	}
+}

@@ -67,6 +67,24 @@ func forgotten(v lab.Values, script []lab.Action) bool {
 	return owedCommits(v, script, sim.Forever) || bulky(v, script)
 }
 
+// Recommitted is the Touches for runs in which a member may have repeated a commit of a generation that
+// it had lost. That takes two mishaps: its group forgets it, and then the commit gets no answer.
+func Recommitted(v lab.Values, script []lab.Action) bool {
+	link, mishaps := lab.Physics(v), 0
+	if link.Delay+link.Jitter > 100*sim.Millisecond {
+		mishaps++
+	}
+	for _, a := range script {
+		switch verb, who, _ := strings.Cut(a.Do, " "); {
+		case verb == "slow", verb == "lose":
+			return true
+		case verb == "cut", verb == "pause", verb == "crash" && strings.Contains(who, "broker"):
+			mishaps++
+		}
+	}
+	return link.Loss > 0 || mishaps > 1
+}
+
 // stalled reports whether a run may have ended while losses held up a consumer.
 func stalled(v lab.Values, _ []lab.Action) bool { return lossStall(v) > 0 }
 

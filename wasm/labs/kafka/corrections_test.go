@@ -21,3 +21,13 @@ func TestBusyClustersGetANotice(t *testing.T) {
 		}
 	}
 }
+
+// In this run a stale commit set the group back, and seven more records were worked on again.
+func TestStaleCommitsGetANotice(t *testing.T) {
+	at := func(millis sim.Time, do string) lab.Action { return lab.Action{At: millis * sim.Millisecond, Do: do} }
+	run := lab.Run{Lab: &Groups, Version: 8, Settings: lab.Settings("jitter", "50ms"), Seed: 657,
+		Script: []lab.Action{at(5697, "pause consumer/0"), at(9697, "resume consumer/0"), at(10062, "cut consumer/0"), at(14062, "heal")}}
+	if run.Repeats() {
+		t.Error("older links get no notice")
+	}
+}

@@ -9,7 +9,7 @@ import (
 
 // Groups is the lab queue/kafka-groups.
 var Groups = lab.Lab{
-	ID: "queue/kafka-groups", Version: 8, SameSince: 1,
+	ID: "queue/kafka-groups", Version: 9, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		// A run ended before a long session did.
@@ -37,6 +37,7 @@ var Groups = lab.Lab{
 		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
 			return leavesBy(script, sim.Time(v.Int("consumers")-1)*v.Time("join"))
 		}},
+		{Version: 9, Touches: Recommitted},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{

@@ -43,6 +43,7 @@ var Kafka = lab.Lab{
 		{Version: 10, Touches: slowVotes},
 		{Version: 10, Touches: busyVoters},
 		{Version: 10, Touches: overtaken},
+		{Version: 10, Touches: Recommitted},
 	},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{
