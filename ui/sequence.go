@@ -19,7 +19,7 @@ var spans = func() []int64 {
 }()
 
 // sequenceSeconds is how much real time the view covers at any speed, if the
-// visitor has not chosen otherwise.
+// run is that long and the visitor has not chosen otherwise.
 const sequenceSeconds = 8
 
 // window is what the engine is asked to report as a sequence; empty for nothing.
@@ -39,7 +39,7 @@ func (m *Model) span() int64 {
 		want = m.end() / 10
 	}
 	i, _ := slices.BinarySearch(spans, want)
-	return spans[min(i, len(spans)-1)]
+	return min(spans[min(i, len(spans)-1)], roundUp(m.end()))
 }
 
 // until is the instant at which it ends.

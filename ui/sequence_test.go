@@ -163,3 +163,14 @@ func TestShowWay(t *testing.T) {
 		t.Errorf("what happened from 4 s to 8 s is looked for from %d µs on, in %d µs", from, m.span())
 	}
 }
+
+func TestSequenceFitsAShortRun(t *testing.T) {
+	m := New(English, Auto)
+	m.Status = api.Status{Speed: 0.5, End: 1_600_000}
+	if got := m.span(); got != 2_000_000 {
+		t.Errorf("a run of 1.6 s has a window of %d µs", got)
+	}
+	if m, _ = Update(m, Zoom{1}); m.span() != 5_000_000 {
+		t.Errorf("one step longer the window is %d µs", m.span())
+	}
+}
