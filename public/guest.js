@@ -69,6 +69,9 @@ export class Guest {
       },
       pause: () => want(false),
       seek: (at) => {
+        // A play or pause that still waits goes first: after a seek to the end, a play would begin anew.
+        if (this.wanted !== null) post(encodeCommand({ verb: this.wanted ? "play" : "pause" }));
+        if (this.wanted) this.wanted = null;
         this.atEnd = false;
         post(encodeCommand({ verb: "seek", at }));
       },

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"testing"
+	"time"
 
 	"grapevine/tests/e2e/browser"
 )
@@ -32,6 +33,13 @@ func TestMethodsInARow(t *testing.T) {
 			}
 			do(`lab.seek(1000)`, `last("finished")`)
 			do(`lab.play(), lab.play()`, `playing && time > 0 && time < 5`)
+			// Another seed loads the lab anew, so both calls come before it is ready.
+			do(`lab.seed = "8", lab.play(), lab.seek(1000)`, `last("finished")`)
+			time.Sleep(time.Second) // nothing more should happen
+			if got := tab.Script(`String(last("progress").playing)`); got != "false" {
+				t.Error("before ready, play() and a seek to the end have played the run again")
+			}
+			do(`lab.seed = "9", lab.start = null, lab.pause(), lab.seek(2)`, `!playing && time === 2`)
 		})
 	}
 }
