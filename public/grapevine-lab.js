@@ -176,6 +176,7 @@ class GrapevineLab extends Base {
     if (!this.ownerDocument.defaultView) return; // a document that nobody sees
     this.view = this.ownerDocument.defaultView;
     this.view.addEventListener("message", this);
+    window.addEventListener("message", this); // in an app of wujie's, ownerDocument is that of a hidden frame
     this.view.addEventListener("securitypolicyviolation", this);
     this.near = new this.view.IntersectionObserver(
       (entries) => {
@@ -198,6 +199,7 @@ class GrapevineLab extends Base {
 
   disconnectedCallback() {
     this.view.removeEventListener("message", this);
+    window.removeEventListener("message", this);
     this.view.removeEventListener("securitypolicyviolation", this);
     this.near?.disconnect();
     this.outbox.close();
