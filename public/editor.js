@@ -128,7 +128,10 @@ export class Editor {
       this.runs = linked(this.link) ? text : inOneLanguage(text); // a visitor's comments stay as they are
       if (!this.mine) this.begin();
       else if (this.runs !== before && this.runs !== this.source) this.offer();
-      else if (this.verdict === words.silent && this.status) this.judge(decode(this.status));
+      else if (this.runs !== before || this.verdict === words.silent) {
+        if (this.runs !== before) this.show(this.runs); // the nodes have the visitor's code again
+        if (this.status) this.judge(decode(this.status));
+      }
       this.fresh = false;
       return true;
     }

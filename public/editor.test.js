@@ -23,3 +23,15 @@ test("after a file is imported, the editor asks once what runs, and keeps what w
   assert.deepEqual(asked, ["export"]);
   assert.ok(editor.mine);
 });
+
+test("when a link gives the nodes the code that stands here, the editor no longer says that they run other code", () => {
+  let told = "The nodes run other code";
+  const editor = Object.assign(Object.create(Editor.prototype), {
+    link: "own/echo?do=0s+send+n+program+TYPED", runs: "older", mine: true, wanted: true, view: { state: { doc: "typed" } },
+    tell: (/** @type {{en: string}} */ text) => (told = text.en),
+  });
+  const frame = encodeCommand({ frame: "file", bytes: "typed" });
+  frame[frame.length - 6] = 0x45; // in CBOR: five bytes, not a text
+  editor.hear(frame);
+  assert.equal(told, "All nodes run this code.");
+});
