@@ -11,6 +11,8 @@ import (
 	"net/netip"
 	"net/url"
 	"strings"
+	"sync"
+	"time"
 	"unicode/utf8"
 
 	"golang.org/x/net/websocket"
@@ -30,11 +32,16 @@ import (
 // Any page that somebody visits could try this. So pages whose origin is not this
 // machine are refused, unless -allow-remote is given.
 
+// closeWait is how long a page that has closed may take to read what is being written to it.
+const closeWait = 3 * time.Second
+
 // page is the WebSocket that a connection has become.
 type page struct {
 	*websocket.Conn
 	texts bool
 	out   io.Writer // takes the stream: the page itself, or what finds the messages in it
+
+	writing sync.Mutex // held by Write and Close, so that no frame follows the Close frame
 }
 
 // isPage reports whether a connection begins as a page's does. Browsers send the whole
@@ -63,6 +70,8 @@ func (c *conn) serve(first []byte) {
 			c.page = p
 			c.mu.Unlock()
 			c.bring(socket, make([]byte, chunkBytes), 0, nil)
+			c.tcp.SetWriteDeadline(time.Now().Add(closeWait))
+			p.Close() // a page whose Close frame is not answered sees an error, code 1006
 			ended = nil
 		}}.ServeHTTP(hijacked{c.tcp, bufio.NewReadWriter(in, bufio.NewWriter(c.tcp))}, request)
 	}
@@ -99,11 +108,20 @@ func isHere(origin string) bool {
 
 // Write sends one frame.
 func (p *page) Write(b []byte) (int, error) {
+	p.writing.Lock()
+	defer p.writing.Unlock()
 	p.PayloadType = websocket.BinaryFrame
 	if p.texts && utf8.Valid(b) {
 		p.PayloadType = websocket.TextFrame
 	}
 	return p.Conn.Write(b)
+}
+
+// Close sends the Close frame and closes the connection.
+func (p *page) Close() error {
+	p.writing.Lock()
+	defer p.writing.Unlock()
+	return p.Conn.Close()
 }
 
 // hijacked hands a connection to package websocket, which expects an HTTP server's.

@@ -13,10 +13,10 @@ import (
 	"grapevine/wasm/labs"
 )
 
-// webLab is the echo lab, whose server takes pages.
+// webLab is the echo lab, whose servers take pages.
 var webLab = lab.Lab{ID: "test/web", Version: 1, Build: func(v lab.Values, seed uint64) (*lab.World, error) {
 	w, err := echoLab.Build(v, seed)
-	w.Listeners[0].Web = true
+	w.Listeners[0].Web, w.Listeners[1].Web = true, true
 	return w, err
 }}
 
