@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"bytes"
 	"fmt"
 	"testing"
 
@@ -109,6 +110,34 @@ func TestLastMirrorTakesOver(t *testing.T) {
 		w.run(5_000_000)
 		if _, ok := w.client(last).ask(&amqp.BasicGet{Queue: "q"}).(*amqp.BasicGetOk); !ok {
 			t.Errorf("node %d does not give out what the master at node %d had", last, master)
+		}
+	}
+}
+
+// A node that is cut off, and does not know yet, refuses a new quorum queue in the end, and keeps none.
+func TestQuorumQueueAsPartitionBegins(t *testing.T) {
+	for round := range 6 {
+		alone, older := round%3, round/3
+		w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
+		w.run(1_000_000)
+		for range older {
+			w.client(0).ask(&amqp.QueueDeclare{Queue: "older", Durable: true})
+		}
+		clients := []*client{w.client(alone), w.client(alone)}
+		for other := range 3 {
+			w.cut(alone, other, other != alone)
+		}
+		for _, c := range clients {
+			c.say(1, declareQuorum(false))
+		}
+		w.run(5_000_000)
+		for i, c := range clients {
+			if w.flush(c.node, c.conn); !bytes.Contains(c.node.heard[c.conn], []byte("reaches too few")) {
+				t.Errorf("client %d of node %d is not refused", i, alone)
+			}
+		}
+		if len(w.nodes[alone].broker.queues) > older {
+			t.Errorf("node %d keeps the queue", alone)
 		}
 	}
 }

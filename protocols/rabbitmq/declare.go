@@ -357,6 +357,10 @@ func (ch *channel) declareAfter(now int64, c change, name string, m *amqp.QueueD
 	ch.change(now, c, func() *amqp.Error {
 		if q := ch.conn.vhost.queues[name]; q != nil {
 			q.unsureUntil = 0
+			if _, isNew := c.(*queueMade); isNew && ch.conn.broker.failedToForm(q) {
+				ch.declareAfter(ch.conn.broker.now, &queueGone{q.number}, name, m)
+				return nil
+			}
 		}
 		if m.NoWait { // no answer sets the connection going again
 			ch.conn.ready()

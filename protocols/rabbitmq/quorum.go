@@ -176,6 +176,13 @@ func (b *Broker) canForm(m *queueMade) bool {
 	return 2*here > 1+len(others) || b.formsApart(&s)
 }
 
+// failedToForm says whether most members of a quorum queue were lost while it was being made. They
+// may not have heard of it, and then it would never have a leader.
+func (b *Broker) failedToForm(q *queue) bool {
+	lost := slices.DeleteFunc(q.quorumMembers(), b.running.has)
+	return q.unled && 2*len(lost) >= len(q.quorumMembers())
+}
+
 // joinQuorum makes this node's member of a quorum queue.
 func (b *Broker) joinQuorum(now int64, q *queue) {
 	members := q.quorumMembers()
