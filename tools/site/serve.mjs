@@ -62,6 +62,8 @@ const server = createServer(async (request, response) => {
   // Node leaves the body out where there must be none: after HEAD, and for 304.
   response.writeHead(status, { "Cache-Control": "no-cache", "Content-Length": Buffer.byteLength(body), ...headers }).end(body);
 });
+// Node's fetch drops what it has yet to read when an idle connection is closed, as on a busy machine.
+server.keepAliveTimeout = 0;
 server.on("error", (/** @type {NodeJS.ErrnoException} */ error) => {
   if (error.code !== "EADDRINUSE") fail(`cannot listen on port ${port}: ${error.message}; choose another with -port N`);
   fail(`port ${port} is taken by another program; choose another with -port N (0 picks a free one)`);

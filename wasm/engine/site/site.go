@@ -60,7 +60,7 @@ func Main(args []string, out, problems io.Writer) int {
 	fmt.Fprintf(out, "http://%v/\n", at)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	server := &http.Server{Handler: Handler(files), ReadTimeout: 10 * time.Second}
+	server := &http.Server{Handler: Handler(files), ReadTimeout: 10 * time.Second, IdleTimeout: 5 * time.Minute}
 	context.AfterFunc(ctx, func() { server.Close() })
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		fmt.Fprintf(problems, "serve: %v\n", err)
