@@ -30,14 +30,7 @@ var Replicas = lab.Lab{
 			return v.Int("replicas") > 1 && leadsAgain(v, script) && !spared
 		}},
 		{Version: 6, Touches: leavesAtOnce},
-		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
-			if len(script) == 0 {
-				script = replicasScript(v, 1)
-			}
-			spared := lab.IsRun(v, script, leaderAlone, aheadAndGone) ||
-				lab.IsRun(v, script, uncleanPair, oneAfterTheOther) || lab.IsRun(v, script, cleanPair, oneAfterTheOther)
-			return crashesAfterTruncation(v, script) && !spared
-		}},
+		{Version: 7, Touches: butForPresets(crashesAfterTruncation)},
 		// A leader that was deposed unawares still counted as one, or the run ended before that.
 		{Version: 7, Touches: func(_ lab.Values, script []lab.Action) bool { return lostForGood(script, 0, "cut", "pause") }},
 		{Version: 8, Touches: pausedLeads},
@@ -52,14 +45,7 @@ var Replicas = lab.Lab{
 		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
 			return lostForGood(script, 0, "cut", "pause") && (len(script) > 1 || beyond(lab.Physics(v), nearBrokers) > 0)
 		}},
-		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
-			if len(script) == 0 {
-				script = replicasScript(v, 1)
-			}
-			spared := lab.IsRun(v, script, leaderAlone, aheadAndGone) ||
-				lab.IsRun(v, script, uncleanPair, oneAfterTheOther) || lab.IsRun(v, script, cleanPair, oneAfterTheOther)
-			return overtaken(v, script) && !spared
-		}},
+		{Version: 12, Touches: butForPresets(overtaken)},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
