@@ -200,6 +200,9 @@ func (s *Stream) finAcknowledged() {
 
 // finish takes in the peer's FIN, after all its bytes.
 func (s *Stream) finish() {
+	if s.edge == s.rcvNxt {
+		s.edge++ // or the peer's acknowledgements, numbered after its FIN, would lie beyond a full window
+	}
 	s.rcvNxt++
 	s.finDone, s.islands = true, nil
 	s.ackNow = true

@@ -160,3 +160,22 @@ func TestStreamStory(t *testing.T) {
 50ms 1 FIN ACK 0B
 60ms 0 ACK 0B`, "\n"))
 }
+
+// A FIN needs no room in the window, so what its sender says afterwards has a number beyond it.
+func TestFinBehindFullWindowLeavesOtherDirectionOpen(t *testing.T) {
+	p := newPair(Link{Delay: 10 * Millisecond})
+	p.client.opened = func(h *Host, s *Stream) {
+		s.Write(1, make([]byte, p.hosts.Limits.ReceiveBytes))
+		s.CloseWrite()
+	}
+	p.server.keeps = true
+	p.server.opened = func(h *Host, s *Stream) {
+		p.taken = s
+		h.After(Second, 0)
+	}
+	p.server.wake = func(*Host, Timer) { p.taken.Write(2, []byte("later")) }
+	play(p.net, 60*Second)
+	if s := p.taken; s.Err() != nil || s.Repeats() > 0 {
+		t.Errorf("the server's stream has repeated %d segments, and has the error %v; want none of either", s.Repeats(), s.Err())
+	}
+}
