@@ -14,8 +14,11 @@ import "fmt"
 // the other repeat its FIN? So it waits in TIME-WAIT and answers. LISTEN is no
 // state of a stream here but a mark on the host's port.
 //
-// One difference to the RFC: a FIN waits for the bytes before it to be sent,
+// Two differences to the RFCs. A FIN waits for the bytes before it to be sent,
 // and the state changes when it goes out, not when the app calls CloseWrite.
+// And any new acknowledgement undoes the doubling of the timeout, where RFC 6298
+// waits for a round trip that can be measured. So a stream whose round trip jumps
+// beyond its timeout keeps repeating needlessly; released digests depend on that.
 //
 // Left out: congestion control (the receiver's window alone limits a sender,
 // so too fast a sender overruns a slow link's buffer and learns of it by
