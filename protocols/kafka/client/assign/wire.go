@@ -28,7 +28,7 @@ func ReadMember(from *kmsg.JoinGroupResponseMember) Member {
 	}
 	var old kmsg.StickyMemberMetadata
 	if len(m.Owned) == 0 && len(meta.UserData) > 0 && old.ReadFrom(meta.UserData) == nil {
-		m.Generation = old.Generation
+		m.Generation, m.former = old.Generation, true
 		for _, t := range old.CurrentAssignment {
 			for _, p := range t.Partitions {
 				m.Owned = append(m.Owned, Partition{t.Topic, p})
