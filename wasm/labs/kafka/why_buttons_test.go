@@ -133,3 +133,14 @@ func TestALeavingConsumerWaitsForNoMoreRecords(t *testing.T) {
 	past := midst(t, &PTP, "", 5500, lab.Action{At: 5 * sim.Second, Do: "send consumer/0 close"})
 	wantCause(t, past.WhyNode(nodeNamed(past, "consumer/0")), "consumer/0 leaves", "waits for more")
 }
+
+// An expelled member finishes a record that the log had dropped when its successor came there.
+func TestWhyASuccessorPassesARemovedRecord(t *testing.T) {
+	for want, settings := range map[string][]string{"compaction": {"cleanup", "compact"}, "deletes #": {"retention", "2s"}} {
+		past := played(t, &Kafka, "6s pause consumer/0; 30s resume consumer/0", append(settings, "segment", "200", "work", "1s", "keys", "4", "partitions", "1", "producers", "1")...).Recall(sim.Forever)
+		for !past.Advance(1 << 20) {
+		}
+		check, _ := checkNamed(past, "in-order")
+		wantCause(t, past.WhyCheck(check), want, "was committed")
+	}
+}

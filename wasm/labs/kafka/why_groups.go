@@ -236,8 +236,7 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 	leader, state := w.leader(w.plan.topics[at.topic], at.partition)
 	switch {
 	case at.offset < state.Start:
-		started := w.ofPartition(at.where(), sim.Nobody, noteStarted)
-		deleted := past.First(nil, func(e *sim.Event) bool { return started(e) && e.Value&unknownOffset > at.offset })
+		deleted := w.deletion(past, at.where(), at.offset)
 		if deleted == nil {
 			return nil
 		}
@@ -257,8 +256,7 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 		if len(w.history.Groups) > 1 {
 			behind = lab.At(0, "no consumer of the group %s has come so far by then", "那时消费者组 %s 里还没有人读到这里", w.history.Groups[group])
 		}
-		return lab.All(lab.At(deleted.At, "%s deletes #%d", "%s 删除了 #%d", w.net.Name(deleted.Node), at.number).Because(past.WhyEvent(deleted)),
-			behind.Because(lab.Or(slow, past.Setting("work"))))
+		return lab.All(w.deletes(past, deleted, at.number), behind.Because(lab.Or(slow, past.Setting("work"))))
 	case leader == nil:
 		return w.leaderless(past, at.where())
 	case state.HighWatermark <= at.offset:
@@ -269,7 +267,7 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 	held := false
 	leader.look(&state, at.offset, at.offset+1, func(logRecord) { held = true })
 	if !held && w.compacts() {
-		return lab.At(0, "compaction has taken #%d away: a later record has its key", "#%d 在压实时被删掉了：后来的记录有同样的键", at.number).Because(past.Setting("cleanup"))
+		return compacted(past, at.number)
 	}
 	if never := w.whyNever(past, at, group); never != nil {
 		return never

@@ -406,9 +406,35 @@ func (w *cluster) overtakenIn(past *lab.Past, group, number int, ofKey bool) lab
 		}
 		return effect.Because(
 			lab.At(read.At, "%s is done with #%d only after the partition has gone to another", "分区归了别人之后，%s 才处理完 #%d", w.net.Name(read.Node), number).Because(w.apart(past, read.Node, since, later.At)),
-			lab.At(0, "the offset behind #%d was committed before that", "#%d 之后的偏移量早已提交", number).Because(past.Setting("commit")))
+			w.passedOver(past, read, later))
 	}
 	at := writes[len(writes)-1]
 	return effect.Because(lab.At(w.instant(past, at), "#%d comes into the log late, behind it", "#%d 很晚才写进日志，排在了后面", number).
 		Because(w.hindered(past, number, w.instant(past, at)), past.Setting("in-flight"), past.Setting("idempotent"), past.Setting("acks")))
+}
+
+// passedOver is why a partition's next owner has read a later record without the one that the former owner still had.
+func (w *cluster) passedOver(past *lab.Past, read, later *sim.Event) lab.Causes {
+	number, partition, offset := unpack(read.Value)
+	if deleted := w.deletion(past, partitionID{w.history.All[number].Topic, partition}, offset); deleted != nil && deleted.ID < later.ID {
+		return w.deletes(past, deleted, number)
+	}
+	if w.compacts() {
+		return compacted(past, number)
+	}
+	return lab.At(0, "the offset behind #%d was committed before that", "#%d 之后的偏移量早已提交", number).Because(past.Setting("commit"))
+}
+
+// deletion is the first note by which a partition's log begins behind an offset; nil if there is none.
+func (w *cluster) deletion(past *lab.Past, in partitionID, offset int64) *sim.Event {
+	started := w.ofPartition(in, sim.Nobody, noteStarted)
+	return past.First(nil, func(e *sim.Event) bool { return started(e) && e.Value&unknownOffset > offset })
+}
+
+func (w *cluster) deletes(past *lab.Past, deletion *sim.Event, number int) lab.Causes {
+	return lab.At(deletion.At, "%s deletes #%d", "%s 删除了 #%d", w.net.Name(deletion.Node), number).Because(past.WhyEvent(deletion))
+}
+
+func compacted(past *lab.Past, number int) lab.Causes {
+	return lab.At(0, "compaction has taken #%d away: a later record has its key", "#%d 在压实时被删掉了：后来的记录有同样的键", number).Because(past.Setting("cleanup"))
 }
