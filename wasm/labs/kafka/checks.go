@@ -62,9 +62,22 @@ func (w *cluster) checkStays() lab.Check {
 
 // checkLed: in the end, every partition has a leader.
 func (w *cluster) checkLed() lab.Check {
-	return lab.None("led", lab.Finally, lab.Text{En: "In the end every partition has a leader.", Zh: "最后每个分区都有主副本。"},
+	c := lab.None("led", lab.Finally, lab.Text{En: "In the end every partition has a leader.", Zh: "最后每个分区都有主副本。"},
 		"partitions without a leader: %d", "没有主副本的分区：%d 个", func() int { return len(w.survey().leaderless) }).
 		Naming(func() string { return lab.Some(w.survey().leaderless) })
+	found := c.Detail
+	c.Detail = func() lab.Text {
+		switch {
+		case w.made(0):
+			return found()
+		case !w.open():
+			return lab.Say("%s; the topic is not made: the programs begin when all brokers have joined the cluster", "%s；主题还没有创建：程序要等所有代理都加入集群才开始", found())
+		case w.outside == nil && w.replicas() > 1 && w.mostInTouch() < w.replicas():
+			return lab.Say("%s; the topic is not made: in this lab its %d replicas need as many brokers that run and reach one another", "%s；主题还没有创建：在这个实验里，%d 个副本需要同样多台运行中、能互相联系的代理", found(), w.replicas())
+		}
+		return lab.Say("%s; the topic is not made", "%s；主题还没有创建", found())
+	}
+	return c
 }
 
 // checkCopies: no record is in the log twice. Consumers find that out; what they have not read

@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"slices"
+
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/meta"
 	"grapevine/wasm/lab"
@@ -54,6 +56,32 @@ func (w *cluster) successor(leader *brokerNode, state *broker.PartitionState) (m
 		}
 	}
 	return member, epoch > state.LeaderEpoch
+}
+
+// made says whether a topic has had a leader, or some broker knows of it.
+func (w *cluster) made(topic int) bool {
+	for part := range w.plan.settings.Partitions {
+		if w.history.partition(topic, part).terms > 0 {
+			return true
+		}
+	}
+	return slices.ContainsFunc(w.lives, func(b *brokerNode) bool {
+		return b != nil && b.broker != nil && b.broker.Image().Topic(w.plan.topics[topic]) != nil
+	})
+}
+
+// mostInTouch is how many brokers the best connected one reaches, itself included.
+func (w *cluster) mostInTouch() (most int) {
+	for i := range w.plan.brokers {
+		reached := 1
+		for other := range w.plan.brokers {
+			if other != i && lab.Reaches(w.net, w.brokerID(i), w.brokerID(other)) {
+				reached++
+			}
+		}
+		most = max(most, reached)
+	}
+	return most
 }
 
 // allLed says whether every partition has a leader.
