@@ -106,9 +106,11 @@ func (c *Conn) giveStreamCredit(s *stream, n int) {
 	}
 }
 
+// giveCredit also announces less when the peer can send nothing more. Streams that are not
+// read may hold over half of the connection's window; all others would then wait for ever.
 func (c *Conn) giveCredit(n int) {
 	c.credit += n
-	if c.credit >= c.config.ConnWindowBytes/2 {
+	if c.credit >= c.config.ConnWindowBytes/2 || c.credit > 0 && c.receiveWindow == 0 {
 		c.writeWindowUpdate(0, c.credit)
 		c.receiveWindow += c.credit
 		c.credit = 0
