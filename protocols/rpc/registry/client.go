@@ -83,6 +83,7 @@ func (c *Client) Follow(now int64, service string) error {
 	i, found := c.find(service)
 	if !found {
 		c.follows = slices.Insert(c.follows, i, follow{service: service, silence: Never})
+		c.requests.room += rememberedRequests
 		c.ask(now, &c.follows[i])
 	}
 	return nil

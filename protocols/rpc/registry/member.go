@@ -42,7 +42,9 @@ func NewMember(config MemberConfig) *Member {
 	if config.BeatMicros < 1 || config.RetryMicros < 1 {
 		panic("registry: NewMember: BeatMicros and RetryMicros must be positive")
 	}
-	return &Member{config: config, due: Never, until: Never}
+	// The answer to any heartbeat of the last lease may still renew it.
+	room := max(rememberedRequests, config.LeaseMicros/config.BeatMicros+1)
+	return &Member{config: config, requests: requests{room: room}, due: Never, until: Never}
 }
 
 // Open asks to be listed.

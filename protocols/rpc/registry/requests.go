@@ -4,23 +4,25 @@ package registry
 // last ones was asked: an answer tells what was true then, not when it came.
 type requests struct {
 	last uint64
-	at   [rememberedRequests]int64
+	at   []int64 // the oldest first
+	room int64   // how many are remembered; an answer to an older one counts for nothing
 }
 
-// rememberedRequests bounds how many questions can be open at a time; an answer
-// to an older one counts for nothing.
+// rememberedRequests is the least room for the questions about one service.
 const rememberedRequests = 16
 
 func (r *requests) next(now int64) uint64 {
 	r.last++
-	r.at[r.last%rememberedRequests] = now
+	if r.at = append(r.at, now); int64(len(r.at)) > r.room {
+		r.at = r.at[1:]
+	}
 	return r.last
 }
 
 // asked says when a question was asked, if it is one of the last.
 func (r *requests) asked(request uint64) (int64, bool) {
-	if request == 0 || request > r.last || r.last-request >= rememberedRequests {
+	if request > r.last || r.last-request >= uint64(len(r.at)) {
 		return 0, false
 	}
-	return r.at[request%rememberedRequests], true
+	return r.at[len(r.at)-1-int(r.last-request)], true
 }

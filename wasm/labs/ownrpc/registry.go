@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -17,12 +18,13 @@ const (
 // Registry is the lab rpc/registry: servers that register, clients that look
 // them up, and what goes wrong when somebody in between is not there.
 var Registry = lab.Lab{
-	ID: "rpc/registry", Version: 5, SameSince: 1,
+	ID: "rpc/registry", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: watchMayLapse},
 		{Version: 3, Touches: changesMayCross},
 		{Version: 4, Touches: weighsShares},
 		{Version: 5, Touches: mayPileUp},
+		{Version: 6, Touches: beatsMayOutrun},
 	},
 	Title: lab.Text{En: "A service registry", Zh: "服务注册中心"},
 	Claim: lab.Text{
@@ -136,6 +138,13 @@ func mayPileUp(v lab.Values, _ []lab.Action) bool {
 		open *= sim.Time(v.Int("servers"))
 	}
 	return min(open, v.Time("length"))/v.Time("think") >= 4096
+}
+
+// beatsMayOutrun says whether a server may send 16 more heartbeats within a lease before one is
+// answered. Version 5 ignored that answer.
+func beatsMayOutrun(v lab.Values, script []lab.Action) bool {
+	beats := 16 * v.Time("heartbeat")
+	return beats <= v.Time("lease") && (len(script) > 0 || beats <= 2*orders.Longest(lab.Physics(v)))
 }
 
 // slowServer is the load of the presets with one: so many calls that it shows.
