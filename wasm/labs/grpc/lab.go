@@ -13,7 +13,7 @@ import (
 
 // GRPC is the lab rpc/grpc: the four kinds of call, and what ends them.
 var GRPC = lab.Lab{
-	ID: "rpc/grpc", Version: 9, SameSince: 1,
+	ID: "rpc/grpc", Version: 10, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Over 1,000 frames of cancelled calls ended a connection.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("calls")*v.Int("messages") > 200 }},
@@ -42,6 +42,8 @@ var GRPC = lab.Lab{
 			return orders.HungUntilCrash(v, script, v.Time("deadline"))
 		}},
 		{Version: 9, Touches: lab.MayLeaveManyGaps("calls", "messages")},
+		// A server that shut down during a handshake served that connection, and did not begin anew.
+		{Version: 10, Touches: mayDialAtShutdown},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{
@@ -181,4 +183,13 @@ func buildGRPC(v lab.Values, seed uint64) (*lab.World, error) {
 	w.plan.clientConfig.HTTP2.KeepaliveMicros = int64(v.Time("keepalive"))
 	w.plan.clientConfig.HTTP2.KeepaliveTimeoutMicros = int64(v.Time("keepalive"))
 	return w.build(seed), nil
+}
+
+// mayDialAtShutdown says whether a handshake may be under way when a server shuts down: the
+// first one, or one after a connection's end.
+func mayDialAtShutdown(v lab.Values, script []lab.Action) bool {
+	link, keepalive := lab.Physics(v), v.Time("keepalive")
+	connecting := 4 * orders.Longest(link)
+	redials := len(script) > 1 || link.Loss > 0 || v.Time("pings") > 0 || connecting >= settingsTimeout || keepalive > 0 && keepalive <= connecting
+	return lab.Mentions("shutdown")(v, script) && (redials || script[0].At <= connecting)
 }

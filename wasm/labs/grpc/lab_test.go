@@ -302,3 +302,11 @@ func TestACallByAButtonCountsAsBegun(t *testing.T) {
 		t.Errorf("%s: %s, expected the program's 8 and one more", begun.Label.En, begun.Value.En)
 	}
 }
+
+// The client's SYN comes at 20 ms, its last ACK at 60 ms.
+func TestAShutdownDuringAHandshakeEnds(t *testing.T) {
+	w, failed := shutDown(t, 40*sim.Millisecond)
+	if now := w.Net.Now(); failed > 0 || now < reopenAfter {
+		t.Errorf("%d calls failed, the last ended at %v; expected all to wait until the server begins anew", failed, now)
+	}
+}

@@ -54,6 +54,10 @@ func (k *serverNode) Start(h *sim.Host) {
 }
 
 func (k *serverNode) Opened(h *sim.Host, s *sim.Stream) {
+	if k.closing { // the handshake began before the shutdown; a real listener resets those when it closes
+		s.Abort()
+		return
+	}
 	calls, config, end := k.w.callsOf(s.Peer(), s.PeerPort()), k.w.plan.config, grpc.NewServer
 	if calls == nil {
 		end = grpc.NewTolerantServer
