@@ -114,7 +114,9 @@ func (m *queueMade) apply(b *Broker, now int64) {
 		q.mirrors = append(q.mirrors, int(node))
 	}
 	if isNew && q.isQuorum() && m.Mirrors == "" {
-		q.mirrors = b.otherMembers(q.leader, &q.settings)
+		q.mirrors = b.otherMembers(q.leader, &q.settings, anyNode)
+	}
+	if isNew && q.isQuorum() && m.Synced == 0 {
 		q.unled = b.config.Guests && b.standing == running && len(q.mirrors) > 0
 	}
 	if isNew {

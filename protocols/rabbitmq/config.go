@@ -44,6 +44,7 @@ type Config struct {
 	//   - connection.close-ok comes when the connection's exclusive queues are gone at all nodes.
 	//   - The queues of a channel take turns at the room in its connection.
 	//   - A message does not expire behind one of a higher priority.
+	//   - A new quorum queue's members are nodes that run, if there are enough of them.
 	//   - What is sent to a quorum queue waits for a leader, whether it is to be confirmed or not.
 	//   - A quorum queue does not count the consumers that wait behind its single active one.
 	//   - A quorum queue does not expire while one of its messages waits for an acknowledgement.

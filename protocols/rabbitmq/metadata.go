@@ -183,6 +183,7 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 			b.reply(o) // who has asked finds no queue, and why
 			return
 		}
+		b.nameMembers(&numbered)
 	}
 	gone, isGone := c.(*nodeGone)
 	switch c := c.(type) {

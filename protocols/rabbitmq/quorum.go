@@ -152,12 +152,34 @@ func (q *queue) quorumMembers() []int {
 // defaultGroupSize is how many members a quorum queue has, if there are so many nodes.
 const defaultGroupSize = 3
 
-// otherMembers are those of a new quorum queue besides the first.
-func (b *Broker) otherMembers(first int, s *settings) (others []int) {
-	for i := 1; i < min(int(s.groupSize), len(b.nodes)); i++ {
-		others = append(others, (first+i)%len(b.nodes))
+// otherMembers are those of a new quorum queue besides the first: the next ones of among.
+func (b *Broker) otherMembers(first int, s *settings, among nodeSet) (others []int) {
+	for i := 1; i < len(b.nodes) && 1+len(others) < int(s.groupSize); i++ {
+		if node := (first + i) % len(b.nodes); among.has(node) {
+			others = append(others, node)
+		}
 	}
 	return others
+}
+
+// candidates are the nodes that may be members of a new quorum queue.
+func (b *Broker) candidates(s *settings) nodeSet {
+	if b.config.Guests && b.running.size() >= int(s.groupSize) {
+		return b.running
+	}
+	return anyNode
+}
+
+const anyNode = ^nodeSet(0)
+
+// nameMembers writes a new quorum queue's members into its change, if they depend on who runs:
+// nodes may differ on that.
+func (b *Broker) nameMembers(m *queueMade) {
+	if s, _ := readSettings(m.Declared); s.kind == "quorum" && b.candidates(&s) != anyNode {
+		for _, node := range b.otherMembers(int(m.Leader), &s, b.running) {
+			m.Mirrors += amqp.LongString([]byte{byte(node)})
+		}
+	}
 }
 
 // canForm says whether a queue can be made. A quorum queue needs most of its members: on the small
@@ -167,7 +189,7 @@ func (b *Broker) canForm(m *queueMade) bool {
 	if s.kind != "quorum" {
 		return true
 	}
-	others, here := b.otherMembers(int(m.Leader), &s), 1
+	others, here := b.otherMembers(int(m.Leader), &s, b.candidates(&s)), 1
 	for _, node := range others {
 		if b.running.has(node) {
 			here++
