@@ -91,7 +91,7 @@ func (m *quorum) tellApart() {
 	for node := range b.nodes {
 		if l := b.linkTo(node); l != nil && l.apart && !m.told.has(node) {
 			m.told |= only(node)
-			l.say(&quorumLeads{q.number, m.node.Term, q.name})
+			l.say(&quorumLeads{q.withMembers(), m.node.Term, q.name})
 		}
 	}
 }
@@ -99,8 +99,8 @@ func (m *quorum) tellApart() {
 // hearLeads has this node's channels turn to a leader of the other side.
 func (b *Broker) hearLeads(now int64, l *link, m *quorumLeads) {
 	b.meetApart(l)
-	q := b.queues[m.Queue]
-	if q != nil && q.name == m.Name && (q.quorum == nil || q.quorum.node.Term <= m.Term) {
+	q := b.queues[uint64(uint32(m.Queue))]
+	if q != nil && q.name == m.Name && q.withMembers() == m.Queue && (q.quorum == nil || q.quorum.node.Term <= m.Term) {
 		b.ledBy(now, q, l.node, l)
 	}
 }

@@ -141,3 +141,47 @@ func TestQuorumQueueAsPartitionBegins(t *testing.T) {
 		}
 	}
 }
+
+// Of five nodes, both sides of a partition can make a quorum queue of one name, each with its own
+// members. Afterwards each queue serves its side, with all that it has confirmed.
+func TestQuorumQueuesOfOneName(t *testing.T) {
+	for i := range 50 {
+		first, second, other := i%5, (i+1+i/25)%5, i/5%5
+		few := only(first) | only(second)
+		if few.has(other) {
+			continue
+		}
+		t.Run(fmt.Sprint(first, second, other), func(t *testing.T) {
+			w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 5)
+			w.run(1_000_000)
+			few.each(func(a int) {
+				for b := range w.nodes {
+					w.cut(a, b, !few.has(b))
+				}
+			})
+			w.run(10_000_000)
+			clients := []*client{w.client(first), w.client(other)}
+			publish := func() {
+				for side, c := range clients {
+					c.publish("q", fmt.Sprint(side))
+					c.expect("basic.ack")
+				}
+			}
+			for _, c := range clients {
+				c.ask(declareQuorum(false))
+				c.ask(&amqp.ConfirmSelect{})
+			}
+			publish()
+			w.heal()
+			w.run(10_000_000)
+			publish()
+			for side, want := range []string{"00", "11"} {
+				clients[side].say(1, &amqp.BasicConsume{Queue: "q"})
+				w.run(1_000_000)
+				if got := clients[side].bodies(); got != want {
+					t.Errorf("side %d gets %q, expected %q", side, got, want)
+				}
+			}
+		})
+	}
+}

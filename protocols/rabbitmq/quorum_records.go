@@ -45,14 +45,24 @@ func (m *quorumSaid) Arguments(see func(string, any)) {
 	see("snapshot", &m.Snapshot)
 }
 
-// named is a queue's number with a hash of its name above. Both sides of a partition give out the
+// withMembers is a quorum queue's number with its members above: both sides of a partition can make
+// queues of one number and name, but not of the same members. The cluster's first nodes are written as 0.
+func (q *queue) withMembers() uint64 {
+	var differs nodeSet
+	for i, node := range q.quorumMembers() {
+		differs ^= only(i) ^ only(node)
+	}
+	return q.number | uint64(differs)<<32
+}
+
+// named adds a hash of the queue's name to that. Both sides of a partition give out the
 // same numbers, and members of two queues must not take one another for their own.
 func (q *queue) named() uint64 {
 	hash := uint32(2166136261) // FNV-1a
 	for _, c := range []byte(q.name) {
 		hash = (hash ^ uint32(c)) * 16777619
 	}
-	return q.number | uint64(hash)<<32
+	return q.withMembers() ^ uint64(hash)<<32
 }
 
 // send says something to another member: a vote, when the disk has it.

@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 22, SameSince: 4, Older: neverRecovered,
+	ID: "queue/rabbitmq-mirrors", Version: 23, SameSince: 4, Older: neverRecovered,
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -113,6 +113,10 @@ var Mirrors = lab.Lab{
 		// A broker that had missed the last changes of the senior one left clients waiting, or took a message twice.
 		// A senior one that stopped before all had heard of a promotion began again with the former master.
 		{Version: 22, Touches: missesChanges},
+		// Two quorum queues of one name, made on both sides of a partition, were taken for one.
+		{Version: 23, Touches: func(v lab.Values, script []lab.Action) bool {
+			return (v.Int("brokers") > 3 || lab.Mentions("group-size")(v, script)) && electsInTrouble(v, script)
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
