@@ -150,7 +150,7 @@ func shift[T any](list *[]T) T {
 }
 
 // unique makes a name that no other message or connection has had, in this life
-// of the broker or another.
+// of the broker or another that its disk tells of.
 func (c *conn) unique(parts ...int) string {
 	s := "ID:" + c.broker.config.Name + "-" + strconv.FormatUint(c.broker.journal.life, 10) + ":" + strconv.FormatUint(uint64(c.id), 10)
 	for _, p := range parts {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"grapevine/protocols/activemq"
 	"grapevine/wasm/sim"
 )
 
@@ -30,5 +31,24 @@ func TestHandoverAtTheBridge(t *testing.T) {
 		if got, _, _ := strings.Cut(string(b.Output(next)), "\n"); got != c.want {
 			t.Errorf("with a bridge: %v; the old connection ends after %v: the answer is %q, expected %q", c.bridged, c.leaves, got, c.want)
 		}
+	}
+}
+
+// Programs find duplicates by their IDs, so a broker whose disk tells of no former life has new ones too.
+func TestMessageIDsAtTheBridge(t *testing.T) {
+	w := build(1, plan{producers: 1, consumers: 1, messages: 1, memory: usualMemory})
+	w.world().Outside(nil)
+	firstID := func(at sim.Time) string {
+		w.net.Advance(at, 1<<20)
+		now := int64(w.net.Now())
+		b, _ := activemq.New(now, w.config(), nil)
+		c := b.Accept(now, "program")
+		b.Receive(now, c, []byte("CONNECT\n\n\x00SUBSCRIBE\ndestination:/queue/q\n\n\x00SEND\ndestination:/queue/q\n\ntea\x00"))
+		_, id, _ := strings.Cut(string(b.Output(c)), "message-id:")
+		id, _, _ = strings.Cut(id, "\n")
+		return id
+	}
+	if id := firstID(1); id == firstID(sim.Second) {
+		t.Errorf("two lives give out the ID %q", id)
 	}
 }

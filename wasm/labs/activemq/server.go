@@ -1,6 +1,7 @@
 package activemq
 
 import (
+	"strconv"
 	"strings"
 
 	"grapevine/protocols/activemq"
@@ -52,6 +53,8 @@ func (w *world) config() activemq.Config {
 	config := activemq.Config{Name: "mq", MemoryBytes: memory, Wall: w.date.Wall}
 	if w.outside {
 		config.HandoverMicros = int64(outsideHandover)
+		// As in ActiveMQ, IDs bear the time of the start: the disk may not tell of a former life.
+		config.Name += "-" + strconv.FormatInt(w.date.Wall(int64(w.net.Now())), 10)
 	}
 	return config
 }
