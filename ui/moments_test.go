@@ -99,9 +99,9 @@ func TestFailureSaysThatTimeWasUp(t *testing.T) {
 	b.lacks("time was up")
 	b.status(api.Status{Now: 9_000_000, Finished: true, CutOff: true, Checks: failed})
 	b.shows("<strong>3 never heard.</strong>")
-	b.shows("What should have held: All hear. Stopped at 9.000 s: the run")
+	b.shows(`What should have held: All hear. Stopped at <span class="unbroken">9.000 s</span>: the run`)
 	b.m.Lang = Chinese
-	b.shows("本应做到：人人听到。 运行在 9.000 s 停止：时间到了，但事情还没有做完。")
+	b.shows(`本应做到：人人听到。 运行在 <span class="unbroken">9.000 s</span> 停止：时间到了，但事情还没有做完。`)
 }
 
 // The run that a remedy leads to tells of the claim that was promised, not of the lab's first.

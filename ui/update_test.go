@@ -189,7 +189,7 @@ func TestLongSeekIsToldOf(t *testing.T) {
 	b := newBrowser(t)
 	b.send(ScrubTo{9_000_000})
 	b.status(api.Status{Now: 1_000_000, Seeking: true, Link: b.m.Status.Link, End: 60_000_000})
-	if !strings.Contains(b.html(), "On the way to 9.000 s.") {
+	if !strings.Contains(b.html(), `On the way to <span class="unbroken">9.000 s</span>.`) {
 		t.Error("no word about an instant that takes long to reach")
 	}
 }
@@ -305,16 +305,16 @@ func TestScrubbingAsksNoFasterThanItIsAnswered(t *testing.T) {
 func TestFinishedSaysWhatToDoNext(t *testing.T) {
 	b := newBrowser(t)
 	b.status(api.Status{Now: 12_300_000, Finished: true, Counts: []api.Count{{State: "s", Nodes: 4}}})
-	if html := b.html(); !strings.Contains(html, "Finished after 12.300 s.") || !strings.Contains(html, "crash a node") {
+	if html := b.html(); !strings.Contains(html, `Finished after <span class="unbroken">12.300 s</span>.`) || !strings.Contains(html, "crash a node") {
 		t.Error("the finished run shows no sentence and next step")
 	}
 	for _, c := range []struct {
 		status api.Status
 		want   string
 	}{
-		{api.Status{Now: 5_000_000, End: 5_000_000, Finished: true, CutOff: true}, "Stopped at 5.000 s"},
+		{api.Status{Now: 5_000_000, End: 5_000_000, Finished: true, CutOff: true}, `Stopped at <span class="unbroken">5.000 s</span>`},
 		{api.Status{Now: 5_000_000, End: 5_000_000, Finished: true, CutOff: true, Counts: []api.Count{{State: "crashed", Nodes: 1}}}, "has left work undone, or others wait for it"},
-		{api.Status{Now: 3, End: 3, Finished: true}, "Finished after 3 µs: with these delays"},
+		{api.Status{Now: 3, End: 3, Finished: true}, `Finished after <span class="unbroken">3 µs</span>: with these delays`},
 	} {
 		b.status(c.status)
 		if html := b.html(); !strings.Contains(html, c.want) || strings.Contains(html, "crash a node") {
