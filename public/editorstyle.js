@@ -14,6 +14,12 @@ addStyle(`
   #editor [hidden] { display: none; }
   #editor > .said { min-height: 1.45em; max-height: 6em; overflow: auto; overflow-wrap: anywhere; }
   #editor > .said[data-wrong] { color: var(--c-pink); }
+  /* Two runs beside the code need the place of labs and parameters, and some of the editor's. */
+  @media (min-width: 66.01rem) and (max-width: 105rem) {
+    [data-both][data-panel="code"]:not([data-present]) body { grid-template-columns: 0 minmax(0, 1fr) auto 4.25rem; }
+    [data-both][data-panel="code"] :is(#left, #fold-left) { display: none; }
+    [data-both][data-panel="code"] #side { width: min(40rem, 40vw); }
+  }
   @media (max-width: 45rem) {
     [data-panel="code"] #side { display: flex; width: auto; height: 60dvh; border-left: 0; }
     [data-panel="code"] body > #caption { max-height: 4.25rem; } /* the editor tells the verdict too */

@@ -69,3 +69,18 @@ func TestAnswerBeside(t *testing.T) {
 	run.Finish()
 	tab.Wait(`document.querySelector("#caption .answer")?.offsetWidth === 0`)
 }
+
+// TestAnswerBesideTheEditor: on a laptop both runs keep room for their cards while the code is open.
+func TestAnswerBesideTheEditor(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#own/counter", browser.View{Width: 1280, Height: 720})
+	opened(tab, "own/counter")
+	live.Attach(t, tab).Finish()
+	tab.Wait(`document.querySelector("#caption .answer")`)
+	tab.Click("#caption .answer")
+	tab.Wait(`document.querySelector("#beside")?.offsetWidth`)
+	tab.Click("#tab-code")
+	tab.Wait(`document.querySelector("#editor .code")?.offsetWidth`)
+	if width := browser.Eval[int](tab, `document.querySelector("#beside").offsetWidth`); width < 320 {
+		t.Errorf("the worked answer is %d pixels wide, expected a phone's 320 at least", width)
+	}
+}
