@@ -245,3 +245,14 @@ func TestPictureInAWideLowWindow(t *testing.T) {
 		}
 	}
 }
+
+// TestLegendIsWholeBesideAPanel: on a tablet the last line of a long legend, which unfolds the packets, is in view.
+func TestLegendIsWholeBesideAPanel(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#queue/rabbitmq?t=0s", browser.View{Width: 1024, Height: 700})
+	tab.Wait(`document.querySelector("#legend .signs")`)
+	tab.Click("#tab-lesson")
+	tab.Wait(`document.documentElement.dataset.panel === "lesson"`)
+	if cut := browser.Eval[int](tab, `document.querySelector("#legend").scrollHeight - document.querySelector("#legend").clientHeight`); cut > 0 {
+		t.Errorf("%d pixels of the legend are cut off", cut)
+	}
+}
