@@ -65,7 +65,8 @@ func (m *Model) start(run api.Run, at int64, play bool) []Effect {
 	if m.Still {
 		effects = append(effects, command(api.Command{Verb: api.Pause}))
 	}
-	return effects
+	m.OpensLate = false
+	return append(effects, After{openingMillis, OpeningTick{}})
 }
 
 // badLink says what of a link was not understood: ReadLink's errors are Texts.

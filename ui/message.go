@@ -127,7 +127,8 @@ type (
 		Guess                bool   // none is right
 	}
 
-	Narrate struct{} // time to tell screen readers how it stands
+	OpeningTick struct{} // a small run would be open by now
+	Narrate     struct{} // time to tell screen readers how it stands
 )
 
 // Effect is something to be done outside of the model.

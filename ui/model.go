@@ -44,6 +44,8 @@ type Model struct {
 	Opening bool
 	Push    bool
 
+	OpensLate bool // while Opening: it has lasted long enough to be told
+
 	// Drafts are fields as typed, which stand in the place of the run's values.
 	// Edits counts changes, so that only the last one of a burst opens a run.
 	// Taken is their count when the fields last opened one.

@@ -12,6 +12,7 @@ const (
 	scrubMillis   = 60   // between two instants asked for while dragging
 	narrateMillis = 5000 // between two sentences for screen readers
 	copiedMillis  = 2500 // how long "copied" stands
+	openingMillis = 400  // before the caption says that a run is not open yet
 )
 
 // Update is the page's only place of decision: from what is shown and what
@@ -203,6 +204,8 @@ func update(m Model, msg Msg) (Model, []Effect) {
 	case RetryLesson:
 		m.LessonFor = ""
 		return fetchLesson(m)
+	case OpeningTick:
+		m.OpensLate = m.Opening
 	case Narrate:
 		if m.Status.Now != m.Narrated && m.Opened.Lab != "" {
 			m.Narrated = m.Status.Now

@@ -14,6 +14,8 @@ func viewCaption(m *Model) []*Node {
 	switch {
 	case lab == nil:
 		return []*Node{el("p", m.say(wFirstClaim))}
+	case m.Opening && m.OpensLate:
+		return []*Node{el("p.opening", el("strong", m.say(wOpening)))}
 	case m.Pairing:
 		return []*Node{el("p", el("strong", m.say(wPickSecond)))}
 	case m.Welcome && !m.Status.Finished:

@@ -33,6 +33,7 @@ var (
 	wCutOffDown = api.Text{En: "A node that has crashed has left work undone, or others wait for it. Click a node and ask “Why?”, or drag the timeline back and restart that one.", Zh: "崩溃的节点还有事没做完，或者别的节点在等它。点击一个节点，问“为什么？”；也可以把时间轴拖回去，重启崩溃的节点。"}
 	wInstant    = api.Text{En: "Finished after %s: with these delays nothing takes time.", Zh: "运行结束，历时 %s：按现在的延迟设置，整个过程不花时间。"}
 	wInstantHow = api.Text{En: "Step goes through it event by event, and Sequence shows the order. To watch it in time, give the link or the work a delay.", Zh: "用“前进一个事件”逐步看，“时序”里能看到先后。想看过程，请给链路或处理设一点延迟。"}
+	wOpening    = api.Text{En: "The new run is being prepared …", Zh: "正在准备新的运行……"}
 	wSeeking    = api.Text{En: "On the way to %s.", Zh: "正在前往 %s。"}
 	wSeekingHow = api.Text{En: "All that happens until then has to be run first; a large network takes a moment.", Zh: "要先运行完这一刻之前的全部过程，节点很多时请稍等。"}
 	wBadLink    = api.Text{En: "This link cannot be read (%s). The nearest run was opened instead.", Zh: "链接无法读取（%s）。已改为打开最接近的一次运行。"}
