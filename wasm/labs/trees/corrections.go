@@ -36,3 +36,9 @@ func overlaps(v lab.Values, script []lab.Action) bool {
 	return c.interval < max(8*c.trip, 3*v.Time("graft")) || lab.Physics(v).Loss > 0 || c.views.Active < 5 || v.Ratio("crash") > sim.Certain/10 ||
 		slices.ContainsFunc([]string{"message", "resume", "slow", "lose"}, func(words string) bool { return lab.Mentions(words)(v, script) })
 }
+
+// mayComeLate reports whether version 5 may have ended a run while a message was on its way: over
+// a slowed link, or to the last nodes after restarted ones had been counted in their place.
+func mayComeLate(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions("slow")(v, script) || lab.Mentions("restart")(v, script) && overlaps(v, script)
+}

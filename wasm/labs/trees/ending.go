@@ -3,6 +3,7 @@ package trees
 import (
 	"slices"
 
+	"grapevine/protocols/machine"
 	"grapevine/wasm/sim"
 )
 
@@ -14,7 +15,22 @@ func (g *group) over() bool {
 	if script := g.net.Script(); len(script) > 0 {
 		last = max(last, script[len(script)-1].At)
 	}
-	return g.net.Now() >= last+g.config.rest() && !slices.ContainsFunc(g.messages, g.underWay)
+	return g.net.Now() >= last+g.config.rest() && !slices.ContainsFunc(g.messages, g.underWay) && !g.comesLate()
+}
+
+// comesLate says whether a running node may still get a message that it has missed.
+// Over slowed links, that takes longer than underWay allows.
+func (g *group) comesLate() (some bool) {
+	lacks := func(id sim.NodeID) bool { return g.net.Up(id) && !g.net.Paused(id) && g.missed(id) != 0 }
+	g.net.Flights(func(f sim.Flight) bool {
+		helps := (f.Kind == kindMessage || f.Kind == kindIHave) && lacks(f.To) || f.Kind == kindGraft && lacks(f.From)
+		some = helps && f.Why == sim.Alive && !g.net.Paused(f.To)
+		return !some
+	})
+	for i := 0; i < len(g.nodes) && !some; i++ {
+		some = g.nodes[i].tree.Deadline() != machine.Never && lacks(sim.NodeID(i)) // it is going to graft
+	}
+	return some
 }
 
 // underWay says whether a message that some lack may get further: who is told of it waits, and then asks.

@@ -382,3 +382,16 @@ func TestInspectShowsAGapInTheMessages(t *testing.T) {
 		t.Errorf("node/9 has %q, expected all but #4", has)
 	}
 }
+
+// Slow links lose nothing, so the run waits for what is on them.
+func TestRunWaitsForSlowLinks(t *testing.T) {
+	for _, slow := range []string{"slow node to node 2s", "slow node/7 8s"} {
+		for seed := range uint64(5) {
+			g := open(t, seed, []lab.Action{{At: 19 * sim.Second, Do: slow}}, "crash", "0%")
+			g.run(60 * sim.Second)
+			if check := g.checkAllHear(); !check.Holds() || !g.over() {
+				t.Errorf("%s, seed %d, at %v: %s", slow, seed, g.net.Now(), check.Detail().En)
+			}
+		}
+	}
+}
