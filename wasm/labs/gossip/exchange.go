@@ -11,7 +11,7 @@ import (
 // Exchange is the lab gossip/exchange: what push, pull and push-pull really
 // send, and how versions settle what was written at once.
 var Exchange = lab.Lab{
-	ID: "gossip/exchange", Version: 3, SameSince: 1, Corrections: waitsLonger,
+	ID: "gossip/exchange", Version: 4, SameSince: 1, Corrections: waitsLonger,
 	Title: lab.Text{En: "Push, pull, push-pull", Zh: "推（Push）、拉（Pull）、推拉（Push/Pull）"},
 	Claim: lab.Text{
 		En: "Push sends keys, values and versions; pull sends keys and versions and gets what is newer; push-pull does both, and the newest version wins everywhere: eventual consistency.",

@@ -53,6 +53,7 @@ type replicasState struct {
 	living  int              // nodes that are up
 	current int              // those of them that lack none
 	began   sim.Time         // of the last write or joining
+	planned []int            // by node: planned writes that it has yet to do
 
 	entriesSent uint64
 	settled     uint64
@@ -102,6 +103,10 @@ func newReplicas(c replicasConfig) *replicas {
 	r.behind = make([]int32, c.nodes)
 	r.since = make([]sim.Time, c.nodes)
 	r.back = make([]sim.Time, c.nodes)
+	r.planned = make([]int, c.nodes)
+	for _, w := range c.writes {
+		r.planned[w.member]++
+	}
 	for _, e := range c.initial.Entries() {
 		r.newest[keyNumber(e.Key)] = e.Version
 	}
@@ -178,6 +183,7 @@ func (r *replicas) Start(ctx *sim.Ctx) {
 // Crash takes a node out of the books; its store is gone.
 func (r *replicas) Crash(member int) {
 	r.living--
+	r.planned[member] = 0
 	r.setBehind(member, -1, 0)
 	r.members[member] = gossip.Replica{}
 }
@@ -186,6 +192,7 @@ func (r *replicas) Crash(member int) {
 func (r *replicas) Wake(ctx *sim.Ctx, t sim.Timer) {
 	member, c := ctx.Member(), &r.config
 	if t >= timerWrite {
+		r.planned[member]--
 		r.write(ctx, c.writes[t-timerWrite].key, "")
 		return
 	}
@@ -282,6 +289,7 @@ func (r *replicas) copyState() *replicas {
 	c.behind = slices.Clone(r.behind)
 	c.since = slices.Clone(r.since)
 	c.back = slices.Clone(r.back)
+	c.planned = slices.Clone(r.planned)
 	c.highest = slices.Clone(r.highest)
 	return c
 }

@@ -45,8 +45,20 @@ func periodsForDelay(v lab.Values) sim.Time {
 	return min(hops*sim.Time(packetsInTurn(v))*(l.Delay+l.Jitter)/v.Time("period"), mostPeriods)
 }
 
-// waitsLonger corrects the runs that ended while lost or slow packets only delayed the agreement.
+// willWrite reports whether a running node has a planned write left, as after a pause.
+func (r *replicas) willWrite(net *sim.Network) bool {
+	for member, writes := range r.planned {
+		if writes > 0 && !net.Paused(sim.NodeID(member)) {
+			return true
+		}
+	}
+	return false
+}
+
+// waitsLonger corrects the runs that ended too early: while lost or slow packets only delayed
+// the agreement, or before the writes that a pause had delayed.
 var waitsLonger = []lab.Correction{
 	{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return periodsForLoss(v) > usualPeriods }},
 	{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return periodsForDelay(v) > periodsForLoss(v) }},
+	{Version: 4, Touches: lab.Mentions("resume")},
 }

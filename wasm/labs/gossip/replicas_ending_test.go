@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
 )
 
 // Each of these runs needs more than the usual time.
@@ -38,4 +39,13 @@ func TestStoresHaveTimeForSlowPackets(t *testing.T) {
 	mustHold(t, playOut(t, &Exchange, 1, nil, "period=10ms"), "a short period")
 	mustHold(t, playOut(t, &Exchange, 1, nil, "period=100ms", "delay=5s", "mode=pull"), "a long delay")
 	mustHold(t, playOut(t, &AntiEntropy, 1, nil, "period=20ms", "compare=merkle", "join=0s"), "many packets in an exchange")
+}
+
+// The stores are equal when the pause ends, but only because the writes have waited too.
+func TestRunWaitsForWritesAfterAPause(t *testing.T) {
+	script := []lab.Action{{Do: "pause gossiper"}, {At: 5 * sim.Second, Do: "resume gossiper"}}
+	mustHold(t, playOut(t, &Exchange, 1, script), "a pause")
+	if p := playOut(t, &AntiEntropy, 1, script, "join=0s"); figure(t, p, "traffic") == 0 {
+		t.Errorf("the run ended at %v, and no update was sent", p.Now())
+	}
 }

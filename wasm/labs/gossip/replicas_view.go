@@ -56,7 +56,7 @@ const maxInspected = 32
 // world puts the pieces together that both labs share. End, Curves and more
 // Checks are the lab's own.
 func (r *replicas) world(net *sim.Network, finishFrom sim.Time) *lab.World {
-	net.Finished = func() bool { return net.Now() >= finishFrom && r.current == r.living }
+	net.Finished = func() bool { return net.Now() >= finishFrom && r.current == r.living && !r.willWrite(net) }
 	return &lab.World{
 		Net:     net,
 		State:   r.state,
