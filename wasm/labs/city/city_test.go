@@ -345,3 +345,13 @@ func TestASlowWarehouseHasTimeForAllCopies(t *testing.T) {
 		t.Errorf("cut off: %v; failed %q, expected only once", p.CutOff(), got)
 	}
 }
+
+// Without a fault, patient customers get each order packed once, however long the links are.
+func TestOrdersArePackedOverLongLinks(t *testing.T) {
+	for _, link := range [][2]string{{"1100ms", "0s"}, {"3s", "0s"}, {"20ms", "3s"}} {
+		p := play(t, lab.Run{Seed: 1, Scripted: true, Settings: lab.Settings("delay", link[0], "jitter", link[1], "timeout", "60s", "period", "20s")})
+		if got := failed(p); got != "answered" && got != "" || p.Now() >= p.World.End {
+			t.Errorf("delay and jitter %v: at %v, failed %q; %s", link, p.Now(), got, p.Checks()[0].Detail.En)
+		}
+	}
+}

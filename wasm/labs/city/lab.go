@@ -8,7 +8,7 @@ import (
 
 // Shop is the lab city/shop.
 var Shop = lab.Lab{
-	ID: "city/shop", Version: 7, SameSince: 1,
+	ID: "city/shop", Version: 8, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: misended}, {Version: 2, Touches: stranded}, {Version: 2, Touches: opensSoon},
 		// A client waited for ever for a CONNECTED that was lost.
@@ -22,6 +22,8 @@ var Shop = lab.Lab{
 		}},
 		{Version: 7, Touches: mayPackLonger},
 		{Version: 7, Touches: lab.MayLeaveManyGaps("customers", "orders", "retries")},
+		// Over long links, the queue gave its clients up before their first heart-beat could arrive.
+		{Version: 8, Touches: func(v lab.Values, _ []lab.Action) bool { return heartBeat(lab.Physics(v)) > sim.Second }},
 	},
 	Title: lab.Text{En: "A shop in the city", Zh: "城里的商店"},
 	Claim: lab.Text{
