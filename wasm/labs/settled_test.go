@@ -56,11 +56,17 @@ func withFaults(t *testing.T, run lab.Run) (all []lab.Run) {
 			continue
 		}
 		seen[role] = true
-		for _, at := range []sim.Time{p.Now() / 3, p.Now() * 4 / 5} {
-			for _, verbs := range [][2]string{{"crash", "restart"}, {"pause", "resume"}, {"cut", "heal"}} {
-				for _, lasts := range []sim.Time{sim.Second, 7 * sim.Second} {
-					run.Script = append(slices.Clone(script), lab.Action{At: at, Do: verbs[0] + " " + name}, lab.Action{At: at + lasts, Do: verbs[1] + " " + name})
-					run.Scripted = true
+		for _, at := range []sim.Time{0, p.Now() / 3, p.Now() * 4 / 5} {
+			for _, fault := range settledFaults {
+				fault = strings.NewReplacer("NODE", name, "ROLE", role).Replace(fault)
+				if _, err := net.ParseAction(at, fault); err != nil {
+					continue // it has no disk
+				}
+				for _, lasts := range []sim.Time{sim.Second, 7 * sim.Second, sim.Forever} {
+					run.Script, run.Scripted = append(slices.Clone(script), lab.Action{At: at, Do: fault}), true
+					if lasts != sim.Forever {
+						run.Script = append(run.Script, lab.Action{At: at + lasts, Do: sim.Mending(fault)})
+					}
 					slices.SortStableFunc(run.Script, func(a, b lab.Action) int { return cmp.Compare(a.At, b.At) })
 					all = append(all, run)
 				}
@@ -69,6 +75,9 @@ func withFaults(t *testing.T, run lab.Run) (all []lab.Run) {
 	}
 	return all
 }
+
+var settledFaults = []string{"crash NODE", "pause NODE", "cut NODE", "slow NODE 500ms", "slow NODE 3s", "lose NODE 30%",
+	"crash ROLE", "pause ROLE", "slow ROLE to ROLE 2s", "slow disk ROLE 1000x"}
 
 func staysSettled(t *testing.T, run lab.Run) {
 	p := open(t, run)
