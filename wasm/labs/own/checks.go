@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"grapevine/protocols/maelstrom"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -57,7 +58,7 @@ func (w *world) checkServed() lab.Check {
 		}}
 }
 
-// unserved is the first request of a kind of which none was done; nil if there is none.
+// unserved is a request of a kind of which none was done; nil if there is none.
 func (w *world) unserved() *op {
 	done := map[string]bool{} // by kind; only looked up
 	for i := range w.ops {
@@ -69,6 +70,32 @@ func (w *world) unserved() *op {
 	}
 	for i := range w.ops {
 		if o := &w.ops[i]; !done[kindOf(o)] {
+			return o
+		}
+	}
+	return w.onlyRefused()
+}
+
+// onlyRefused is a request at which a register's code broke, of a kind of which none has succeeded;
+// nil if there is none. In a short run every cas may meet another value, so refusals alone prove
+// nothing. Neither does an error after a fault, or from a node that may still wait for a leader.
+func (w *world) onlyRefused() *op {
+	succeeded := map[string]bool{} // by kind; only looked up
+	ready := make([]bool, w.plan.nodes)
+	var broken []*op
+	for i := range w.ops {
+		o := &w.ops[i]
+		switch a, register := o.asked.(access); {
+		case !register:
+			return nil
+		case o.fate == answered:
+			succeeded[a.Type], ready[o.node] = true, true
+		case ready[o.node] && slices.Contains([]maelstrom.Code{maelstrom.NotSupported, maelstrom.Malformed, maelstrom.Crash}, o.code):
+			broken = append(broken, o)
+		}
+	}
+	for _, o := range broken {
+		if !succeeded[o.asked.(access).Type] && !w.disturbed(o.ended) {
 			return o
 		}
 	}

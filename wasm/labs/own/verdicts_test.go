@@ -402,3 +402,26 @@ func TestNoShareOfNothing(t *testing.T) {
 		}
 	}
 }
+
+// To say that a key is missing is not enough for a register whose code breaks on all other keys.
+func TestRegisterOnlyRefuses(t *testing.T) {
+	breaks := func(when, code string) string {
+		return `const has = {};
+			for (const type of ["read", "write", "cas"]) on(type, (b) => {
+				if (` + when + `) throw { code: ` + code + ` };
+				if (type !== "write" && !(b.key in has)) throw { code: 20 };
+				if (type === "read") return { type: "read_ok", value: has[b.key] };
+				if (type === "cas" && has[b.key] !== b.from) throw { code: 22 };
+				has[b.key] = b.value ?? b.to;
+				return { type: type + "_ok" };
+			});`
+	}
+	const one, swaps = "nodes 1 ops 200", `type === "cas" && has[b.key] === b.from`
+	expect(t, map[string]verdict{
+		"no value":      {lab: registerLab, settings: one, code: breaks(`type === "read" && b.key in has`, "13"), want: "served: no read was done"},
+		"no swap":       {lab: registerLab, settings: one, code: breaks(swaps, "10"), want: "served: no cas was done"},
+		"now and then":  {lab: registerLab, settings: one, code: breaks("Math.random() < 0.2", "13")},
+		"not yet ready": {lab: registerLab, settings: one, code: breaks("now() < 1500 || "+swaps, "now() < 1500 ? 13 : 11")},
+		"after a fault": {lab: registerLab, settings: one, code: breaks(swaps, "13"), script: during(100, "pause n/0", 200, "resume n/0")},
+	})
+}
