@@ -64,7 +64,7 @@ type moments struct {
 // that lie ahead after going back.
 func (p *Play) Moments() []Happened { return p.moments.all }
 
-// watchMoments has every event looked at once.
+// watchMoments collects the moments, each when the run first comes to it.
 func (p *Play) watchMoments() {
 	net := p.World.Net
 	if net.Nodes() > maxMomentNodes {
@@ -77,6 +77,9 @@ func (p *Play) watchMoments() {
 	net.Journal.OnEvent = func(e *sim.Event) {
 		m := &p.moments
 		if e.ID <= m.seen {
+			if e.Kind == sim.KindCrash || wanted.passes(e) {
+				p.addAgain(e)
+			}
 			return
 		}
 		m.seen = e.ID
@@ -94,6 +97,15 @@ func (p *Play) watchMoments() {
 				m.add(Happened{At: e.At, Text: p.more(e, p.words(row, e)), Slower: row.Slower, row: i, event: e.ID})
 			}
 		}
+	}
+}
+
+// addAgain calls World.Adds when a moment comes a second time. The caption is known, but a lab
+// may keep what it has found out for it, and going back has undone that.
+func (p *Play) addAgain(e *sim.Event) {
+	captioned := func(h Happened) bool { return h.event == e.ID && h.row >= crashRow }
+	if p.World.Adds != nil && slices.ContainsFunc(p.moments.all, captioned) {
+		p.World.Adds(e)
 	}
 }
 

@@ -47,7 +47,7 @@ type World struct {
 	// Why is what the lab adds to the journal's causes when a visitor asks "why?".
 	Why Reasons
 	// Adds is a sentence more for the caption of a moment, about what has just
-	// become true; empty if nothing has.
+	// become true; empty if nothing has. After going back it is called again.
 	Adds func(e *sim.Event) Text
 	// Quiet, if set, reports that this event is no moment, though its row says so.
 	Quiet func(e *sim.Event) bool

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"grapevine/wasm/api"
+	"grapevine/wasm/labs"
 	"grapevine/wasm/sim"
 )
 
@@ -88,5 +89,21 @@ func TestCrashBeforeTheJournal(t *testing.T) {
 	p.order(api.Command{Verb: api.Watch, Span: int64(sim.Second)})
 	if q := p.session.sequence(); q.From == 0 || !slices.Equal(q.SpanNode, []uint32{8, 9}) || !slices.Equal(q.SpanFrom, []float64{q.From, q.From}) {
 		t.Errorf("from %v on, the nodes %v are down since %v", q.From, q.SpanNode, q.SpanFrom)
+	}
+}
+
+// This lab counts the lost records when it writes the caption of a new leader, who then crashes.
+func TestFiguresAreTheSameTheSecondTime(t *testing.T) {
+	p := newPage(t)
+	p.session.config.Labs = labs.All
+	p.session.OpenLink("queue/kafka-replicas?partitions=1&replicas=2&min-insync=1&unclean=true&t=0s" +
+		"&do=4s+crash+broker/1;12s+crash+broker/0;13s+restart+broker/1;18s+crash+broker")
+	for pass := range 2 {
+		p.goTo(0)
+		p.goTo(19 * sim.Second)
+		all := Metrics(p.session.play.World)
+		if lost := all[slices.IndexFunc(all, func(m api.Metric) bool { return m.Name == "lost" })]; lost.Value != 21 {
+			t.Errorf("pass %d: %v records are lost, expected 21", pass+1, lost.Value)
+		}
 	}
 }
