@@ -168,6 +168,7 @@ func (s *Session) doAct(c api.Command) error {
 	s.preset = false
 	s.scout.send(s)
 	s.touch()
+	s.warnOfLongLink()
 	return nil
 }
 

@@ -1,6 +1,8 @@
 package session
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -36,4 +38,28 @@ func TestFileInTheLink(t *testing.T) {
 	if problem := latest[api.Problem](p); !strings.Contains(problem.Text.En, "othing was imported") {
 		t.Errorf("a file of another kind: %q", problem.Text.En)
 	}
+}
+
+func TestVisitorHearsThatTheRunOutgrowsItsLink(t *testing.T) {
+	p := newPage(t)
+	p.session.config.Labs = labs.All
+	p.session.OpenLink("queue/rabbitmq?t=1s")
+	p.settle()
+	var queues []string
+	for i := range 500 {
+		queues = append(queues, fmt.Sprintf(`{"name": "orders.region-%d", "durable": true, "auto_delete": false}`, i))
+	}
+	file := &api.File{Bytes: []byte(`{"queues": [` + strings.Join(queues, ",") + `]}`)}
+	for n := 1; n < 10; n++ {
+		p.order(api.Command{Verb: api.Import, File: file})
+		_, err := api.ParseLink(latest[api.Status](p).Link)
+		told := slices.ContainsFunc(p.drain(), func(f any) bool { _, is := f.(api.Problem); return is })
+		if told != (err != nil) {
+			t.Fatalf("import %d: the visitor is told: %v; the link: %v", n, told, err)
+		}
+		if told {
+			return
+		}
+	}
+	t.Error("the link never became too long")
 }
