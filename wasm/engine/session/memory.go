@@ -8,9 +8,9 @@ import (
 	"grapevine/wasm/api"
 )
 
-// keepWithin has a run wait that needs more memory than is allowed; the scout
-// goes first, then keyframes: going back takes longer then, but the run goes on. When
-// the visitor plays on, the run may have half as much again.
+// keepWithin pauses a run that needs more memory than is allowed. Before that it gives up
+// the scout, then keyframes, which only makes going back slower. When the visitor plays on,
+// the run may have half as much again.
 func (s *Session) keepWithin() {
 	if s.allowed == 0 || UsedBytes() <= s.allowed {
 		return

@@ -26,8 +26,8 @@ func (s *Session) refill() bool {
 	return true
 }
 
-// reread has those who read the journal bit by bit begin anew when it begins earlier than
-// it did, or follows another node.
+// reread drops what was gathered from the journal, if that now begins earlier or follows
+// another node.
 func (s *Session) reread() {
 	j := &s.play.World.Net.Journal
 	after, _ := j.Begins()

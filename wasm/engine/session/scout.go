@@ -32,7 +32,6 @@ func (c *scout) send(s *Session) {
 		c.giveUp()
 		return
 	}
-	// What the visitor's own play understood, the scout's does too.
 	c.run = s.run()
 	c.run.Once = true
 	c.steps = maxScoutSteps

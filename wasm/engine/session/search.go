@@ -135,9 +135,9 @@ func (s *Session) search() bool {
 		if *q == nil {
 			continue
 		}
-		now := *q
-		over := now.slice(s)
-		s.tellSearch(&now.said, over, func() any { return now.frame(now.rate(s.config.Clock())) })
+		first := *q
+		over := first.slice(s)
+		s.tellSearch(&first.said, over, func() any { return first.frame(first.rate(s.config.Clock())) })
 		if over {
 			*q = nil
 		}

@@ -34,14 +34,14 @@ const (
 	// one in a hidden tab, gets one now and then.
 	pictureMicros = 6_000
 	unseenMicros  = 100_000
-	// fullSpeedMicros is between two pictures at full speed: who wants to be at
-	// the end soon gets the machine, and still sees where the run is.
+	// fullSpeedMicros is between two pictures at full speed. Few pictures
+	// leave most of the time to the run.
 	fullSpeedMicros = 50_000
 	statusMicros    = 100_000
 	seriesMicros    = 100_000
 	watchMicros     = 100_000
-	// A seek shows nothing of its way if it arrives within wayMicros, and what takes
-	// long to find out there only when the visitor has stayed for stayMicros.
+	// A seek shows its progress only after wayMicros. The slow parts of a report
+	// wait until the visitor has stayed at the target for stayMicros.
 	wayMicros  = 200_000
 	stayMicros = 150_000
 )
@@ -147,8 +147,7 @@ func (s *Session) Slice() int64 {
 	case s.playing:
 		wait = s.slicePlay(begin)
 	}
-	// What is to be seen goes first: to the machine a scout is work too, most of
-	// all in a tab just opened, where it runs code that was never run before.
+	// Frames go out before the scout works: in a new tab its first slices are slow.
 	if !s.seeking || begin >= s.showsWay {
 		s.report()
 	}
