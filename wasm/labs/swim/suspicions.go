@@ -73,6 +73,9 @@ func (g *group) trace(number int) lab.Trace {
 		return e.Node == s.node && (e.Kind == sim.KindCrash || e.Kind == sim.KindStart && e.At > 0) ||
 			e.Kind == sim.KindNote && (e.Code == noteAsks || e.Code == noteOnlyByTCP) && e.Value == int64(s.node)
 	}}
+	if s.over > 0 {
+		t.Place = "over" // from now on Has leaves out what follows
+	}
 	switch {
 	case s.over > 0 && s.objected:
 		t.Fate = lab.Text{En: "it objected, and counts as alive", Zh: "它反驳了，仍算存活"}

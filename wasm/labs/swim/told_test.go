@@ -206,3 +206,12 @@ func TestNobodyHearsOfASuspicionThatIsOff(t *testing.T) {
 		t.Error(told)
 	}
 }
+
+// The page gathers a story anew when its place changes. Otherwise it would go on beyond the suspicion's end.
+func TestStoryIsGatheredAnewWhenItsSuspicionEnds(t *testing.T) {
+	pause := []lab.Action{{At: sim.Second, Do: "pause member/11"}, {At: 7 * sim.Second, Do: "resume member/11"}}
+	open, over := play(t, 1, pause[:1], nil).World.Trace(1), play(t, 1, pause, nil).World.Trace(1)
+	if over.Place == "" || over.Place == open.Place {
+		t.Errorf("%q has the place %q, and %q has %q", open.Fate.En, open.Place, over.Fate.En, over.Place)
+	}
+}
