@@ -2,6 +2,7 @@ package labs
 
 import (
 	"cmp"
+	"errors"
 	"flag"
 	"slices"
 	"strings"
@@ -14,7 +15,7 @@ import (
 var everyPreset = flag.Bool("presets", false, "TestVerdictsAreSettled tries every preset, and not only each lab's own run")
 
 // A run ends when its verdict is settled: if it is let go on, no check changes. Each role
-// has each fault, short and long, in the middle of the run and near its end.
+// has each fault, short, long and for good, at the start of the run, in its middle and near its end.
 func TestVerdictsAreSettled(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it takes seconds")
@@ -56,20 +57,15 @@ func withFaults(t *testing.T, run lab.Run) (all []lab.Run) {
 			continue
 		}
 		seen[role] = true
-		for _, at := range []sim.Time{0, p.Now() / 3, p.Now() * 4 / 5} {
-			for _, fault := range settledFaults {
-				fault = strings.NewReplacer("NODE", name, "ROLE", role).Replace(fault)
-				if _, err := net.ParseAction(at, fault); err != nil {
-					continue // it has no disk
-				}
-				for _, lasts := range []sim.Time{sim.Second, 7 * sim.Second, sim.Forever} {
-					run.Script, run.Scripted = append(slices.Clone(script), lab.Action{At: at, Do: fault}), true
-					if lasts != sim.Forever {
-						run.Script = append(run.Script, lab.Action{At: at + lasts, Do: sim.Mending(fault)})
-					}
-					slices.SortStableFunc(run.Script, func(a, b lab.Action) int { return cmp.Compare(a.At, b.At) })
-					all = append(all, run)
-				}
+		for _, fault := range settledFaults {
+			fault = strings.NewReplacer("NODE", name, "ROLE", role).Replace(fault)
+			if _, err := net.ParseAction(0, fault); errors.Is(err, sim.ErrNoDisks) {
+				continue
+			}
+			for _, added := range timings(fault, p.Now()) {
+				run.Script, run.Scripted = slices.Concat(script, added), true
+				slices.SortStableFunc(run.Script, func(a, b lab.Action) int { return cmp.Compare(a.At, b.At) })
+				all = append(all, run)
 			}
 		}
 	}
@@ -78,6 +74,19 @@ func withFaults(t *testing.T, run lab.Run) (all []lab.Run) {
 
 var settledFaults = []string{"crash NODE", "pause NODE", "cut NODE", "slow NODE 500ms", "slow NODE 3s", "lose NODE 30%",
 	"crash ROLE", "pause ROLE", "slow ROLE to ROLE 2s", "slow disk ROLE 1000x"}
+
+// timings are the scripts of one fault in a run of this length.
+func timings(fault string, length sim.Time) (scripts [][]lab.Action) {
+	for _, at := range []sim.Time{0, length / 3, length * 4 / 5} {
+		for _, lasts := range []sim.Time{sim.Second, 7 * sim.Second} {
+			scripts = append(scripts, []lab.Action{{At: at, Do: fault}, {At: at + lasts, Do: sim.Mending(fault)}})
+		}
+		if !strings.HasPrefix(fault, "lose") { // lasting losses can cost a consumer its group at any later time
+			scripts = append(scripts, []lab.Action{{At: at, Do: fault}})
+		}
+	}
+	return scripts
+}
 
 func staysSettled(t *testing.T, run lab.Run) {
 	p := open(t, run)
@@ -96,5 +105,20 @@ func staysSettled(t *testing.T, run lab.Run) {
 		if decides := (verdict[i].State == lab.Held) == held[i]; decides && c.Holds() != held[i] {
 			t.Errorf("%s ends at %v, where %q has %v: %s; that changes by %v", say(run), end, c.Name, verdict[i].State, verdict[i].Detail, p.Now())
 		}
+	}
+}
+
+// Runs of presets that once ended too early, in a way that no lab's own run shows.
+func TestLateEventsAreAwaited(t *testing.T) {
+	const ms = sim.Millisecond
+	for id, run := range map[string]lab.Run{
+		"city/shop": {Settings: lab.Settings("period", "3s"),
+			Script: []lab.Action{{At: 2900 * ms, Do: "crash shop/1"}, {At: 10539 * ms, Do: "slow customer/0 3s"}}},
+		"queue/ptp": {Settings: lab.Settings("commit", "auto"),
+			Script: []lab.Action{{Do: "lose broker/0 30%"}, {At: 5000 * ms, Do: "crash consumer/0"}}},
+	} {
+		run.Lab = All[slices.IndexFunc(All, func(l *lab.Lab) bool { return l.ID == id })]
+		run.Seed, run.Scripted = 1, true
+		staysSettled(t, run)
 	}
 }

@@ -58,6 +58,12 @@ func (n *Network) FaultsBetween(sender, receiver NodeID, from, until Time) []Act
 	})
 }
 
+// LossBetween is the share of a sender's packets to a receiver that the script's "lose" takes now,
+// on top of the link's own loss. It is 0 across a cut.
+func (n *Network) LossBetween(sender, receiver NodeID) PPM {
+	return ask(n.rules, sender, receiver, nil).Lose
+}
+
 // inForce goes through what the script has done. after says which faults stand after an
 // action, of those that stood before it.
 func (n *Network) inForce(from, until Time, after func(a *Action, standing []Action) []Action) (found []Action) {

@@ -25,7 +25,17 @@ func (w *world) over() bool {
 		return ok
 	}
 	broker, ok := w.trade(w.queue()).(*queue)
-	return ok && packer.parcel == nil && !(w.net.Up(w.queue()) && len(broker.holds()) > 0)
+	return ok && packer.parcel == nil && !(w.net.Up(w.queue()) && len(broker.holds()) > 0) && !w.callsLate()
+}
+
+// callsLate says whether a call is on a way that takes longer than its customer waits. The shop
+// will work on it all the same, as the cancellation is just as late.
+func (w *world) callsLate() (some bool) {
+	w.net.Flights(func(f sim.Flight) bool {
+		some = f.Kind == kindCall && f.Why == sim.Alive && f.Due-f.Sent > w.plan.timeout && w.net.Up(f.To) && !w.net.Paused(f.To)
+		return !some
+	})
+	return some
 }
 
 // length bounds how long a run goes on.

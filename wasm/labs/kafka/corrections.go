@@ -86,7 +86,12 @@ func Recommitted(v lab.Values, script []lab.Action) bool {
 }
 
 // stalled reports whether a run may have ended while losses held up a consumer.
-func stalled(v lab.Values, _ []lab.Action) bool { return lossStall(v) > 0 }
+func stalled(v lab.Values, _ []lab.Action) bool { return lab.Physics(v).Loss > 0 }
+
+// stalledByScript is the same for the losses of a script.
+func stalledByScript(_ lab.Values, script []lab.Action) bool {
+	return slices.ContainsFunc(script, func(a lab.Action) bool { return strings.HasPrefix(a.Do, "lose ") })
+}
 
 // lateRequests reports whether a run may have ended before a producer's last request was written and
 // read. Not so if the network is good, and brokers only crash or lose sight of one another.

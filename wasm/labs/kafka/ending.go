@@ -20,8 +20,8 @@ func (w *cluster) over() bool {
 		}
 	}
 	idle := p.idle
-	if p.stall > 0 && w.unread() {
-		idle += p.stall
+	if p.stalls && w.unread() {
+		idle += w.lossStall()
 	}
 	// A rebalance that is still to come has a group read again what it has not committed.
 	if !w.unread() && (disturbed+p.idle <= w.net.Now() || !p.repeats || !w.owesCommits()) {

@@ -9,7 +9,7 @@ import (
 
 // Groups is the lab queue/kafka-groups.
 var Groups = lab.Lab{
-	ID: "queue/kafka-groups", Version: 9, SameSince: 1,
+	ID: "queue/kafka-groups", Version: 10, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		// A run ended before a long session did.
@@ -38,6 +38,7 @@ var Groups = lab.Lab{
 			return leavesBy(script, sim.Time(v.Int("consumers")-1)*v.Time("join"))
 		}},
 		{Version: 9, Touches: Recommitted},
+		{Version: 10, Touches: stalledByScript},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{
@@ -107,7 +108,7 @@ func buildGroups(v lab.Values, seed uint64) (*lab.World, error) {
 		static:  v.Bool("static"),
 		consume: consume, patience: quickPatience,
 		work: func(int) sim.Time { return v.Time("work") }, commit: commitOf(v), repeats: true,
-		idle: idleOfGroup(v), stall: lossStall(v), end: length(v) + sim.Time(v.Int("consumers"))*v.Time("join"),
+		idle: idleOfGroup(v), stalls: true, end: length(v) + sim.Time(v.Int("consumers"))*v.Time("join"),
 		settings:   quickBroker(broker.Settings{Partitions: int32(v.Int("partitions"))}),
 		link:       lab.Physics(v),
 		brokerRows: groupRows,

@@ -9,7 +9,7 @@ import (
 
 // PTP is the lab queue/ptp.
 var PTP = lab.Lab{
-	ID: "queue/ptp", Version: 7, SameSince: 1,
+	ID: "queue/ptp", Version: 8, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: longOrUncommitted}, {Version: 3, Touches: lateCommits}, {Version: 3, Touches: earlyJoins},
@@ -19,6 +19,7 @@ var PTP = lab.Lab{
 		{Version: 6, Touches: Reordered},
 		{Version: 6, Touches: stalled},
 		{Version: 7, Touches: Recommitted},
+		{Version: 8, Touches: stalledByScript},
 	},
 	Title: lab.Text{En: "Point to point: one taker for each message", Zh: "点对点（PTP）：每条消息只由一个消费者处理"},
 	Claim: lab.Text{
@@ -61,7 +62,7 @@ func buildPTP(v lab.Values, seed uint64) (*lab.World, error) {
 		group:   func(int) string { return "workers" },
 		consume: quickConsumer(lab.Physics(v)), patience: quickPatience,
 		work: func(int) sim.Time { return v.Time("work") }, commit: commitOf(v), repeats: true,
-		idle: quickIdle, stall: lossStall(v), end: length(v),
+		idle: quickIdle, stalls: true, end: length(v),
 		settings:   quickBroker(broker.Settings{Partitions: int32(v.Int("partitions"))}),
 		link:       lab.Physics(v),
 		brokerRows: queueRows,

@@ -11,7 +11,7 @@ import (
 
 // PubSub is the lab queue/pubsub.
 var PubSub = lab.Lab{
-	ID: "queue/pubsub", Version: 7, SameSince: 1,
+	ID: "queue/pubsub", Version: 8, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return longWork(max(v.Time("work"), v.Time("slow"))) }},
@@ -28,6 +28,7 @@ var PubSub = lab.Lab{
 		{Version: 6, Touches: stalled},
 		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool { return v.Int("durable") > 0 && forgotten(v, script) }},
 		{Version: 7, Touches: Recommitted},
+		{Version: 8, Touches: stalledByScript},
 	},
 	Title: lab.Text{En: "Publish and subscribe: a copy for everyone", Zh: "发布/订阅（Pub-Sub）：人手一份"},
 	Claim: lab.Text{
@@ -84,7 +85,7 @@ func buildPubSub(v lab.Values, seed uint64) (*lab.World, error) {
 			return v.Time("work")
 		},
 		static: true, repeats: true,
-		idle: quickIdle, stall: lossStall(v), end: length(v),
+		idle: quickIdle, stalls: true, end: length(v),
 		settings: quickBroker(broker.Settings{Partitions: int32(v.Int("partitions"))}),
 		link:     lab.Physics(v),
 		copies:   copiesByNumber, brokerRows: topicRows,

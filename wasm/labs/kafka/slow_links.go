@@ -1,7 +1,6 @@
 package kafka
 
 import (
-	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -33,8 +32,15 @@ func quickSession(link sim.Link) int64 { return int64(2*sim.Second + 8*beyond(li
 
 // lossStall is how long losses may hold up a consumer that will still get its records: TCP waits
 // longer with each try, and its group may forget it meanwhile. That is 40 s at 20%.
-func lossStall(v lab.Values) sim.Time {
-	return 200 * sim.Second * sim.Time(lab.Physics(v).Loss) / sim.Time(sim.Certain)
+func (w *cluster) lossStall() sim.Time {
+	var scripted sim.PPM
+	for i := range w.plan.consumers {
+		a, b := w.consumerID(i), w.brokerID(0)
+		if loss := max(w.net.LossBetween(a, b), w.net.LossBetween(b, a)); loss < sim.Certain {
+			scripted = max(scripted, loss)
+		}
+	}
+	return 200 * sim.Second * sim.Time(w.plan.link.Loss+scripted) / sim.Time(sim.Certain)
 }
 
 // lengthenTimeouts fits the plan's timeouts to its link. To open a connection and ask twice takes six
