@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/city"
+	"grapevine/wasm/labs/kafka"
 	"grapevine/wasm/sim"
 )
 
@@ -111,14 +113,14 @@ func staysSettled(t *testing.T, run lab.Run) {
 // Runs of presets that once ended too early, in a way that no lab's own run shows.
 func TestLateEventsAreAwaited(t *testing.T) {
 	const ms = sim.Millisecond
-	for id, run := range map[string]lab.Run{
-		"city/shop": {Settings: lab.Settings("period", "3s"),
+	for _, run := range []lab.Run{
+		{Lab: &city.Shop, Seed: 1, Settings: lab.Settings("period", "3s"),
 			Script: []lab.Action{{At: 2900 * ms, Do: "crash shop/1"}, {At: 10539 * ms, Do: "slow customer/0 3s"}}},
-		"queue/ptp": {Settings: lab.Settings("commit", "auto"),
+		{Lab: &kafka.PTP, Seed: 1, Settings: lab.Settings("commit", "auto"),
 			Script: []lab.Action{{Do: "lose broker/0 30%"}, {At: 5000 * ms, Do: "crash consumer/0"}}},
+		{Lab: &kafka.PTP, Seed: 3, Settings: lab.Settings("commit", "auto"),
+			Script: []lab.Action{{At: 2230 * ms, Do: "slow broker/0 500ms"}, {At: 5000 * ms, Do: "crash consumer/0"}}},
 	} {
-		run.Lab = All[slices.IndexFunc(All, func(l *lab.Lab) bool { return l.ID == id })]
-		run.Seed, run.Scripted = 1, true
 		staysSettled(t, run)
 	}
 }

@@ -58,10 +58,10 @@ func (n *Network) FaultsBetween(sender, receiver NodeID, from, until Time) []Act
 	})
 }
 
-// LossBetween is the share of a sender's packets to a receiver that the script's "lose" takes now,
-// on top of the link's own loss. It is 0 across a cut.
-func (n *Network) LossBetween(sender, receiver NodeID) PPM {
-	return ask(n.rules, sender, receiver, nil).Lose
+// VerdictBetween is what the script's rules now say of a sender's packets to a receiver, "cut udp" aside.
+// Across a cut only its Drop is set.
+func (n *Network) VerdictBetween(sender, receiver NodeID) Verdict {
+	return ask(n.rules, sender, receiver, nil)
 }
 
 // inForce goes through what the script has done. after says which faults stand after an

@@ -88,9 +88,11 @@ func Recommitted(v lab.Values, script []lab.Action) bool {
 // stalled reports whether a run may have ended while losses held up a consumer.
 func stalled(v lab.Values, _ []lab.Action) bool { return lab.Physics(v).Loss > 0 }
 
-// stalledByScript is the same for the losses of a script.
+// stalledByScript is the same for the losses and delays of a script.
 func stalledByScript(_ lab.Values, script []lab.Action) bool {
-	return slices.ContainsFunc(script, func(a lab.Action) bool { return strings.HasPrefix(a.Do, "lose ") })
+	return slices.ContainsFunc(script, func(a lab.Action) bool {
+		return strings.HasPrefix(a.Do, "lose ") || strings.HasPrefix(a.Do, "slow ") && !strings.HasPrefix(a.Do, "slow disk ")
+	})
 }
 
 // lateRequests reports whether a run may have ended before a producer's last request was written and

@@ -21,7 +21,7 @@ func (w *cluster) over() bool {
 	}
 	idle := p.idle
 	if p.stalls && w.unread() {
-		idle += w.lossStall()
+		idle += w.stall()
 	}
 	// A rebalance that is still to come has a group read again what it has not committed.
 	if !w.unread() && (disturbed+p.idle <= w.net.Now() || !p.repeats || !w.owesCommits()) {

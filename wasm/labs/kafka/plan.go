@@ -43,7 +43,7 @@ type plan struct {
 	copies     copiesRule
 	brokerRows func(w *cluster, b *brokerNode) []lab.Row // what a broker's card shows
 	idle       sim.Time                                  // how long nothing may happen before the story is over; 0: it goes on to the end
-	stalls     bool                                      // and longer while losses keep records from a group
+	stalls     bool                                      // and longer while a bad network keeps records from a group
 
 	settings broker.Settings
 	link     sim.Link        // between all nodes

@@ -30,17 +30,19 @@ func beyond(link sim.Link, near sim.Time) sim.Time {
 // heartbeat may need a new connection.
 func quickSession(link sim.Link) int64 { return int64(2*sim.Second + 8*beyond(link, nearClients)) }
 
-// lossStall is how long losses may hold up a consumer that will still get its records: TCP waits
-// longer with each try, and its group may forget it meanwhile. That is 40 s at 20%.
-func (w *cluster) lossStall() sim.Time {
-	var scripted sim.PPM
+// stall is how long the network may hold up a consumer that will still get its records. After losses
+// TCP waits longer with each try, and its group may forget it meanwhile: that is 40 s at 20%.
+// Over a link that the script has slowed, it may need several tries to join: 30 s at 500 ms each way.
+func (w *cluster) stall() (longest sim.Time) {
 	for i := range w.plan.consumers {
-		a, b := w.consumerID(i), w.brokerID(0)
-		if loss := max(w.net.LossBetween(a, b), w.net.LossBetween(b, a)); loss < sim.Certain {
-			scripted = max(scripted, loss)
+		there, back := w.net.VerdictBetween(w.consumerID(i), w.brokerID(0)), w.net.VerdictBetween(w.brokerID(0), w.consumerID(i))
+		loss := w.plan.link.Loss
+		if more := max(there.Lose, back.Lose); more < sim.Certain {
+			loss += more
 		}
+		longest = max(longest, 200*sim.Second*sim.Time(loss)/sim.Time(sim.Certain)+min(30*(there.After+back.After), 60*sim.Second))
 	}
-	return 200 * sim.Second * sim.Time(w.plan.link.Loss+scripted) / sim.Time(sim.Certain)
+	return longest
 }
 
 // lengthenTimeouts fits the plan's timeouts to its link. To open a connection and ask twice takes six
