@@ -1,6 +1,6 @@
 // What students write for a lab stays in this browser, and goes nowhere else.
 
-import { store, stored } from "./storage.js";
+import { store, storeAll, stored } from "./storage.js";
 
 const typedVersions = 2; // "Your other code" goes back and forth between them
 const otherKeys = ["before", "spared"];
@@ -55,9 +55,7 @@ export class Drafts {
     this.others = (typed.length > 0 || opened ? typed : others).slice(0, room);
     this.latest = text;
     this.link = packed;
-    store(this.key, text);
-    otherKeys.forEach((key, i) => store(`${this.key}-${key}`, this.others[i] ?? ""));
-    store(`${this.key}-link`, packed);
+    storeAll([[this.key, text], ...otherKeys.map((key, i) => [`${this.key}-${key}`, this.others[i] ?? ""]), [`${this.key}-link`, packed]]);
     this.seen = stored(this.key);
   }
 

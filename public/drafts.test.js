@@ -166,3 +166,23 @@ test("where nothing can be stored, the page still knows", () => {
   assert.equal(drafts.beside("theirs"), "mine");
   assert.equal(drafts.isKept, false);
 });
+
+test("a full storage loses no code that it had", (t) => {
+  Object.defineProperty(globalThis, "localStorage", { value: storage, configurable: true });
+  kept.clear();
+  const long = "long ".repeat(20);
+  const drafts = new Drafts("own/echo");
+  drafts.write(long, "", true);
+  const size = (/** @type {Map<string, string>} */ all) => [...all.values()].join("").length;
+  t.mock.method(storage, "setItem", (/** @type {string} */ name, /** @type {string} */ text) => {
+    if (size(new Map(kept).set(name, text)) > long.length + "short".length) throw new Error("full");
+    kept.set(name, text);
+  });
+  drafts.write("a little too long", "", true);
+  assert.equal(new Drafts("own/echo").text, long);
+  assert.equal(drafts.isKept, false);
+  drafts.write("short", "", false);
+  drafts.returnTo(long, "");
+  assert.equal(new Drafts("own/echo").text, long);
+  assert.equal(new Drafts("own/echo").beside(long), "short");
+});

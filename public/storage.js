@@ -18,3 +18,12 @@ export function store(name, text) {
     // Nothing is kept, then.
   }
 }
+
+/** Stores all or nothing: a full storage must not lose a text that moves from one name to another. @param {string[][]} entries name and text */
+export function storeAll(entries) {
+  const changes = entries.map(([name, text]) => ({ name, text, was: stored(name) }));
+  changes.sort((a, b) => a.text.length - a.was.length - (b.text.length - b.was.length)); // what frees room goes first
+  for (const { name, text } of changes) store(name, text);
+  if (changes.every(({ name, text }) => stored(name) === text)) return;
+  for (const { name, was } of changes.reverse()) store(name, was);
+}
