@@ -18,7 +18,7 @@ import "./gestures.js";
 import { firstTab, Guest } from "./guest.js";
 import { framed, tellHost } from "./host.js";
 import { keepForOffline } from "./keep.js";
-import { whenOpened } from "./later.js";
+import { untilOpen, whenOpened } from "./later.js";
 import { reloadAsMeant } from "./meant.js";
 import { beginChange, hideNotice, showFailure, showProgress, showStarting } from "./notice.js";
 import { programOf } from "./program.js";
@@ -134,6 +134,7 @@ if (fetchingGiven) {
 let editor;
 whenOpened("code", async () => {
   const { Editor } = await import(new URL("editor.js", import.meta.url).href);
+  await untilOpen("code"); // the visitor may have gone on to a lab without code
   editor = new Editor(byId("editor"), post, status, () => engines.isOpening);
 }, tellProblem);
 

@@ -190,6 +190,7 @@ export class Editor {
   opened({ lab, link, about, notices }) {
     this.link = link;
     this.status = null;
+    this.wanted = false; // an engine that was replaced will not answer
     clearTimeout(this.waiting);
     if (!about.file?.endsWith(".js")) return; // a lab without code: the editor keeps its text until the visitor returns
     const wrong = this.sent && lab === this.lab && (notices ?? []).find(lineIn);

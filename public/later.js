@@ -19,7 +19,13 @@ export function whenOpened(panel, fetchIt, onfail) {
   }).observe(root, { attributeFilter: ["data-panel"] });
 }
 
-// The panel does without these.
+/** Waits until a panel is open, if it is not. @param {string} panel */
+export async function untilOpen(panel) {
+  if (document.documentElement.dataset.panel === panel) return;
+  await new Promise((resolve, reject) => whenOpened(panel, async () => resolve(true), reject));
+}
+
+// The Share panel works without these, so a failure is not told.
 for (const name of ["shortlink.js", "pack.js"]) whenOpened("share", () => import(new URL(name, import.meta.url).href), () => {});
 
 let searched = false;
