@@ -41,6 +41,7 @@ export class Beside {
     this.link = "";
     /** @type {Engine | null} */
     this.engine = null;
+    this.changes = 0; // of the link
     this.wanted = this.asked = 0; // instants
     this.busy = false; // what was asked for last is not on the screen yet
     addStyle(style);
@@ -77,6 +78,7 @@ export class Beside {
     entitle(this.close, close);
     if (link === this.link) return;
     this.link = link;
+    const change = ++this.changes;
     this.engine?.end();
     this.engine = null;
     document.documentElement.toggleAttribute("data-both", link !== "");
@@ -87,11 +89,11 @@ export class Beside {
       program,
       link: `${link}${link.includes("?") ? "&" : "?"}t=${this.asked}us`, // there it stands
       onprogress() {},
-      onframe: (bytes) => this.link === link && this.stage.take(bytes),
+      onframe: (bytes) => this.stage.take(bytes),
       onfail: this.page.onfail,
     });
-    if (this.link === link) this.engine = engine;
-    else engine.end(); // the visitor has thought better of it
+    if (change === this.changes) this.engine = engine;
+    else engine.end(); // another run, or none, was asked for meanwhile
   }
 
   /** The page's clock stands at an instant. @param {number} at */

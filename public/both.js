@@ -16,6 +16,8 @@ export class Both {
     this.onproblem = onproblem;
     /** @type {import("./beside.js").Beside | null} */
     this.beside = null;
+    /** @type {Promise<any> | null} one for all calls: several imports may resolve in any order */
+    this.fetching = null;
   }
 
   /** @param {string} link of the other run, "" for none @param {[string, string, string]} words both titles, and what closes it */
@@ -25,10 +27,12 @@ export class Both {
       this.onpick("both", 0);
     };
     try {
-      const { Beside } = await import(new URL("beside.js", import.meta.url).href);
+      this.fetching ??= import(new URL("beside.js", import.meta.url).href);
+      const { Beside } = await this.fetching;
       this.beside ??= new Beside({ stage: this.stage, startEngine, onpick: this.onpick, onfail: fail });
       await this.beside?.show(programOf(link), link, ...words);
     } catch (error) {
+      this.fetching = null;
       fail(error);
     }
   }
