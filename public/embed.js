@@ -89,7 +89,7 @@ const onframe = {
     report.begin(run.link, run.end, run.notices);
   },
   status(frame) {
-    if (!recording.over) frame.playing = status.playing; // the visitor's word has yet to reach the engine
+    if (!recording.over) frame.playing = status.playing; // a play or pause has yet to reach the engine
     status = { ...frame, speed: bar.chosen ?? bar.own }; // where the engine hurries, captions last no longer
     bar.follow(frame.speed);
     if (frame.link) leadTo(frame.link);

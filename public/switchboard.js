@@ -67,7 +67,7 @@ export class Switchboard {
         this.#changeTo(program, [command]);
         return;
       }
-      if (this.change) this.#done(undefined); // the visitor has thought better of it
+      if (this.change) this.#done(undefined); // the other program is no longer wanted
       this.opens++;
       if (program === visitorsCode) this.#expectAnswer(program);
     }
@@ -126,7 +126,7 @@ export class Switchboard {
       for (const command of change.commands) engine.post(command);
       this.#done(undefined);
     } catch (error) {
-      if (this.change === change) this.#done(error); // else it has been passed over
+      if (this.change === change) this.#done(error); // else another run was asked for meanwhile
     }
   }
 
