@@ -215,7 +215,7 @@ const controls = {
     if (address === location.href) location.reload();
     else location.replace(address);
   },
-  link: () => status.link ?? link,
+  link: () => report.link ?? link,
   theme: setTheme,
   /** @param {boolean} seen */
   see(seen) {

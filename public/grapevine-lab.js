@@ -132,7 +132,7 @@ class GrapevineLab extends Base {
   /** What the lab tells becomes an event here. @param {MessageEvent} message */
   #hear({ source, data }) {
     if (!source || source !== this.frame?.contentWindow || data?.context !== "grapevine") return;
-    this.outbox.heard(data.event);
+    this.outbox.heard(data.event, data.about);
     this.dispatchEvent(new CustomEvent(String(data.event), { detail: data }));
     // Slides listen for keys, some by their old numbers.
     const keyCode = data.event === "key" && pageKeys.get(data.key);

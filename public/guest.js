@@ -81,7 +81,7 @@ export class Guest {
           this.invited = true;
           location.replace(`#${link}`);
         }),
-      link: () => this.report.status?.link ?? location.hash.slice(1),
+      link: () => this.report.link ?? location.hash.slice(1),
       theme: (theme) =>
         running.then(() => {
           const choice = /** @type {HTMLSelectElement} */ (document.querySelector("#head select:not(.title)"));

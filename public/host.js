@@ -69,7 +69,7 @@ export function hearHost(controls) {
     if (data === "slide:start" || data === "slide:stop") controls.see(data === "slide:start");
     if (data?.context !== "grapevine") return;
     const [wrong, what] = obey(controls, data) ?? [];
-    if (wrong) tellHost("error", { message: fill(wrong, JSON.stringify(what)) });
+    if (wrong) tellHost("error", { message: fill(wrong, JSON.stringify(what)), about: data.action === "run" ? "run" : "message" });
   });
 }
 
@@ -100,6 +100,8 @@ export class Report {
     this.ready = false;
     /** @type {any} the engine's latest */
     this.status = null;
+    /** @type {string | null} of the run, with all that was done in it */
+    this.link = null;
     this.told = ""; // the progress that was told last
     this.next = 0; // when more of it may be told
     /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -116,7 +118,8 @@ export class Report {
   begin(link, end, notices) {
     if (!this.ready) tellHost("ready", { lab: link.split("?")[0], link, duration: end && end / 1e6 });
     this.ready = true;
-    for (const notice of notices ?? []) tellHost("error", { message: say(notice) });
+    this.link = link;
+    for (const notice of notices ?? []) tellHost("error", { message: say(notice), about: "link" });
   }
 
   /** Another run takes its place. */
@@ -131,6 +134,7 @@ export class Report {
   take(status) {
     const over = status.finished && !this.status?.finished;
     this.status = status;
+    this.link = status.link;
     this.#progress();
     const checks = (status.checks ?? []).map((/** @type {any} */ { name, state, claim, detail }) => ({ name, ok: state !== "failed", detail: say(detail) || say(claim) }));
     for (const check of checks) {

@@ -39,10 +39,12 @@ export class Outbox {
     this.waiting = [];
   }
 
-  /** @param {string} event that the lab has told */
-  heard(event) {
+  /** @param {string} event that the lab has told @param {string} [about] what an error concerns */
+  heard(event, about) {
     if (event === "link") this.asking = false;
-    if (event === "ready" || event === "error") {
+    // An earlier message or link may be complained of while the next run is still on its way.
+    const failed = event === "error" && about !== "message" && about !== "link";
+    if (event === "ready" || failed) {
       this.ready = true;
       this.changing = false;
     }

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -40,6 +41,29 @@ func TestMethodsInARow(t *testing.T) {
 				t.Error("before ready, play() and a seek to the end have played the run again")
 			}
 			do(`lab.seed = "9", lab.start = null, lab.pause(), lab.seek(2)`, `!playing && time === 2`)
+		})
+	}
+}
+
+// TestLinkAfterRun: link() gives the whole link of the run that was asked for last.
+func TestLinkAfterRun(t *testing.T) {
+	site, _ := plainServer(t, browser.Built(t, "site"))
+	for _, show := range []string{"playback", "all"} {
+		t.Run(show, func(t *testing.T) {
+			tab := around(t, site, samples(t, site)+"events.html")
+			tab.Wait(`last("ready")`)
+			for _, c := range []struct{ calls, want string }{
+				{`lab.show = "` + show + `", lab.run("rpc/call")`, "rpc/call?seed=1&v="},
+				{`lab.run("rpc/call?colour=red"), lab.run("rpc/semantics")`, "rpc/semantics?seed=1&v="},
+				{`lab.seek(-1), lab.run("rpc/call")`, "rpc/call?seed=1&v="},
+				{`lab.run("no/lab")`, "rpc/call?seed=1&v="},
+			} {
+				tab.Script(`heard.length = 0, ` + c.calls + `, lab.link(), "sent"`)
+				tab.Wait(`last("link")`)
+				if got := tab.Script(`last("link").link`); !strings.HasPrefix(got, c.want) {
+					t.Errorf("after %s the link is %s, want %s...", c.calls, got, c.want)
+				}
+			}
 		})
 	}
 }
