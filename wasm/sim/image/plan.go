@@ -60,22 +60,18 @@ func (s *plans) of(t reflect.Type) *plan {
 	if p := s.byType[t]; p != nil {
 		return p
 	}
-	p := &plan{of: t, size: t.Size(), salt: uint64(len(s.byType)) << 48, bare: bare(t)}
+	p := &plan{of: t, size: t.Size(), salt: uint64(len(s.byType)) << 48, bare: bare(t), direct: direct(t)}
 	s.byType[t] = p // before its links, which may lead back here
 	if isRuntime(t) {
 		p.size = 0
 		return p
 	}
 	switch t.Kind() {
-	case reflect.Pointer:
-		p.direct = true
 	case reflect.Map:
-		p.direct, p.key, p.elem = true, s.of(t.Key()), s.of(t.Elem())
+		p.key, p.elem = s.of(t.Key()), s.of(t.Elem())
 	case reflect.Array:
 		p.row, p.elem = t.Len(), s.of(t.Elem())
-		p.direct = p.row == 1 && p.elem.direct
 	case reflect.Struct:
-		p.direct = t.NumField() == 1 && s.of(t.Field(0).Type).direct
 		p.parts = s.parts(t)
 	}
 	p.links = s.links(nil, t, 0)
@@ -132,8 +128,9 @@ func (s *plans) links(all []link, t reflect.Type, offset uintptr) []link {
 	case reflect.Interface:
 		add(toInterface, s.of(t), 1)
 	case reflect.Array:
-		if to := s.of(t.Elem()); len(to.links) > 0 {
-			add(toArray, to, t.Len())
+		// Not the links of the element's plan: in a recursive type they may not be known yet.
+		if len(s.links(nil, t.Elem(), 0)) > 0 {
+			add(toArray, s.of(t.Elem()), t.Len())
 		}
 	case reflect.Struct:
 		for i := 0; i < t.NumField() && !isRuntime(t); i++ {
@@ -160,6 +157,16 @@ func (s *plans) behind(at unsafe.Pointer, as *plan) *plan {
 func isRuntime(t reflect.Type) bool {
 	room, _, _ := strings.Cut(t.PkgPath(), "/")
 	return room == "reflect" || room == "internal" || room == "sync" || room == "runtime"
+}
+
+// direct says that an interface holds a type's values themselves, not their addresses.
+// Go's rule for that changes between its versions, so a zero value is looked at.
+func direct(t reflect.Type) bool {
+	if t.Size() != unsafe.Sizeof(uintptr(0)) {
+		return false
+	}
+	zero := reflect.Zero(t).Interface()
+	return (*face)(unsafe.Pointer(&zero)).data == nil
 }
 
 // bare says that a type has no pointers.
