@@ -10,7 +10,8 @@
 // is an array of its fields in their order. Booleans, integers, float64, text,
 // bytes, slices and pointers may be in it; nil slices and pointers are null.
 // Integers and lengths are written in their shortest form, floats in eight
-// bytes but for NaN and the infinities. Read are items of definite length; null
+// bytes but for NaN and the infinities. What is not UTF-8 in a text is written
+// as U+FFFD. Only items of definite length are read; null
 // reads as zero, unknown names are skipped, of a name that comes twice the
 // last counts.
 // Left out: Go's maps, interfaces and arrays, embedded structs, shorter floats

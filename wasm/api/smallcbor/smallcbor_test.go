@@ -132,3 +132,12 @@ func FuzzUnmarshal(f *testing.F) {
 		}
 	})
 }
+
+// A name in a protocol may be any bytes, and must not cost the page the whole frame.
+func TestTextThatIsNotUTF8(t *testing.T) {
+	var got message
+	err := Unmarshal(Append(nil, message{Name: "茶10\xdeals", Bool: true}), &got)
+	if want := "茶10\uFFFDals"; err != nil || got.Name != want || !got.Bool {
+		t.Errorf("%+v, %v; expected the name %q", got, err, want)
+	}
+}

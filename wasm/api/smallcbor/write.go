@@ -5,6 +5,7 @@ import (
 	"math"
 	"reflect"
 	"strings"
+	"unicode/utf8"
 
 	"grapevine/protocols/cborhead"
 )
@@ -62,7 +63,11 @@ func appendValue(b []byte, v reflect.Value) []byte {
 	case reflect.Float64:
 		return appendFloat(b, v.Float())
 	case reflect.String:
-		return appendText(b, v.String())
+		s := v.String()
+		if !utf8.ValidString(s) { // readers would refuse the whole message
+			s = strings.ToValidUTF8(s, "\uFFFD")
+		}
+		return appendText(b, s)
 	case reflect.Slice:
 		return appendSlice(b, v)
 	case reflect.Pointer:
