@@ -114,3 +114,15 @@ func (e *endless) Read(b []byte) (int, error) {
 	}
 	return len(b), nil
 }
+
+func TestShortLinkInASentence(t *testing.T) {
+	h := New(Config{Links: shelf{"abcdefgh": "gossip/rumor?seed=3&v=1"}})
+	for _, name := range []string{"abcdefgh.", "abcdefgh),", "abcdefgh。请看", "ABCDEFGH"} {
+		if w := ask(h, "GET", "/r/"+name, ""); w.Code != 200 || !strings.Contains(w.Body.String(), "#gossip/rumor?seed=3") {
+			t.Errorf("%s: %d, expected the run", name, w.Code)
+		}
+	}
+	if w := ask(h, "GET", "/r/abcdefgho", ""); w.Code != 404 {
+		t.Errorf("another name: %d, expected 404", w.Code)
+	}
+}

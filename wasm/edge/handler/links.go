@@ -105,8 +105,11 @@ func (e *edge) follow(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// linkOf is the link with a name, "" if there is none.
+// linkOf is the link with a name, "" if there is none. The name may have been typed in
+// capitals, and a chat may have taken the rest of a sentence for a part of it.
 func (e *edge) linkOf(name string) (string, error) {
+	name = strings.ToLower(name)
+	name = strings.TrimSuffix(name, strings.TrimLeft(name, "0123456789abcdefghijklmnopqrstuvwxyz"))
 	if e.Links == nil || len(name) < nameLength || strings.Trim(name, digits) != "" {
 		return "", nil
 	}
