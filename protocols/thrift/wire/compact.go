@@ -173,11 +173,11 @@ func (r *compactReader) signed(bits int) int64 {
 }
 
 func (r *compactReader) Message() Message {
-	if id := r.byte(); id != compactID && r.err == nil {
+	if id := r.byte(); id != compactID {
 		r.Fail("a message begins with %#02x, expected %#02x, the compact protocol's", id, compactID)
 	}
 	b := r.byte()
-	if version := b & 0x1f; version != compactVersion && r.err == nil {
+	if version := b & 0x1f; version != compactVersion {
 		r.Fail("version %d, expected %d", version, compactVersion)
 	}
 	return Message{Type: MessageType(b >> 5), Seq: int32(r.varint(32)), Name: r.called(r.text())}

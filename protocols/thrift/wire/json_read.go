@@ -78,7 +78,7 @@ func (r *jsonReader) close() {
 
 func (r *jsonReader) Message() Message {
 	r.open('[', false)
-	if version := r.I8(); version != jsonVersion && r.err == nil {
+	if version := r.I8(); version != jsonVersion {
 		r.Fail("version %d, expected %d", version, jsonVersion)
 	}
 	return Message{Name: r.String(), Type: MessageType(r.I8()), Seq: r.I32()}
@@ -108,7 +108,7 @@ func (r *jsonReader) Field() (id int16, t Type) {
 func (r *jsonReader) typeName() Type {
 	name := r.String()
 	t, ok := jsonType(name)
-	if !ok && r.err == nil {
+	if !ok {
 		r.Fail("%q is the name of no type", name)
 	}
 	return t
@@ -262,7 +262,7 @@ func (r *jsonReader) Binary() []byte {
 func (r *jsonReader) UUID() (id [16]byte) {
 	text := r.String()
 	b, err := hex.DecodeString(strings.ReplaceAll(text, "-", ""))
-	if (err != nil || len(b) != len(id)) && r.err == nil {
+	if err != nil || len(b) != len(id) {
 		r.Fail("%q is no UUID", text)
 	}
 	copy(id[:], b)
