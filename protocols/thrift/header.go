@@ -30,7 +30,7 @@ const (
 )
 
 // headerProtocols are the protocols by their numbers in a header. Apache's servers
-// refuse the second.
+// refuse JSON.
 var headerProtocols = [...]wire.Protocol{wire.Binary, wire.JSON, wire.Compact}
 
 // Info is a header of the header transport: text beside the message.

@@ -11,8 +11,8 @@ import (
 //	["i32",2,3,4]                                       a list or a set: type, length, elements
 //	["str","i32",1,{"tea":3}]                           a map
 //
-// An object's keys are strings, so a number that is one stands in quotes. Read are
-// also numbers in quotes elsewhere, and bytes in base64 with or without padding.
+// An object's keys are strings, so a number that is one stands in quotes. The reader
+// also takes numbers in quotes elsewhere, and bytes in base64 with or without padding.
 
 const jsonVersion = 1
 

@@ -14,7 +14,7 @@ type Route struct {
 	Serve        http.HandlerFunc
 }
 
-// Routes answers each of them, and tells who comes with another method.
+// Routes serves the routes, and refuses other methods at their paths with 405.
 func Routes(rows ...Route) *http.ServeMux {
 	mux := http.NewServeMux()
 	for _, row := range rows {

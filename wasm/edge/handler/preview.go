@@ -104,8 +104,8 @@ func (e *edge) linkBehind(r *http.Request, address string) (link string, ok bool
 	return parsed.String(), err == nil
 }
 
-// lead writes the page behind a short link for who only looks. An old browser goes on
-// from it to the run.
+// lead writes the page behind a short link for programs that make previews. It redirects
+// browsers that send no Sec-Fetch-Dest to the run.
 func (p preview) lead(w http.ResponseWriter, from string) {
 	text := html.EscapeString
 	run := "/#" + p.link

@@ -149,8 +149,8 @@ func labOf(word string) string {
 
 func lessonOf(l *lab.Lab) string { return strings.ReplaceAll(l.ID, "/", "-") }
 
-// link is the run as the page opens it: for a lab as it begins its name alone, because
-// that has a recorded beginning.
+// link is the run as the page opens it. The default run is the lab's name alone, because
+// the page has a recorded beginning for that.
 func (r *request) link(which *lab.Lab) string {
 	run := r.Run
 	run.Params = slices.Clone(run.Params)

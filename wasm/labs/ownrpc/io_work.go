@@ -37,7 +37,7 @@ func (s *ioServer) goOn(h *sim.Host, t int) {
 	}
 }
 
-// turn is choose, and tells of whom the thread turns to.
+// turn calls choose, and records it if the thread has moved to another connection.
 func (s *ioServer) turn(h *sim.Host, t int) bool {
 	w := &s.workers[t]
 	was := w.conn
