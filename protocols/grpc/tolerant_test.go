@@ -51,3 +51,35 @@ func TestTolerant(t *testing.T) {
 		})
 	}
 }
+
+// A server holds the calls whose client does not read their answers. Each then fills its
+// own window, and together they must not fill the connection's.
+func TestTolerantBesideHeldCalls(t *testing.T) {
+	p := newPair(t, Config{}, Config{}.Tolerant())
+	arrived := false
+	p.handle = func(e Event) {
+		switch {
+		case e.Kind != Received:
+		case e.Call.Method == "/s/held":
+			e.Call.Hold()
+		default:
+			arrived = true
+		}
+	}
+	send := func(method string, messages ...Raw) {
+		call, err := p.client.Call(0, method, Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range messages {
+			call.Send(m)
+			p.run()
+		}
+	}
+	for range 40 {
+		send("/s/held", Raw("tea"), make(Raw, 1<<20))
+	}
+	if send("/s/other", Raw("tea")); !arrived {
+		t.Error("a message does not arrive beside 40 calls that are held")
+	}
+}
