@@ -50,7 +50,7 @@ func TestCorrectedForMisreadCode(t *testing.T) {
 		`const a = []; a[1] = 1; new Set(a.map(String))`: false,
 		`new Set(nodes.map(String))`:                     true,
 	} {
-		run := lab.Run{Lab: &counterLab.Lab, Version: 3, Script: []lab.Action{{Do: "send n program " + pack(code)}}}
+		run := lab.Run{Lab: &echoLab.Lab, Version: 2, Script: []lab.Action{{Do: "send n program " + pack(code)}}}
 		if got := run.Repeats(); got != repeats {
 			t.Errorf("%s: Repeats is %v", code, got)
 		}

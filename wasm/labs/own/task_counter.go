@@ -45,13 +45,13 @@ func (t *counter) told(o *op) {
 		}
 		return
 	}
-	if o.number > 0 {
-		return // while there is something on its way, any value that was once true will do
-	}
 	var is struct {
 		Value *int `json:"value"`
 	}
 	legible := o.fate == answered && o.read(&is) && is.Value != nil
+	if o.number > 0 && (legible || o.fate != answered) {
+		return // while there is something on its way, any value that was once true will do
+	}
 	if legible && t.wrong.count == 0 {
 		t.short, t.over = *is.Value < t.sum, *is.Value > t.sum+t.maybe
 	}
@@ -91,9 +91,12 @@ func (t *counter) checks() []lab.Check {
 
 var counterLab = newLab(lab.Lab{
 	ID: "own/counter", Title: lab.Text{En: "Your own: a counter", Zh: "自己写：计数器"},
-	Version: 4, SameSince: 3, // seq-kv answered otherwise than Maelstrom's in all runs of the older ones
-	Corrections: []lab.Correction{{Version: 4, Touches: mayBeMisread}},
-	Claim:       lab.Text{En: "Three nodes count together. They have a service, seq-kv, that keeps values for them, and may answer from the past.", Zh: "三个节点一起计数。服务 seq-kv 替它们保存数据，但读到的可能是旧值。"},
+	Version: 5, SameSince: 3, // seq-kv answered otherwise than Maelstrom's in all runs of the older ones
+	Corrections: []lab.Correction{
+		{Version: 4, Touches: mayBeMisread},
+		{Version: 5, Touches: lab.Mentions("program")}, // reads before the last passed without a number
+	},
+	Claim: lab.Text{En: "Three nodes count together. They have a service, seq-kv, that keeps values for them, and may answer from the past.", Zh: "三个节点一起计数。服务 seq-kv 替它们保存数据，但读到的可能是旧值。"},
 	Presets: []lab.Preset{
 		{ID: "answer", Label: lab.Text{En: "An answer", Zh: "参考答案"}, Settings: lab.Settings("program", "answer")},
 	},

@@ -173,8 +173,20 @@ func polled(o *op) (map[string][][2]int, bool) {
 	var got struct {
 		Msgs map[string][][2]int `json:"msgs"`
 	}
-	ok := o.fate == answered && o.read(&got) && got.Msgs != nil
+	ok := o.fate == answered && o.read(&got) && got.Msgs != nil && hasPairs(o)
 	return got.Msgs, ok
+}
+
+// hasPairs reports whether each entry of a poll's answer is an offset and one more item.
+func hasPairs(o *op) bool {
+	var got struct {
+		Msgs map[string][][]*int `json:"msgs"`
+	}
+	ok := o.read(&got)
+	for i := range logKeys {
+		ok = ok && !slices.ContainsFunc(got.Msgs[logKey(i)], func(entry []*int) bool { return len(entry) != 2 || entry[0] == nil })
+	}
+	return ok
 }
 
 func (t *logs) told(o *op) {
@@ -248,14 +260,21 @@ func (t *logs) hides(o *op) bool {
 // too late is to miss a message that nobody has committed.
 func (t *logs) listed(o *op, keys []string) {
 	var got struct {
-		Offsets map[string]int `json:"offsets"`
+		Offsets map[string]*int `json:"offsets"`
 	}
-	if !o.read(&got) || got.Offsets == nil {
+	isNull := func(key string) bool {
+		offset, has := got.Offsets[key]
+		return has && offset == nil
+	}
+	if !o.read(&got) || got.Offsets == nil || slices.ContainsFunc(keys, isNull) {
 		t.wrong.show(o, orText(o, lab.Say("the answer to #%d needs offsets, with a number for each key: %s", "#%d 的应答里要有 offsets，每个键对应一个数字：%s", o.number, inWords(o.answer))), o.number)
 		return
 	}
 	for _, key := range keys {
-		says := got.Offsets[key]
+		says := 0
+		if offset := got.Offsets[key]; offset != nil {
+			says = *offset
+		}
 		last, known := t.committed[key]
 		if i := slices.IndexFunc(t.sent[key], func(r record) bool { return r.offset < says && (r.offset > last || !known) }); i >= 0 {
 			missed := t.sent[key][i]
@@ -387,7 +406,7 @@ func mayBeBehind(v lab.Values, script []lab.Action) bool {
 
 var logLab = newLab(lab.Lab{
 	ID: "own/log", Title: lab.Text{En: "Your own: a log, like Kafka's", Zh: "自己写：像 Kafka 那样的日志"},
-	Version: 6, SameSince: 1,
+	Version: 7, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: runsAnswer},              // the answer tried again for longer than a client waits
 		{Version: 3, Touches: mayGoUnread},             // all checks held where the logs were not read to their end
@@ -395,6 +414,7 @@ var logLab = newLab(lab.Lab{
 		{Version: 5, Touches: mayBeBehind},             // a node failed whose log was only behind at the end
 		{Version: 5, Touches: lab.Mentions("program")}, // code passed whose polls skip a message that has timed out
 		{Version: 6, Touches: mayBeMisread},
+		{Version: 7, Touches: lab.Mentions("program")}, // null passed as an offset, and so did entries of three items
 	},
 	Claim: lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
 	Presets: []lab.Preset{

@@ -2,6 +2,7 @@ package own
 
 import (
 	"encoding/json"
+	"errors"
 	"slices"
 	"strconv"
 
@@ -39,7 +40,11 @@ func (m micro) MarshalJSON() ([]byte, error) { return json.Marshal([]any{m.what,
 
 // UnmarshalJSON reads it.
 func (m *micro) UnmarshalJSON(b []byte) error {
-	return json.Unmarshal(b, &[]any{&m.what, &m.key, &m.value})
+	items := []any{&m.what, &m.key, &m.value}
+	if err := json.Unmarshal(b, &items); err != nil || len(items) == 3 {
+		return err
+	}
+	return errors.New("a step has three items")
 }
 
 const txnKeys = 4
@@ -202,7 +207,7 @@ func (t *transactions) checks() []lab.Check {
 
 var transactionsLab = newLab(lab.Lab{
 	ID: "own/transactions", Title: lab.Text{En: "Your own: transactions", Zh: "自己写：事务"},
-	Version: 4, SameSince: 1,
+	Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Code that keeps nothing passed.
 		{Version: 2, Touches: mayKeepNothing},
@@ -210,6 +215,7 @@ var transactionsLab = newLab(lab.Lab{
 		{Version: 3, Touches: mayKeepNothing},
 		{Version: 3, Touches: mayAskNothing},
 		{Version: 4, Touches: mayBeMisread},
+		{Version: 5, Touches: lab.Mentions("program")}, // steps of two or four items passed
 	},
 	Claim: lab.Text{En: "Requests read and write several values at a time, and no other may see them half done.", Zh: "一次请求要读写好几个值，别的请求不能看到做了一半的结果。"},
 	Presets: []lab.Preset{

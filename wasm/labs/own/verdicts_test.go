@@ -425,3 +425,17 @@ func TestRegisterOnlyRefuses(t *testing.T) {
 		"after a fault": {lab: registerLab, settings: one, code: breaks(swaps, "13"), script: during(100, "pause n/0", 200, "resume n/0")},
 	})
 }
+
+// Maelstrom's schemas refuse these answers, though Go's JSON reads them.
+func TestMalformedValues(t *testing.T) {
+	with := func(name, right, wrong string) string {
+		return strings.Replace(program(name+".answer"), right, wrong, 1)
+	}
+	expect(t, map[string]verdict{
+		"three items": {lab: logLab, code: with("log", "[from + i, msg]", "[from + i, msg, key]"), want: "offsets: the answer to a poll needs msgs"},
+		"null for 0":  {lab: logLab, code: with("log", "[from + i, msg]", "[from + i || null, msg]"), want: "offsets: the answer to a poll needs msgs"},
+		"null offset": {lab: logLab, settings: "commits true", code: with("log", "of body.keys) {", "of body.keys) { offsets[key] = null;"), want: "offsets: the answer to #"},
+		"two items":   {lab: transactionsLab, code: with("transactions", "[what, key, values.get(key) ?? null]", "values.has(key) ? [what, key, values.get(key)] : [what, key]"), want: "committed: the answer to #"},
+		"early null":  {lab: counterLab, code: with("counter", "value: sum", "value: now() < 2000 ? null : sum"), want: "sum: n/"},
+	})
+}
