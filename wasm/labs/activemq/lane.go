@@ -10,7 +10,7 @@ import (
 func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 	p := plan{
 		producers: 1, consumers: l.Consumers, messages: l.Messages, size: l.Size, starts: l.From, every: l.Every, work: l.Work, slow: l.Slow,
-		heartbeat: sim.Second, ack: stomp.AckAuto, prefetch: 1000, workers: 1, store: true, memory: laneMemory, version: "1.2",
+		heartbeat: messages.Heartbeat(l.Link), ack: stomp.AckAuto, prefetch: 1000, workers: 1, store: true, memory: laneMemory, version: "1.2",
 		link: l.Link, lane: "activemq-", kinds: laneKinds[:],
 	}
 	if l.Safe {

@@ -355,3 +355,17 @@ func TestOrdersArePackedOverLongLinks(t *testing.T) {
 		}
 	}
 }
+
+// Reordered packets take twice as long, and the heart-beats allow for that.
+func TestPacksOverAReorderingLink(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Shop, Seed: 1, Scripted: true, Settings: lab.Settings("delay", "600ms", "reorder", "100%", "timeout", "1m", "period", "10s")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	for _, m := range p.World.Metrics() {
+		if m.Name == "packed" && m.Value != 16 {
+			t.Errorf("%v of 16 orders are packed", m.Value)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package city
 
 import (
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/labs/stompclient"
 	"grapevine/wasm/sim"
@@ -24,7 +25,7 @@ var Shop = lab.Lab{
 		{Version: 7, Touches: mayPackLonger},
 		{Version: 7, Touches: lab.MayLeaveManyGaps("customers", "orders", "retries")},
 		// Over long links, the queue gave its clients up before their first heart-beat could arrive.
-		{Version: 8, Touches: func(v lab.Values, _ []lab.Action) bool { return heartBeat(lab.Physics(v)) > sim.Second }},
+		{Version: 8, Touches: messages.LengthensHeartbeat},
 		// A run ended before a call arrived that its customer had given up.
 		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
 			return lab.Mentions("slow")(v, script) || orders.Longest(lab.Physics(v)) > v.Time("timeout")

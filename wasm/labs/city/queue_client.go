@@ -14,15 +14,6 @@ type queueClient struct {
 	connected bool // as the trail has it
 }
 
-// heartBeat is a second, or a round trip where a packet may take longer than that. The queue
-// gives a client up after two beats' silence, and hears nothing for a round trip after its greeting.
-func heartBeat(link sim.Link) sim.Time {
-	if way := link.Delay + link.Jitter; way > sim.Second {
-		return 2 * way
-	}
-	return sim.Second
-}
-
 func (m *queueClient) connect(h *sim.Host) {
 	found := m.node.find(serviceQueue)
 	if len(found) == 0 {
@@ -30,7 +21,7 @@ func (m *queueClient) connect(h *sim.Host) {
 		return
 	}
 	m.Net, m.Link, m.Marks = m.w.net, m.w.plan.link, frameKinds
-	millis := int64(heartBeat(m.Link) / sim.Millisecond)
+	millis := int64(m.w.push.Heartbeat / sim.Millisecond)
 	m.Dial(h, found[0], stomp.ClientConfig{Host: "queue", HeartBeat: stomp.HeartBeat{SendMillis: millis, WantMillis: millis}})
 }
 

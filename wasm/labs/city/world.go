@@ -92,7 +92,7 @@ func newWorld(p plan, seed uint64) *world {
 	w.book.Crash = func(customer int, since sim.Time) sim.Time {
 		return lab.LivesUntil(w.net, w.first[roleCustomer]+sim.NodeID(customer), since)
 	}
-	w.push = messages.Push{Trail: messages.Trail{Net: w.net}, Link: p.link, Heartbeat: heartBeat(p.link), Client: w.client}
+	w.push = messages.Push{Trail: messages.Trail{Net: w.net}, Link: p.link, Heartbeat: messages.Heartbeat(p.link), Client: w.client}
 	counts := [roles]int{p.customers, p.shops, 1, 1}
 	var ids [roles]sim.RoleID
 	for i, count := range counts {

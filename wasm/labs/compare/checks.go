@@ -27,9 +27,9 @@ func (w *world) checks() []lab.Check {
 	found := kept.Detail
 	kept.Detail = func() lab.Text {
 		if waits := w.counted(left); kept.Holds() && waits.En != "" {
-			return lab.Text{En: "none is lost, but not all were worked on: " + waits.En + "; these still wait at some node, or were never confirmed to their producer", Zh: "没有消息丢失，但有些没有处理：" + waits.Zh + "；它们还在某个节点等着，或者从未向生产者确认"}
+			return w.withTooFar(lab.Text{En: "none is lost, but not all were worked on: " + waits.En + "; these still wait at some node, or were never confirmed to their producer", Zh: "没有消息丢失，但有些没有处理：" + waits.Zh + "；它们还在某个节点等着，或者从未向生产者确认"})
 		}
-		text := found()
+		text := w.withTooFar(found())
 		if kept.Holds() || !w.isStalled() {
 			return text
 		}
@@ -87,4 +87,14 @@ func (w *world) isStalled() bool {
 		}
 	}
 	return false
+}
+
+// withTooFar adds why systems have worked on no message, if the link is too long for them.
+func (w *world) withTooFar(said lab.Text) lab.Text {
+	for _, l := range w.lanes {
+		if l.TooFar.En != "" && len(delays(l)) == 0 {
+			said = lab.Say("%s; %s", "%s；%s", said, l.TooFar)
+		}
+	}
+	return said
 }

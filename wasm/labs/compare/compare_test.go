@@ -217,3 +217,22 @@ func TestAllPacketsHaveFields(t *testing.T) {
 		t.Errorf("%d of %d nodes have sent something", len(senders), p.World.Net.Nodes())
 	}
 }
+
+// No parameter sets the heartbeats, so they must fit the link. A system's own limit is named.
+func TestHeartbeatsFitTheLink(t *testing.T) {
+	const all = "all that was sent was worked on"
+	for settings, want := range map[string]string{
+		"delay 1100ms": all, "delay 2400ms settings fast": all, "delay 700ms reorder 100%": all, "jitter 3s": all,
+		"delay 3s": "RabbitMQ's clients give up after 10 s", "delay 6s": "Kafka's clients give up after 10 s", "delay 8s": "ZeroMQ's sockets give up after 30 s",
+	} {
+		run := lab.Run{Lab: &Compare, Version: 13, Seed: 1, Scripted: true, Settings: lab.Settings(strings.Fields(settings)...)}
+		p, _, err := lab.Open(run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		if got := p.Checks()[0].Detail.En; !strings.Contains(got, want) || want == all && p.CutOff() || run.Repeats() {
+			t.Errorf("%s: %q after %v; an older link repeats: %v", settings, got, p.Now(), run.Repeats())
+		}
+	}
+}

@@ -239,3 +239,16 @@ func (w *cluster) whenAllRead(c lab.Check, says func() lab.Text) lab.Check {
 	}
 	return c
 }
+
+// whenTooFar wraps a lab's first check, and adds why no record is acknowledged over a very long link.
+func (w *cluster) whenTooFar(c lab.Check) lab.Check {
+	found, why := c.Detail, tooFar(w.plan.link)
+	c.Detail = func() lab.Text {
+		said := found()
+		if said.En == "" || why.En == "" || w.history.Acked+w.history.Withdrawn > 0 {
+			return said
+		}
+		return lab.Say("%s; %s", "%s；%s", said, why)
+	}
+	return c
+}

@@ -37,7 +37,8 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 		return laneStates[state]
 	}
 	return &messages.Lane{History: &w.history.History, World: world, Roles: []sim.RoleID{first, first + 1, first + 2}, Over: w.over, Holds: w.waitAt, Works: w.worksOn,
-		Sent: func() (packets, bytes int) { return messages.Sum(w.producers.Sent, w.brokers.Sent, w.consumers.Sent) }}
+		TooFar: tooFar(l.Link),
+		Sent:   func() (packets, bytes int) { return messages.Sum(w.producers.Sent, w.brokers.Sent, w.consumers.Sent) }}
 }
 
 var laneKinds = [...]uint8{

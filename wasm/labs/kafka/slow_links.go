@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
@@ -24,6 +26,11 @@ func beyond(link sim.Link, near sim.Time) sim.Time {
 		takes *= 2
 	}
 	return max(takes-near, 0)
+}
+
+// tooFar tells of the timeout for dialling, which is Kafka's own and does not grow.
+func tooFar(link sim.Link) lab.Text {
+	return messages.TooFar(link, 2, 10*sim.Second, lab.Text{En: "Kafka's clients", Zh: "Kafka 的客户端"})
 }
 
 // quickSession is how long a member of a group may be silent. After a rebalance its first

@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -95,6 +96,22 @@ func TestLossesEndNoRunEarly(t *testing.T) {
 		}
 		if run.Repeats() {
 			t.Errorf("%s: older links get no notice", run.Lab.ID)
+		}
+	}
+}
+
+// Where no client can connect in time, the verdict says so.
+func TestTooFarToConnect(t *testing.T) {
+	for _, l := range []*lab.Lab{&PTP, &PubSub, &Groups, &Kafka, &Replicas, &Idempotence} {
+		for delay, want := range map[string]bool{"4s": false, "6s": true} {
+			p, _, err := lab.Open(lab.Run{Lab: l, Seed: 1, Scripted: true, Once: true, Settings: lab.Settings("delay", delay)})
+			if err != nil {
+				t.Fatal(err)
+			}
+			p.Advance(sim.Forever, 1<<20)
+			if got := p.Checks()[0].Detail.En; strings.Contains(got, "give up after 10 s") != want {
+				t.Errorf("%s at %s: %q", l.ID, delay, got)
+			}
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 // world is the cluster as a lab shows it; a lab adds its checks.
 func (w *cluster) world(checks ...lab.Check) *lab.World {
 	if len(checks) > 0 {
-		checks[0] = w.whenCutShort(checks[0])
+		checks[0] = w.whenTooFar(w.whenCutShort(checks[0]))
 	}
 	world := &lab.World{
 		Net: w.net, End: w.plan.end,

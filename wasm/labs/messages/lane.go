@@ -22,6 +22,8 @@ func (l *Load) WorkOf(member int) sim.Time { return WorkOf(l.Work, l.Slow, membe
 
 // Lane is one system at that work: a producer, perhaps a broker, and consumers.
 type Lane struct {
+	TooFar lab.Text // why its clients may never connect; empty on most links
+
 	*History
 	// World has what the system's own labs know of its nodes, and of no others; but its
 	// State and its packets' kinds are those below.

@@ -2,6 +2,7 @@ package rabbitmq
 
 import (
 	"grapevine/protocols/rabbitmq"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
@@ -10,7 +11,7 @@ import (
 func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 	p := plan{
 		producers: 1, brokers: 1, consumers: l.Consumers, messages: l.Messages, size: l.Size, starts: l.From, every: l.Every, work: l.Work, slow: l.Slow,
-		heartbeat: sim.Second, noAck: true, recovers: true, topology: topologyOf("default", nil), cluster: rabbitmq.Config{Name: "rabbit@broker-0"},
+		heartbeat: messages.Heartbeat(l.Link), noAck: true, recovers: true, topology: topologyOf("default", nil), cluster: rabbitmq.Config{Name: "rabbit@broker-0"},
 		link: l.Link, beatBytes: laneBeatBytes(l.Link), lane: "rabbitmq-", kinds: laneKinds[:],
 	}
 	if l.Safe {
@@ -21,13 +22,15 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 	world := w.world()
 	world.State = func(node sim.NodeID) uint8 { return laneStates[w.state(node)] }
 	return &messages.Lane{History: &w.History, World: world, Roles: []sim.RoleID{first, first + 1, first + 2}, Over: w.over, Holds: w.waitAt,
-		Works: messages.WorksOn(w.consumers.Member, func(c *consumer) []job { return c.jobs }),
-		Sent:  func() (packets, bytes int) { return messages.Sum(w.producers.Sent, w.servers.Sent, w.consumers.Sent) }}
+		Works:  messages.WorksOn(w.consumers.Member, func(c *consumer) []job { return c.jobs }),
+		TooFar: messages.TooFar(l.Link, 4, greetsWithin, lab.Text{En: "RabbitMQ's clients", Zh: "RabbitMQ 的客户端"}),
+		Sent:   func() (packets, bytes int) { return messages.Sum(w.producers.Sent, w.servers.Sent, w.consumers.Sent) }}
 }
 
-// laneBeatBytes is what a lane's heartbeats, two a second, come to before the first is acknowledged.
+// laneBeatBytes is what a lane's heartbeats, two a period, come to before the first is acknowledged.
 func laneBeatBytes(link sim.Link) int {
-	const size, every = 8, sim.Second / 2
+	const size = 8
+	every := messages.Heartbeat(link) / 2
 	return size * int(1+2*(link.Delay+link.Jitter)/every)
 }
 

@@ -2,6 +2,7 @@ package zeromq
 
 import (
 	"grapevine/protocols/zeromq"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
@@ -14,14 +15,15 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 		options: zeromq.Options{LingerMicros: -1, SendHWM: 1000, RecvHWM: 1000}, link: l.Link, lane: "zeromq-", kinds: laneKinds[:],
 	}
 	if l.Safe {
-		p.options.Immediate, p.options.HeartbeatMicros = true, int64(sim.Second)
+		p.options.Immediate, p.options.HeartbeatMicros = true, int64(messages.Heartbeat(l.Link))
 	}
 	first := sim.RoleID(net.Roles())
 	w := join(net, p)
 	world := w.world()
 	world.State = func(node sim.NodeID) uint8 { return laneStates[w.state(node)] }
 	return &messages.Lane{History: &w.History, World: world, Roles: []sim.RoleID{first, first + 1}, Over: w.over, Holds: w.waitAt, Works: w.worksOn,
-		Sent: func() (packets, bytes int) { return messages.Sum(w.senders.Sent, w.receivers.Sent) }}
+		TooFar: messages.TooFar(l.Link, 4, greetsWithin, lab.Text{En: "ZeroMQ's sockets", Zh: "ZeroMQ 的套接字"}),
+		Sent:   func() (packets, bytes int) { return messages.Sum(w.senders.Sent, w.receivers.Sent) }}
 }
 
 var laneKinds = [...]uint8{kindMessage: messages.LaneMessage, kindControl: messages.LaneControl, kindTransport: messages.LaneTransport}

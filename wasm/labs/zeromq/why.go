@@ -143,9 +143,12 @@ func toNobody(past *lab.Past) lab.Causes {
 	return lab.At(0, "it is queued for an address at which nobody listens", "它所在的队列通向一个没人监听的地址").Because(past.Setting("absent"))
 }
 
+// greetsWithin is the default of HANDSHAKE_IVL.
+const greetsWithin = 30 * sim.Second
+
 // ungreeted is why no connection comes about on a link too slow for the handshake's two round trips; nil on others.
 func (w *world) ungreeted(past *lab.Past) lab.Causes {
-	return lab.If(4*w.plan.link.Delay >= 30*sim.Second,
+	return lab.If(4*w.plan.link.Delay >= greetsWithin,
 		lab.At(0, "a socket gives up a greeting that takes 30 seconds (HANDSHAKE_IVL)", "握手 30 秒还没完成，套接字就会放弃（HANDSHAKE_IVL）").Because(past.Setting("delay")))
 }
 
