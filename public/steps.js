@@ -20,6 +20,7 @@ function address(lesson) {
   const asked = new URLSearchParams(query);
   asked.set("lang", document.documentElement.lang);
   asked.delete("lesson");
+  asked.delete("again"); // it would erase the steps of the next path, too
   if (lesson) asked.set("lesson", lesson);
   return `?${asked}`;
 }
