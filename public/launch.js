@@ -72,6 +72,8 @@ const asShown = (answers) => places.map((place) => answers[place] ?? "0").join("
 async function launch() {
   root.lang = /^zh/i.test(query.get("lang") || stored("grapevine-lang") || root.lang) ? "zh" : "en";
   if (location.protocol === "file:") return notify("file");
+  // The run is in the fragment, and a new fragment alone does not load a page.
+  if (!expected) addEventListener("hashchange", () => location.reload());
   const platform = await findPlatform(root.dataset.platform ?? "");
   const records = await openRecords(query).catch((error) => {
     console.warn(error); // the visitor is told below
@@ -109,8 +111,6 @@ async function launch() {
   document.body.append(frame);
   attempt.report();
 
-  // The run is in the fragment, and a new fragment alone does not load a page.
-  if (!expected) addEventListener("hashchange", () => location.reload());
   addEventListener("pagehide", () => attempt.close());
   // Out of the browser's memory comes a page whose session is over.
   addEventListener("pageshow", ({ persisted }) => persisted && (platform ? platform.reopen() : location.reload()));
