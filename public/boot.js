@@ -122,13 +122,13 @@ const guest = new Guest({ post, show: (frame) => onframe?.(frame), running });
 
 /** @type {typeof import("./given.js") | undefined} the lesson that the address names in place of the labs' own */
 let given;
-const fetchingGiven = /[?&]lesson=[^&]/.test(location.search) && import(new URL("given.js", import.meta.url).href);
-if (fetchingGiven) {
-  fetchingGiven.then((it) => {
-    given = it;
-    guest.kept.forEach(it.hear);
-  }, console.error);
+const isGiven = /[?&]lesson=[^&]/.test(location.search);
+async function fetchGiven() {
+  const it = await import(new URL("given.js", import.meta.url).href);
+  if (!given) guest.kept.forEach(it.hear);
+  return (given = it);
 }
+if (isGiven) fetchGiven().catch(console.error);
 
 /** @type {import("./editor.js").Editor | undefined} */
 let editor;
@@ -153,7 +153,7 @@ const grapevine = {
   tellHost: (event, detail) => tellHost(event, event === "answer" && given ? given.answered(detail) : detail),
   /** @param {string} name of a lab's, with its language */
   async fetchLesson(name) {
-    if (fetchingGiven) return (await fetchingGiven).read();
+    if (isGiven) return (await fetchGiven()).read();
     const response = await fetch(`lessons/${name}.md`);
     if (!response.ok) throw new Error(name);
     return response.text();
