@@ -6,7 +6,7 @@ import { textShown, uncommented } from "./comments.js";
 import { decode, frameName } from "./draw/frames.js";
 import { fill, language } from "./draw/language.js";
 import { addStyle, scrollPanelTo } from "./element.js";
-import { isOurs, mistakeIn, mistakesBetween, placeOf, reached, readPath, stepsDone, stepsOf, writeMarked, writePath } from "./path.js";
+import { isOurs, mistakeIn, mistakesBetween, paths, placeOf, reached, readPath, stepsDone, stepsOf, writeMarked, writePath } from "./path.js";
 import { isLab } from "./program.js";
 import { query } from "./query.js";
 import { store, stored } from "./storage.js";
@@ -25,6 +25,7 @@ const words = {
 };
 
 const name = query.get("lesson") ?? "";
+const isOurPath = Object.keys(paths).some((family) => name === `path-${family}`);
 const key = `grapevine-${name}`;
 const chosenKey = `grapevine-chosen:${name}`; // the settings that the student has last opened in the step at hand
 if (query.has("again")) {
@@ -48,15 +49,21 @@ let pending = false; // the run has not shown yet what the step at hand asks for
 let doneAsKept = () => 0; // by this browser, also in other tabs
 let write = () => "";
 let shown = "";
+let reads = 0;
+let latest = Promise.resolve("");
 
 /** The lesson in the page's language, as it stands. */
-export async function read() {
+export const read = () => (latest = readAnew(++reads));
+
+/** A read that a later one has overtaken changes nothing. @param {number} number @returns {Promise<string>} */
+async function readAnew(number) {
   const address = placeOf(name, language());
   const tell = (/** @type {import("./draw/frames.js").Text} */ text) => fill(text, address.replaceAll("`", ""));
   const above = isOurs(name) ? "" : `${tell(words.whose)}\n\n`;
   path = { sections: [], mistakes: [] };
   try {
     const [text, other] = await Promise.all([fetchText(address), fetchOther()]);
+    if (number !== reads) return latest;
     const found = readPath(textShown(text), isLab);
     if (other) found.mistakes.push(...mistakesBetween(text, other));
     // In a course that keeps marks, the questions are asked as in any lesson.
@@ -64,13 +71,15 @@ export async function read() {
     path = found;
     doneAsKept = () => stepsDone(stored(key), found, readPath(uncommented(text), isLab));
   } catch (error) {
+    if (number !== reads) return latest;
     const why = /** @type {keyof typeof words} */ (error instanceof Error ? "fetch" : error);
-    // With marks, words in its place would count as a lesson without questions. So the page offers to try again.
-    if (why === "fetch" && query.has("marks")) throw new Error(address);
+    // The page offers to try again where the address is surely right, and with marks: there, words would count as a lesson without questions.
+    if (why === "fetch" && (isOurPath || query.has("marks"))) throw new Error(address);
     return tell(words[why]);
   }
   write = () => above + writePath(path, standing, stepsOf(path).flatMap(({ goal }) => (goal && mistakeIn(goal, run)) ?? []));
   standing.done = shown ? Math.min(standing.done, stepsOf(path).length) : doneAsKept();
+  setTimeout(tick); // the run may have ended meanwhile
   return (shown = write());
 }
 
