@@ -28,11 +28,8 @@ type Talk struct {
 // may end in the middle of a frame. Offsets count from the first byte.
 type Dissect func(said []byte) []field.Field
 
-// Limits of what is put together again to dissect one segment.
-const (
-	maxTalkBytes  = 8 << 20
-	maxTalkEvents = 200_000 // of the journal, back to the stream's beginning
-)
+// maxTalkBytes is how much of a stream is put together again to dissect one segment.
+const maxTalkBytes = 8 << 20
 
 // DissectPacket names every byte of a packet: by World.Dissect, or, for what
 // hosts send, by the header and World.Talk. sent is the packet's Send or Copy,
@@ -148,13 +145,11 @@ type piece struct {
 // and the number of the stream's first byte. It reports false when the
 // beginning is not there any more.
 func (w *World) pieces(until sim.Event, node, peer sim.NodeID, source, destination uint16) (first uint32, pieces []piece, begun bool) {
-	walked := 0
+	if until.ID == 0 {
+		return 0, nil, false
+	}
 	journal := &w.Net.Journal
 	journal.Walk(func(e *sim.Event) bool {
-		if until.ID == 0 || walked == maxTalkEvents {
-			return false
-		}
-		walked++
 		if e.ID > until.ID || e.Kind != sim.KindSend && e.ID != until.ID || e.Node != node || e.Peer != peer {
 			return true
 		}

@@ -166,6 +166,30 @@ func TestPacketsWithoutTheirPast(t *testing.T) {
 	}
 }
 
+// As long as the journal has a stream's beginning, its segments keep their names.
+func TestPacketsOfLongRuns(t *testing.T) {
+	w := talkWorld(sim.Link{Delay: 5 * sim.Millisecond})
+	w.Net.AddRole("idler", 1000, sim.NewHosts(1000, func(int) *sim.Idle { return new(sim.Idle) }))
+	w.Net.Advance(60*sim.Second, 1_000_000)
+	for w.Net.Journal.Total() < 210_000 {
+		for _, do := range []string{"pause idler/0-999", "resume idler/0-999"} {
+			if _, err := w.Net.Act(do); err != nil {
+				t.Fatal(err)
+			}
+			w.Net.Advance(w.Net.Now()+sim.Second, 1_000_000)
+		}
+	}
+	var last sim.Event
+	w.Net.Journal.Walk(func(e *sim.Event) bool {
+		last = *e
+		return e.Kind != sim.KindSend || e.Size <= sim.SegmentHeaderBytes
+	})
+	payload, _ := w.Net.Journal.Payload(last.ID)
+	if data := w.DissectPacket(last, 0, payload).Children[1]; len(data.Children) == 0 {
+		t.Errorf("event %d of %d has no frames: %+v", last.ID, w.Net.Journal.Total(), data)
+	}
+}
+
 // What is heard is what the other side has said: here the beginning of what it
 // will say, for this side only says it back.
 func TestHeard(t *testing.T) {
