@@ -67,12 +67,24 @@ func (e *edge) oembed(w http.ResponseWriter, r *http.Request) {
 	answer := map[string]any{
 		"version": "1.0", "type": "rich", "title": p.title, "provider_name": "Grapevine", "provider_url": p.origin + "/", "width": width, "height": height,
 		"html": fmt.Sprintf(`<iframe src="%s" width="%d" height="%d" style="border:0" allow="fullscreen" title="%s"></iframe>`,
-			html.EscapeString(p.origin+"/embed.html#"+link), width, height, html.EscapeString(p.title)),
+			html.EscapeString(p.origin+"/embed.html"+embedOptions(query.Get("url"))+"#"+link), width, height, html.EscapeString(p.title)),
 	}
 	if p.picture != "" {
 		answer["thumbnail_url"], answer["thumbnail_width"], answer["thumbnail_height"] = p.picture, pictureWidth, pictureHeight
 	}
 	Answer(w, http.StatusOK, answer)
+}
+
+// embedOptions is the part of an address's query that embed.html understands, with its '?'; "" for none.
+func embedOptions(address string) string {
+	page, _, _ := strings.Cut(address, "#")
+	_, query, _ := strings.Cut(page, "?")
+	given, _ := url.ParseQuery(query) // what is malformed is left out
+	kept := url.Values{}
+	for _, name := range []string{"lang", "theme", "autoplay", "show", "locked"} {
+		kept[name] = given[name]
+	}
+	return strings.TrimSuffix("?"+kept.Encode(), "?")
 }
 
 // within is a size that is not beyond what was asked for, if that is a number.

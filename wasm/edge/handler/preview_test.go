@@ -29,6 +29,9 @@ func TestPreviews(t *testing.T) {
 		"http://edge.example/#rpc/codec":                          `embed.html#rpc/codec" width="600"`, // with a seed it would be version 1
 		"http://edge.example/#gossip/rumor?loss=10%":              `embed.html#gossip/rumor?loss=10%" width="600"`,
 		"http://edge.example/":                                    `embed.html#" width="600"`,
+		"http://edge.example/?lang=zh&utm_source=x#rpc/codec":     `embed.html?lang=zh#rpc/codec"`,
+		"http://edge.example/embed.html?locked&theme=%22#rpc/io":  `embed.html?locked=&amp;theme=%22#rpc/io"`,
+		"http://edge.example/#rpc/codec?seed=2&lang=zh":           `embed.html#rpc/codec?lang=zh&amp;seed=2&amp;v=1"`,
 		"http://edge.example/r/zzzzzzzz":                          "",
 		"http://elsewhere.example/#gossip/rumor?seed=4":           "",
 		"http://edge.example/no/page":                             "",
