@@ -2,6 +2,7 @@ package thrift
 
 import (
 	"grapevine/protocols/thrift"
+	"grapevine/protocols/thrift/wire"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
@@ -134,6 +135,9 @@ func (w *world) misread(past *lab.Past, e *sim.Event) lab.Causes {
 	switch {
 	case e.Code == noteRejected && p.newer && !p.rate && (p.serverTransport == p.transport || answers != nil):
 		return lab.At(0, "its Order requires a customer, and the client's Order has none any more", "它的 Order 要求必须有 customer，客户端的 Order 却已经没有这个字段").Because(past.Setting("schema"))
+	case p.serverTransport == thrift.Header && (p.transport == thrift.Framed || p.transport == thrift.Buffered) && p.protocol(int(e.Node-w.server(0))) == wire.JSON:
+		return lab.At(0, "the call is in JSON and has no header: without one, the server recognises only binary and compact", "这次调用用的是 JSON，又没有 Header：没有 Header 时，服务器只认得出二进制协议和紧凑协议").
+			Because(past.Setting("protocol"), past.Setting("transport"), past.Setting("server"))
 	case p.serverTransport != p.transport:
 		return lab.At(0, "the two ends use different transports, and nothing in the bytes says so", "两端的传输层不一样，而数据里并不说明用的是哪一种").Because(past.Setting("transport"), past.Setting("server"))
 	}
