@@ -30,11 +30,6 @@ func updateForm(m Model, msg Msg) (Model, []Effect) {
 		if msg.Edits != m.Edits {
 			return m, nil
 		}
-		if seed, typed := m.Drafts[seedName]; typed {
-			if _, err := strconv.ParseUint(api.Value(seed), 10, 64); err == nil {
-				m.Drafts = with(m.Drafts, seedName, api.Value(seed))
-			}
-		}
 		return reopen(m)
 	case NewLuck:
 		return m, []Effect{DrawLuck{}}
@@ -74,7 +69,7 @@ func reopen(m Model) (Model, []Effect) {
 		run.Script = withoutCode(run.Script)
 	}
 	if text, typed := m.Drafts[seedName]; typed {
-		run.Seed, _ = strconv.ParseUint(strings.TrimSpace(text), 10, 64)
+		run.Seed, _ = parseSeed(text)
 	}
 	return open(m, run)
 }
@@ -96,8 +91,10 @@ func stillTyped(m Model) map[string]string {
 			kept = with(kept, p.Name, text)
 		}
 	}
-	if text, typed := m.Drafts[seedName]; typed && (newer || m.seedFault() != nil) {
-		kept = with(kept, seedName, text)
+	if text, typed := m.Drafts[seedName]; typed {
+		if seed, err := parseSeed(text); newer || err != nil || seed == m.Opened.Run.Seed {
+			kept = with(kept, seedName, text)
+		}
 	}
 	return kept
 }
@@ -127,6 +124,8 @@ func (m *Model) fault(p api.Param) *api.Text {
 // link format keeps it for the seed.
 const seedName = "seed"
 
+func parseSeed(typed string) (uint64, error) { return strconv.ParseUint(api.Value(typed), 10, 64) }
+
 func (m *Model) seedText() string {
 	if text, ok := m.Drafts[seedName]; ok {
 		return text
@@ -139,7 +138,7 @@ func (m *Model) seedFault() *api.Text {
 	if !typed {
 		return nil
 	}
-	if _, err := strconv.ParseUint(strings.TrimSpace(text), 10, 64); err != nil {
+	if _, err := parseSeed(text); err != nil {
 		return fill(wNotSeed, text)
 	}
 	return nil
@@ -192,7 +191,7 @@ func checkValue(p api.Param, typed string) (value string, fault *api.Text) {
 	return text, nil
 }
 
-// spells reports whether a sound text means the percentage or the duration that a run has.
+// spells reports whether a sound text means the value that a run has.
 func spells(p api.Param, typed, value string) bool {
 	text, _ := checkValue(p, typed)
 	switch p.Kind {
@@ -203,7 +202,7 @@ func spells(p api.Param, typed, value string) bool {
 		is, _ := api.ParseTime(value)
 		return meant == is
 	}
-	return false
+	return text == value
 }
 
 // parsePercent reads "12.5%" as 12.5, and "0.125" as the same. For display and

@@ -71,3 +71,17 @@ func TestAddressAsItIsHandedOn(t *testing.T) {
 		t.Errorf("sent %+v, notices %v; expected the last value and a word about it", b.last(), b.m.Notices)
 	}
 }
+
+// On the way from 105 to 305 a field holds "05". Rewriting it would move the cursor,
+// and end an input method's composition.
+func TestWholeNumbersStayAsTyped(t *testing.T) {
+	for _, id := range []string{"param-n", "seed"} {
+		for _, text := range []string{"05", "２０"} {
+			b := newBrowser(t)
+			b.press("input", Event{Value: text}, byID(id))
+			if b.last().Run == nil || !strings.Contains(b.html(), `value="`+text+`"`) {
+				t.Errorf("%s: %q opened no run, or was rewritten", id, text)
+			}
+		}
+	}
+}
