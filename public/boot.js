@@ -273,9 +273,6 @@ async function boot() {
   await runPage();
 }
 
-// Until Go's side is up, nothing else follows the address.
-addEventListener("hashchange", () => onframe || location.reload());
-
 const earlyClick = keepEarlyClick();
 running.then(() => {
   // Packages for learning platforms have no other lessons.

@@ -38,3 +38,17 @@ func TestAddressChangesWhileLoading(t *testing.T) {
 		t.Errorf("the page plays %s, want rpc/semantics", got)
 	}
 }
+
+// TestAddressChangesBeforeTheScript: the recording that was fetched for the first address stays off the stage.
+func TestAddressChangesBeforeTheScript(t *testing.T) {
+	site, release := holding(t, "boot.js")
+	tab := chromium(t).Open(site + "embed.html#rpc/call") // any page that loads without boot.js
+	tab.Script(`document.body.insertAdjacentHTML("afterbegin", '<iframe width="800" height="600" src="./#gossip/rumor"></iframe>')`)
+	tab.Wait(`frames[0].recorded !== undefined`)
+	tab.Script(`frames[0].location.hash = "queue/kafka"`)
+	release()
+	tab.Wait(`frames[0].document.documentElement?.dataset.state === "open"`)
+	if got := tab.Script(`frames[0].grapevine.stage.scene.roles[0].name`); got != "producer" {
+		t.Errorf("the stage begins with a %s, want Kafka's producer", got)
+	}
+}
