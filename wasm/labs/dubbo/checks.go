@@ -10,7 +10,7 @@ func (w *world) checks() []lab.Check {
 	return []lab.Check{
 		orders.CheckOnce(orders.Only, &w.book),
 		lab.None("room", lab.Finally, lab.Text{En: "No provider refuses a call because all its threads are busy.", Zh: "没有服务提供者因为线程都忙而拒绝调用。"},
-			"calls refused: %d", "被拒绝的调用：%d 次", func() int { return len(t.refused) }).
+			"calls refused, retries included: %d", "被拒绝的调用（含重试）：%d 次", func() int { return len(t.refused) }).
 			Naming(func() string { return names(t.refused) }),
 		lab.None("found", lab.Finally, lab.Text{En: "A consumer that has once known a provider always has one to ask.", Zh: "服务消费者只要得到过列表，就总有服务提供者可调用。"},
 			"orders with nobody to ask: %d", "没有服务提供者可调用的订单：%d 份", func() int { return len(t.nobody) }).
