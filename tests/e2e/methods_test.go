@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -45,23 +46,26 @@ func TestMethodsInARow(t *testing.T) {
 	}
 }
 
-// TestLinkAfterRun: link() gives the whole link of the run that was asked for last.
+// TestLinkAfterRun: link() gives the run that was asked for last, as its "ready" has named it.
+// That is without seed and version if an embed is ready before it has started.
 func TestLinkAfterRun(t *testing.T) {
 	site, _ := plainServer(t, browser.Built(t, "site"))
 	for _, show := range []string{"playback", "all"} {
 		t.Run(show, func(t *testing.T) {
 			tab := around(t, site, samples(t, site)+"events.html")
 			tab.Wait(`last("ready")`)
+			announced := ""
 			for _, c := range []struct{ calls, want string }{
-				{`lab.show = "` + show + `", lab.run("rpc/call")`, "rpc/call?seed=1&v="},
-				{`lab.run("rpc/call?colour=red"), lab.run("rpc/semantics")`, "rpc/semantics?seed=1&v="},
-				{`lab.seek(-1), lab.run("rpc/call")`, "rpc/call?seed=1&v="},
-				{`lab.run("no/lab")`, "rpc/call?seed=1&v="},
+				{`lab.show = "` + show + `", lab.run("rpc/call")`, "rpc/call"},
+				{`lab.run("rpc/call?colour=red"), lab.run("rpc/semantics")`, "rpc/semantics"},
+				{`lab.seek(-1), lab.run("rpc/call")`, "rpc/call"},
+				{`lab.run("no/lab")`, "rpc/call"},
 			} {
 				tab.Script(`heard.length = 0, ` + c.calls + `, lab.link(), "sent"`)
 				tab.Wait(`last("link")`)
-				if got := tab.Script(`last("link").link`); !strings.HasPrefix(got, c.want) {
-					t.Errorf("after %s the link is %s, want %s...", c.calls, got, c.want)
+				announced = cmp.Or(tab.Script(`last("ready")?.link ?? ""`), announced)
+				if got := tab.Script(`last("link").link`); !strings.HasPrefix(got, c.want) || !strings.HasPrefix(got, announced) {
+					t.Errorf("after %s the link is %s, want one of %s, which was ready as %s", c.calls, got, c.want, announced)
 				}
 			}
 		})

@@ -25,7 +25,7 @@ func TestArrayOfATypeThatLeadsBackToIt(t *testing.T) {
 
 func TestInterfaceThatHoldsItsValueDirectly(t *testing.T) {
 	type counter struct {
-		next  *counter
+		_     *counter
 		count int
 	}
 	type handle struct {
