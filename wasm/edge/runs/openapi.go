@@ -86,11 +86,12 @@ func describe(all []*lab.Lab) object {
 			"/r/{name}": object{"get": operation("follow", "Go to the run of a short link", object{"parameters": []object{
 				{"name": "name", "in": "path", "required": true, "schema": object{"type": "string"}}}},
 				"200", object{"description": "What the run is, for who only looks."}, "302", object{"description": "The page with the run, for a browser."},
-				"404", object{"description": "There is no such link."})},
+				"404", object{"description": "There is no such link."}, "503", failure("The store has failed."))},
 			"/oembed": object{"get": operation("oembed", "Show a lab in another page, by oEmbed 1.0", object{
 				"parameters": []object{queryOf("url", "An address of this edge that leads to a run.", "https://HOST/r/k7m2x9q4"),
-					queryOf("maxwidth", "Pixels.", "600"), queryOf("maxheight", "Pixels.", "400")}},
-				"200", answerOf("application/json", object{"type": "object"}, "An iframe, its title and picture."), "404", failure("This is no such address."))},
+					queryOf("maxwidth", "Pixels.", "600"), queryOf("maxheight", "Pixels.", "400"), queryOf("format", "Only json, which is the default.", "json")}},
+				"200", answerOf("application/json", object{"type": "object"}, "An iframe, its title and picture."), "404", failure("This is no such address."),
+				"501", failure("The format is not json."))},
 		},
 		"components": object{
 			"schemas":         schemas,

@@ -87,3 +87,18 @@ func TestCatalogue(t *testing.T) {
 		}
 	}
 }
+
+func TestCatalogueHasTheAnswersAboutLinks(t *testing.T) {
+	get := func(path string) object { return describe(nil)["paths"].(object)[path].(object)["get"].(object) }
+	for path, want := range map[string][]string{
+		"/r/{name}": {"200", "302", "404", "503"},
+		"/oembed":   {"200", "404", "501"},
+	} {
+		if got := slices.Sorted(maps.Keys(get(path)["responses"].(object))); !slices.Equal(got, want) {
+			t.Errorf("%s is described with the statuses %v, expected %v", path, got, want)
+		}
+	}
+	if !slices.ContainsFunc(get("/oembed")["parameters"].([]object), func(p object) bool { return p["name"] == "format" }) {
+		t.Error("/oembed is described without its parameter format")
+	}
+}
