@@ -210,7 +210,7 @@ func (w *calls) repliesRow(c *callee) lab.Row {
 	expiry := w.plan.server.Duplicates.ExpiryMicros
 	list := c.machine.Remembered(1 << 10)
 	if len(list) > most {
-		row.More, list = 2*(len(list)-most), list[len(list)-most:]
+		row.More, list = 2*(c.machine.RememberedEntries()-most), list[len(list)-most:]
 	}
 	for _, r := range list {
 		key := lab.Cell{Text: lab.Say("call %d, client %d", "客户端 %[2]d 的调用 %[1]d", r.Call.Number, r.Call.Client&0xffff)}

@@ -298,3 +298,12 @@ func TestAnUpgradeOutlastsARestart(t *testing.T) {
 		lab.Action{At: 2 * sim.Millisecond, Do: "crash server/0"}, lab.Action{At: 3 * sim.Millisecond, Do: "restart server/0"})
 	expectCheck(t, p, "right-function", lab.Failed, "")
 }
+
+func TestTheCardCountsALargeDuplicateTable(t *testing.T) {
+	p := played(t, &Transport, lab.Settings("clients", "1", "tasks", "32", "calls", "40", "loss", "0%"), repliesKept-sim.Second)
+	rows := p.World.Card(1).Rows
+	table := rows[len(rows)-1]
+	if got := (len(table.Cells) + table.More) / 2; got != 32*40 {
+		t.Errorf("the card counts %d entries, expected %d", got, 32*40)
+	}
+}
