@@ -98,6 +98,9 @@ func (w *registryWorld) clientRows(c *registryClient) []lab.Row {
 		}
 		if l.failed { // that is all it knows: the registry has not said so
 			calls = lab.Cell{Text: lab.Text{En: "no answer", Zh: "没有应答"}, Color: lab.Pink, Look: lab.Crossed}
+			if l.refused {
+				calls.Text = lab.Text{En: "refused", Zh: "被拒绝"}
+			}
 		}
 		list.Cells = append(list.Cells, name, calls)
 	}

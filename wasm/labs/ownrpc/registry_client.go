@@ -42,6 +42,7 @@ type serverLink struct {
 	active  int
 	calls   int
 	failed  bool // the last call to it did
+	refused bool // it failed because no thread was free
 }
 
 // openCall is a call that waits for its answer.
@@ -215,7 +216,8 @@ func (c *registryClient) returns(h *sim.Host, server int) {
 		c.open = slices.Delete(c.open, i, i+1)
 		l.active--
 		l.failed = e.Err != nil
-		if call := c.w.history.of(o.call); call != nil && l.failed && e.Err.Code == rpc.Busy {
+		l.refused = l.failed && e.Err.Code == rpc.Busy
+		if call := c.w.history.of(o.call); call != nil && l.refused {
 			call.tries[len(call.tries)-1].refused = true
 		}
 		t := &c.w.tally

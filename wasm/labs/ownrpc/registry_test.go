@@ -110,6 +110,9 @@ func TestAFullServerIsNotSilent(t *testing.T) {
 	if fate := p.World.Trace(1025).Fate.En; fate != "failed: its server had no thread free" {
 		t.Errorf("#1025 %s", fate)
 	}
+	if card := fmt.Sprint(p.World.Card(0)); !strings.Contains(card, "refused") {
+		t.Errorf("the card of client/0 shows no refusal: %s", card)
+	}
 	past := p.Recall(p.Now())
 	for !past.Advance(1 << 20) {
 	}
