@@ -278,3 +278,15 @@ func TestCardsNameEveryPartition(t *testing.T) {
 		}
 	}
 }
+
+func TestTheCardCountsSequencesThatItHasNoRoomFor(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Idempotence, Seed: 1, Settings: lab.Settings("producers", "10", "partitions", "3")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	known := p.World.Card(10).Rows[3]
+	if got := (len(known.Cells) + known.More) / 2; got != 10*3 {
+		t.Errorf("%q counts %d entries, expected %d", known.Label.En, got, 10*3)
+	}
+}

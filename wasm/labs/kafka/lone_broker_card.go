@@ -245,6 +245,8 @@ func sequenceRows(w *cluster, b *brokerNode) []lab.Row {
 			}
 			if len(known.Cells) < lab.MaxCardCells-1 {
 				known.Cells = append(known.Cells, lab.Cell{Text: lab.Plain(key)}, lab.Cell{Text: lab.Plain(place(int64(producer.LastSequence)))})
+			} else {
+				known.More += 2
 			}
 		}
 	}
