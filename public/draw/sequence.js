@@ -143,8 +143,8 @@ export class SequenceView {
     });
   }
 
-  /** @returns {Box | null} */
-  #box() {
+  /** @param {boolean} inRows from and to are rows, not instants @returns {Box | null} */
+  #box(inRows = this.ordered) {
     const { scene, data, theme } = this;
     if (!scene || !data || (data.others && !data.lanes.length)) return null;
     const [w, h, s] = [this.host.clientWidth, this.host.clientHeight, theme.scale];
@@ -152,7 +152,7 @@ export class SequenceView {
     const step = (w - left - 8 * s) / (data.others ? data.lanes.length + 1 : scene.nodes);
     const [top, bottom] = [(data.others ? 40 : 30) * s, h - (this.ordered || data.bins ? 28 : 16) * s]; // with room for a sentence below
     const until = this.held ? this.until : data.until === data.now ? this.now : data.until;
-    const { from, to } = this.ordered ? rowsShown(data.id.length, bottom - top, s) : { from: until - data.span, to: until };
+    const { from, to } = inRows ? rowsShown(data.id.length, bottom - top, s) : { from: until - data.span, to: until };
     return { top, bottom, left: left + step / 2, right: w - 4 * s, step, from, to };
   }
 
@@ -176,15 +176,15 @@ export class SequenceView {
   /** So many times longer, with the instant at y staying where it is. @param {number} steps @param {number} y */
   #zoom(steps, y) {
     const box = this.#box();
-    if (!box || this.ordered) return;
-    const at = box.from + ((y - box.top) / (box.bottom - box.top)) * (box.to - box.from);
+    if (!box || !this.frame) return;
+    const at = this.ordered ? this.frame.sent[0] : box.from + ((y - box.top) / (box.bottom - box.top)) * (box.to - box.from);
     this.events.onpick(steps > 0 ? "longer" : "shorter", Math.min(this.now, Math.max(0, at)));
   }
 
   /** @param {number} pixels downwards, to earlier instants */
   #drag(pixels) {
-    const box = (this.held ??= this.#box());
-    if (!box || this.ordered || !this.data) return;
+    const box = (this.held ??= this.#box(false));
+    if (!box || !this.data) return;
     this.until = Math.min(this.now, Math.max(this.data.span / 2, box.to - (pixels / (box.bottom - box.top)) * (box.to - box.from)));
     this.events.onpick("until", this.until);
     this.invalidate();
@@ -247,7 +247,7 @@ export class SequenceView {
   /** @param {KeyboardEvent} e */
   #key(e) {
     const { data, shown } = this;
-    const box = this.#box();
+    const box = this.#box(false);
     if (!data || !box || e.ctrlKey || e.metaKey || e.altKey) return;
     const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[e.key];
     const longer = { "+": -1, "=": -1, "-": 1 }[e.key];
