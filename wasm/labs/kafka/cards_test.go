@@ -290,3 +290,29 @@ func TestTheCardCountsSequencesThatItHasNoRoomFor(t *testing.T) {
 		t.Errorf("%q counts %d entries, expected %d", known.Label.En, got, 10*3)
 	}
 }
+
+// Other producers' records come between a record and its copy.
+func TestCopiesAreMarkedAmongManyProducers(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Idempotence, Seed: 1, Settings: lab.Settings("producers", "10", "idempotent", "false")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	first, copies := map[string]int{}, 0 // the offset at which a record was first shown
+	for p.Advance(sim.Forever, 1) != sim.Finished {
+		row := p.World.Card(10).Rows[0]
+		for i, cell := range row.Cells {
+			switch at, seen := first[cell.Text.En]; {
+			case !seen:
+				first[cell.Text.En] = row.More + i
+			case at == row.More+i:
+			case cell.Color != lab.Pink:
+				t.Fatalf("%s at offset %d is a copy of that at %d, and is not marked", cell.Text.En, row.More+i, at)
+			default:
+				copies++
+			}
+		}
+	}
+	if copies == 0 {
+		t.Error("the card has shown no copy")
+	}
+}

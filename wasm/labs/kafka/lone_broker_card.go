@@ -13,7 +13,7 @@ import (
 // What the card of a lone broker shows in place of its replicas.
 
 // stripCells is how many records of a partition a card shows; lookBack is how
-// many before them it looks at, to know a record that comes twice.
+// many before them it looks at for each producer, to know a record that comes twice.
 const (
 	stripCells = 8
 	lookBack   = 40
@@ -31,7 +31,8 @@ func (w *cluster) partitionRows(b *brokerNode, form lab.RowForm, most int64, fro
 		}
 		p.End = b.end(&p)
 		start := max(from(&p), p.Start)
-		all := b.window(&p, start-lookBack, most+lookBack)
+		before := lookBack * int64(max(w.plan.producers, 1))
+		all := b.window(&p, start-before, most+before)
 		for i := range all {
 			// What lies before the strip is looked at all the same: see sequenceRows.
 			if c := cell(&p, &all[i]); all[i].offset >= start && all[i].offset < start+most {
