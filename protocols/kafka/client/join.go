@@ -169,12 +169,8 @@ func (m *member) assign() {
 	if resp.Protocol != nil {
 		protocol = *resp.Protocol
 	}
-	members := make([]assign.Member, len(resp.Members))
-	for i := range resp.Members {
-		members[i] = assign.ReadMember(&resp.Members[i])
-	}
 	m.move(assigned)
-	m.sync(resp, assign.Encode(members, assign.Assign(protocol, members, topics)))
+	m.sync(resp, assign.Encode(assign.Lead(protocol, resp.Members, topics)))
 }
 
 // sync sends SyncGroup, with the assignment if we are the leader.

@@ -32,8 +32,6 @@ type Member struct {
 	Topics         []string // sorted
 	Owned          []Partition
 	Generation     int32 // in which it was given what it owns; -1: not known
-
-	former bool // Owned is what it had last: it has nothing to give back
 }
 
 // wants says whether the member subscribed to a topic.
@@ -128,9 +126,6 @@ func roundRobin(plan Plan, members []Member, order []int, topics []Topic) {
 func withhold(plan Plan, members []Member) {
 	owners := map[Partition][]int{}
 	for i := range members {
-		if members[i].former {
-			continue
-		}
 		for _, p := range members[i].Owned {
 			owners[p] = append(owners[p], i)
 		}

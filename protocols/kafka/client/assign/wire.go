@@ -6,17 +6,38 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
+// Lead is a leader's work: it reads the members that have joined, and works out their plan. Unlike
+// Assign, it knows who has lost its last partitions, and does not wait for those to be given back.
+func Lead(protocol string, joined []kmsg.JoinGroupResponseMember, topics []Topic) ([]Member, Plan) {
+	members, owners := make([]Member, len(joined)), make([]Member, len(joined))
+	for i := range joined {
+		members[i], owners[i].Owned = readMember(&joined[i])
+	}
+	if protocol != CooperativeSticky {
+		return members, Assign(protocol, members, topics)
+	}
+	plan := Assign(Sticky, members, topics)
+	withhold(plan, owners)
+	return members, plan
+}
+
 // ReadMember reads what a member said of itself with JoinGroup. What makes no
 // sense is left out: such a member gets nothing.
 func ReadMember(from *kmsg.JoinGroupResponseMember) Member {
-	m := Member{ID: from.MemberID, Generation: -1}
+	m, _ := readMember(from)
+	return m
+}
+
+// readMember also returns what the member owns now. If that is nothing, Owned is what it had last.
+func readMember(from *kmsg.JoinGroupResponseMember) (m Member, owns []Partition) {
+	m = Member{ID: from.MemberID, Generation: -1}
 	if from.InstanceID != nil {
 		m.InstanceID = *from.InstanceID
 	}
 	var meta kmsg.ConsumerMemberMetadata
 	meta.Default()
 	if meta.ReadFrom(from.ProtocolMetadata) != nil {
-		return m
+		return m, nil
 	}
 	m.Topics = meta.Topics
 	slices.Sort(m.Topics)
@@ -26,16 +47,17 @@ func ReadMember(from *kmsg.JoinGroupResponseMember) Member {
 			m.Owned = append(m.Owned, Partition{t.Topic, p})
 		}
 	}
+	owns = m.Owned
 	var old kmsg.StickyMemberMetadata
 	if len(m.Owned) == 0 && len(meta.UserData) > 0 && old.ReadFrom(meta.UserData) == nil {
-		m.Generation, m.former = old.Generation, true
+		m.Generation = old.Generation
 		for _, t := range old.CurrentAssignment {
 			for _, p := range t.Partitions {
 				m.Owned = append(m.Owned, Partition{t.Topic, p})
 			}
 		}
 	}
-	return m
+	return m, owns
 }
 
 // AppendOwned appends what a member of a sticky group says of what it owned

@@ -10,11 +10,9 @@ import (
 // give back, so no second rebalance would hand out what was withheld.
 func TestLostPartitionsAreNotWithheld(t *testing.T) {
 	meta := kmsg.ConsumerMemberMetadata{Version: 1, Topics: []string{"t"}, UserData: AppendOwned(nil, []Partition{{"t", 0}, {"t", 1}}, 1)}
-	members := []Member{
-		{ID: "new", Topics: []string{"t"}, Generation: -1},
-		ReadMember(&kmsg.JoinGroupResponseMember{MemberID: "back", ProtocolMetadata: meta.AppendTo(nil)}),
-	}
-	if plan := Assign(CooperativeSticky, members, []Topic{{"t", 2}}); len(plan[0]) != 1 || len(plan[1]) != 1 {
+	fresh := kmsg.ConsumerMemberMetadata{Version: 1, Topics: []string{"t"}}
+	joined := []kmsg.JoinGroupResponseMember{{MemberID: "new", ProtocolMetadata: fresh.AppendTo(nil)}, {MemberID: "back", ProtocolMetadata: meta.AppendTo(nil)}}
+	if _, plan := Lead(CooperativeSticky, joined, []Topic{{"t", 2}}); len(plan[0]) != 1 || len(plan[1]) != 1 {
 		t.Errorf("the plan is %v, expected a partition for each", plan)
 	}
 }
