@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
@@ -26,7 +27,7 @@ func correctedCluster(v lab.Values, script []lab.Action) bool {
 
 // reorderedBeyond reports whether timeouts that suit this delay have grown for the many packets that a link reorders.
 func reorderedBeyond(link sim.Link, near sim.Time) bool {
-	return link.Reorder > fewReordered && beyond(link, near) > 0
+	return link.Reorder > messages.FewReordered && beyond(link, near) > 0
 }
 
 // Reordered is the Touches for runs with one broker whose timeouts have grown because their link reorders packets.

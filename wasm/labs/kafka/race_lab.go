@@ -4,6 +4,7 @@ import (
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
@@ -36,7 +37,7 @@ var Disk = lab.Lab{
 			return v.Int("batch") > 1 || v.Int("cache") > 0 || v.Int("brokers") > 1
 		}},
 		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
-			return Reordered(v, script) || lab.Physics(v).Reorder > fewReordered && votersApart(v) > 0
+			return Reordered(v, script) || lab.Physics(v).Reorder > messages.FewReordered && votersApart(v) > 0
 		}},
 		{Version: 9, Touches: func(v lab.Values, script []lab.Action) bool { return v.Int("brokers") > 1 && leavesUnopened(v, script) }},
 		// Here the disks are busy enough to hold up any election after the first.

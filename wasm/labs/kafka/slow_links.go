@@ -16,16 +16,9 @@ const (
 	nearClients = 250 * sim.Millisecond
 )
 
-// A packet that is reordered takes twice as long. The timeouts allow for this share of such packets.
-const fewReordered = sim.Certain / 5
-
 // beyond is by how much a link's packets may take longer than near; 0 if they do not.
 func beyond(link sim.Link, near sim.Time) sim.Time {
-	takes := link.Delay + link.Jitter
-	if link.Reorder > fewReordered {
-		takes *= 2
-	}
-	return max(takes-near, 0)
+	return max(messages.OneWay(link)-near, 0)
 }
 
 // tooFar tells of the timeout for dialling, which is Kafka's own and does not grow.

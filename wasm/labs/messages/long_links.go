@@ -5,14 +5,22 @@ import (
 	"grapevine/wasm/sim"
 )
 
+// FewReordered is the share of reordered packets, which take twice as long, that timeouts put up with.
+const FewReordered = sim.Certain / 5
+
+// OneWay is how long timeouts have to allow for a packet on a link.
+func OneWay(link sim.Link) sim.Time {
+	if link.Reorder > FewReordered {
+		return 2 * (link.Delay + link.Jitter)
+	}
+	return link.Delay + link.Jitter
+}
+
 // Heartbeat is the period for labs where no parameter sets it: a second, or a round trip in whole
 // seconds where packets often take longer than one. A broker gives a client up after two beats'
 // silence, and hears nothing for a round trip after its greeting.
 func Heartbeat(link sim.Link) sim.Time {
-	way := link.Delay + link.Jitter
-	if link.Reorder > sim.Certain/5 {
-		way *= 2
-	}
+	way := OneWay(link)
 	if way <= sim.Second {
 		return sim.Second
 	}
