@@ -76,7 +76,7 @@ var rooms = []room{
 	{dir: "wasm/labs/own", may: []string{"wasm/lab", "wasm/sim", "wasm/script", "protocols/field", "protocols/maelstrom", "github.com/anishathalye/porcupine"}, noStd: world},
 	{dir: "wasm/labs/compare", may: []string{"wasm/lab", "wasm/sim", "wasm/labs/*"}, noStd: world},
 	{dir: "wasm/labs/orders", may: []string{"wasm/lab", "wasm/sim"}, noStd: world},
-	{dir: "wasm/labs", may: []string{"wasm/lab", "wasm/sim", "wasm/driver", "wasm/labs/messages", "wasm/labs/orders", "wasm/labs/stompclient", "protocols/*"}, noStd: world},
+	{dir: "wasm/labs", may: []string{"wasm/lab", "wasm/sim", "wasm/driver", "wasm/labs/messages", "wasm/labs/orders", "wasm/labs/registrynode", "wasm/labs/stompclient", "protocols/*"}, noStd: world},
 	{dir: "wasm/script", may: []string{"wasm/script/exact", "github.com/dop251/goja", "github.com/dop251/goja/*"}, noStd: world},
 	{dir: "wasm/api/smallcbor", may: []string{"protocols/cborhead"}, noStd: world},
 	{dir: "wasm/api", may: []string{"protocols/field", "protocols/cborhead", "wasm/api/smallcbor"}, noStd: world},

@@ -69,7 +69,7 @@ func (w *world) consumerRows(c *consumer) []lab.Row {
 
 // registryRows show the list, each entry with what is left of its lease.
 func (w *world) registryRows(k *registryNode) []lab.Row {
-	entries, _ := k.machine.Entries(serviceName)
+	entries, _ := k.Machine.Entries(serviceName)
 	table := lab.Row{Label: lab.Text{En: "providers", Zh: "服务提供者"}, Form: lab.Table, Room: 2 * min(w.plan.providers, maxProviders)}
 	for _, e := range entries {
 		left := max(sim.Time(e.Until)-w.net.Now(), 0)

@@ -15,7 +15,7 @@ func (w *world) inspect(node sim.NodeID) []lab.Fact {
 	case c != nil:
 		return w.inspectConsumer(c)
 	case k != nil:
-		entries, version := k.machine.Entries(serviceName)
+		entries, version := k.Machine.Entries(serviceName)
 		list := lab.NumberFact(lab.Text{En: "providers", Zh: "服务提供者"}, len(entries))
 		for _, e := range entries {
 			list.Parts = append(list.Parts, lab.Fact{Label: lab.Plain(e.ID), Value: lab.Say("lease ends in %v", "租约还剩 %v", max(sim.Time(e.Until)-w.net.Now(), 0))})

@@ -2,51 +2,30 @@ package dubbo
 
 import (
 	"grapevine/protocols/rpc/registry"
-	"grapevine/wasm/driver"
+	"grapevine/wasm/labs/registrynode"
 	"grapevine/wasm/sim"
 )
 
 // registryNode is the registry. It speaks the protocol of protocols/rpc/registry,
 // not that of ZooKeeper or Nacos; what consumers and providers learn is the same.
 type registryNode struct {
-	sim.Idle
-	w       *world
-	machine *registry.Server
-	timer   driver.Timer
+	registrynode.Node
+	w *world
 }
 
 func (k *registryNode) Start(h *sim.Host) {
-	k.machine = registry.NewServer(int64(h.Now()), registry.ServerConfig{
-		Epoch:       uint64(h.Ctx().Epoch()) + 1,
+	k.Serve(h, registrynode.Config{Port: registryPort, Changed: k.changed, Mark: kindOfLetter, Server: registry.ServerConfig{
 		LeaseMicros: int64(k.w.plan.lease()),
 		WatchMicros: registry.MaxLeaseMicros, // as long as a consumer asks for
-	})
+	}})
 }
 
-func (k *registryNode) Datagram(h *sim.Host, from sim.NodeID, fromPort, _ uint16, payload []byte) {
-	// What cannot be read gets no answer.
-	_ = k.machine.Receive(int64(h.Now()), registry.Peer(uint64(from)<<16|uint64(fromPort)), payload)
-	k.drain(h)
-}
-
-func (k *registryNode) Wake(h *sim.Host, _ sim.Timer) {
-	k.timer.Fired(h)
-	k.machine.Tick(int64(h.Now()))
-	k.drain(h)
-}
-
-func (k *registryNode) drain(h *sim.Host) {
-	for e, ok := k.machine.Poll(); ok; e, ok = k.machine.Poll() {
-		code := noteListed
-		if !e.Up {
-			code = noteUnlisted
-		}
-		h.Note(code, int64(k.w.member(e.ID)))
+func (k *registryNode) changed(h *sim.Host, e registry.ServerEvent) {
+	code := noteListed
+	if !e.Up {
+		code = noteUnlisted
 	}
-	for o, ok := k.machine.Output(); ok; o, ok = k.machine.Output() {
-		h.SendTo(sim.NodeID(o.To>>16), registryPort, uint16(o.To), kindOfLetter(o.Bytes), o.Bytes)
-	}
-	k.timer.Set(h, k.machine.Deadline())
+	h.Note(code, int64(k.w.member(e.ID)))
 }
 
 // ask sends a message to the registry.

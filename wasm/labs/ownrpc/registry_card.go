@@ -31,7 +31,7 @@ func seconds(t sim.Time) string {
 // registryRows show the list, each entry with what is left of its lease.
 func (w *registryWorld) registryRows(k *registryNode) []lab.Row {
 	now := w.net.Now()
-	entries, version := k.machine.Entries(serviceName)
+	entries, version := k.Machine.Entries(serviceName)
 	table := lab.Row{Label: lab.Text{En: "leases", Zh: "租约"}, Form: lab.Table}
 	for _, e := range entries {
 		left := sim.Time(e.Until) - now
@@ -42,7 +42,7 @@ func (w *registryWorld) registryRows(k *registryNode) []lab.Row {
 		table.Cells = append(table.Cells, lab.Cell{Text: lab.Plain(e.ID)}, cell)
 	}
 	row := lab.Row{Label: lab.Text{En: "version", Zh: "版本"}, Cells: []lab.Cell{{Text: lab.Plain(version.String())}}}
-	if k.machine.Young(int64(now)) {
+	if k.Machine.Young(int64(now)) {
 		row.Cells = append(row.Cells, lab.Cell{Text: lab.Text{En: "just started", Zh: "刚启动"}, Color: lab.Pink, Look: lab.Lit})
 	}
 	return []lab.Row{table, row}

@@ -27,7 +27,7 @@ func (w *registryWorld) inspect(node sim.NodeID) []lab.Fact {
 }
 
 func (w *registryWorld) inspectRegistry(k *registryNode) []lab.Fact {
-	entries, version := k.machine.Entries(serviceName)
+	entries, version := k.Machine.Entries(serviceName)
 	list := lab.Fact{Label: lab.Text{En: "instances", Zh: "实例"}}
 	for _, e := range entries {
 		list.Parts = append(list.Parts, lab.Fact{Label: lab.Plain(e.ID),
@@ -36,7 +36,7 @@ func (w *registryWorld) inspectRegistry(k *registryNode) []lab.Fact {
 	return []lab.Fact{
 		{Label: lab.Text{En: "service", Zh: "服务"}, Value: lab.Plain(serviceName)},
 		{Label: lab.Text{En: "version", Zh: "版本"}, Value: lab.Plain(version.String())},
-		lab.NumberFact(lab.Text{En: "watches", Zh: "监听者"}, k.machine.Watches()),
+		lab.NumberFact(lab.Text{En: "watches", Zh: "监听者"}, k.Machine.Watches()),
 		list,
 	}
 }

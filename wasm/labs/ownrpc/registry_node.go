@@ -2,16 +2,14 @@ package ownrpc
 
 import (
 	"grapevine/protocols/rpc/registry"
-	"grapevine/wasm/driver"
+	"grapevine/wasm/labs/registrynode"
 	"grapevine/wasm/sim"
 )
 
 // registryNode is the registry's node.
 type registryNode struct {
-	sim.Idle
-	w       *registryWorld
-	machine *registry.Server
-	timer   driver.Timer
+	registrynode.Node
+	w *registryWorld
 }
 
 // serviceName is the service of which everybody in the lab speaks.
@@ -20,49 +18,39 @@ const serviceName = "calculator"
 func (k *registryNode) Start(h *sim.Host) {
 	p := &k.w.plan
 	k.w.registryDied = -1
-	k.machine = registry.NewServer(int64(h.Now()), registry.ServerConfig{
-		Epoch:       uint64(h.Ctx().Epoch()) + 1,
+	k.Serve(h, registrynode.Config{Port: registryPort, Changed: k.changed, Mark: k.w.mark, Server: registry.ServerConfig{
 		LeaseMicros: int64(p.lease),
 		WatchMicros: int64(max(p.lease, p.refresh+p.retry())), // until its renewal can have come
 		YoungMicros: int64(p.lease),                           // within a lease every server that runs has been heard
-	})
+	}})
 }
 
-func (k *registryNode) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, payload []byte) {
-	// What cannot be read gets no answer.
-	_ = k.machine.Receive(int64(h.Now()), registry.Peer(uint64(from)<<16|uint64(fromPort)), payload)
-	k.drain(h)
+func (k *registryNode) Wake(h *sim.Host, t sim.Timer) {
+	k.Timer.Clear(h) // the lab's released digests depend on it
+	k.Node.Wake(h, t)
 }
 
-func (k *registryNode) Wake(h *sim.Host, _ sim.Timer) {
-	k.timer.Clear(h)
-	k.machine.Tick(int64(h.Now()))
-	k.drain(h)
-}
-
-func (k *registryNode) drain(h *sim.Host) {
-	for e, ok := k.machine.Poll(); ok; e, ok = k.machine.Poll() {
-		code := noteListed
-		if !e.Up && e.Why == registry.Left {
-			code = noteLeft
-		} else if !e.Up {
-			code = noteExpired
-		}
-		server := k.w.serverAt(e.ID)
-		h.Note(code, int64(server))
-		if code == noteListed && server >= 0 {
-			k.w.listedBy[server] = sim.EventID(k.w.net.Journal.Total())
-		}
+func (k *registryNode) changed(h *sim.Host, e registry.ServerEvent) {
+	code := noteListed
+	if !e.Up && e.Why == registry.Left {
+		code = noteLeft
+	} else if !e.Up {
+		code = noteExpired
 	}
-	for o, ok := k.machine.Output(); ok; o, ok = k.machine.Output() {
-		k.w.tally.asks++
-		h.SendTo(sim.NodeID(o.To>>16), registryPort, uint16(o.To), kindOfLetter[registry.LetterOf(o.Bytes)], o.Bytes)
+	server := k.w.serverAt(e.ID)
+	h.Note(code, int64(server))
+	if code == noteListed && server >= 0 {
+		k.w.listedBy[server] = sim.EventID(k.w.net.Journal.Total())
 	}
-	k.timer.Set(h, k.machine.Deadline())
 }
 
 // ask sends a message of the registry's protocol to the registry.
 func (w *registryWorld) ask(h *sim.Host, b []byte) {
+	h.SendTo(w.registryID(), registryPort, registryPort, w.mark(b), b)
+}
+
+// mark counts a message of the registry's protocol, and says what it is.
+func (w *registryWorld) mark(b []byte) uint8 {
 	w.tally.asks++
-	h.SendTo(w.registryID(), registryPort, registryPort, kindOfLetter[registry.LetterOf(b)], b)
+	return kindOfLetter[registry.LetterOf(b)]
 }

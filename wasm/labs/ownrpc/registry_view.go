@@ -150,7 +150,7 @@ func (w *registryWorld) listed() int64 {
 	if k == nil || !w.net.Up(w.registryID()) {
 		return 0
 	}
-	list, _ := k.machine.Entries(serviceName)
+	list, _ := k.Machine.Entries(serviceName)
 	return int64(len(list))
 }
 
@@ -184,7 +184,7 @@ func (w *registryWorld) state(node sim.NodeID) uint8 {
 		if len(c.open) > 0 {
 			return registryBusy
 		}
-	case k != nil && k.machine.Young(int64(w.net.Now())):
+	case k != nil && k.Machine.Young(int64(w.net.Now())):
 		return registryStale
 	case s != nil && s.listing.Standing() != registry.Listed:
 		return registryUnlisted
