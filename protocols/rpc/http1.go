@@ -23,7 +23,7 @@ import (
 //	                                  [1, client, ...
 //	[0, client, ...
 //
-// What is not understood is answered (400 and others: an httpFault) with
+// What is not understood is answered (400 and others: an http1.Refused) with
 // "connection: close", and the connection is over.
 //
 // Versions: HTTP/1.1 alone.
@@ -35,6 +35,7 @@ import (
 //
 // The reader of protocols/http1 is for stock clients, and takes more: HTTP/1.0, chunks,
 // Expect, a head without a host. Its limit for heads is fixed, and it allocates.
+// What each of the two takes and refuses is released, so neither can stand for the other.
 
 // httpReader collects messages from one direction of a connection.
 type httpReader struct {
@@ -47,7 +48,7 @@ type httpReader struct {
 }
 
 // next returns the next message's head and body, when it is all there.
-func (r *httpReader) next() (h httpHead, body []byte, ok bool, fault *httpFault) {
+func (r *httpReader) next() (h httpHead, body []byte, ok bool, fault *http1.Refused) {
 	r.settle()
 	b := r.in.rest()
 	if r.size == 0 {
@@ -99,7 +100,7 @@ func (c *http1Client) Poll() (uint32, []byte, bool) {
 		h, body, ok, fault := c.reader.next()
 		switch {
 		case fault != nil:
-			c.err = &PeerError{"the server's response: " + fault.text}
+			c.err = &PeerError{"the server's response: " + fault.Text}
 		case !c.waits && c.reader.in.len() > 0:
 			c.err = &PeerError{"the server sent a response that nobody asked for"}
 		case !ok:
@@ -188,7 +189,7 @@ func (s *http1Server) Receive(_ int64, b []byte) {
 	}
 	s.reader.settle()
 	if s.reader.in.len()+len(b) > s.reader.limits.MaxQueueBytes+s.reader.limits.MaxFrameBytes {
-		s.refuse(&httpFault{400, "more was sent ahead than maxQueueBytes"})
+		s.refuse(refused(400, "more was sent ahead than maxQueueBytes"))
 		return
 	}
 	s.reader.in.add(b...)
@@ -212,10 +213,10 @@ func (s *http1Server) Poll() (uint32, []byte, bool) {
 }
 
 // refuse answers a request that is none of ours; the connection is then over.
-func (s *http1Server) refuse(f *httpFault) {
+func (s *http1Server) refuse(f *http1.Refused) {
 	s.out.bytes = append(s.out.bytes, fmt.Sprintf("HTTP/1.1 %d %s\r\nconnection: close\r\ncontent-type: text/plain; charset=utf-8\r\ncontent-length: %d\r\n\r\n%s\n",
-		f.status, http1.Reason(f.status), len(f.text)+1, f.text)...)
-	s.err = &PeerError{fmt.Sprintf("refused with status %d: %s", f.status, f.text)}
+		f.Status, http1.Reason(f.Status), len(f.Text)+1, f.Text)...)
+	s.err = &PeerError{fmt.Sprintf("refused with status %d: %s", f.Status, f.Text)}
 	s.reader.in, s.waiting = pipe{}, nil
 }
 

@@ -3,6 +3,8 @@ package rpc
 import (
 	"bytes"
 	"fmt"
+
+	"grapevine/protocols/http1"
 )
 
 // httpHead is the head of a message as far as it matters here.
@@ -14,10 +16,8 @@ type httpHead struct {
 
 var crlf, emptyLine = []byte("\r\n"), []byte("\r\n\r\n")
 
-// httpFault is what a server answers to a head it does not take.
-type httpFault struct {
-	status int
-	text   string
+func refused(status int, text string) *http1.Refused {
+	return &http1.Refused{Status: status, Text: text}
 }
 
 const (
@@ -27,7 +27,7 @@ const (
 
 // readHTTPHead reads a head from the beginning of b. size is its length with the
 // empty line; 0 if there is more to come.
-func readHTTPHead(b []byte, isRequest bool, l TransportLimits) (h httpHead, size int, fault *httpFault) {
+func readHTTPHead(b []byte, isRequest bool, l TransportLimits) (h httpHead, size int, fault *http1.Refused) {
 	within := b[:min(len(b), l.MaxHeadBytes)]
 	line, _, whole := bytes.Cut(within, crlf)
 	if whole && isRequest && string(line) != requestLine {
@@ -35,13 +35,13 @@ func readHTTPHead(b []byte, isRequest bool, l TransportLimits) (h httpHead, size
 	}
 	if size = bytes.Index(within, emptyLine) + len(emptyLine); size < len(emptyLine) {
 		if len(b) >= l.MaxHeadBytes {
-			fault = &httpFault{431, "the head is longer than maxHeadBytes"}
+			fault = refused(431, "the head is longer than maxHeadBytes")
 		}
 		return h, 0, fault
 	}
 	if !isRequest {
 		if h.status = readStatus(line); h.status == 0 {
-			return h, 0, &httpFault{400, fmt.Sprintf("the first line is %s; expected HTTP/1.1 and a status", quoteShort(line))}
+			return h, 0, refused(400, fmt.Sprintf("the first line is %s; expected HTTP/1.1 and a status", quoteShort(line)))
 		}
 	}
 	rest := b[len(line)+len(crlf) : size-len(crlf)]
@@ -59,18 +59,18 @@ func readHTTPHead(b []byte, isRequest bool, l TransportLimits) (h httpHead, size
 		case is(name, "content-length"):
 			n := readLength(value)
 			if n < 0 || h.length >= 0 {
-				return h, 0, &httpFault{400, "content-length is no number, or there are two of them"}
+				return h, 0, refused(400, "content-length is no number, or there are two of them")
 			}
 			if h.length = n; n > l.MaxFrameBytes {
-				return h, 0, &httpFault{413, "the body is longer than maxFrameBytes"}
+				return h, 0, refused(413, "the body is longer than maxFrameBytes")
 			}
 		case is(name, "transfer-encoding"):
-			return h, 0, &httpFault{501, "a transfer-encoding is not understood here; send a content-length"}
+			return h, 0, refused(501, "a transfer-encoding is not understood here; send a content-length")
 		case is(name, "expect"):
-			return h, 0, &httpFault{417, "expectations are not understood here"}
+			return h, 0, refused(417, "expectations are not understood here")
 		case is(name, "content-type"):
 			if isRequest && !is(value, contentTypeRPC) {
-				return h, 0, &httpFault{415, "the content-type must be " + contentTypeRPC}
+				return h, 0, refused(415, "the content-type must be "+contentTypeRPC)
 			}
 		case is(name, "connection"):
 			h.close = h.close || is(value, "close")
@@ -78,31 +78,31 @@ func readHTTPHead(b []byte, isRequest bool, l TransportLimits) (h httpHead, size
 	}
 	switch {
 	case isRequest && hosts != 1:
-		return h, 0, &httpFault{400, "there must be one host field (RFC 9112 section 3.2)"}
+		return h, 0, refused(400, "there must be one host field (RFC 9112 section 3.2)")
 	case isRequest && h.length < 0:
-		return h, 0, &httpFault{411, "there is no content-length"}
+		return h, 0, refused(411, "there is no content-length")
 	case !isRequest && h.length < 0 && h.status != 204:
-		return h, 0, &httpFault{400, "the response has no content-length"}
+		return h, 0, refused(400, "the response has no content-length")
 	case h.status == 204 && h.length > 0:
-		return h, 0, &httpFault{400, "a 204 has no body (RFC 9110 section 15.3.5)"}
+		return h, 0, refused(400, "a 204 has no body (RFC 9110 section 15.3.5)")
 	}
 	h.length = max(h.length, 0)
 	return h, size, nil
 }
 
 // firstLineFault says why a request's first line is not ours.
-func firstLineFault(line []byte) *httpFault {
+func firstLineFault(line []byte) *http1.Refused {
 	words := bytes.Split(line, []byte(" "))
 	got := "got " + quoteShort(line) + ", expected " + requestLine
 	switch {
 	case len(words) == 3 && bytes.HasPrefix(words[2], []byte("HTTP/")) && string(words[2]) != "HTTP/1.1":
-		return &httpFault{505, got}
+		return refused(505, got)
 	case len(words) == 3 && string(words[0]) != "POST":
-		return &httpFault{405, got}
+		return refused(405, got)
 	case len(words) == 3 && string(words[2]) == "HTTP/1.1":
-		return &httpFault{404, got}
+		return refused(404, got)
 	}
-	return &httpFault{400, got}
+	return refused(400, got)
 }
 
 func quoteShort(b []byte) string { return fmt.Sprintf("%.40q", b) }
@@ -136,20 +136,20 @@ func readLength(b []byte) int {
 }
 
 // headerField reads "name: value" (RFC 9112 section 5).
-func headerField(line []byte) (name, value []byte, fault *httpFault) {
+func headerField(line []byte) (name, value []byte, fault *http1.Refused) {
 	name, value, ok := bytes.Cut(line, []byte(":"))
 	value = bytes.Trim(value, " \t")
 	if !ok || len(name) == 0 {
-		return nil, nil, &httpFault{400, fmt.Sprintf("%s is no header field", quoteShort(line))}
+		return nil, nil, refused(400, fmt.Sprintf("%s is no header field", quoteShort(line)))
 	}
 	for _, c := range name {
 		if !isTokenChar(c) {
-			return nil, nil, &httpFault{400, fmt.Sprintf("%s is no name of a header field", quoteShort(name))}
+			return nil, nil, refused(400, fmt.Sprintf("%s is no name of a header field", quoteShort(name)))
 		}
 	}
 	for _, c := range value {
 		if c < ' ' && c != '\t' || c == 0x7f {
-			return nil, nil, &httpFault{400, fmt.Sprintf("a header field's value has a control character: %s", quoteShort(value))}
+			return nil, nil, refused(400, fmt.Sprintf("a header field's value has a control character: %s", quoteShort(value)))
 		}
 	}
 	return name, value, nil
