@@ -472,6 +472,13 @@ func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
 // deleteQueue takes a queue away that nobody needs any more.
 func (b *Broker) deleteQueue(now int64, q *queue) { b.change(now, &queueGone{q.number}, nil) }
 
+// unneeded deletes a queue that has expired, or an auto-delete one that has lost its last consumer.
+func (b *Broker) unneeded(p *process) {
+	if q := p.queue; q.settings.expires < 0 || !b.isBeingDeclared(q) {
+		b.deleteQueue(b.now, q)
+	}
+}
+
 // isGoing says whether this node has proposed to take a queue away, and waits for that.
 func (b *Broker) isGoing(q *queue) bool {
 	return slices.ContainsFunc(sorted(b.proposals), func(token uint64) bool {

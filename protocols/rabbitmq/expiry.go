@@ -35,10 +35,3 @@ func (b *Broker) isBeingDeclared(q *queue) bool {
 			slices.ContainsFunc(sorted(c.channels), func(n uint16) bool { return c.channels[n].expiring.name == q.name })
 	})
 }
-
-// unneeded deletes a queue that has expired, or an auto-delete one that has lost its last consumer.
-func (b *Broker) unneeded(p *process) {
-	if q := p.queue; q.settings.expires < 0 || !b.isBeingDeclared(q) {
-		b.deleteQueue(b.now, q)
-	}
-}

@@ -117,7 +117,8 @@ func (b *Broker) changeSafely(now int64, c change, then func()) {
 }
 
 // WaitForDisk sets whether the node answers a durable change, and admits another node, only when
-// its disk has the record. The default is Config.Guests. Call it right after New.
+// its disk has the record. If so, it also answers a declare that takes longer than its queue's x-expires.
+// The default is Config.Guests. Call it right after New.
 func (b *Broker) WaitForDisk(waits bool) { b.diskFirst = waits }
 
 // changesMayWait says whether the node follows the rules for declares and joins that take long,
