@@ -26,7 +26,7 @@ func TestDistanceIsTheTutorials(t *testing.T) {
 	}
 	for _, a := range points {
 		for _, b := range points {
-			if got, want := float64(distance(a, b))/100, tutorialMetres(a, b); math.Abs(got-want) > 0.5 {
+			if got, want := float64(distance(a, b))/metre, tutorialMetres(a, b); math.Abs(got-want) > 0.5 {
 				t.Fatalf("from %v to %v: %.2f m, expected %.2f", a, b, got, want)
 			}
 		}

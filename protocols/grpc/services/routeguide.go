@@ -28,7 +28,7 @@ var features = []pb.Feature{
 type trip struct {
 	summary     pb.RouteSummary
 	began       int64
-	centimetres int64
+	micrometres int64
 	last        pb.Point
 }
 
@@ -77,7 +77,7 @@ func (RouteGuide) Handle(now int64, e grpc.Event) {
 			return
 		}
 		if t, ok := e.Call.User.(*trip); ok {
-			t.summary.Distance = int32(min(t.centimetres/100, math.MaxInt32))
+			t.summary.Distance = int32(t.micrometres / metre)
 			t.summary.ElapsedTime = int32((now - t.began) / 1_000_000)
 			e.Call.Send(&t.summary)
 		}
@@ -132,7 +132,7 @@ func (t *trip) pass(e grpc.Event) {
 		return
 	}
 	if t.summary.PointCount > 0 {
-		t.centimetres += distance(&t.last, &at)
+		t.micrometres = min(t.micrometres+distance(&t.last, &at), math.MaxInt32*metre)
 	}
 	t.last = at
 	t.summary.PointCount++

@@ -333,6 +333,7 @@ func TestRouteGuide(t *testing.T) {
 		{[]grpc.Message{features[2].Location, features[4].Location}, "2 2 14251"},
 		{[]grpc.Message{&pb.Point{Latitude: 900000000}, &pb.Point{Latitude: -900000000}}, "2 0 20015086"},
 		{[]grpc.Message{&pb.Point{}, &pb.Point{Longitude: 900}}, "2 0 10"},
+		{slices.Repeat([]grpc.Message{&pb.Point{Latitude: 60e7}, &pb.Point{Latitude: 60e7, Longitude: 1}}, 500), "1000 0 5"}, // steps of 5.6 mm
 		{nil, "0 0 0"},
 	} {
 		got, status := ask(t, newNode(), pb.RouteGuideRecordRoute, c.route...)
