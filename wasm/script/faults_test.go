@@ -31,6 +31,23 @@ func TestAsInNode(t *testing.T) {
 	}
 }
 
+func TestOptionalCallWithSpreadAndAwait(t *testing.T) {
+	for expression, want := range map[string]string{
+		`1 + (none?.f(...await a) ?? 2)`:                                    `3`,
+		`await (async () => 2 === (none?.f(...await a) ?? 2))()`:            `true`,
+		`[1, [][await 0]?.push(...a), 2]`:                                   `[1, undefined, 2]`,
+		`[1, o.g?.(...await a), o.f?.(...await a), o?.["f"]?.(...await a)]`: `[1, undefined, 7, 7]`,
+		`[1, none?.(...await a), String?.(...await a)]`:                     `[1, undefined, "3"]`,
+		`[1, o?.g?.f(...await a).x, o?.f(...await a)?.toFixed(1)]`:          `[1, undefined, "7.0"]`,
+		`[1, o?.f(...[none?.f(...await a) ?? await 5])]`:                    `[1, 9]`,
+	} {
+		_, h := begin(t, `const none = null, a = [3], o = { n: 4, f(x) { return this.n + x } }; (async () => log(`+expression+`))()`)
+		if got := strings.Join(h.said, "|"); got != "log "+want {
+			t.Errorf("%s: got %s, expected %s", expression, got, want)
+		}
+	}
+}
+
 // No code is known at which goja's compiler panics, so another stands in for it.
 func TestCompilerFails(t *testing.T) {
 	defer func() { compileTree = goja.CompileAST }()

@@ -15,7 +15,7 @@ const (
 	made   = "what was made" // the same
 	filled = "without holes" // see builtins.go
 	power  = "a power"       // see around.js
-	holder = "an object"     // the two parts of o[k] in o[k] **= y
+	holder = "an object"     // the two parts of o[k] in o[k] **= y; branched uses them too
 	key    = "a key"
 )
 
@@ -23,7 +23,7 @@ const (
 var hidden = map[unistring.String]unistring.String{"tick": tick, "made": made, "filled": filled, "power": power, "holder": holder, "key": key}
 
 // rewriter puts a tick into each loop and each function, has what operators copy counted,
-// turns ** into a call, and works around faults of goja's (see enclosed, unfolded and Realm.filled).
+// turns ** into a call, and works around faults of goja's (see optional.go, unfolded and Realm.filled).
 type rewriter struct {
 	done   map[any]bool // declarations stand in the tree twice
 	pauses int          // how many await and yield it has passed
@@ -105,7 +105,10 @@ func (r *rewriter) amend(node any) {
 
 // replacement is what stands for an expression; mostly that itself. pauses: it has an await or a yield.
 func replacement(e ast.Expression, pauses bool) ast.Expression {
-	if n, is := e.(*ast.OptionalChain); is && !pauses && spreadsInto(n.Expression) {
+	if n, is := e.(*ast.OptionalChain); is && spreadsInto(n.Expression) {
+		if pauses {
+			return branched(n)
+		}
 		return enclosed(n)
 	}
 	if n, is := e.(*ast.BinaryExpression); is && n.Operator == token.EXPONENT {
@@ -115,29 +118,6 @@ func replacement(e ast.Expression, pauses bool) ast.Expression {
 		return call(made, e, e)
 	}
 	return e
-}
-
-// spreadsInto reports whether a chain like a.b(c).d() has a call with ... in it.
-func spreadsInto(chain ast.Expression) bool {
-	switch n := chain.(type) {
-	case *ast.CallExpression:
-		return slices.ContainsFunc(n.ArgumentList, isSpread) || spreadsInto(n.Callee)
-	case *ast.DotExpression:
-		return spreadsInto(n.Left)
-	case *ast.BracketExpression:
-		return spreadsInto(n.Left)
-	case *ast.Optional:
-		return spreadsInto(n.Expression)
-	}
-	return false
-}
-
-// enclosed is (() => e)(). Where none?.f(...a) skips its call, goja leaves a value on its stack,
-// which the expression around takes for one of its own. The end of a function clears that away.
-func enclosed(e ast.Expression) ast.Expression {
-	at := e.Idx0()
-	function := &ast.ArrowFunctionLiteral{Start: at, ParameterList: &ast.ParameterList{Opening: at, Closing: at}, Body: &ast.ExpressionBody{Expression: e}}
-	return &ast.CallExpression{Callee: function, LeftParenthesis: at, RightParenthesis: at}
 }
 
 // unfolded is the same test, which goja does not take for a constant. Where it leaves out a branch,

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/dop251/goja"
 )
 
 // teller writes down what a node does.
@@ -216,11 +218,12 @@ func TestLogIsEachNodesOwn(t *testing.T) {
 
 // A fault of the interpreter's ends the nodes of that run, and not the program.
 func TestInterpreterFails(t *testing.T) {
-	code, err := Compile(`on("x", async () => { log([1, me.f?.(...await [1]), 2]) }); on("y", () => log("on"))`)
+	code, err := Compile(`on("x", async () => { await null; fails() }); on("y", () => log("on"))`)
 	if err != nil {
 		t.Fatal(err)
 	}
 	realm, h := NewRealm(), &teller{}
+	realm.define(realm.vm.GlobalObject(), "fails", func(goja.FunctionCall) goja.Value { panic("index out of range") })
 	one, other := realm.Begin(code, h, "n0", nil), realm.Begin(code, h, "n1", nil)
 	one.Receive("c1", []byte(`{"type":"x"}`))
 	other.Receive("c1", []byte(`{"type":"y"}`))
