@@ -27,7 +27,7 @@ type Balance uint8
 const (
 	Random         Balance = iota // by luck and weight
 	RoundRobin                    // in turn, by weight
-	LeastActive                   // the one with the fewest open calls
+	LeastActive                   // the one with the fewest open calls for its weight; in Dubbo, weights only break ties
 	ConsistentHash                // the same key to the same provider
 )
 
