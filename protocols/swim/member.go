@@ -285,7 +285,7 @@ func (m *Member) Tick(now int64) {
 	if m.gone {
 		return
 	}
-	m.run(now)
+	m.tickErrands(now)
 	if m.probe.on && m.probe.askAt <= now && m.nextAt > now {
 		m.ask()
 	}

@@ -234,8 +234,8 @@ func (m *Member) answer(now int64, from Addr, n *Message) {
 
 const maxErrands = 1000
 
-// run sends the nacks that are due for errands, and forgets the errands whose time is over.
-func (m *Member) run(now int64) {
+// tickErrands sends the nacks that are due for errands, and forgets the errands whose time is over.
+func (m *Member) tickErrands(now int64) {
 	for i := range m.errands {
 		if e := &m.errands[i]; e.nackAt <= now {
 			e.nackAt = machine.Never
