@@ -124,12 +124,11 @@ func (c *Cluster) Restart(number int) error {
 	for i := range voters {
 		voters[i] = int32(i)
 	}
-	seed := c.Rand()
-	luck := &Cluster{luck: seed}
+	luck := c.Rand()
 	b, err := broker.New(c.Now, broker.Config{
 		ID: int32(number), Voters: voters, ClusterID: "kafkatest",
 		Listeners: []broker.Listener{{Name: "PLAINTEXT", Host: c.Host(number), Port: Port}},
-		Rand:      luck.Rand, Wall: Wall, Settings: c.config.Settings,
+		Rand:      func() uint64 { return splitmix.Next(&luck) }, Wall: Wall, Settings: c.config.Settings,
 	}, n.disk)
 	if err != nil {
 		return err
