@@ -18,6 +18,9 @@ import (
 // took office answers OFFSET_NOT_AVAILABLE, lest offsets seem to go back
 // (KIP-207). OffsetForLeaderEpoch says where an epoch ended here (KIP-320).
 //
+// A partition that ListOffsets names twice gets both answers. Kafka refuses both
+// with INVALID_REQUEST.
+//
 // Versions: ListOffsets 1 to 7, OffsetForLeaderEpoch 2 to 4.
 
 const (
