@@ -102,13 +102,12 @@ export class Chart {
     const py = (y) => box.bottom - (y / yMax) * (box.bottom - box.top);
 
     this.#axes(box, px, py, series.x[0] * toUnit, last * toUnit, toUnit, yMax, size);
-    for (const curve of series.curves) {
-      line(c, curve, series.x.subarray(0, shown), px, py, theme.color(curve.color), theme.scale);
-    }
+    const xs = series.x.subarray(0, shown);
+    inTurns(c, series.curves, size, w, h, (curve) => line(c, curve, xs, px, py, theme.color(curve.color), theme.scale));
     const now = this.now / series.x_micros;
     if (now <= last) {
-      c.strokeStyle = theme.accent;
-      c.lineWidth = 1.5;
+      c.strokeStyle = theme.ink; // no curve has this colour
+      c.lineWidth = 1;
       c.beginPath();
       c.moveTo(px(now), box.top - 4);
       c.lineTo(px(now), box.bottom);
@@ -207,6 +206,26 @@ function nameCurves(curves) {
     if (said) return "";
     said = true;
     return say(words.theory);
+  });
+}
+
+/**
+ * Draws curves so that none hides another: their colours take turns on top, in upright stripes.
+ * @param {CanvasRenderingContext2D} c @param {import("./frames.js").Curve[]} curves
+ * @param {number} stripe its width @param {number} w @param {number} h
+ * @param {(curve: import("./frames.js").Curve) => void} draw
+ */
+function inTurns(c, curves, stripe, w, h, draw) {
+  curves.forEach(draw);
+  const colors = [...new Set(curves.map((curve) => curve.color))];
+  colors.forEach((color, turn) => {
+    c.save();
+    c.globalCompositeOperation = "source-atop"; // a line that is drawn again gets no thicker
+    c.beginPath();
+    for (let x = turn * stripe; x < w; x += colors.length * stripe) c.rect(x, 0, stripe, h);
+    c.clip();
+    curves.filter((curve) => curve.color === color).forEach(draw);
+    c.restore();
   });
 }
 
