@@ -30,3 +30,13 @@ func TestCommentBehindAnActionOnTheCommandLine(t *testing.T) {
 		}
 	}
 }
+
+func TestInvisibleSignsBeforeAComment(t *testing.T) {
+	for _, script := range []string{"\ufeff# faults\r\n1s heal", "\u3000# faults\n1s heal", "1s heal\n\ufeff # more", "\ufeff\n\n# faults\n1s heal"} {
+		var r Request
+		err := r.Parse([]string{"gossip/rumor", "-script", script})
+		if err != nil || len(r.Run.Script) != 1 || r.Run.Script[0].Do != "heal" {
+			t.Errorf("%q is read as %v, %v; expected heal", script, r.Run.Script, err)
+		}
+	}
+}

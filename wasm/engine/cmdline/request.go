@@ -32,12 +32,15 @@ type Request struct {
 	Until sim.Time
 	Help  bool
 	List  bool
-	// Notices are clauses about what of the link or the script was read otherwise than
+	// Notices are clauses about what of the line, its link or its script was read otherwise than
 	// it may have been meant.
 	Notices []api.Text
 
 	flags map[string]Flag // by name
 	lines []string        // FILE:LINE, of each action in a script's file
+
+	given       map[string][]string // all values of each "-flag" and parameter
+	emptyScript string              // what to call the script, if it has no actions
 }
 
 // Flag is one that a command has of its own: it takes a value, or none. It
@@ -51,7 +54,7 @@ type Flag struct {
 // Parse reads a command line. Flags and parameters may stand in any order.
 func (r *Request) Parse(args []string, own ...Flag) error {
 	r.Run.Seed = 1
-	r.flags = map[string]Flag{}
+	r.flags, r.given = map[string]Flag{}, map[string][]string{}
 	for _, f := range append(r.common(), own...) {
 		r.flags[f.Name] = f
 	}
@@ -64,6 +67,7 @@ func (r *Request) Parse(args []string, own ...Flag) error {
 	if err := r.walk(args, false); err != nil {
 		return err
 	}
+	r.noteSlips()
 	// What a student has handed in is judged under other faults, too.
 	if len(code) > 0 && !slices.ContainsFunc(r.Run.Script, api.Action.IsCode) {
 		r.Run.Script = append(code, r.Run.Script...)
@@ -115,7 +119,7 @@ func (r *Request) walk(args []string, links bool) error {
 				value = args[i]
 			}
 			if (name == linkFlag) == links {
-				if err := flag.Value(value); err != nil {
+				if err := r.set(name, value); err != nil {
 					return err
 				}
 			}
@@ -134,6 +138,31 @@ func (r *Request) walk(args []string, links bool) error {
 		}
 	}
 	return nil
+}
+
+// set gives a flag its value.
+func (r *Request) set(flag, value string) error {
+	r.given["-"+flag] = append(r.given["-"+flag], value)
+	return r.flags[flag].Value(value)
+}
+
+// noteSlips adds notices of what the line replaces, perhaps by mistake. They are no
+// errors, since released commands keep their results.
+func (r *Request) noteSlips() {
+	note := func(format string, about any) {
+		r.Notices = append(r.Notices, api.Text{En: fmt.Sprintf(format, about)})
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.given)) {
+		if values := r.given[name]; slices.Min(values) != slices.Max(values) {
+			note("%s is given more than once: only the last counts", name)
+		}
+	}
+	if r.given["-seed"] != nil && r.given["-seeds"] != nil {
+		note("-seed and -seeds are both given: by the later one, the first seed is %d", r.Run.Seed)
+	}
+	if r.emptyScript != "" {
+		note("%s has no actions: nothing is done, not even what the lab does by itself", r.emptyScript)
+	}
 }
 
 // isDash knows a dash that a text program has made longer, too.
@@ -161,7 +190,7 @@ func (r *Request) word(arg string, links bool) error {
 	switch {
 	case strings.ContainsAny(name, "?#") || strings.Contains(name, "://") || strings.Contains(name, "%23"):
 		if links {
-			return r.setLink(arg)
+			return r.set(linkFlag, arg)
 		}
 		return nil
 	case strings.Contains(strings.TrimSpace(name), " "):
@@ -171,8 +200,9 @@ func (r *Request) word(arg string, links bool) error {
 	case isSetting:
 		name = api.Value(name)
 		if name == "seed" {
-			return r.flags[name].Value(value)
+			return r.set(name, value)
 		}
+		r.given[name] = append(r.given[name], api.Value(value))
 		r.Settings = append(r.Settings, api.Setting{Name: name, Value: api.Value(value)})
 		return nil
 	}
@@ -262,7 +292,7 @@ func (r *Request) where(action string) string {
 	return ""
 }
 
-// WarnOfLink prints what of the link may not be read or played as it was meant, a line each
+// WarnOfLink prints what of the line or its link may not be read or played as it was meant, a line each
 // behind the command's name.
 func (r *Request) WarnOfLink(to io.Writer, command string, which *lab.Lab) {
 	if !r.runOf(which).Repeats() {

@@ -19,6 +19,7 @@ const maxScriptBytes = 4 << 20
 // setScript takes the name of a file with actions, or the actions themselves. Text
 // with a line's end in it is never taken for a name: the npm package relies on that.
 func (r *Request) setScript(name string) error {
+	r.emptyScript = ""
 	if name == "" || strings.Contains(name, "\n") {
 		if err := r.setActions(name); err != nil {
 			return fmt.Errorf("-script: %w", err)
@@ -62,7 +63,7 @@ func (r *Request) setScript(name string) error {
 		}
 	}
 	if len(r.Run.Script) == 0 {
-		r.noActions(name)
+		r.emptyScript = name
 	}
 	return nil
 }
@@ -70,9 +71,9 @@ func (r *Request) setScript(name string) error {
 // setActions takes a script that stands on the command line.
 func (r *Request) setActions(text string) (err error) {
 	r.Run.Script, r.Run.Scripted, r.lines = nil, true, nil
-	text = strings.TrimSpace(commentLines.ReplaceAllString(text, ""))
+	text = strings.TrimSpace(commentLines.ReplaceAllString(strings.TrimPrefix(text, "\ufeff"), ""))
 	if text == "" {
-		r.noActions("the script")
+		r.emptyScript = "the script"
 		return nil
 	}
 	r.Run.Script, err = api.ParseActions(text)
@@ -85,12 +86,8 @@ func (r *Request) setActions(text string) (err error) {
 	return err
 }
 
-// commentLines come with a file's text, as in -script "$(cat FILE)".
-var commentLines = regexp.MustCompile(`(?m)^\s*#.*`)
-
-func (r *Request) noActions(script string) {
-	r.Notices = append(r.Notices, api.Text{En: script + " has no actions: nothing is done, not even what the lab does by itself"})
-}
+// commentLines come with a file's text, as in -script "$(cat FILE)". Any space or invisible sign may precede them.
+var commentLines = regexp.MustCompile(`(?m)^[\s\p{Zs}\p{Cf}]*#.*`)
 
 // withoutComment cuts a line off at the '#' that begins its comment.
 func withoutComment(line string) string {
