@@ -5,6 +5,7 @@
 # again: Go and npm know what has changed, tools/site/assemble.mjs compares contents.
 set -euo pipefail
 readonly caller=$PWD # file names in arguments are relative to it
+unset CDPATH # with it cd prints the folder, and may choose another
 cd "$(dirname "${BASH_SOURCE[0]}")"
 readonly out=build
 # For all that Go compiles, so that builds and tests share its cache, in whatever folder they lie.
