@@ -76,7 +76,7 @@ func appendTCP(b []byte, g *sim.Segment) []byte {
 func sumInto(packet []byte, at int, protocol byte, from, to uint32) {
 	sum := from>>16 + from&0xFFFF + to>>16 + to&0xFFFF + uint32(protocol) + uint32(len(packet))
 	folded := ^fold(add(sum, packet))
-	if folded == 0 {
+	if folded == 0 && protocol == sim.ProtocolDatagram {
 		folded = 0xFFFF // UDP's 0 says that there is none
 	}
 	binary.BigEndian.PutUint16(packet[at:], folded)

@@ -93,3 +93,13 @@ func TestFrames(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyUDPAvoidsAChecksumOfZero(t *testing.T) {
+	for protocol, want := range map[byte]uint16{sim.ProtocolStream: 0, sim.ProtocolDatagram: 0xFFFF} {
+		packet := []byte{0, 0, 0xFF, 0xFF - 4 - protocol} // with its length and protocol, the sum is FFFF
+		sumInto(packet, 0, protocol, 0, 0)
+		if got := binary.BigEndian.Uint16(packet); got != want {
+			t.Errorf("protocol %d: checksum %04X, expected %04X", protocol, got, want)
+		}
+	}
+}
