@@ -11,6 +11,15 @@ export const heights = new Map([["stage", 240], ["playback", 360], ["all", 640]]
 export const plain = (text) => text.normalize("NFKC").replace(/[\u200b-\u200f\u2060\ufeff"'“”„‘’]/g, "").trim().toLowerCase();
 
 /**
+ * Closes up numbers as the page writes them: "1,000", "10 %", "1 min 2.5 s". A decimal
+ * comma stays, and so does the space before a parameter's name that begins like a unit.
+ * @param {string} text
+ */
+const closedUp = (text) => text
+  .replace(/[\d.]+(,\d+)+/g, (number) => (/^[1-9]\d{0,2}(,\d{3})+$/.test(number) ? number.replaceAll(",", "") : number))
+  .replace(/(\d\s*(%|h|min|m|[muμ]?s)(\s+[\d.]*(?=\d))?)+(?![\w-]|\s*=)/g, (amount) => amount.replace(/\s/g, "").replace("min", "m"));
+
+/**
  * Whether the value of a switch, in an attribute or an address, turns it on. It does by
  * being there; but templates write "false", Python "False", and video players take 0.
  * @param {string | null} text
@@ -31,12 +40,12 @@ export function linkOf(attribute) {
   const show = plain(attribute("show") ?? "");
   if (show && !heights.has(show)) return { wrong: "show", detail: show };
   const query = [];
-  for (const setting of plain(attribute("params") ?? "").replace(/\s*=\s*/g, "=").split(/[\s,;&、]+/).filter(Boolean)) {
+  for (const setting of closedUp(plain(attribute("params") ?? "")).replace(/\s*=\s*/g, "=").split(/[\s,;&、]+/).filter(Boolean)) {
     const [, name, value] = /^([a-z0-9_-]+)=(\S+)$/.exec(setting) ?? [];
     if (!name) return { wrong: "params", detail: setting };
     query.push(`${name}=${encodeURIComponent(value)}`);
   }
-  const seed = plain(attribute("seed") ?? "");
+  const seed = closedUp(plain(attribute("seed") ?? ""));
   if (seed) {
     if (!/^\d{1,20}$/.test(seed) || BigInt(seed) >= 2n ** 64n) return { wrong: "seed", detail: seed };
     query.push(`seed=${seed}`);
@@ -48,7 +57,7 @@ export function linkOf(attribute) {
     // Empty is not absent. A ';' parts the actions, so it stays as it is.
     query.push(`do=${script.split(";").map((action) => encodeURIComponent(action.trim())).join(";")}`);
   }
-  const start = plain(attribute("start") ?? "").replace(/^[\d.]+$/, "$&s"); // seconds, as for a film
+  const start = closedUp(plain(attribute("start") ?? "")).replace(/^[\d.]+$/, "$&s"); // seconds, as for a film
   if (start) {
     if (!/^(\d+(\.\d+)?(h|m|s|ms|us|μs))+$/.test(start)) return { wrong: "start", detail: start };
     query.push(`t=${start.replace("μ", "u")}`);

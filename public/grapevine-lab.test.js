@@ -35,6 +35,19 @@ test("attributes as text programs and keyboards write them", () => {
   });
 });
 
+test("numbers as the page writes them", () => {
+  const lab = "gossip/rumor";
+  for (const [start, t] of [["1.5 s", "1.5s"], ["300 µs", "300us"], ["1 min 2.5 s", "1m2.5s"], ["1,500 ms", "1500ms"]]) {
+    assert.deepEqual(link({ lab, start }), { link: `${lab}?t=${t}` });
+  }
+  assert.deepEqual(link({ lab, params: "n=1,000,000,loss=10 % period=1 min 2 s k=2 m = 3 s-max=4 h2=5", seed: "4,711" }), {
+    link: `${lab}?n=1000000&loss=10%25&period=1m2s&k=2&m=3&s-max=4&h2=5&seed=4711`,
+  });
+  // No guess at a decimal comma, or at two numbers.
+  for (const params of ["n=1,5", "loss=0,100", "n=1,0000", "n=1000,000", "loss=0.1,000", "n=1 000"]) assert.ok("wrong" in link({ lab, params }), params);
+  assert.ok("wrong" in link({ lab, start: "1 5 s" }));
+});
+
 test("a link to a run is as good as a lab's name, and what stands beside it wins", () => {
   const lab = "https://example.org/grapevine/?lang=en#gossip/exchange?n=20&seed=7&do=2s%20crash%20gossiper%2F3;5s%20heal";
   assert.deepEqual(link({ lab }), { link: lab.split("#")[1] });
