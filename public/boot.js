@@ -142,6 +142,9 @@ whenOpened("code", async () => {
 const grapevine = {
   stage,
   both,
+  get isOpening() {
+    return engines.isOpening;
+  },
   get sequence() {
     return sequence;
   },

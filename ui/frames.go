@@ -19,6 +19,10 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		return m, []Effect{After{narrateMillis, Narrate{}}}
 	case api.Opened:
 		return opened(m, frame)
+	case Overtaken:
+		next, effects := opened(m, frame.Opened)
+		next.Drafts = m.Drafts // they describe the run that is still to come
+		return next, effects
 	case api.Status:
 		if m.Opening {
 			return m, nil // of the run before

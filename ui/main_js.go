@@ -80,6 +80,10 @@ func Main() {
 			js.Global().Get("console").Call("error", err.Error())
 			return nil
 		}
+		if run, ok := frame.(api.Opened); ok && p.glue.Get("isOpening").Truthy() {
+			p.send(Overtaken{run})
+			return nil
+		}
 		p.send(frame)
 		return nil
 	}))

@@ -127,6 +127,9 @@ type (
 		Guess                bool   // none is right
 	}
 
+	// Overtaken: a run has opened, but a later one has been asked for already.
+	Overtaken struct{ Opened api.Opened }
+
 	OpeningTick struct{} // a small run would be open by now
 	Narrate     struct{} // time to tell screen readers how it stands
 )

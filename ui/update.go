@@ -31,7 +31,7 @@ func Update(m Model, msg Msg) (Model, []Effect) {
 
 func update(m Model, msg Msg) (Model, []Effect) {
 	switch msg := msg.(type) {
-	case api.Hello, api.Opened, api.Status, api.Moments, api.Inspection, api.Answer, api.Odds, api.Hunt, api.Compared, api.File, api.Problem:
+	case api.Hello, api.Opened, Overtaken, api.Status, api.Moments, api.Inspection, api.Answer, api.Odds, api.Hunt, api.Compared, api.File, api.Problem:
 		return updateFrame(m, msg)
 	case AddressChanged:
 		if link, _ := api.ReadLink(msg.Link); m.Marks != "" && m.Opened.Lab != "" && link.Run.Lab != m.Opened.Lab && !m.Given {
