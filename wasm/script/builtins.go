@@ -77,18 +77,3 @@ func (r *Realm) counted(f func(goja.FunctionCall) goja.Value, by measure, each c
 		return f(c)
 	}
 }
-
-// filled returns its argument, or an iterator over it if it is an array with holes. goja miscounts
-// holes after map or pop, and its new Set(array) then panics.
-func (r *Realm) filled(c goja.FunctionCall) goja.Value {
-	if list, is := c.Argument(0).(*goja.Object); is && list.ClassName() == "Array" {
-		for i := range r.sizeOf(list) {
-			if list.GetIdx(i) == nil {
-				values, err := method(list, "values")(list)
-				must(err)
-				return values
-			}
-		}
-	}
-	return c.Argument(0)
-}

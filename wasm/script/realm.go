@@ -100,6 +100,7 @@ func NewRealm() *Realm {
 	r.refuse, r.missed, r.look = method(made, "refuse"), method(made, "missed"), method(made, "look")
 	r.parse, r.brief, r.silence = method(made, "read"), method(made, "brief"), method(made, "silence")
 	r.stringify, r.withField = method(made, "stringify"), method(made, "withField")
+	r.mindHoles()
 	r.countBuiltins() // around.js has kept those that it needs uncounted
 	return r
 }

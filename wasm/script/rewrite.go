@@ -13,7 +13,7 @@ import (
 const (
 	tick   = "a tick"        // see limits.go
 	made   = "what was made" // the same
-	filled = "without holes" // see builtins.go
+	filled = "without holes" // see holes.go
 	power  = "a power"       // see around.js
 	holder = "an object"     // the two parts of o[k] in o[k] **= y; branched uses them too
 	key    = "a key"
@@ -23,7 +23,7 @@ const (
 var hidden = map[unistring.String]unistring.String{"tick": tick, "made": made, "filled": filled, "power": power, "holder": holder, "key": key}
 
 // rewriter puts a tick into each loop and each function, has what operators copy counted,
-// turns ** into a call, and works around faults of goja's (see optional.go, unfolded and Realm.filled).
+// turns ** into a call, and works around faults of goja's (see optional.go, holes.go and unfolded).
 type rewriter struct {
 	done   map[any]bool // declarations stand in the tree twice
 	pauses int          // how many await and yield it has passed
@@ -50,6 +50,9 @@ func (r *rewriter) visit(v reflect.Value) {
 			return
 		}
 		r.done[v.Interface()] = true
+		if chain := chainOf(v.Interface()); chain != nil {
+			v = reflect.ValueOf(chain) // past its delete, if it has one: the two are replaced as one
+		}
 		r.visit(v.Elem())
 		r.amend(v.Interface())
 	}
@@ -105,11 +108,11 @@ func (r *rewriter) amend(node any) {
 
 // replacement is what stands for an expression; mostly that itself. pauses: it has an await or a yield.
 func replacement(e ast.Expression, pauses bool) ast.Expression {
-	if n, is := e.(*ast.OptionalChain); is && spreadsInto(n.Expression) {
+	if chainOf(e) != nil {
 		if pauses {
-			return branched(n)
+			return branched(e)
 		}
-		return enclosed(n)
+		return enclosed(e)
 	}
 	if n, is := e.(*ast.BinaryExpression); is && n.Operator == token.EXPONENT {
 		return call(power, n, n.Left, n.Right)
@@ -196,12 +199,7 @@ func twice(target ast.Expression) (first, again ast.Expression) {
 	case *ast.BracketExpression:
 		read := *n
 		n.Left, read.Left = held(n.Left)
-		at := n.LeftBracket
-		read.Member = variable(key, n)
-		both := &ast.AssignExpression{Operator: token.ASSIGN,
-			Left:  &ast.ArrayPattern{LeftBracket: at, Elements: []ast.Expression{variable(holder, n), read.Member}},
-			Right: &ast.ArrayLiteral{LeftBracket: at, Value: []ast.Expression{variable(holder, n), n.Member}}}
-		n.Member = &ast.SequenceExpression{Sequence: []ast.Expression{both, read.Member}}
+		n.Member, read.Member = bothHeld(variable(holder, n), n.Member), variable(key, n)
 		return n, &read
 	}
 	return target, target
@@ -213,6 +211,14 @@ func held(value ast.Expression) (first, again ast.Expression) {
 	}
 	again = variable(holder, value)
 	return &ast.AssignExpression{Operator: token.ASSIGN, Left: again, Right: value}, again
+}
+
+// bothHeld is ([holder, key] = [a, b], key): whatever b does, holder has a afterwards.
+func bothHeld(a, b ast.Expression) ast.Expression {
+	both := &ast.AssignExpression{Operator: token.ASSIGN,
+		Left:  &ast.ArrayPattern{LeftBracket: a.Idx0(), Elements: []ast.Expression{variable(holder, a), variable(key, a)}},
+		Right: &ast.ArrayLiteral{LeftBracket: a.Idx0(), Value: []ast.Expression{a, b}}}
+	return &ast.SequenceExpression{Sequence: []ast.Expression{both, variable(key, a)}}
 }
 
 func variable(name unistring.String, at ast.Node) ast.Expression {
