@@ -13,7 +13,7 @@ type Call struct {
 	// Metadata is what the client sent along.
 	Metadata Metadata
 	// Deadline is when the call ends with DEADLINE_EXCEEDED: virtual time in
-	// microseconds; math.MaxInt64 for never.
+	// microseconds; machine.Never: it has none.
 	Deadline int64
 	// User is the caller's own.
 	User any

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"grapevine/protocols/http2"
+	"grapevine/protocols/machine"
 )
 
 // Options are what a call may have beside its method.
@@ -29,7 +30,7 @@ func (c *Conn) Call(now int64, method string, o Options) (*Call, error) {
 		return nil, misuse("encoding %q: expected %q or none", o.Encoding, Gzip)
 	}
 	c.now = now
-	call := &Call{Method: method, Metadata: o.Metadata, Deadline: never, encoding: o.Encoding}
+	call := &Call{Method: method, Metadata: o.Metadata, Deadline: machine.Never, encoding: o.Encoding}
 	f := append(c.fields[:0],
 		http2.HeaderField{Name: ":method", Value: "POST"},
 		http2.HeaderField{Name: ":scheme", Value: "http"},
@@ -41,7 +42,7 @@ func (c *Conn) Call(now int64, method string, o Options) (*Call, error) {
 		http2.HeaderField{Name: "grpc-accept-encoding", Value: Gzip},
 	)
 	if o.TimeoutMicros > 0 {
-		call.Deadline = now + min(o.TimeoutMicros, never-now)
+		call.Deadline = now + min(o.TimeoutMicros, machine.Never-now)
 		f = append(f, http2.HeaderField{Name: "grpc-timeout", Value: formatTimeout(o.TimeoutMicros)})
 	}
 	if o.Encoding != "" {

@@ -1,9 +1,8 @@
 package grpc
 
 import (
-	"math"
-
 	"grapevine/protocols/http2"
+	"grapevine/protocols/machine"
 )
 
 // Conn is one end of a gRPC connection. Make one with NewClient or NewServer.
@@ -30,8 +29,6 @@ type Conn struct {
 	packer  packer
 }
 
-const never = math.MaxInt64
-
 // NewClient returns the end that calls.
 func NewClient(config Config) *Conn { return newConn(config, true) }
 
@@ -46,7 +43,7 @@ func NewTolerantServer(config Config) *Conn {
 }
 
 func newConn(config Config, client bool) *Conn {
-	c := &Conn{config: config.withDefaults(), client: client, byStream: map[uint32]*Call{}, next: never}
+	c := &Conn{config: config.withDefaults(), client: client, byStream: map[uint32]*Call{}, next: machine.Never}
 	config.HTTP2.AllowBlankEnds = true   // as grpc-go and gRPC's C core do, in metadata and in a status's text
 	config.HTTP2.AllowEarlyResets = true // the C core sends them for calls whose deadline passes at once
 	if client {
@@ -78,10 +75,10 @@ func (c *Conn) Sent(n int) { c.http.Sent(n) }
 func (c *Conn) Deadline() (at int64, ok bool) {
 	at, ok = c.http.Deadline()
 	if !ok {
-		at = never
+		at = machine.Never
 	}
 	at = min(at, c.next)
-	return at, at != never
+	return at, at != machine.Never
 }
 
 // Tick says that it is now: calls whose deadline is over end.
@@ -100,7 +97,7 @@ func (c *Conn) Tick(now int64) {
 }
 
 func (c *Conn) findNext() {
-	c.next = never
+	c.next = machine.Never
 	for _, call := range c.calls {
 		c.next = min(c.next, call.Deadline)
 	}

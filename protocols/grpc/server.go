@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"grapevine/protocols/http2"
+	"grapevine/protocols/machine"
 )
 
 const contentType = "application/grpc"
@@ -35,7 +36,7 @@ func (c *Conn) isSubtype(typ string) bool {
 
 // called takes a request's header fields.
 func (c *Conn) called(e http2.Event) {
-	call := &Call{Deadline: never, stream: e.Stream}
+	call := &Call{Deadline: machine.Never, stream: e.Stream}
 	var httpMethod, typ, timeout, accepted string
 	for _, f := range e.Fields {
 		switch f.Name {

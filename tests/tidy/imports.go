@@ -45,8 +45,8 @@ var rooms = []room{
 	{dir: "protocols/machine", noStd: pure},
 	{dir: "protocols/prototest", may: []string{"protocols/machine"}, noStd: world},
 	{dir: "protocols/rpc/pipeline", may: []string{"protocols/rpc"}, noStd: pure}, // its messages are those of protocols/rpc
-	{dir: "protocols/rpc", may: []string{"protocols/field", "protocols/field/shape", "protocols/strictcbor", "protocols/arraycbor", "protocols/cborhead", "protocols/http1", "protocols/http2", "protocols/rpc", "protocols/rpc/*", "protocols/thrift/wire", "protocols/dubbo/hessian", cborLib, protowireLib}, noStd: pure},
-	{dir: "protocols/grpc", may: []string{"protocols/field", "protocols/http2", "protocols/grpc", "protocols/grpc/*", protowireLib}, noStd: pure},
+	{dir: "protocols/rpc", may: []string{"protocols/field", "protocols/machine", "protocols/field/shape", "protocols/strictcbor", "protocols/arraycbor", "protocols/cborhead", "protocols/http1", "protocols/http2", "protocols/rpc", "protocols/rpc/*", "protocols/thrift/wire", "protocols/dubbo/hessian", cborLib, protowireLib}, noStd: pure},
+	{dir: "protocols/grpc", may: []string{"protocols/field", "protocols/machine", "protocols/http2", "protocols/grpc", "protocols/grpc/*", protowireLib}, noStd: pure},
 	{dir: "protocols/dubbo/cluster", may: []string{"protocols/machine", "protocols/rpc/balance"}, noStd: pure},
 	{dir: "protocols/dubbo/hessian", may: []string{"protocols/field"}, noStd: pure},
 	{dir: "protocols/dubbo/triple", may: []string{"protocols/field", "protocols/machine", "protocols/grpc", "protocols/grpc/pb", "protocols/grpc/protobuf", "protocols/grpc/services", "protocols/http2", "protocols/dubbo", "protocols/dubbo/hessian"}, noStd: pure},
@@ -55,7 +55,7 @@ var rooms = []room{
 	{dir: "protocols/http1", noStd: pure},
 	{dir: "protocols/thrift", may: []string{"protocols/field", "protocols/machine", "protocols/http1", "protocols/thrift", "protocols/thrift/*"}, noStd: pure},
 	{dir: "protocols/http2", may: []string{"protocols/field", "protocols/http1", "golang.org/x/net/http2/hpack"}, noStd: pure},
-	{dir: "protocols/kafka", may: []string{"protocols/field", "protocols/kafka/*", "github.com/twmb/franz-go/pkg/kmsg", "github.com/twmb/franz-go/pkg/kerr", "github.com/klauspost/compress/*", "github.com/pierrec/lz4/v4"}, noStd: pure},
+	{dir: "protocols/kafka", may: []string{"protocols/field", "protocols/machine", "protocols/kafka/*", "github.com/twmb/franz-go/pkg/kmsg", "github.com/twmb/franz-go/pkg/kerr", "github.com/klauspost/compress/*", "github.com/pierrec/lz4/v4"}, noStd: pure},
 	{dir: "protocols/amqp", may: []string{"protocols/field", "protocols/machine", "protocols/amqp", "protocols/amqp/amqptest", "protocols/rabbitmq"}, noStd: pure}, // tests play a client to the broker
 	{dir: "protocols/gossip", may: []string{"protocols/field", "protocols/field/shape", "protocols/arraycbor", "protocols/cborhead"}, noStd: pure},
 	{dir: "protocols/activemq", may: []string{"protocols/machine", "protocols/stomp", "protocols/prototest", "protocols/activemq/activemqtest"}, noStd: pure},

@@ -1,10 +1,10 @@
 package services
 
 import (
-	"math"
 	"strings"
 
 	"grapevine/protocols/grpc"
+	"grapevine/protocols/machine"
 )
 
 // Service answers the calls of one service.
@@ -62,7 +62,7 @@ func (r *Router) Handle(now int64, e grpc.Event) {
 
 // Deadline returns when Tick is to be called, if ever.
 func (r *Router) Deadline() (at int64, ok bool) {
-	at = math.MaxInt64
+	at = machine.Never
 	for _, s := range r.timed {
 		if due, has := s.Deadline(); has {
 			at, ok = min(at, due), true

@@ -6,6 +6,7 @@ import (
 
 	"grapevine/protocols/grpc"
 	"grapevine/protocols/grpc/pb"
+	"grapevine/protocols/machine"
 )
 
 // TestServiceName is the service that TestService answers.
@@ -202,7 +203,7 @@ func (s *TestService) forget(one *session) {
 
 // Deadline returns when the next answer is due.
 func (s *TestService) Deadline() (at int64, ok bool) {
-	at = math.MaxInt64
+	at = machine.Never
 	for _, one := range s.sessions {
 		// What is blocked by the peer waits for Writable, not for the clock.
 		if len(one.planned) > 0 && one.call.Queued() == 0 && (one.halfClosed || one.call.Method != pb.TestServiceHalfDuplexCall) {

@@ -2,7 +2,6 @@ package broker
 
 import (
 	"errors"
-	"math"
 	"slices"
 	"strconv"
 
@@ -14,6 +13,7 @@ import (
 	"grapevine/protocols/kafka/timers"
 	"grapevine/protocols/kafka/txn"
 	"grapevine/protocols/kafka/wire"
+	"grapevine/protocols/machine"
 )
 
 // Conn names a connection of a broker. Those that were accepted and those that
@@ -155,10 +155,10 @@ func (b *Broker) Poll() (Event, bool) {
 	return e, true
 }
 
-// Deadline returns when Tick is due next; math.MaxInt64: never.
+// Deadline returns when Tick is due next; machine.Never: there is nothing to wait for.
 func (b *Broker) Deadline() int64 {
 	if b.down {
-		return math.MaxInt64
+		return machine.Never
 	}
 	if len(b.dirtyConns) > 0 {
 		return b.now

@@ -2,10 +2,10 @@ package client
 
 import (
 	"cmp"
-	"math"
 	"slices"
 
 	"grapevine/protocols/kafka/wire"
+	"grapevine/protocols/machine"
 )
 
 // Conn names a connection of a Client; 0 is none.
@@ -99,7 +99,7 @@ func New(config Config) *Client {
 	for i, a := range c.config.Bootstrap {
 		c.bootstrap = append(c.bootstrap, &node{id: int32(-1 - i), host: a.Host, port: a.Port})
 	}
-	c.metadata.next = math.MaxInt64
+	c.metadata.next = machine.Never
 	return c
 }
 
@@ -200,7 +200,7 @@ func (c *Client) Poll() (Event, bool) {
 
 func (c *Client) emit(e Event) { c.events.push(e) }
 
-// Deadline is when Tick has something to do; math.MaxInt64: not before
+// Deadline is when Tick has something to do; machine.Never: not before
 // something else has happened.
 func (c *Client) Deadline() int64 {
 	at := c.metadata.next

@@ -1,11 +1,12 @@
 package client
 
 import (
-	"math"
 	"slices"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"grapevine/protocols/machine"
 )
 
 // commits are a consumer's: one is under way at a time, so that they arrive in
@@ -22,7 +23,7 @@ type commits struct {
 }
 
 func (c *commits) init(k *Consumer) {
-	c.k, c.retryAt, c.auto = k, math.MaxInt64, math.MaxInt64
+	c.k, c.retryAt, c.auto = k, machine.Never, machine.Never
 	if k.config.AutoCommitMicros > 0 {
 		c.auto = k.client.now + k.config.AutoCommitMicros
 	}
@@ -83,7 +84,7 @@ func (c *commits) deadline() int64 { return min(c.retryAt, c.auto) }
 func (c *commits) tick() {
 	now := c.k.client.now
 	if c.retryAt <= now {
-		c.retryAt = math.MaxInt64
+		c.retryAt = machine.Never
 		c.send()
 	}
 	if c.auto <= now {
@@ -96,7 +97,7 @@ func (c *commits) tick() {
 
 // send sends the oldest commit.
 func (c *commits) send() {
-	if c.asking || c.queue.empty() || c.retryAt != math.MaxInt64 || c.k.member.between() {
+	if c.asking || c.queue.empty() || c.retryAt != machine.Never || c.k.member.between() {
 		return
 	}
 	k := c.k
@@ -188,7 +189,7 @@ func (c *commits) giveUp(err error) {
 	for offsets, ok := c.queue.pop(); ok; offsets, ok = c.queue.pop() {
 		c.k.emit(ConsumerEvent{Kind: CommitFailed, Offsets: offsets, Err: err})
 	}
-	c.retryAt, c.tries = math.MaxInt64, 0
+	c.retryAt, c.tries = machine.Never, 0
 	if c.asking {
 		c.queue.push(underWay)
 		c.tries = maxCommitTries // this try is its last

@@ -2,11 +2,11 @@ package client
 
 import (
 	"cmp"
-	"math"
 	"slices"
 
 	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/client/assign"
+	"grapevine/protocols/machine"
 )
 
 // Reset says where to begin in a partition that has no valid position.
@@ -170,7 +170,7 @@ func (c *Client) NewConsumer(now int64, config ConsumerConfig) (*Consumer, error
 	}
 	c.enter(now)
 	c.lastUser++
-	k := &Consumer{client: c, config: config, user: c.lastUser, opener: batch.Reader{Limits: batch.DefaultLimits}, retryAt: math.MaxInt64, workBy: math.MaxInt64}
+	k := &Consumer{client: c, config: config, user: c.lastUser, opener: batch.Reader{Limits: batch.DefaultLimits}, retryAt: machine.Never, workBy: machine.Never}
 	c.users = append(c.users, k)
 	if config.Group != "" {
 		k.coordinator = c.coordinator(groupCoordinator, config.Group)
@@ -272,7 +272,7 @@ func (k *Consumer) rest() {
 	if k.taken != nil {
 		k.taken.done, k.taken.doneEpoch = k.taken.next, k.taken.epoch
 	}
-	k.taken, k.workBy = nil, math.MaxInt64
+	k.taken, k.workBy = nil, machine.Never
 	k.member.rested()
 }
 
@@ -397,7 +397,7 @@ func (k *Consumer) deadline() int64 {
 
 func (k *Consumer) tick() {
 	if k.retryAt <= k.client.now {
-		k.retryAt, k.dirty = math.MaxInt64, true
+		k.retryAt, k.dirty = machine.Never, true
 	}
 	k.commits.tick()
 	k.member.tick()

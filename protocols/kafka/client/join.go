@@ -1,13 +1,13 @@
 package client
 
 import (
-	"math"
 	"slices"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"grapevine/protocols/kafka/client/assign"
+	"grapevine/protocols/machine"
 )
 
 // maxTopicsOfGroup is how many topics a leader looks after.
@@ -33,11 +33,11 @@ func (m *member) later() {
 // join sends JoinGroup.
 func (m *member) join() {
 	k := m.k
-	m.beatAt, m.topics = math.MaxInt64, nil
+	m.beatAt, m.topics = machine.Never, nil
 	if m.asking || m.state != joining {
 		return
 	}
-	m.retryAt = math.MaxInt64
+	m.retryAt = machine.Never
 	m.asking = true
 	req := kmsg.NewPtrJoinGroupRequest()
 	req.Group, req.MemberID, req.ProtocolType = k.config.Group, m.id, "consumer"

@@ -2,13 +2,13 @@ package client
 
 import (
 	"errors"
-	"math"
 	"slices"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"grapevine/protocols/kafka/wire"
+	"grapevine/protocols/machine"
 )
 
 // Theory of operation
@@ -278,7 +278,7 @@ func (l *link) closed(err error) {
 
 // deadline is when tick has something to do.
 func (l *link) deadline() int64 {
-	at := int64(math.MaxInt64)
+	at := machine.Never
 	switch {
 	case l.state == dialling:
 		at = l.dialBy

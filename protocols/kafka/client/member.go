@@ -1,11 +1,12 @@
 package client
 
 import (
-	"math"
 	"slices"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"grapevine/protocols/machine"
 )
 
 // member is a consumer's membership of its group.
@@ -35,7 +36,7 @@ type member struct {
 
 func (m *member) init(k *Consumer) {
 	m.k, m.generation, m.lastOf = k, -1, -1
-	m.retryAt, m.beatAt = math.MaxInt64, math.MaxInt64
+	m.retryAt, m.beatAt = machine.Never, machine.Never
 	if len(k.config.Topics) > 0 {
 		m.move(enrol)
 		m.join()
@@ -177,7 +178,7 @@ func (m *member) lose() {
 	m.generation = -1
 	m.k.commits.giveUp(kerr.UnknownMemberID)
 	m.k.unassign(m.k.owned(), Lost)
-	m.k.workBy = math.MaxInt64
+	m.k.workBy = machine.Never
 }
 
 // close begins to leave.
@@ -190,7 +191,7 @@ func (m *member) close() {
 	if k.config.AutoCommitMicros > 0 {
 		k.commitDone()
 	}
-	m.beatAt, m.retryAt = math.MaxInt64, math.MaxInt64
+	m.beatAt, m.retryAt = machine.Never, machine.Never
 	m.move(closing)
 	k.commits.send()
 	m.leave()
@@ -246,7 +247,7 @@ func (m *member) tick() {
 		m.workOverdue()
 	}
 	if m.retryAt <= now {
-		m.retryAt = math.MaxInt64
+		m.retryAt = machine.Never
 		m.again()
 	}
 	if m.beatAt <= now {
@@ -261,7 +262,7 @@ func (m *member) workOverdue() {
 	if !m.move(tooSlow) {
 		return
 	}
-	m.beatAt = math.MaxInt64
+	m.beatAt = machine.Never
 	if k.config.InstanceID == "" && m.id != "" {
 		k.coordinate(mainLane, m.leaveRequest(), k.client.config.RequestTimeoutMicros, func(kmsg.Response, error) {})
 		m.id = ""
@@ -272,7 +273,7 @@ func (m *member) workOverdue() {
 // beat sends a heartbeat.
 func (m *member) beat() {
 	k, now := m.k, m.k.client.now
-	m.beatAt = math.MaxInt64
+	m.beatAt = machine.Never
 	if m.state != stable && m.state != preparing {
 		return
 	}
@@ -296,7 +297,7 @@ func (m *member) beat() {
 			m.heard = k.client.now
 			k.notice(errorOf(resp.ErrorCode))
 		}
-		if err != nil && m.beatAt != math.MaxInt64 {
+		if err != nil && m.beatAt != machine.Never {
 			m.beatAt = min(m.beatAt, k.client.now+k.client.retryPause(0))
 		}
 	})
@@ -330,7 +331,7 @@ func (m *member) watch() {
 
 // halt is the end after an error.
 func (m *member) halt() {
-	m.beatAt, m.retryAt, m.told = math.MaxInt64, math.MaxInt64, false
+	m.beatAt, m.retryAt, m.told = machine.Never, machine.Never, false
 	m.move(closing)
 	m.move(hasLeft)
 }

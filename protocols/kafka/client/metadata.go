@@ -1,12 +1,13 @@
 package client
 
 import (
-	"math"
 	"slices"
 	"strings"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"grapevine/protocols/machine"
 )
 
 // metadata is when the cluster's shape is asked for, and how that went.
@@ -14,7 +15,7 @@ type metadata struct {
 	asking    bool
 	again     bool  // somebody wants to know more than what is being asked
 	elsewhere bool  // whoever was asked last is behind: to ask another, perhaps
-	next      int64 // when to ask; math.MaxInt64: nobody wants to know
+	next      int64 // when to ask; machine.Never: nobody wants to know
 	asked     int64 // when it was last answered, or not
 	failures  int   // in a row
 }
@@ -59,7 +60,7 @@ func (c *Client) stale() {
 
 // refresh asks for the metadata of the topics in use.
 func (c *Client) refresh() {
-	c.metadata.next = math.MaxInt64
+	c.metadata.next = machine.Never
 	if c.metadata.asking {
 		return
 	}

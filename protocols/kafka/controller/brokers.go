@@ -6,6 +6,7 @@ import (
 	"sort"
 
 	"grapevine/protocols/kafka/meta"
+	"grapevine/protocols/machine"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -69,7 +70,7 @@ func (a *active) expireSessions() {
 
 // sessionsUntil is when the next session is over.
 func (a *active) sessionsUntil() int64 {
-	at := int64(math.MaxInt64)
+	at := machine.Never
 	for _, b := range a.image.Brokers() {
 		if !b.Fenced {
 			at = min(at, a.session(b.ID).heard+a.n.c.SessionMicros)

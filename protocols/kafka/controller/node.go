@@ -177,7 +177,7 @@ func (n *Node) Tick(now int64) {
 	n.settle()
 }
 
-// Deadline returns when Tick is next due; math.MaxInt64: never.
+// Deadline returns when Tick is next due; machine.Never: there is nothing to wait for.
 func (n *Node) Deadline() int64 {
 	at := n.quorum.Deadline()
 	if n.active != nil {

@@ -8,6 +8,7 @@ import (
 	"grapevine/protocols/kafka/log"
 	"grapevine/protocols/kafka/meta"
 	"grapevine/protocols/kafka/wire"
+	"grapevine/protocols/machine"
 	"grapevine/protocols/prototest"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -163,7 +164,7 @@ func (w *trio) drain(m *trioNode) {
 	if err := m.n.Err(); err != nil {
 		w.t.Fatal(err)
 	}
-	if at := m.n.Deadline(); at != math.MaxInt64 && (m.tick <= w.Now || at < m.tick) {
+	if at := m.n.Deadline(); at != machine.Never && (m.tick <= w.Now || at < m.tick) {
 		m.tick = max(at, w.Now+1)
 		life := m.life
 		w.After(m.tick-w.Now, func() {

@@ -3,11 +3,11 @@ package kafkatest
 import (
 	"cmp"
 	"fmt"
-	"math"
 
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/client"
 	"grapevine/protocols/kafka/log"
+	"grapevine/protocols/machine"
 	"grapevine/protocols/splitmix"
 )
 
@@ -228,7 +228,7 @@ func (c *Cluster) Until(end int64, done func() bool) bool {
 }
 
 func (c *Cluster) deadline() int64 {
-	at := int64(math.MaxInt64)
+	at := machine.Never
 	for _, n := range c.nodes {
 		at = min(at, n.deadline())
 	}
@@ -242,7 +242,7 @@ func (n *node) deadline() int64 {
 	case n.client != nil:
 		return n.client.Deadline()
 	}
-	return math.MaxInt64
+	return machine.Never
 }
 
 func (n *node) tick(now int64) {

@@ -2,11 +2,11 @@ package kafkatest
 
 import (
 	"container/heap"
-	"math"
 	"slices"
 
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/client"
+	"grapevine/protocols/machine"
 )
 
 // pipe is a connection between two nodes: ends[0] dialled.
@@ -99,7 +99,7 @@ func (c *Cluster) put(p *pipe, from int, what parcel) {
 
 // resume has what waited because of a cut sent again.
 func (c *Cluster) resume(p *pipe, from int) {
-	if e := &p.ends[from]; len(e.waiting) > 0 && e.waiting[0].at == math.MaxInt64 {
+	if e := &p.ends[from]; len(e.waiting) > 0 && e.waiting[0].at == machine.Never {
 		e.last = c.Now + c.config.DelayMicros
 		for i := range e.waiting {
 			e.waiting[i].at = e.last
@@ -116,8 +116,8 @@ func (c *Cluster) deliver(a arrival) {
 		return
 	}
 	if e.node != nil && other.node != nil && c.cuts[[2]int{e.node.number, other.node.number}] {
-		e.waiting[0].at = math.MaxInt64
-		e.last = math.MaxInt64
+		e.waiting[0].at = machine.Never
+		e.last = machine.Never
 		return
 	}
 	what := e.waiting[0]
@@ -231,7 +231,7 @@ func (q *queue) pop() arrival { return heap.Pop(&q.arrivals).(arrival) }
 
 func (q *queue) deadline() int64 {
 	if len(q.arrivals) == 0 {
-		return math.MaxInt64
+		return machine.Never
 	}
 	return q.arrivals[0].at
 }

@@ -1,6 +1,6 @@
 package log
 
-import "math"
+import "grapevine/protocols/machine"
 
 // flushing is what makes Durable move.
 type flushing struct {
@@ -14,11 +14,11 @@ type flushing struct {
 	written []written
 	// And what nobody has asked the disk to sync.
 	unsynced   int64 // offsets from here on
-	unsyncedAt int64 // since when; math.MaxInt64: there is nothing
+	unsyncedAt int64 // since when; machine.Never: there is nothing
 }
 
 func newFlushing(end int64) flushing {
-	return flushing{done: end, unsynced: end, unsyncedAt: math.MaxInt64}
+	return flushing{done: end, unsynced: end, unsyncedAt: machine.Never}
 }
 
 // written says when the disk will have taken all that lies below an offset.
@@ -36,7 +36,7 @@ func (l *Log) Durable(now int64) int64 {
 // time, for it moves nothing.
 func (l *Log) PeekDurable() int64 { return l.flush.done }
 
-// Deadline is when Durable will move next; math.MaxInt64: not before another Append.
+// Deadline is when Durable will move next; machine.Never: not before another Append.
 func (l *Log) Deadline() int64 {
 	switch f := &l.flush; {
 	case f.under:
@@ -44,7 +44,7 @@ func (l *Log) Deadline() int64 {
 	case len(f.written) > 0:
 		return f.written[0].at
 	}
-	return math.MaxInt64
+	return machine.Never
 }
 
 // noteWritten takes note of when the disk will have taken all up to End.
@@ -70,7 +70,7 @@ func (l *Log) noteWritten(now, at int64) {
 func (l *Log) syncWritten(now int64) (at int64) {
 	at, err := l.disk.Sync(now, l.last().file)
 	if err == nil { // otherwise the next Append tries again
-		l.flush.unsynced, l.flush.unsyncedAt = l.end, math.MaxInt64
+		l.flush.unsynced, l.flush.unsyncedAt = l.end, machine.Never
 	}
 	return at
 }

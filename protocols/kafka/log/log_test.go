@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"grapevine/protocols/kafka/batch"
+	"grapevine/protocols/machine"
 	"grapevine/protocols/prototest"
 
 	"github.com/twmb/franz-go/pkg/kerr"
@@ -48,12 +49,12 @@ func TestOneSyncServesAllThatCameMeanwhile(t *testing.T) {
 	if l.Durable(100) != 1 || l.Deadline() != 200 || len(d.pending) != 2 {
 		t.Errorf("durable up to %d, next at %d, %d syncs", l.Durable(100), l.Deadline(), len(d.pending))
 	}
-	if l.Durable(200) != 10 || l.Deadline() != math.MaxInt64 {
+	if l.Durable(200) != 10 || l.Deadline() != machine.Never {
 		t.Errorf("durable up to %d, next at %d", l.Durable(200), l.Deadline())
 	}
 	l.Configure(Config{})
 	l.mustAppend(t, 201, one(1, batch.NoProducer))
-	if l.Durable(201) != 11 || l.Deadline() != math.MaxInt64 {
+	if l.Durable(201) != 11 || l.Deadline() != machine.Never {
 		t.Errorf("with FlushNever durable up to %d", l.Durable(201))
 	}
 	l.Configure(Config{Flush: FlushEach})
@@ -104,13 +105,13 @@ func TestWritesWaitForADiskWithoutCache(t *testing.T) {
 	for now := range int64(3) {
 		l.mustAppend(t, now, one(1, batch.NoProducer))
 	}
-	for _, test := range []struct{ now, durable, deadline int64 }{{99, 0, 100}, {100, 1, 200}, {299, 2, 300}, {300, 3, math.MaxInt64}} {
+	for _, test := range []struct{ now, durable, deadline int64 }{{99, 0, 100}, {100, 1, 200}, {299, 2, 300}, {300, 3, machine.Never}} {
 		if got, next := l.Durable(test.now), l.Deadline(); got != test.durable || next != test.deadline {
 			t.Errorf("at %d durable up to %d, next at %d, expected %d, %d", test.now, got, next, test.durable, test.deadline)
 		}
 	}
 	l.mustAppend(t, 400, one(1, batch.NoProducer))
-	if end, err := l.TruncateTo(410, 1); err != nil || l.Durable(500) != end || l.Deadline() != math.MaxInt64 {
+	if end, err := l.TruncateTo(410, 1); err != nil || l.Durable(500) != end || l.Deadline() != machine.Never {
 		t.Errorf("%v: %d of %d is durable", err, l.Durable(500), end)
 	}
 }

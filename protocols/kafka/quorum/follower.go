@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"grapevine/protocols/kafka/batch"
+	"grapevine/protocols/machine"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
@@ -26,7 +27,7 @@ func (n *Node) wants() bool {
 func (n *Node) fetchAt() int64 {
 	switch {
 	case !n.wants():
-		return never
+		return machine.Never
 	case n.fetch.id == 0 && n.log.Durable(n.now) < n.log.End():
 		return max(n.fetch.due, n.log.Deadline())
 	}

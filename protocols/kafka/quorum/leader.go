@@ -6,6 +6,7 @@ import (
 	"sort"
 
 	"grapevine/protocols/kafka/batch"
+	"grapevine/protocols/machine"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -95,7 +96,7 @@ func (n *Node) Ready() bool {
 // half fetch timeouts after a majority, with itself, was last there.
 func (n *Node) checkAt() int64 {
 	if len(n.peers) == 0 {
-		return never
+		return machine.Never
 	}
 	var times []int64
 	for i := range n.lead.replicas {
@@ -130,7 +131,7 @@ func (n *Node) Resign(now int64) {
 
 // waitingUntil is when the next fetch has waited long enough.
 func (l *leading) waitingUntil() int64 {
-	at := int64(never)
+	at := machine.Never
 	for i := range l.replicas {
 		if r := &l.replicas[i]; r.waits {
 			at = min(at, r.until)

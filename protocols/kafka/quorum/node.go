@@ -1,11 +1,11 @@
 package quorum
 
 import (
-	"math"
 	"slices"
 
 	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/log"
+	"grapevine/protocols/machine"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -20,7 +20,6 @@ var TopicID = [16]byte{15: 1}
 const (
 	dir          = Topic + "-0"
 	nobody int32 = -1
-	never        = math.MaxInt64
 
 	maxBatchBytes = 8 << 20 // what is decided at once
 	maxDoublings  = 4       // of the time that a candidate waits
@@ -99,11 +98,11 @@ type Node struct {
 // New starts a Node on a disk. An error is the disk's, or of what is on it.
 func New(now int64, c Config, disk log.Disk) (*Node, error) {
 	c = c.withDefaults()
-	n := &Node{c: c, disk: disk, now: now, renameAt: never, told: Event{Node: nobody}}
+	n := &Node{c: c, disk: disk, now: now, renameAt: machine.Never, told: Event{Node: nobody}}
 	n.voter = slices.Contains(c.Voters, c.Self)
 	for _, id := range c.Voters {
 		if id != c.Self {
-			n.peers = append(n.peers, peer{id: id, due: never})
+			n.peers = append(n.peers, peer{id: id, due: machine.Never})
 		}
 	}
 	if err := n.load(); err != nil {
@@ -156,9 +155,9 @@ func (n *Node) fail(err error) {
 	if n.err == nil {
 		n.err = err
 	}
-	n.held, n.renameAt = nil, never // what was not saved must not be told
+	n.held, n.renameAt = nil, machine.Never // what was not saved must not be told
 	n.become(newEpoch, n.epoch, nobody)
-	n.timer = never
+	n.timer = machine.Never
 }
 
 // Handle takes a request of the quorum's: Vote, BeginQuorumEpoch,
@@ -218,7 +217,7 @@ func (n *Node) advance(now int64) {
 	n.release()
 }
 
-// Deadline returns when Tick is next due; math.MaxInt64: never.
+// Deadline returns when Tick is next due; machine.Never: there is nothing to wait for.
 func (n *Node) Deadline() int64 {
 	at := min(n.timer, n.renameAt, n.fetchAt())
 	if len(n.held) > 0 {
@@ -271,7 +270,7 @@ func (n *Node) become(m move, epoch, leader int32) bool {
 func (n *Node) restartTimer() {
 	switch {
 	case !n.voter && n.state != Follower:
-		n.timer = never
+		n.timer = machine.Never
 	case n.state == Follower:
 		n.timer = n.now + n.c.FetchMicros
 	case n.state != Leader:

@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 	"fmt"
 	"hash/crc32"
+
+	"grapevine/protocols/machine"
 )
 
 // The state file holds what a node must not forget in a crash: its epoch and
@@ -49,7 +51,7 @@ func (n *Node) saved() {
 	if n.renameAt > n.now {
 		return
 	}
-	n.renameAt = never
+	n.renameAt = machine.Never
 	if err := n.disk.Rename(n.now, newStateFile, stateFile); err != nil {
 		n.fail(err)
 	}

@@ -5,6 +5,8 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"grapevine/protocols/machine"
 )
 
 // Behaviour: Vote, BeginQuorumEpoch and EndQuorumEpoch as in KIP-595, with the
@@ -26,7 +28,7 @@ type peer struct {
 	granted, rejected bool
 }
 
-func (p *peer) stop() { *p = peer{id: p.id, due: never} }
+func (p *peer) stop() { *p = peer{id: p.id, due: machine.Never} }
 
 // beginAsking begins to ask all others what the state wants of them.
 func (n *Node) beginAsking() {
@@ -58,7 +60,7 @@ func (n *Node) askPeers() {
 			r = n.endRequest()
 		}
 		if r == nil {
-			p.due = never
+			p.due = machine.Never
 			continue
 		}
 		n.asked++
@@ -111,7 +113,7 @@ func (n *Node) answered(p *peer, response kmsg.Response) {
 		}
 		answer := &r.Topics[0].Partitions[0]
 		p.granted, p.rejected = answer.VoteGranted, !answer.VoteGranted
-		p.due = never
+		p.due = machine.Never
 		if !answer.VoteGranted {
 			// Only a voter that refuses is believed about the leader: one that
 			// grants has lost touch with it, as we have.
@@ -125,7 +127,7 @@ func (n *Node) answered(p *peer, response kmsg.Response) {
 			n.found(answer.LeaderEpoch, answer.LeaderID)
 		}
 	case *kmsg.EndQuorumEpochResponse:
-		p.due = never
+		p.due = machine.Never
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/log"
 	"grapevine/protocols/kafka/wire"
+	"grapevine/protocols/machine"
 	"grapevine/protocols/prototest"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -183,7 +184,7 @@ func (w *world) drain(m *member) {
 	for b, ok := n.Committed(w.Now); ok; b, ok = n.Committed(w.Now) {
 		w.check(m, b)
 	}
-	if at := n.Deadline(); at < never && (m.tick <= w.Now || at < m.tick) {
+	if at := n.Deadline(); at < machine.Never && (m.tick <= w.Now || at < m.tick) {
 		at = max(at, w.Now+1)
 		m.tick = at
 		life := m.life

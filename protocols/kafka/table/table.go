@@ -1,11 +1,11 @@
 package table
 
 import (
-	"math"
 	"slices"
 
 	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/wire"
+	"grapevine/protocols/machine"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -79,7 +79,7 @@ type conn struct {
 // reply is what is said when the disk is done.
 type reply struct {
 	bytes []byte
-	at    int64 // math.MaxInt64: when a sync is done that has not begun
+	at    int64 // machine.Never: when a sync is done that has not begun
 }
 
 // New makes the file, or what of it a crash has taken. The error is the disk's.
@@ -240,7 +240,7 @@ func (t *Table) produce(q *kmsg.ProduceRequest) (kmsg.Response, int64) {
 	}
 	if t.config.FlushEach {
 		t.unsafe = true
-		at = math.MaxInt64
+		at = machine.Never
 	}
 	return answer, at
 }
@@ -308,9 +308,9 @@ func (t *Table) flush() {
 	}
 }
 
-// Deadline is when Tick has something to do; math.MaxInt64: never.
+// Deadline is when Tick has something to do; machine.Never: there is nothing to wait for.
 func (t *Table) Deadline() int64 {
-	at := int64(math.MaxInt64)
+	at := machine.Never
 	if t.under {
 		at = t.at
 	}

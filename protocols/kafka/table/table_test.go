@@ -3,12 +3,12 @@ package table
 import (
 	"bytes"
 	"fmt"
-	"math"
 	"strconv"
 	"testing"
 
 	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/wire"
+	"grapevine/protocols/machine"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -115,7 +115,7 @@ func TestRowsAndAcknowledgements(t *testing.T) {
 			t.Errorf("%s is not in row %d", v, row)
 		}
 	}
-	if table.Count() != 3 || len(table.Recent()) != 3 || table.Deadline() != math.MaxInt64 || len(d.b) != 64*8 {
+	if table.Count() != 3 || len(table.Recent()) != 3 || table.Deadline() != machine.Never || len(d.b) != 64*8 {
 		t.Errorf("%d rows, %v, next at %d, %d bytes", table.Count(), table.Recent(), table.Deadline(), len(d.b))
 	}
 }

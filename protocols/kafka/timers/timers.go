@@ -1,6 +1,6 @@
 package timers
 
-import "math"
+import "grapevine/protocols/machine"
 
 // A Timer is a deadline of Of. It belongs to one Heap at a time. Keep it inside
 // of what it times; the zero Timer (with Of) is not set.
@@ -23,10 +23,10 @@ type Heap[T any] struct {
 	turns  uint64
 }
 
-// Deadline returns when the first timer is due; math.MaxInt64: none is set.
+// Deadline returns when the first timer is due; machine.Never: none is set.
 func (h *Heap[T]) Deadline() int64 {
 	if len(h.timers) == 0 {
-		return math.MaxInt64
+		return machine.Never
 	}
 	return h.timers[0].at
 }

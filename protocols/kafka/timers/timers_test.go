@@ -1,9 +1,10 @@
 package timers
 
 import (
-	"math"
 	"math/rand/v2"
 	"testing"
+
+	"grapevine/protocols/machine"
 )
 
 // twin keeps the same timers in a slice and looks through all of it.
@@ -58,7 +59,7 @@ func TestHeapAgreesWithLookingThroughAll(t *testing.T) {
 					w.turn[want] = 0
 				}
 			}
-			want := int64(math.MaxInt64)
+			want := machine.Never
 			if first := w.first(); first >= 0 {
 				want = w.at[first]
 			}

@@ -72,7 +72,7 @@ func (c *Coordinator) Appended(now int64, id uint64, err *kerr.Error) {
 	c.outbox.Appended(now, id, clientError(err))
 }
 
-// Deadline returns when Tick is due next; math.MaxInt64: never.
+// Deadline returns when Tick is due next; machine.Never: there is nothing to wait for.
 func (c *Coordinator) Deadline() int64 { return c.timers.Deadline() }
 
 // Tick does what is due: timeouts, retries, expiry. It costs nothing when nothing is due.

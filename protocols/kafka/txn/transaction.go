@@ -8,6 +8,7 @@ import (
 
 	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/timers"
+	"grapevine/protocols/machine"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -123,14 +124,14 @@ func parse(b []byte) (facts, bool) {
 
 // arm sets the timer for the state that the transaction is in.
 func (c *Coordinator) arm(now int64, t *transaction) {
-	at := int64(math.MaxInt64) // Prepare...: what failed sets it
+	at := machine.Never // Prepare...: what failed sets it
 	switch moves := &moves[t.state]; {
 	case t.state == Ongoing:
 		at = c.when(now, t.started, int64(t.timeoutMillis)*1000)
 	case moves[unused] != never:
 		at = c.when(now, t.updated, c.config.RetainMicros)
 	}
-	if at != math.MaxInt64 {
+	if at != machine.Never {
 		c.timers.Set(&t.timer, at)
 	}
 }

@@ -1,11 +1,11 @@
 package raft
 
 import (
-	"math"
 	"slices"
 	"strings"
 	"testing"
 
+	"grapevine/protocols/machine"
 	"grapevine/protocols/prototest"
 )
 
@@ -140,7 +140,7 @@ func (g *group) drain(i int) {
 			g.decided(i, e)
 		}
 	}
-	if at := m.Deadline(); at != math.MaxInt64 && at != m.wakeAt {
+	if at := m.Deadline(); at != machine.Never && at != m.wakeAt {
 		m.wakeAt = at
 		g.at(at, i, func() { m.Tick(g.agenda.Now) })
 	}

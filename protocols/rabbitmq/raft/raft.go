@@ -2,8 +2,9 @@ package raft
 
 import (
 	"cmp"
-	"math"
 	"slices"
+
+	"grapevine/protocols/machine"
 )
 
 // Role is what a member does.
@@ -140,10 +141,10 @@ func (n *Node) patience(limit int64) int64 {
 	return micros << doublings
 }
 
-// Deadline is when Tick is to be called; math.MaxInt64: there is nothing to wait for.
+// Deadline is when Tick is to be called; machine.Never: there is nothing to wait for.
 func (n *Node) Deadline() int64 {
 	if n.role == Leader || n.role == Follower && n.leader >= 0 {
-		return math.MaxInt64
+		return machine.Never
 	}
 	return n.at
 }

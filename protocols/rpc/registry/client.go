@@ -3,6 +3,8 @@ package registry
 import (
 	"cmp"
 	"slices"
+
+	"grapevine/protocols/machine"
 )
 
 // ClientConfig says how a client keeps its lists; zeros are the defaults.
@@ -82,7 +84,7 @@ func (c *Client) Follow(now int64, service string) error {
 	}
 	i, found := c.find(service)
 	if !found {
-		c.follows = slices.Insert(c.follows, i, follow{service: service, silence: Never})
+		c.follows = slices.Insert(c.follows, i, follow{service: service, silence: machine.Never})
 		c.requests.room += rememberedRequests
 		c.ask(now, &c.follows[i])
 	}
@@ -114,7 +116,7 @@ func (c *Client) Output() []byte {
 
 // Deadline is when Tick is due.
 func (c *Client) Deadline() int64 {
-	next := Never
+	next := machine.Never
 	for i := range c.follows {
 		next = min(next, c.follows[i].due, c.follows[i].silence)
 	}
@@ -126,7 +128,7 @@ func (c *Client) Tick(now int64) {
 	for i := range c.follows {
 		f := &c.follows[i]
 		if f.silence <= now {
-			f.silence = Never
+			f.silence = machine.Never
 			c.step(f, silent, 0)
 		}
 		if f.due <= now {

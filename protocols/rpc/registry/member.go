@@ -1,5 +1,7 @@
 package registry
 
+import "grapevine/protocols/machine"
+
 // MemberConfig says how an instance keeps itself listed.
 type MemberConfig struct {
 	Service  string
@@ -44,7 +46,7 @@ func NewMember(config MemberConfig) *Member {
 	}
 	// The answer to any heartbeat of the last lease may still renew it.
 	room := max(rememberedRequests, config.LeaseMicros/config.BeatMicros+1)
-	return &Member{config: config, requests: requests{room: room}, due: Never, until: Never}
+	return &Member{config: config, requests: requests{room: room}, due: machine.Never, until: machine.Never}
 }
 
 // Open asks to be listed.
@@ -74,7 +76,7 @@ func (m *Member) Deadline() int64 { return min(m.due, m.until) }
 // Tick sends what is due, and notices the end of the lease.
 func (m *Member) Tick(now int64) {
 	if m.until <= now {
-		m.until = Never
+		m.until = machine.Never
 		m.step(now, outlast)
 	}
 	if m.due <= now {
@@ -95,7 +97,7 @@ func (m *Member) Receive(now int64, b []byte) error {
 		// The lease lasts from when the registry got the question: from when it
 		// was asked is on the safe side.
 		if at, ok := m.asked(a.Request); ok {
-			overtaken := m.until != Never && at+a.Lease < m.until // by the answer to a later heartbeat
+			overtaken := m.until != machine.Never && at+a.Lease < m.until // by the answer to a later heartbeat
 			if m.standing != Leaving && m.standing != Gone && !overtaken {
 				m.until = at + a.Lease
 			}
@@ -134,7 +136,7 @@ func (m *Member) step(now int64, input standingInput) {
 	}
 	switch next {
 	case Asking:
-		m.until = Never
+		m.until = machine.Never
 		m.send(now)
 	case Leaving:
 		m.send(now)
@@ -143,7 +145,7 @@ func (m *Member) step(now int64, input standingInput) {
 			m.due = now + m.config.BeatMicros
 		}
 	case Gone:
-		m.due, m.until = Never, Never
+		m.due, m.until = machine.Never, machine.Never
 	}
 }
 
@@ -162,7 +164,7 @@ func (m *Member) send(now int64) {
 	case Leaving:
 		message = aboutMessage{Type: Deregister, Request: request, Service: c.Service, ID: c.Instance.ID, Life: c.Instance.Life}
 		m.due = now + c.RetryMicros
-		if m.until == Never { // the registration under way may still be granted
+		if m.until == machine.Never { // the registration under way may still be granted
 			m.until = now + c.LeaseMicros
 		}
 	default:

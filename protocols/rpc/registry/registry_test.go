@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"grapevine/protocols/machine"
 )
 
 const (
@@ -151,7 +153,7 @@ func (w *world) until(t int64) {
 }
 
 func (w *world) deadline() int64 {
-	due := Never
+	due := machine.Never
 	if w.server != nil {
 		due = w.server.Deadline()
 	}

@@ -3,12 +3,13 @@ package registry
 import (
 	"bytes"
 	"cmp"
-	"math"
 	"slices"
+
+	"grapevine/protocols/machine"
 )
 
-// Never is the Deadline of a machine that waits for nothing.
-const Never int64 = math.MaxInt64
+// Never is machine.Never, the Deadline of a machine that waits for nothing.
+const Never = machine.Never
 
 // MaxLeaseMicros is the longest lease there can be: a day.
 const MaxLeaseMicros = 24 * 3600 * 1_000_000
@@ -156,7 +157,7 @@ func (s *Server) Forget(peer Peer) {
 
 // Deadline is when Tick is due.
 func (s *Server) Deadline() int64 {
-	next := Never
+	next := machine.Never
 	for i := range s.services {
 		for j := range s.services[i].entries {
 			next = min(next, s.services[i].entries[j].Until)
