@@ -66,4 +66,7 @@
 //     so can a topic or a large prefetch where a destination has a memoryLimit of its own.
 //   - A topic's message takes up room until it is acknowledged; for subscribers that are
 //     not durable, ActiveMQ counts it only until it is sent.
+//
+// A broker that starts serves before its new journal is synced. If it crashes in that
+// time, its next life may give out the same message IDs again.
 package activemq

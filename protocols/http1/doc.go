@@ -10,4 +10,5 @@
 // Left out, and refused: folded lines, lines without a carriage return, bodies that
 // are coded otherwise than in chunks, or whose length is said twice. A proxy that reads
 // them otherwise could be made to see other messages than we see.
+// Responses with a status below 200 are refused too.
 package http1

@@ -29,4 +29,5 @@
 // Left out: the warm-up, by which a provider that has just started gets fewer calls. And a call
 // for which no provider is known fails like any other, so Failsafe and Failback pass over it;
 // Dubbo throws "No provider available" before a strategy has its say (DynamicDirectory.doList).
+// Failback avoids all providers that a call has asked; Dubbo avoids only the last.
 package cluster

@@ -30,4 +30,7 @@
 // messages is lost. That client goes on with version 1.4 until the next change,
 // 1.6, or the next renewal of its watch shows it that something is missing;
 // it asks, and is told the whole list.
+//
+// A Client remembers its last questions, 16 for each service that it follows, and
+// ignores answers to older ones.
 package registry
