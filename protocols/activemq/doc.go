@@ -68,5 +68,6 @@
 //     not durable, ActiveMQ counts it only until it is sent.
 //
 // A broker that starts serves before its new journal is synced. If it crashes in that
-// time, its next life may give out the same message IDs again.
+// time, its next life may give out the same message IDs again. To rule that out, put the
+// time of the start into Config.Name, as the bridge does.
 package activemq
