@@ -43,7 +43,7 @@ type cover struct {
 func newCarrier(c Config, isClient bool) carrier {
 	switch {
 	case c.Transport == Framed:
-		return &framed{protocol: c.Protocol, maxBytes: c.MaxMessageBytes, finder: wire.NewFinder(c.Protocol, c.MaxMessageBytes)}
+		return newFramed(c.Protocol, c.MaxMessageBytes)
 	case c.Transport == Header:
 		return newHeadered(c)
 	case c.Transport == HTTP && isClient:

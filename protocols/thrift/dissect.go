@@ -30,6 +30,9 @@ type Dissector struct {
 // connection looks at its end, and it may have carried megabytes.
 func (d Dissector) Dissect(said []byte, fromClient bool) []field.Field {
 	s := dissection{Dissector: d, said: said, end: len(said)}
+	if d.Transport == Framed {
+		s.frames = newFramed(d.Protocol, defaultMaxMessageBytes)
+	}
 	var top []field.Field
 	for s.at < len(said) {
 		f := field.Field{Name: "message", Offset: s.at}
@@ -56,6 +59,7 @@ type dissection struct {
 	protocol wire.Protocol
 	short    bool // there would be more
 	fault    string
+	frames   *framed // finds the framed transport's messages; nil: each frame is taken for one
 }
 
 // leaf shows the next n bytes, if there are any.
@@ -93,6 +97,10 @@ func (s *dissection) rest(to *[]field.Field) {
 
 // message shows one, with what its transport puts around it.
 func (s *dissection) message(f *field.Field, fromClient bool) {
+	if s.frames != nil {
+		s.framedMessage(f, fromClient)
+		return
+	}
 	to := &f.Children
 	if s.Transport == Buffered || s.Transport == Header && s.isMessage() {
 		s.body(f, fromClient)
@@ -116,6 +124,40 @@ func (s *dissection) message(f *field.Field, fromClient bool) {
 		s.body(f, fromClient)
 	}
 	s.rest(to)
+}
+
+// framedMessage shows the next message that the receiver finds in the frames. One that is
+// spread over several is shown without its fields.
+func (s *dissection) framedMessage(f *field.Field, fromClient bool) {
+	to, left := &f.Children, s.frames.left
+	m, err := s.frames.next(s.said[s.at:])
+	end := len(s.said)
+	if m.bytes > 0 {
+		end = s.at + m.bytes
+	}
+	if err != nil { // the receiver gives up here, but later frames may still be readable
+		s.frames = nil
+	}
+	for isFirst := true; s.at < end; isFirst = false {
+		if s.end = end; !isFirst || left == 0 {
+			n, ok := s.number(to, "frame length", frameHead)
+			if !ok {
+				break
+			}
+			left = int(n)
+		}
+		s.within(left)
+		s.end = min(s.end, end)
+		inOneFrame := isFirst && s.end == end && len(m.message) <= end-s.at
+		if s.at < s.end && (inOneFrame || err != nil) {
+			s.body(f, fromClient)
+			s.rest(to)
+			return
+		}
+		s.leaf(to, "part of a message", "", s.end-s.at)
+	}
+	s.rest(to)
+	title(f, wire.NewReader(s.protocol, m.message))
 }
 
 // isMessage says whether a message without a header begins here, as the header

@@ -21,9 +21,7 @@ type values struct {
 // body shows a message without what is around it.
 func (s *dissection) body(f *field.Field, fromClient bool) {
 	v := values{s, wire.NewReader(s.protocol, s.said[s.at:s.end]), s.at}
-	m := v.r.Message()
-	if v.r.Err() == nil {
-		f.Name, f.Value = m.Name, fmt.Sprintf("%v %d", m.Type, m.Seq)
+	if m := title(f, v.r); v.r.Err() == nil {
 		v.begin(&f.Children, m)
 		v.fields(&f.Children, s.about(m, fromClient), 0)
 		v.r.End()
@@ -38,6 +36,15 @@ func (s *dissection) body(f *field.Field, fromClient bool) {
 	case err != nil:
 		s.short = true
 	}
+}
+
+// title reads a message's beginning and, if it can be read, names f after it.
+func title(f *field.Field, r wire.Reader) wire.Message {
+	m := r.Message()
+	if r.Err() == nil {
+		f.Name, f.Value = m.Name, fmt.Sprintf("%v %d", m.Type, m.Seq)
+	}
+	return m
 }
 
 // about returns what is known of a message's struct.

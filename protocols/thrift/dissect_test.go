@@ -1,6 +1,8 @@
 package thrift
 
 import (
+	"bytes"
+	"encoding/binary"
 	"fmt"
 	"strings"
 	"testing"
@@ -152,6 +154,37 @@ func TestDissectNegativeSequenceID(t *testing.T) {
 		tree(&b, Dissector{Protocol: wire.Compact}.Dissect(w.Bytes(), true), w.Bytes(), 0)
 		if got := b.String(); !strings.Contains(got, "sequence ID: -7") || !strings.Contains(got, `name: sum | "sum"`) {
 			t.Errorf("expected the ID and the name, got\n%s", got)
+		}
+	}
+}
+
+// A frame may hold several messages, or a part of one.
+func TestDissectFrames(t *testing.T) {
+	for p := range wire.Protocol(4) {
+		c := NewClient(Config{Protocol: p, Transport: Buffered})
+		c.Call(0, "Orders:place", order{}, Options{})
+		call := c.Output()
+		calls := bytes.Repeat(call, 3)
+		d := Dissector{Protocol: p, Transport: Framed, Describe: described}
+		for cut := 1; cut < len(calls); cut++ {
+			var said []byte
+			for _, part := range [][]byte{calls[:cut], calls[cut:]} {
+				said = append(binary.BigEndian.AppendUint32(said, uint32(len(part))), part...)
+			}
+			whole := 2
+			if cut%len(call) == 0 {
+				whole = 3
+			}
+			top := d.Dissect(said, true)
+			var b strings.Builder
+			tree(&b, top, said, 0)
+			if got := b.String(); len(top) != 3 || strings.Count(got, "Orders:place: call 1\n") != 3 ||
+				strings.Count(got, "    customer: tea") != whole || strings.Contains(got, "not understood") {
+				t.Fatalf("%v, cut at %d: expected 3 calls, %d with their fields:\n%s", p, cut, whole, got)
+			}
+			for _, n := range []int{cut, cut + frameHead, cut + frameHead + 2, len(said) - 1, len(said)} {
+				covered(t, d.Dissect(said[:n], true), said[:n])
+			}
 		}
 	}
 }

@@ -23,6 +23,10 @@ type framed struct {
 
 const frameHead = 4
 
+func newFramed(p wire.Protocol, maxBytes int) *framed {
+	return &framed{protocol: p, maxBytes: maxBytes, finder: wire.NewFinder(p, maxBytes)}
+}
+
 func (f *framed) next(b []byte) (found, error) {
 	for {
 		part, err := f.nextPart(b)
