@@ -12,7 +12,7 @@ import (
 // overwrites finds the first lost update: a node reads a value from a service, another node
 // changes it there, and the first one writes what it has made of the old value.
 type overwrites struct {
-	keys  map[string]*versions // only looked up
+	keys  map[string]*versions // by service and by the key in its one spelling; only looked up
 	all   []*versions
 	first lab.Text
 	lost  []int // the number of the request that first names; nil: none yet
@@ -73,10 +73,13 @@ func (o *overwrites) hear(s *service, now sim.Time, from string, body, answer []
 	if json.Unmarshal(body, &asked) != nil || json.Unmarshal(answer, &got) != nil || got.Type == "error" {
 		return
 	}
-	v := o.keys[string(asked.Key)]
+	id := strconv.Itoa(slices.Index(w.services, s)) + " " + string(oneSpelling(asked.Key))
+	asked.Value, asked.From, asked.To = oneSpelling(asked.Value), oneSpelling(asked.From), oneSpelling(asked.To)
+	got.Value = oneSpelling(got.Value)
+	v := o.keys[id]
 	if v == nil {
 		v = &versions{key: string(asked.Key), seen: map[string]int{}, read: map[string]sim.Time{}, older: map[string]sim.Time{}}
-		o.keys[string(asked.Key)], o.all = v, append(o.all, v)
+		o.keys[id], o.all = v, append(o.all, v)
 	}
 	last := len(v.values) - 1
 	if asked.Type == "cas" && slices.Equal(asked.From, asked.To) { // it only asks whether that is so

@@ -75,3 +75,35 @@ on("read", async () => {
 		t.Error("no run has a wrong sum")
 	}
 }
+
+// A service knows a key or a value in any spelling, and so does the search for the lost update.
+func TestLostUnderAnotherSpelling(t *testing.T) {
+	for _, c := range []struct {
+		key, again string
+		lost       []int
+	}{
+		{`{"a":1,"b":2}`, `{"b":2,"a":1}`, []int{2}},
+		{`"sum"`, `"\u0073um"`, []int{2}},
+		{`[1,2]`, `[1, 2]`, []int{2}},
+		{`1`, `"1"`, nil},
+		{`"\ud800"`, `"\ud801"`, nil},
+	} {
+		w, err := newWorld(plan{nodes: 2, clients: 1, services: []string{linKV}}, &counter{}, 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, o := w.services[0], &overwrites{keys: map[string]*versions{}}
+		ask := func(from, key, rest string) {
+			body := []byte(`{"key":` + key + `,` + rest + `}`)
+			o.hear(s, 0, from, body, s.machine.Answer(from, body, nil))
+		}
+		ask("n0", c.key, `"type":"write","value":{"n":1,"m":0}`)
+		ask("n1", c.again, `"type":"cas","from":{"m":0,"n":1},"to":{"n":1,"m":0}`) // a read
+		ask("n0", c.key, `"type":"write","value":{"n":2,"m":0}`)
+		o.all[0].by = []*op{{number: 1}, {number: 2}}
+		ask("n1", c.again, `"type":"write","value":{"n":1,"m":3}`)
+		if !slices.Equal(o.lost, c.lost) {
+			t.Errorf("%s and %s: lost %v, expected %v", c.key, c.again, o.lost, c.lost)
+		}
+	}
+}
