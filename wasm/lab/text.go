@@ -69,6 +69,8 @@ func Plural(n int, one, many string) string {
 }
 
 // IfOne is the text with other English words where the number that it tells is 1.
+//
+// Deprecated: choose the English words with Plural.
 func (t Text) IfOne(n int, en string) Text {
 	if n == 1 {
 		t.En = en

@@ -148,10 +148,7 @@ func (w *world) misanswered() (twice, refused, missing []int) {
 
 // sayOf says what was done to one message, or to several.
 func sayOf(numbers []int, en, zh string) lab.Text {
-	names, was := lab.Numbers(numbers), " was "
-	if len(numbers) > 1 {
-		was = " were "
-	}
+	names, was := lab.Numbers(numbers), lab.Plural(len(numbers), " was ", " were ")
 	return lab.Text{En: names + was + en, Zh: names + " " + zh}
 }
 
@@ -171,7 +168,7 @@ func (w *world) checkAnswered() lab.Check {
 			case len(missing) > 0:
 				return sayOf(missing, "worked on, and the broker has no answer", "处理完了，代理那里却没有应答")
 			}
-			return lab.Say("%d messages were answered, each once", "%d 条消息，每条恰好应答一次", w.done()).
-				IfOne(w.done(), "one message was answered, once")
+			return lab.Say(lab.Plural(w.done(), "%d message was answered, once", "%d messages were answered, each once"),
+				"%d 条消息，每条恰好应答一次", w.done())
 		}}
 }

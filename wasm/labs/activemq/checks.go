@@ -105,16 +105,16 @@ func (w *world) given() []int {
 // ended says what became of the messages of a run that has lost none.
 func (w *world) ended() lab.Text {
 	done := w.done()
-	text := lab.Say("all %d messages were worked on", "%d 条消息全部处理完", done).
-		IfOne(done, "the one message was worked on")
+	text := lab.Say(lab.Plural(done, "%d message was worked on", "all %d messages were worked on"),
+		"%d 条消息全部处理完", done)
 	switch {
 	case len(w.All) == 0:
 		text = lab.Text{En: "no message was sent", Zh: "没有发出任何消息"}
 	case done < len(w.All):
 		text = lab.Say("%d of %d messages were worked on", "%[2]d 条消息处理了 %[1]d 条", done, len(w.All))
 	case w.plan.subscribers > 0:
-		text = lab.Say("every subscriber got all %d messages", "每个订阅者都收到全部 %d 条消息", done).
-			IfOne(done, "every subscriber got the one message")
+		text = lab.Say(lab.Plural(done, "every subscriber got %d message", "every subscriber got all %d messages"),
+			"每个订阅者都收到全部 %d 条消息", done)
 	}
 	text = and(text, w.count(w.isBuried), ", %d went to the dead letter queue", "，%d 条进了死信队列")
 	text = and(text, w.count(func(b *became) bool { return b.refused }), ", the broker refused %d", "，%d 条被拒绝")
@@ -172,8 +172,8 @@ func (w *world) checkOnce() lab.Check {
 			case len(w.lost()) > 0:
 				return and(lab.Text{En: "no message of the queue was worked on twice", Zh: "队列里没有消息被处理两次"}, len(w.keptAt(false)), "; the queue still has %d for a consumer", "；还有 %d 条在等消费者")
 			}
-			return lab.Say("one consumer finished each of the queue's %d messages, the topic gave every subscriber a copy", "%d 条消息，队列里的每条只由一个消费者处理完，主题给每个订阅者都发了一份", w.done()).
-				IfOne(w.done(), "one consumer finished the queue's message, the topic gave every subscriber a copy")
+			return lab.Say(lab.Plural(w.done(), "one consumer finished the queue's %d message, the topic gave every subscriber a copy", "one consumer finished each of the queue's %d messages, the topic gave every subscriber a copy"),
+				"%d 条消息，队列里的每条只由一个消费者处理完，主题给每个订阅者都发了一份", w.done())
 		}}
 }
 

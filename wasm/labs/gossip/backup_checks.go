@@ -28,8 +28,8 @@ func (b *backupRole) checks(net *sim.Network) []lab.Check {
 				if apart := b.apart(); len(apart) > 0 {
 					return sayDiffer(len(apart), b.living, some(apart))
 				}
-				return lab.Say("all %d nodes have the same", "%d 个节点的数据完全相同", b.living).
-					IfOne(b.living, "only one node is left")
+				return lab.Say(lab.Plural(b.living, "only %d node is left", "all %d nodes have the same"),
+					"%d 个节点的数据完全相同", b.living)
 			}},
 		{Name: "stays-deleted", Kind: lab.Finally,
 			Claim: lab.Text{En: "In the end no node that is up has what was deleted.", Zh: "最后，存活的节点上都没有已删除的数据。"},

@@ -42,8 +42,8 @@ func (r *replicas) checkEqual(net *sim.Network) lab.Check {
 						up, sayVersion("%s, version %v", "%s 的版本 %v", keyName(key), v))
 				}
 			}
-			return lab.Say("all %d nodes hold the same", "%d 个节点的数据完全相同", up).
-				IfOne(up, "only one node is left")
+			return lab.Say(lab.Plural(up, "only %d node is left", "all %d nodes hold the same"),
+				"%d 个节点的数据完全相同", up)
 		},
 	}
 }

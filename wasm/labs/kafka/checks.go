@@ -137,8 +137,8 @@ func (w *cluster) checkACopyEach() lab.Check {
 				return lab.Text{En: "no record was acknowledged", Zh: "没有记录得到确认"}
 			}
 			if len(en) == 0 {
-				return lab.Say("subscribers: %d; each has worked on all %d records", "%d 个订阅者，每个都处理了全部 %d 条记录", len(w.history.Groups), w.history.Acked).
-					IfOne(w.history.Acked, "each subscriber has worked on the one record")
+				return lab.Say(lab.Plural(w.history.Acked, "subscribers: %d; each has worked on %d record", "subscribers: %d; each has worked on all %d records"),
+					"%d 个订阅者，每个都处理了全部 %d 条记录", len(w.history.Groups), w.history.Acked)
 			}
 			return lab.Text{En: strings.Join(en, "; "), Zh: strings.Join(zh, "；")}
 		}}

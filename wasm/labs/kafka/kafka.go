@@ -143,8 +143,8 @@ func buildKafka(v lab.Values, seed uint64) (*lab.World, error) {
 	if groups > 1 { // each rises as high as the others: here the first and the last
 		world.Curves = append(world.Curves[:2], w.readBy(w.groupName(0), lab.Blue), w.readBy(w.groupName(consumers-1), lab.Pink))
 		world.Checks[0] = w.whenAllRead(world.Checks[0], func() lab.Text {
-			return lab.Say("each of the %d groups has worked on all %d records, those of a partition in their order", "%d 个消费者组各自都处理了全部 %d 条记录，分区之内顺序不变", groups, w.history.Acked).
-				IfOne(w.history.Acked, "each group has worked on the one record")
+			return lab.Say(lab.Plural(w.history.Acked, "each of the %d groups has worked on %d record", "each of the %d groups has worked on all %d records, those of a partition in their order"),
+				"%d 个消费者组各自都处理了全部 %d 条记录，分区之内顺序不变", groups, w.history.Acked)
 		})
 	}
 	return world, nil

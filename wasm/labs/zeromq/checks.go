@@ -34,8 +34,8 @@ func (w *world) checks() []lab.Check {
 				case w.Acked < len(w.All):
 					return lab.Say("sockets took %d of %d messages, and all of those were read", "%[2]d 条消息里，套接字收下了 %[1]d 条，这些都读到了", w.Acked, len(w.All))
 				}
-				return lab.Say("all %d messages were read", "%d 条消息全部读到", w.Acked).
-					IfOne(w.Acked, "the one message was read")
+				return lab.Say(lab.Plural(w.Acked, "%d message was read", "all %d messages were read"),
+					"%d 条消息全部读到", w.Acked)
 			}},
 		{Name: "exits", Kind: lab.Finally,
 			Claim: lab.Text{En: "Every sender that has not crashed sends all it has, and exits.", Zh: "没有崩溃的发送方，都能发完消息并退出。"},
