@@ -41,6 +41,9 @@ func Per[T ~int | ~int64 | ~float64](a, b T) float64 {
 	return float64(a) / float64(b)
 }
 
+// Share is part / whole. A share of nothing is not measured.
+func Share[T ~int | ~int64](part, whole T) float64 { return float64(part) / Measured(whole) }
+
 // MeanAndWorst are two values for n times, given their sum and the longest. Of no times, neither is measured.
 func MeanAndWorst(n int, sum, longest sim.Time) (mean, worst float64) {
 	if n <= 0 {

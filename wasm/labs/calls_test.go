@@ -25,7 +25,7 @@ func wantTold(t *testing.T, cases [][2]string) {
 		for _, m := range p.World.Metrics() {
 			told = append(told, fmt.Sprint(m.Name, "=", m.Value))
 		}
-		for number := 1; number <= 5; number++ {
+		for number := 1; number <= 5 && p.World.Trace != nil; number++ {
 			told = append(told, fmt.Sprintf("#%d %s", number, p.World.Trace(number).Fate.En))
 		}
 		if !slices.Contains(told, c[1]) {

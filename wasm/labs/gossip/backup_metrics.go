@@ -21,7 +21,7 @@ func (b *backupRole) metrics(net *sim.Network) []lab.Metric {
 	}
 	mean, longest := lab.MeanAndWorst(reached, sum, last)
 	return []lab.Metric{
-		{Name: "residue", Label: lab.Text{En: "nodes that are not up to date", Zh: "数据不是最新的节点比例"}, Value: lab.Per(b.living-b.right, b.living), Unit: "ratio"},
+		{Name: "residue", Label: lab.Text{En: "nodes that are not up to date", Zh: "数据不是最新的节点比例"}, Value: lab.Share(b.living-b.right, b.living), Unit: "ratio"},
 		{Name: "traffic", Label: lab.Text{En: "values and certificates sent per node", Zh: "平均每个节点发送的数据和证书数"}, Value: lab.Per(int(b.entries), b.nodes)},
 		{Name: "t_avg", Label: meanCatchUp, Value: mean, Unit: "us"},
 		{Name: "t_last", Label: longestCatchUp, Value: longest, Unit: "us"},

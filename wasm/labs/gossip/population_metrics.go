@@ -12,7 +12,7 @@ func (t *tally) metrics(net *sim.Network) []lab.Metric {
 		unit = "cycles"
 	}
 	return []lab.Metric{
-		{Name: "residue", Label: lab.Text{En: "never heard", Zh: "未听说的比例"}, Value: lab.Per(t.living-t.knowing, t.living), Unit: "ratio"},
+		{Name: "residue", Label: lab.Text{En: "never heard", Zh: "未听说的比例"}, Value: lab.Share(t.living-t.knowing, t.living), Unit: "ratio"},
 		{Name: "traffic", Label: lab.Text{En: "updates sent per node", Zh: "平均每个节点发送的更新数"}, Value: lab.Per(t.updates, int64(net.Nodes()))},
 		{Name: "t_avg", Label: lab.Text{En: "heard, on average, after", Zh: "平均听说时刻"}, Value: ifAny(t.heard, lab.Per(t.timeSum, t.heard)), Unit: unit},
 		{Name: "t_last", Label: lab.Text{En: "the last one heard after", Zh: "最后一个听说的时刻"}, Value: ifAny(t.heard, float64(t.unit(t.last))), Unit: unit},

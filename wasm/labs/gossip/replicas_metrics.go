@@ -27,7 +27,7 @@ func (r *replicas) metrics(net *sim.Network) []lab.Metric {
 	mean, longest := lab.MeanAndWorst(reached, sum, last)
 	n := float64(r.config.nodes)
 	return []lab.Metric{
-		{Name: "residue", Label: lab.Text{En: "nodes that lack something", Zh: "尚缺数据的节点比例"}, Value: lab.Per(r.living-r.current, r.living), Unit: "ratio"},
+		{Name: "residue", Label: lab.Text{En: "nodes that lack something", Zh: "尚缺数据的节点比例"}, Value: lab.Share(r.living-r.current, r.living), Unit: "ratio"},
 		{Name: "traffic", Label: lab.Text{En: "entries sent per node", Zh: "每节点发送的条目数"}, Value: float64(r.entriesSent) / n},
 		{Name: "t_avg", Label: meanCatchUp, Value: mean / scale, Unit: unit},
 		{Name: "t_last", Label: longestCatchUp, Value: longest / scale, Unit: unit},

@@ -39,7 +39,7 @@ func (w *ioWorld) metrics() []lab.Metric {
 		metric("threads", "threads, at most", "线程数最多时", float64(t.threadsMax), "")
 		metric("memory", "memory, at most", "内存最多用到", float64(t.memoryMax), "bytes")
 		metric("switches", "switches", "线程切换次数", float64(costs.switches), "")
-		metric("overhead", "CPU time lost in switches", "切换占用的 CPU 时间", lab.Per(costs.switched, costs.switched+costs.worked), "ratio")
+		metric("overhead", "CPU time lost in switches", "切换占用的 CPU 时间", lab.Share(costs.switched, costs.switched+costs.worked), "ratio")
 	}
 	return out
 }

@@ -20,7 +20,7 @@ func (w *registryWorld) metrics() []lab.Metric {
 		{Name: "t_oldest", Label: lab.Text{En: "the oldest list in use", Zh: "用过的最旧列表"}, Value: float64(t.oldest), Unit: "us"},
 		{Name: "t_call", Label: lab.Text{En: "a call takes, on average", Zh: "一次调用平均用时"}, Value: mean, Unit: "us"},
 		{Name: "t_worst", Label: lab.Text{En: "the slowest call took", Zh: "最慢的一次用时"}, Value: worst, Unit: "us"},
-		{Name: "busiest", Label: lab.Text{En: "the busiest server's share", Zh: "最忙服务器的份额"}, Value: lab.Per(slices.Max(t.byServer), t.answered), Unit: "ratio"},
+		{Name: "busiest", Label: lab.Text{En: "the busiest server's share", Zh: "最忙服务器的份额"}, Value: lab.Share(slices.Max(t.byServer), t.answered), Unit: "ratio"},
 		{Name: "moved", Label: lab.Text{En: "users that changed servers at once", Zh: "一次变更中换了服务器的用户"}, Value: float64(t.movedMost)},
 		{Name: "asks", Label: lab.Text{En: "messages to and from the registry", Zh: "与注册中心的往来消息"}, Value: float64(t.asks)},
 		{Name: "bytes", Label: lab.Text{En: "bytes sent", Zh: "发送的字节数"}, Value: float64(w.net.Journal.Bytes()), Unit: "bytes"},

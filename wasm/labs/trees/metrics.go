@@ -16,10 +16,10 @@ func (g *group) metrics() []lab.Metric {
 	}
 	add("payload", "times it was sent whole", "完整发送的次数", "", func(b *broadcast) float64 { return float64(b.payload) })
 	add("redundancy", "copies too many, for each node reached", "冗余度：平均每个节点多收几份", "", func(b *broadcast) float64 {
-		return max(0, lab.Per(b.payload-b.reached, b.reached))
+		return max(0, lab.Share(b.payload-b.reached, b.reached))
 	})
 	add("reached", "nodes reached", "收到的节点比例", "ratio", func(b *broadcast) float64 {
-		return min(1, lab.Per(b.reached, b.living)) // a node that has begun anew since may get it, too
+		return min(1, lab.Share(b.reached, b.living)) // a node that has begun anew since may get it, too
 	})
 	add("hops", "hops to the last one", "传到最后一个节点的跳数", "", func(b *broadcast) float64 { return float64(b.hops) })
 	add("control", "IHAVE, GRAFT and PRUNE", "IHAVE、GRAFT、PRUNE 的条数", "", func(b *broadcast) float64 { return float64(b.control) })
