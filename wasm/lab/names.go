@@ -10,7 +10,7 @@ import (
 // How texts name messages, "#12", and nodes.
 
 // Numbers names some messages in a sentence, each once: "#3 #4"; of many in a row
-// "#3 … #9", and of many others "#3 #7 … #19".
+// "#3 … #9", and of many others only the first, "#3 #7 #8 …": with the last they would read as a range.
 func Numbers(numbers []int) string {
 	const most = 4
 	numbers = slices.Clone(numbers)
@@ -21,7 +21,7 @@ func Numbers(numbers []int) string {
 		if last-first == len(numbers)-1 {
 			return fmt.Sprintf("#%d … #%d", first, last)
 		}
-		return fmt.Sprintf("#%d #%d … #%d", first, numbers[1], last)
+		return Numbers(numbers[:most-1]) + " …"
 	}
 	var names []string
 	for _, number := range numbers {

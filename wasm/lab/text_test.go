@@ -20,3 +20,16 @@ func TestBriefHasThreeDigits(t *testing.T) {
 		t.Errorf("a text with a time is %v", got)
 	}
 }
+
+func TestOnlyNumbersInARowReadAsARange(t *testing.T) {
+	for want, numbers := range map[string][]int{
+		"":            nil,
+		"#1 #2 #4 #9": {9, 4, 2, 1, 1},
+		"#3 … #7":     {3, 4, 5, 6, 7},
+		"#1 #2 #4 …":  {1, 2, 4, 9, 24},
+	} {
+		if got := lab.Numbers(numbers); got != want {
+			t.Errorf("%v are %q, expected %q", numbers, got, want)
+		}
+	}
+}

@@ -50,7 +50,7 @@ func TestVerdictsCountToTheEnd(t *testing.T) {
 	preset := l.Presets[slices.IndexFunc(l.Presets, func(p lab.Preset) bool { return p.ID == "wrong-function" })]
 	p := play(t, lab.Run{Lab: l, Seed: 1, Settings: preset.Settings})
 	found := func() string { return p.Checks()[0].Detail.En }
-	if got, want := found(), "executions of another function: 15 (#1 #2 … #24)"; got != want {
+	if got, want := found(), "executions of another function: 15 (#1 #2 #4 …)"; got != want {
 		t.Errorf("at the end: %q, want %q", got, want)
 	}
 	const early = 100 * sim.Millisecond

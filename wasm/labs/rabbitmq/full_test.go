@@ -17,7 +17,7 @@ func TestKeptAmongBadMessages(t *testing.T) {
 	}{
 		{"bad 4", "9 of 12 messages were worked on, 3 were thrown away"},
 		{"bad 4 refusal requeue type quorum-4 work 50ms", "9 of 12 messages were worked on, 3 were thrown away"},
-		{"bad 12 length 3", "the broker had confirmed #1 #2 … #8 and then threw them away, as the queue was full: 7 of 12 messages"},
+		{"bad 12 length 3", "the broker had confirmed #1 #2 #3 … and then threw them away, as the queue was full: 7 of 12 messages"},
 		{"bad 12 ttl 1s", "the broker had confirmed"},
 	} {
 		settings := lab.Settings(strings.Fields("exchange default consumers 1 every 100ms work 900ms " + c.settings)...)

@@ -374,7 +374,7 @@ func TestACutOffPartExcusesOnlyItself(t *testing.T) {
 	}
 }
 
-// "#1 #2 … #7" would be read as all seven.
+// "#1 #2 #3 …" would hide which one is missing.
 func TestInspectShowsAGapInTheMessages(t *testing.T) {
 	g := open(t, 1, []lab.Action{{At: 14 * sim.Second, Do: "cut node/9"}, {At: 17 * sim.Second, Do: "heal"}}, "messages", "7")
 	g.run(35 * sim.Second)
