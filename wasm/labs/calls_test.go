@@ -43,7 +43,7 @@ func TestCallsThatAreUnderWayArrive(t *testing.T) {
 		{"rpc/frameworks calls=3\n2s cut client/2\n9s heal", "dubbo_executed=5"},
 		{"rpc/thrift calls=1 clients=1 timeout=10ms", "done=1"},
 		{"rpc/semantics semantics=maybe execute=300ms loss=0%", "counter=24"},
-		{"rpc/grpc kind=unary calls=4 deadline=70ms\n140ms pause server/0\n1.14s resume server/0", "both-agree failed: calls that they see differently: 2 (#1 #2)"},
+		{"rpc/grpc kind=unary calls=4 deadline=70ms\n140ms pause server/0\n1.14s resume server/0", "both-agree failed: calls on whose outcome client and server disagree: 2 (#1 #2)"},
 	})
 }
 

@@ -50,7 +50,7 @@ func TestVerdictsCountToTheEnd(t *testing.T) {
 	preset := l.Presets[slices.IndexFunc(l.Presets, func(p lab.Preset) bool { return p.ID == "wrong-function" })]
 	p := play(t, lab.Run{Lab: l, Seed: 1, Settings: preset.Settings})
 	found := func() string { return p.Checks()[0].Detail.En }
-	if got, want := found(), "executions of another function: 15 (#1 #2 #4 …)"; got != want {
+	if got, want := found(), "times the wrong function ran: 15 (#1 #2 #4 …)"; got != want {
 		t.Errorf("at the end: %q, want %q", got, want)
 	}
 	const early = 100 * sim.Millisecond
@@ -59,7 +59,7 @@ func TestVerdictsCountToTheEnd(t *testing.T) {
 	}
 	for p.Now() < early && p.Advance(early, 1<<20) == sim.Budget {
 	}
-	if got, want := found(), "executions of another function: 1 (#1)"; got != want {
+	if got, want := found(), "times the wrong function ran: 1 (#1)"; got != want {
 		t.Errorf("at %v: %q, want %q", early, got, want)
 	}
 }

@@ -160,7 +160,7 @@ func (w *world) checkAnswered() lab.Check {
 		Detail: func() lab.Text {
 			switch twice, refused, missing := w.misanswered(); {
 			case len(twice) > 0:
-				return sayOf(twice, "answered twice: the answer counted, and the ACK did not", "应答了两次：应答生效了，确认却没有")
+				return sayOf(twice, "answered twice: the broker kept the first answer, but without an ACK it delivered again", "应答了两次：第一次的应答已经生效，确认却没有，代理于是重新投递")
 			case slices.ContainsFunc(refused, func(number int) bool { return !w.became[number].bad }):
 				return sayOf(refused, "answered, and never finished", "已经应答，却始终没有处理完")
 			case len(refused) > 0:

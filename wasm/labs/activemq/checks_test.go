@@ -38,7 +38,7 @@ func TestVerdicts(t *testing.T) {
 		{&ActiveMQ, "away", "every subscriber got all 14 messages"},
 		{&ActiveMQ, "missed", "subscriber/0 never finished 12 of 14 messages: #1 … #12"},
 		{&ActiveMQ, "silent", "the broker gave #4 to a consumer, and still waits for an answer"},
-		{&ActiveMQ, "twice", "#4 was answered twice: the answer counted, and the ACK did not"},
+		{&ActiveMQ, "twice", "#4 was answered twice: the broker kept the first answer, but without an ACK it delivered again"},
 		{&ActiveMQ, "aborted", "6 messages were answered, each once"},
 		{&ActiveMQ, "restart", "11 of 14 messages were worked on, 3 got no receipt"},
 		{&ActiveMQ, "forgotten", "nobody ever finished 3 of 14 messages: #3 #4 #5; 3 more got no receipt"},

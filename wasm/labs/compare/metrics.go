@@ -88,8 +88,8 @@ func (w *world) metrics() (all []lab.Metric) {
 	}
 	add("sent", "sent", "已发送", "", count(func(l *messages.Lane) int { return len(l.All) }))
 	add("done", "worked on", "已处理", "", count(done))
-	add("t_half", "half of these within", "其中半数在多久内", "us", within(50))
-	add("t_most", "nine in ten of these within", "其中九成在多久内", "us", within(90))
+	add("t_half", "half of those worked on took at most", "已处理的消息，半数用时不超过", "us", within(50))
+	add("t_most", "nine in ten took at most", "九成用时不超过", "us", within(90))
 	add("t_worst", "the slowest of these", "其中最慢的", "us", within(100))
 	add("left", "not worked on: waiting, or lost", "没有处理：还在等，或已丢失", "", count(func(l *messages.Lane) int { return len(left(l)) }))
 	add("again", "worked on again", "重复处理", "", count(func(l *messages.Lane) int { return l.Again + l.Copies }))

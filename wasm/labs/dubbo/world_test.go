@@ -106,7 +106,7 @@ func TestTimeoutsEndNoConnection(t *testing.T) {
 // Who sees a provider still called may deregister it once more. It has left no later for that.
 func TestSecondLeaveChangesNoVerdict(t *testing.T) {
 	script := []lab.Action{{At: 2 * sim.Second, Do: "send provider/1 leave"}, {At: 3500 * sim.Millisecond, Do: "send provider/1 leave"}}
-	const want = "calls to providers that had left: 1, that of #16 as late as 2.41 s after that"
+	const want = "calls to providers that had left the registry: 1; #16 was sent to one 2.41 s after it left"
 	for _, c := range played(t, script, "follow", "ask").Checks {
 		if c.Name == "gone" && (c.Holds() || c.Detail().En != want) {
 			t.Errorf("gone holds: %v, with %q; expected it to fail with %q", c.Holds(), c.Detail().En, want)

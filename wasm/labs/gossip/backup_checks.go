@@ -19,7 +19,7 @@ func (b *backupRole) checks(net *sim.Network) []lab.Check {
 	}
 	return []lab.Check{
 		{Name: "all-equal", Kind: lab.Finally,
-			Claim: lab.Text{En: "In the end all nodes that are up have the same.", Zh: "最后，所有存活节点的数据完全一致。"},
+			Claim: lab.Text{En: "In the end all nodes that are up hold the same data.", Zh: "最后，所有存活节点的数据完全一致。"},
 			Holds: func() bool { return len(b.apart()) == 0 },
 			Detail: func() lab.Text {
 				if b.living == 0 {
@@ -28,7 +28,7 @@ func (b *backupRole) checks(net *sim.Network) []lab.Check {
 				if apart := b.apart(); len(apart) > 0 {
 					return sayDiffer(len(apart), b.living, some(apart))
 				}
-				return lab.Say(lab.Plural(b.living, "only %d node is left", "all %d nodes have the same"),
+				return lab.Say(lab.Plural(b.living, "only %d node is left", "all %d nodes hold the same data"),
 					"%d 个节点的数据完全相同", b.living)
 			}},
 		{Name: "stays-deleted", Kind: lab.Finally,

@@ -100,9 +100,7 @@ func rumorChecks(p *population) []lab.Check {
 	allowed := allowedResidue(p.config)
 	return []lab.Check{
 		{Name: "hears", Kind: lab.Finally,
-			Claim: lab.Text{
-				En: "Few never hear: at most twice as many as push with feedback misses in theory, plus two.",
-				Zh: "永远听不到的节点很少：不超过“推、有反馈”时理论值的两倍再加 2。"},
+			Claim: lab.Say("The rumour misses at most %d nodes.", "谣言最多漏掉 %d 个节点。", allowed),
 			Holds: func() bool { return p.living-p.knowing <= allowed },
 			Detail: func() lab.Text {
 				if p.living == 0 {

@@ -24,8 +24,8 @@ var Rumor = lab.Lab{
 		modeParam(pushOption, pullOption, pushPullOption),
 		{Name: "memory", Kind: lab.Choice, Default: 1,
 			Choices: []lab.Option{
-				{Value: "blind", Label: lab.Text{En: "blind", Zh: "盲目"}},
-				{Value: "feedback", Label: lab.Text{En: "feedback", Zh: "有反馈"}}},
+				{Value: "blind", Label: lab.Text{En: "off (blind)", Zh: "关（盲目）"}},
+				{Value: "feedback", Label: lab.Text{En: "on", Zh: "开"}}},
 			Label: lab.Text{En: "Feedback", Zh: "反馈"},
 			Help: lab.Text{En: "Whether a partner answers that it had heard already; blind nodes tire of every contact.",
 				Zh: "对方是否回答“我早就知道了”；盲目的节点每联系一次都会更厌倦。"}},

@@ -39,16 +39,16 @@ func (w *world) checks() []lab.Check {
 			"calls lost with their connection: %d", "有 %d 个调用随连接一起丢失", func() int { return len(w.lost()) }).
 			Naming(func() string { return lab.Numbers(w.lost()) }),
 		lab.None("both-agree", lab.Always, lab.Text{En: "Client and server agree on whether a call succeeded.", Zh: "一次调用成功与否，客户端和服务器看法一致。"},
-			"calls that they see differently: %d", "有 %d 个调用两端看法不同", func() int { return len(t.disagree) }).
+			"calls on whose outcome client and server disagree: %d", "有 %d 个调用，客户端和服务器对成败看法不同", func() int { return len(t.disagree) }).
 			Naming(func() string { return lab.Numbers(t.disagree) }),
 		{Name: "not-flooded", Kind: lab.Always, Counts: true,
-			Claim: lab.Text{En: "At no reader do more than 500 bytes of a call wait unread.", Zh: "任何一次调用，积压未读的数据都不超过 500 字节。"},
+			Claim: lab.Text{En: "No call has more than 500 bytes waiting to be read.", Zh: "任何一次调用，积压未读的数据都不超过 500 字节。"},
 			Holds: func() bool { return t.unread <= maxUnreadBytes },
 			Detail: func() lab.Text {
 				if t.unreadAt == 0 {
-					return lab.Say("unread bytes at most: %d", "最多积压了 %d 字节", t.unread)
+					return lab.Say("most bytes waiting to be read: %d", "最多积压了 %d 字节", t.unread)
 				}
-				return lab.Say("unread bytes at most: %d, of #%d", "最多积压了 %d 字节，属于 #%d", t.unread, t.unreadAt)
+				return lab.Say("most bytes waiting to be read: %d, in call #%d", "最多积压了 %d 字节，属于调用 #%d", t.unread, t.unreadAt)
 			}},
 	}
 }

@@ -43,11 +43,11 @@ func TestWhatChecksFind(t *testing.T) {
 		found    string
 	}{
 		{"copies that nobody reads", &Idempotence, plain, lostAnswers + "3.9s crash consumer/0", "no-copies", "records in the log at a second offset: 5 (#12 … #16)"},
-		{"copies that TCP brings late", &Idempotence, plain, lostAnswers + "3.6s cut producer/0; 10.6s heal producer/0", "no-copies", "records read at a second offset: 5 (#12 …)"},
-		{"a transaction that takes too long", &Idempotence, dirty, "", "only-committed", "records read and taken back: 21 (#0 … #20)"},
+		{"copies that TCP brings late", &Idempotence, plain, lostAnswers + "3.6s cut producer/0; 10.6s heal producer/0", "no-copies", "records read again at another offset: 5 (#12 …)"},
+		{"a transaction that takes too long", &Idempotence, dirty, "", "only-committed", "records read whose transaction was taken back: 21 (#0 … #20)"},
 		{"all brokers down", &Replicas, []string{"records", "4"}, "8s crash broker", "read-stays", "records read and now out of reach: 4 (#0 #1 #2 #3); their partitions have no leader"},
 		{"records that are worked on three times", &Groups, []string{"commit", "never"}, "12s send consumer/0 close", "once", "records worked on again: 38 (#0 #1 #2 …)"},
-		{"four groups that read alike", &Kafka, []string{"groups", "4", "consumers", "8", "partitioner", "round-robin", "work", "500ms"}, "", "key-order", "records read after a later one of their key: 18 (#3 …)"},
+		{"four groups that read alike", &Kafka, []string{"groups", "4", "consumers", "8", "partitioner", "round-robin", "work", "500ms"}, "", "key-order", "records read after a later one with the same key: 18 (#3 …)"},
 		{"losses in several partitions", &Replicas, []string{"sync", "false"}, "8s crash broker; 9s restart broker", "kept", "6 of 40 acknowledged records are lost, the first is #8"},
 		{"no acknowledgement", &PubSub, []string{"delay", "300ms"}, "5.92s crash producer/0", "all-read", "no record was acknowledged"},
 		{"deleted, and then the brokers crash", &Kafka, []string{"late", "20s", "retention", "4s"}, "19s crash broker", "read-in-time", "records deleted unread: 60 (#0 … #59)"},

@@ -37,7 +37,7 @@ func first(number, count *int) func() string {
 // CheckCopies: no message is there twice, to be worked on as if it were two.
 func (h *History) CheckCopies() lab.Check {
 	return h.none("no-copies", lab.Always, "No {message} is written twice.", "没有{message}被写入两次。",
-		"{message}s read at a second offset: %d", "在另一个偏移量又读到的{message}：%d 条", func() int { return h.copied }).Naming(first(&h.firstCopied, &h.copied))
+		"{message}s read again at another offset: %d", "在另一个偏移量又读到的{message}：%d 条", func() int { return h.copied }).Naming(first(&h.firstCopied, &h.copied))
 }
 
 // CheckOrder: each group reads a producer's messages of a lane in the order in
@@ -50,7 +50,7 @@ func (h *History) CheckOrder() lab.Check {
 // CheckKeyOrder: a key's messages are read in the order in which they were sent.
 func (h *History) CheckKeyOrder() lab.Check {
 	return h.none("key-order", lab.Always, "A producer's {message}s with the same key are read in the order in which it sent them.", "同一生产者、同一个键的{message}，按发送的顺序被读到。",
-		"{message}s read after a later one of their key: %d", "比同键后来的{message}还晚读到的：%d 条", func() int { return h.Scattered }).Naming(first(&h.firstScattered, &h.Scattered))
+		"{message}s read after a later one with the same key: %d", "比同键后来的{message}还晚读到的：%d 条", func() int { return h.Scattered }).Naming(first(&h.firstScattered, &h.Scattered))
 }
 
 // CheckOnce: no group works on a message twice.
@@ -78,6 +78,6 @@ func (h *History) CheckAllRead(known func(*Message) bool) lab.Check {
 // CheckCommitted: nobody reads what was taken back.
 func (h *History) CheckCommitted() lab.Check {
 	return h.none("only-committed", lab.Always, "No consumer reads a {message} whose transaction is taken back.", "没有消费者读到被中止的事务里的{message}。",
-		"{message}s read and taken back: %d", "读到后又被中止的{message}：%d 条", func() int { return h.Dirty }).
+		"{message}s read whose transaction was taken back: %d", "被读到、事务却中止了的{message}：%d 条", func() int { return h.Dirty }).
 		Naming(h.which(func(m *Message) bool { return m.Fate == Aborted && m.ReadBy != [MaxGroups]uint8{} }))
 }

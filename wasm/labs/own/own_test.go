@@ -208,7 +208,7 @@ func TestStoryOfALostMessage(t *testing.T) {
 	p.World.Net.Journal.Keep(sim.All)
 	for p.Advance(sim.Forever, 1<<20) != sim.Finished {
 	}
-	if _, details := failed(p); len(details) != 1 || details[0] != "n/0 does not have #6; messages missing, all nodes together: 40" {
+	if _, details := failed(p); len(details) != 1 || details[0] != "n/0 does not have #6; missing messages, summed over all nodes: 40" {
 		t.Errorf("the verdict is %q", details)
 	}
 	var told []string
@@ -325,7 +325,7 @@ func TestStoppedLoop(t *testing.T) {
 // A verdict says where it went wrong: which update was lost, and what was said before.
 func TestPlaces(t *testing.T) {
 	for l, want := range map[*taskLab]string{
-		counterLab:  "n/0 says 50, and 107 were added; faults in all: 3. The first to be lost was #4: at 712 ms n/1 wrote over it what it had made of an older value",
+		counterLab:  "n/0 says the counter is 50, but 107 were added; faults in all: 3. The first addition to be lost was #4: at 712 ms n/1 overwrote it with a result computed from an older value",
 		registerLab: "#22 found nothing under key 1 at 1.05 s: no single copy could say that. Just before: #21 write, key 1, value 2",
 	} {
 		if _, details := failed(play(t, lab.Run{Lab: &l.Lab, Seed: 1})); len(details) != 1 || details[0] != want {

@@ -61,9 +61,9 @@ func (t *counter) told(o *op) {
 	case !legible:
 		t.wrong.show(o, orText(o, lab.Say("n/%d does not say its value: %s", "n/%d 没说它的值：%s", o.node, inWords(o.answer))))
 	case *is.Value > t.sum+t.maybe && t.maybe > 0:
-		t.wrong.show(o, lab.Say("n/%d says %d, and at most %d were added", "n/%d 说是 %d，实际最多加了 %d", o.node, *is.Value, t.sum+t.maybe))
+		t.wrong.show(o, lab.Say("n/%d says the counter is %d, but at most %d were added", "n/%d 说计数器是 %d，实际最多加了 %d", o.node, *is.Value, t.sum+t.maybe))
 	case *is.Value < t.sum || *is.Value > t.sum+t.maybe:
-		t.wrong.show(o, lab.Say("n/%d says %d, and %d were added", "n/%d 说是 %d，实际加了 %d", o.node, *is.Value, t.sum))
+		t.wrong.show(o, lab.Say("n/%d says the counter is %d, but %d were added", "n/%d 说计数器是 %d，实际加了 %d", o.node, *is.Value, t.sum))
 	}
 }
 

@@ -186,7 +186,7 @@ func (t *transactions) read(o *op, m micro, writes map[int]write) {
 }
 
 func (t *transactions) checks() []lab.Check {
-	claim := lab.Text{En: "Transactions read what they have written, and else only what others have committed.", Zh: "事务读到的是自己写过的值，否则只能是别人已经提交的内容。"}
+	claim := lab.Text{En: "A transaction reads its own writes, and otherwise only what others have committed.", Zh: "事务读到的是自己写过的值，否则只能是别人已经提交的内容。"}
 	if t.loose {
 		claim = lab.Text{En: "Transactions read only what others have committed.", Zh: "事务只能读到别人已经提交的内容。"}
 	}

@@ -42,7 +42,7 @@ func (w *calls) checkLikeLocal() lab.Check {
 // checkRightFunction says that servers run only the functions that were called.
 func (w *calls) checkRightFunction() lab.Check {
 	return lab.None("right-function", lab.Always, lab.Text{En: "The server runs the function that the client called.", Zh: "服务器执行的就是客户端要调用的那个函数。"},
-		"executions of another function: %d", "执行了别的函数：%d 次", func() int { return w.tally.wrong }).
+		"times the wrong function ran: %d", "执行了别的函数：%d 次", func() int { return w.tally.wrong }).
 		Naming(func() string {
 			return w.which(func(o *outcome) bool { return o.instead != "" })
 		})
@@ -51,7 +51,7 @@ func (w *calls) checkRightFunction() lab.Check {
 // checkOnce says that no call was executed twice.
 func (w *calls) checkOnce() lab.Check {
 	return lab.None("never-twice", lab.Always, lab.Text{En: "No call is executed more than once.", Zh: "没有哪次调用被执行超过一次。"},
-		"executions too many: %d", "多执行了 %d 次", func() int { return w.tally.again }).
+		"times a call was executed again: %d", "多执行了 %d 次", func() int { return w.tally.again }).
 		Naming(func() string { return w.which(func(o *outcome) bool { return o.executed > 1 }) })
 }
 
@@ -65,7 +65,7 @@ func (w *calls) checkFlowing() lab.Check {
 			if w.tally.held == 0 {
 				return lab.Text{}
 			}
-			return lab.Say("messages held up: %d; one of call #%d waited longest, %v", "有 %d 条消息被耽搁；等得最久的属于调用 #%d，等了 %v", w.tally.held, w.tally.heldWho, w.tally.heldWorst)
+			return lab.Say("messages held up: %d; the longest wait was in call #%d: %v", "有 %d 条消息被耽搁；等得最久的属于调用 #%d，等了 %v", w.tally.held, w.tally.heldWho, w.tally.heldWorst)
 		},
 	}
 }

@@ -21,16 +21,22 @@ func (w *ioWorld) checkAnswered() lab.Check {
 				return lab.Say("%s is paused, and has had no answer within %v", "%s 暂停了，过了 %v 还没有拿到应答", w.net.Name(client), w.plan.limit)
 			}
 			if late() == 0 {
-				slowest := w.tallies[0]
+				slowest, halved := w.tallies[0], 0
 				for _, t := range w.tallies {
 					if t.asked == 0 {
 						return lab.Say("%s/0 was sent no request", "没有请求发给 %s/0", ioRoles[t.model])
 					}
+					halved += t.halved
 					if t.slowest > slowest.slowest {
 						slowest = t
 					}
 				}
-				return lab.Say("the slowest took %v, at %s/0", "最慢的用了 %v，在 %s/0", slowest.slowest, ioRoles[slowest.model])
+				said := lab.Say("the slowest answer took %v, at %s/0", "最慢的应答用了 %v，来自 %s/0", slowest.slowest, ioRoles[slowest.model])
+				if halved == 0 {
+					return said
+				}
+				return lab.Say("%d "+lab.Plural(halved, "frame was", "frames were")+" sent in two halves, %v apart; counted from a frame's last byte, %s",
+					"有 %d 个帧分成两半、相隔 %v 发出；从整个帧发完算起，%s", halved, ioHalfWait, said)
 			}
 			for _, t := range w.tallies {
 				switch {
@@ -65,11 +71,11 @@ func (w *ioWorld) checkAccepted() lab.Check {
 		Detail: func() lab.Text {
 			for _, t := range w.tallies {
 				if t.refused > 0 && !t.whenFull.noMemory {
-					return lab.Say("%s/0 had no room for one more: its %d threads were taken, and its queue was full", "%s/0 再也容不下一个：%d 个线程都被占用，排队的连接也已达上限",
+					return lab.Say("%s/0 had no room for another connection: its %d threads were taken, and its queue was full", "%s/0 再也容不下新连接：%d 个线程都被占用，排队的连接也已达上限",
 						ioRoles[t.model], w.plan.pool)
 				}
 				if t.refused > 0 {
-					return lab.Say("%s/0 had no room for one more: threads %d, memory %d MiB", "%s/0 再也容不下一个：已有 %d 个线程，用了 %d MiB",
+					return lab.Say("%s/0 had no room for another connection: %d "+lab.Plural(t.threadsMax, "thread", "threads")+", %d MiB of memory in use", "%s/0 再也容不下新连接：已有 %d 个线程，用了 %d MiB",
 						ioRoles[t.model], t.threadsMax, t.memoryMax>>20)
 				}
 			}

@@ -165,6 +165,9 @@ func (c *ioClient) send(h *sim.Host, i int) {
 	if r := t.book.step(h, a.request, step); r != nil {
 		r.fate = ioIsSent
 	}
+	if step.rest {
+		t.halved++
+	}
 	a.state, a.sent, a.late = ioAwaiting, h.Now(), false
 	t.asked++
 }

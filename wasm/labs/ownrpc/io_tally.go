@@ -11,6 +11,7 @@ type ioTally struct {
 	book   *ioBook   // of all servers
 
 	asked, answered int
+	halved          int // of those asked: sent in two halves
 	served          int // answers while clients still ask: later ones only empty the queues
 	late            int // answers that took longer than the limit, or never came
 	lateFirst       int // the request of the first, as far as it has a number

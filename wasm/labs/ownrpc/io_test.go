@@ -190,7 +190,7 @@ func TestIOVerdictNamesItsServer(t *testing.T) {
 	for p.Advance(sim.Forever, 1<<20) != sim.Finished {
 	}
 	said := p.Checks()[0]
-	if want := "the slowest took 2.48 s, at pool/0"; said.Detail.En != want {
+	if want := "the slowest answer took 2.48 s, at pool/0"; said.Detail.En != want {
 		t.Errorf("%v: %q, expected %q", said.State, said.Detail.En, want)
 	}
 }

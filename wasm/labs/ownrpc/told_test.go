@@ -41,7 +41,7 @@ func TestACallOutlivesItsCaller(t *testing.T) {
 	p := played(t, &Semantics, lab.Settings("semantics", "at-least-once", "clients", "1", "calls", "2", "loss", "0%"), sim.Forever,
 		lab.Action{Do: "duplicate client to server 100%"}, lab.Action{At: 10 * sim.Millisecond, Do: "heal"},
 		lab.Action{At: 10 * sim.Millisecond, Do: "crash client/0"}, lab.Action{At: 12 * sim.Millisecond, Do: "restart client/0"})
-	expectCheck(t, p, "never-twice", lab.Failed, "executions too many: 1 (#1)")
+	expectCheck(t, p, "never-twice", lab.Failed, "times a call was executed again: 1 (#1)")
 }
 
 func TestARestartedCallerHasNoResult(t *testing.T) {

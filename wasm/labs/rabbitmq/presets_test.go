@@ -74,8 +74,8 @@ func TestVerdicts(t *testing.T) {
 	for preset, want := range map[string]string{
 		"urgent":      "each urgent message overtook those that waited in the queue",
 		"behind":      "#5 is urgent, and has to wait for others: a consumer had them already",
-		"half":        "an order has 4 messages, and of one the queue got only #4 #5 #6",
-		"transaction": "no order came in part: 8 messages were worked on, 4 were not",
+		"half":        "an order has 4 messages, but for one order the queue got only #4 #5 #6",
+		"transaction": "no order reached the queue incomplete: 8 messages were worked on, 4 were not",
 		"elsewhere":   "consumer/1 got nothing: its queue orders is in the virtual host test, and nothing was published there",
 	} {
 		p := openPreset(t, preset)

@@ -21,7 +21,7 @@ func (g *group) checks() []lab.Check {
 				return lab.Say("%s is healthy, and was declared faulty (#%d)", "%s 是健康的，却被确认故障（#%d）", g.net.Name(s.node), g.tally.wrongOne)
 			}},
 		{Name: "one-list", Kind: lab.Finally,
-			Claim: lab.Text{En: "At the end all members have the same list: that of all who are there.", Zh: "最后所有成员的列表都一样，正好是在场的全部成员。"},
+			Claim: lab.Text{En: "At the end all members have the same list, with exactly those who are in the group.", Zh: "最后所有成员的列表都一样，正好是在场的全部成员。"},
 			Holds: g.oneList,
 			Detail: func() lab.Text {
 				_, there := g.staying()
@@ -35,7 +35,7 @@ func (g *group) checks() []lab.Check {
 				if !found {
 					return lab.Say("each knows of %d members, and they are not the same", "每个成员都知道 %d 个成员，但并不相同", there)
 				}
-				return lab.Say("%d members are there, and %s knows of %d", "在场的成员有 %d 个，%s 知道的却是 %d 个", there, g.net.Name(who), knows)
+				return lab.Say("the group has %d members, but %s knows of %d", "在场的成员有 %d 个，%s 知道的却是 %d 个", there, g.net.Name(who), knows)
 			}},
 	}
 }

@@ -63,7 +63,7 @@ func (g *group) uncounted() (all []lab.Text) {
 		}
 	}
 	if cut != 0 {
-		all = append(all, lab.Say("not counted at nodes that were cut off from the sender: %s", "在与发送者断开的节点上不算：%s", names(cut)))
+		all = append(all, lab.Say("missed while cut off from the sender, and so not counted: %s", "与发送者断开时漏掉的不算在内：%s", names(cut)))
 	}
 	if paused != nil {
 		all = append(all, lab.Say("not counted, as paused: %s", "暂停的节点不算：%s", lab.Some(paused)))
@@ -77,6 +77,6 @@ func (g *group) uncounted() (all []lab.Text) {
 func (g *group) checkOnce() lab.Check {
 	return lab.None("once", lab.Always,
 		lab.Text{En: "Once the tree stands, nobody gets a message twice.", Zh: "树形成之后，没有节点重复收到消息。"},
-		"times a message came again along a tree that was ready: %d", "树已经形成，却仍有 %d 次重复收到消息", func() int { return g.repeats }).
+		"duplicates that arrived after the tree had formed: %d", "树已经形成，却仍有 %d 次重复收到消息", func() int { return g.repeats }).
 		Naming(func() string { return names(g.twice) })
 }

@@ -274,7 +274,7 @@ func TestACutElsewhereExcusesNothing(t *testing.T) {
 // A check that holds says which messages it has not looked at.
 func TestAllHearSaysWhatItLeavesOut(t *testing.T) {
 	for _, c := range []struct{ fault, detail string }{
-		{"cut node/39", "no message that counts was missed; not counted at nodes that were cut off from the sender: #1 … #5"},
+		{"cut node/39", "no message that counts was missed; missed while cut off from the sender, and so not counted: #1 … #5"},
 		{"pause node/39", "no message that counts was missed; not counted, as paused: node/39"},
 		{"crash node/0", "nothing has been broadcast"},
 	} {

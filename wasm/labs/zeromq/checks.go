@@ -13,7 +13,7 @@ func (w *world) checks() []lab.Check {
 	if w.plan.pattern == reqRep {
 		return []lab.Check{
 			lab.None("asks", lab.Finally, lab.Text{En: "A program can always ask its next question.", Zh: "程序随时都能问下一个问题。"},
-				"questions that the socket did not let out: %d", "套接字不让发出的问题：%d 个", func() int { return len(w.unasked()) }).
+				"questions that the socket refused to send: %d", "套接字不让发出的问题：%d 个", func() int { return len(w.unasked()) }).
 				Naming(func() string { return lab.Numbers(w.unasked()) }),
 			lab.None("own-answer", lab.Finally, lab.Text{En: "Every answer belongs to the question that was asked last.", Zh: "每个应答都是刚才那个问题的。"},
 				"answers to another question: %d", "答非所问的应答：%d 个", func() int { return len(t.wrong) }).
@@ -22,13 +22,13 @@ func (w *world) checks() []lab.Check {
 	}
 	return []lab.Check{
 		{Name: "read", Kind: lab.Finally,
-			Claim: lab.Text{En: "Every message that a socket has taken is read by whom it is meant for.", Zh: "套接字收下的每条消息，该读的都读到了。"},
+			Claim: lab.Text{En: "Every message that a socket has taken is read by every receiver it is meant for.", Zh: "套接字收下的每条消息，该读的都读到了。"},
 			Holds: func() bool { return len(w.unread()) == 0 },
 			Detail: func() lab.Text {
 				unread := w.unread()
 				switch {
 				case len(unread) > 0:
-					return lab.Say("%d of %d were not worked on by all who should: %s", "%[2]d 条里有 %[1]d 条没有被该收的一方处理完：%[3]s", len(unread), len(w.All), lab.Numbers(unread))
+					return lab.Say("messages that an intended receiver has not worked on: %d of %d (%s)", "%[2]d 条里有 %[1]d 条没有被该收的一方处理完：%[3]s", len(unread), len(w.All), lab.Numbers(unread))
 				case w.Acked == 0:
 					return lab.Text{En: "no socket took a message", Zh: "套接字没有收下任何消息"}
 				case w.Acked < len(w.All):

@@ -63,7 +63,7 @@ func TestAREQWithoutAPeerCannotAsk(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.Advance(sim.Forever, 1<<20)
-	if asks, want := p.Checks()[0], "questions that the socket did not let out: 1 (#0)"; asks.State != lab.Failed || asks.Detail.En != want {
+	if asks, want := p.Checks()[0], "questions that the socket refused to send: 1 (#0)"; asks.State != lab.Failed || asks.Detail.En != want {
 		t.Errorf("%q, expected %q", asks.Detail.En, want)
 	}
 }

@@ -79,7 +79,7 @@ func TestWhatIsUnreadMayHaveArrived(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.Advance(sim.Forever, 1<<20)
-	if got, want := p.Checks()[0].Found().En, "1 of 1 were not worked on by all who should: #0"; got != want {
+	if got, want := p.Checks()[0].Found().En, "messages that an intended receiver has not worked on: 1 of 1 (#0)"; got != want {
 		t.Errorf("%q, expected %q", got, want)
 	}
 }
