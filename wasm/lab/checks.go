@@ -59,7 +59,7 @@ func None(name string, kind CheckKind, claim Text, found, foundZh string, count 
 		Holds: func() bool { return count() == 0 },
 		Detail: func() Text {
 			if n := count(); n > 0 {
-				return Say(found, foundZh, n)
+				return Say(found, foundZh, Count(n))
 			}
 			return Text{}
 		}}

@@ -60,6 +60,19 @@ func Brief(t sim.Time) string {
 	return text + " " + name
 }
 
+// Count is how many there are of something, as a value for Say. Its digits are grouped as
+// the page's figures are: "12,000". Numbers that name something, "#1200" or an offset, are not counts.
+type Count int64
+
+// Format writes the count for %d and %v.
+func (c Count) Format(f fmt.State, _ rune) {
+	digits := strconv.FormatInt(int64(c), 10)
+	for i := len(digits) - 3; i > 0 && digits[i-1] != '-'; i -= 3 {
+		digits = digits[:i] + "," + digits[i:]
+	}
+	fmt.Fprint(f, digits)
+}
+
 // Plural chooses between an English singular and its plural.
 func Plural(n int, one, many string) string {
 	if n == 1 {

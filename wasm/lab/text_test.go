@@ -33,3 +33,11 @@ func TestOnlyNumbersInARowReadAsARange(t *testing.T) {
 		}
 	}
 }
+
+func TestCountsGroupTheirDigits(t *testing.T) {
+	for n, want := range map[lab.Count]string{0: "0", 999: "999", 1000: "1,000", 100_000: "100,000", 1_234_567: "1,234,567", -100: "-100", -1000: "-1,000"} {
+		if got := lab.Say("#%d: %d", "#%[1]d: %[2]d", 1200, n); got != lab.Plain("#1200: "+want) {
+			t.Errorf("%v, expected %s", got, want)
+		}
+	}
+}

@@ -169,6 +169,6 @@ func (w *world) checkAnswered() lab.Check {
 				return sayOf(missing, "worked on, and the broker has no answer", "处理完了，代理那里却没有应答")
 			}
 			return lab.Say(lab.Plural(w.done(), "%d message was answered, once", "%d messages were answered, each once"),
-				"%d 条消息，每条恰好应答一次", w.done())
+				"%d 条消息，每条恰好应答一次", lab.Count(w.done()))
 		}}
 }

@@ -23,7 +23,7 @@ func (w *world) checkPacked() lab.Check {
 	unpacked := check.Detail
 	check.Detail = func() lab.Text {
 		if failed := w.book.Fates[orders.Failed]; failed > 0 && w.book.Fates[orders.Placed] == 0 {
-			return lab.Say("no order got a receipt; orders that failed: %d", "没有一份订单拿到回执；失败的订单：%d 份", failed)
+			return lab.Say("no order got a receipt; orders that failed: %d", "没有一份订单拿到回执；失败的订单：%d 份", lab.Count(failed))
 		}
 		return unpacked()
 	}

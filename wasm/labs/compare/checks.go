@@ -47,7 +47,7 @@ func (w *world) counted(which func(*messages.Lane) []int) lab.Text {
 	var en, zh []string
 	for i, l := range w.lanes {
 		if numbers := which(l); len(numbers) > 0 {
-			count := lab.Say("%[2]d by %[1]s (%[3]s)", "%s 有 %d 条（%s）", systems[i].name, len(numbers), lab.Numbers(numbers))
+			count := lab.Say("%[2]d by %[1]s (%[3]s)", "%s 有 %d 条（%s）", systems[i].name, lab.Count(len(numbers)), lab.Numbers(numbers))
 			en, zh = append(en, count.En), append(zh, count.Zh)
 		}
 	}

@@ -21,7 +21,7 @@ func (w *world) checks() []lab.Check {
 				if t.stray == 0 {
 					return lab.Text{}
 				}
-				return lab.Say("calls to providers that had left the registry: %d; %s was sent to one %v after it left", "发给已注销的服务提供者的调用：%d 次，最晚的是 %s，在注销 %v 后", t.stray, orders.Name(t.strayWho), t.strayFor)
+				return lab.Say("calls to providers that had left the registry: %d; %s was sent to one %v after it left", "发给已注销的服务提供者的调用：%d 次，最晚的是 %s，在注销 %v 后", lab.Count(t.stray), orders.Name(t.strayWho), t.strayFor)
 			}},
 	}
 }

@@ -33,7 +33,7 @@ func (m *multicast) checkAllHear() lab.Check {
 			case members == 0:
 				return lab.Text{En: "no member missed a message", Zh: "没有成员漏掉消息"}
 			}
-			return lab.Say("members that missed some: %d; messages missed in all: %d", "%d 个成员一共漏掉 %d 条", members, misses)
+			return lab.Say("members that missed some: %d; messages missed in all: %d", "%d 个成员一共漏掉 %d 条", lab.Count(members), lab.Count(misses))
 		},
 	}.Naming(func() string {
 		var who []string
@@ -58,8 +58,8 @@ func (m *multicast) checkLoad() lab.Check {
 	most := m.config.mostCopies()
 	return lab.Check{
 		Name: "load", Kind: lab.Always,
-		Claim:  lab.Say("No node sends more than %d copies of one message.", "对同一条消息，任何节点最多发出 %d 份。", most),
+		Claim:  lab.Say("No node sends more than %d copies of one message.", "对同一条消息，任何节点最多发出 %d 份。", lab.Count(most)),
 		Holds:  func() bool { return m.copiesMax <= most },
-		Detail: func() lab.Text { return lab.Say("%d at most", "最多 %d 份", m.copiesMax) },
+		Detail: func() lab.Text { return lab.Say("%d at most", "最多 %d 份", lab.Count(m.copiesMax)) },
 	}
 }

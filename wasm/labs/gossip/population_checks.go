@@ -23,9 +23,9 @@ func everybodyHears(p *population) lab.Check {
 				return noneRuns
 			}
 			if p.everyone() {
-				return lab.Say("%d of %d have heard", "%[2]d 个节点中有 %[1]d 个听说了", p.knowing, p.living)
+				return lab.Say("%d of %d have heard", "%[2]d 个节点中有 %[1]d 个听说了", lab.Count(p.knowing), lab.Count(p.living))
 			}
-			return lab.Say("%d of %d have heard, but not %s", "%[2]d 个节点中有 %[1]d 个听说了，没听说的是 %[3]s", p.knowing, p.living, p.deaf())
+			return lab.Say("%d of %d have heard, but not %s", "%[2]d 个节点中有 %[1]d 个听说了，没听说的是 %[3]s", lab.Count(p.knowing), lab.Count(p.living), p.deaf())
 		}}
 }
 
@@ -100,7 +100,7 @@ func rumorChecks(p *population) []lab.Check {
 	allowed := allowedResidue(p.config)
 	return []lab.Check{
 		{Name: "hears", Kind: lab.Finally,
-			Claim: lab.Say("The rumour misses at most %d nodes.", "谣言最多漏掉 %d 个节点。", allowed),
+			Claim: lab.Say("The rumour misses at most %d nodes.", "谣言最多漏掉 %d 个节点。", lab.Count(allowed)),
 			Holds: func() bool { return p.living-p.knowing <= allowed },
 			Detail: func() lab.Text {
 				if p.living == 0 {
@@ -108,23 +108,25 @@ func rumorChecks(p *population) []lab.Check {
 				}
 				missed := p.living - p.knowing
 				if missed == 0 {
-					return lab.Say("all %d heard", "%d 个节点全都听到了", p.living)
+					return lab.Say("all %d heard", "%d 个节点全都听到了", lab.Count(p.living))
 				}
-				bound := lab.Say("and up to %d are allowed here", "这里最多允许 %d 个", allowed)
+				bound := lab.Say("and up to %d are allowed here", "这里最多允许 %d 个", lab.Count(allowed))
 				if missed > allowed {
-					bound = lab.Say("but only %d are allowed here", "但这里只允许 %d 个", allowed)
+					bound = lab.Say("but only %d are allowed here", "但这里只允许 %d 个", lab.Count(allowed))
 				}
 				if p.net.Journal.Count(sim.KindStart) > uint64(p.config.Sites) {
 					bound = lab.Say("%s; a node that has forgotten it in a crash counts among them", "%s；因崩溃而忘掉的节点也算在内", bound)
 				}
-				return lab.Say("%d of %d never heard (%s); a rumour may miss some, %s", "%[2]d 个节点中有 %[1]d 个没听到（%[3]s）；谣言难免漏掉一些，%[4]s", missed, p.living, p.deaf(), bound)
+				return lab.Say("%d of %d never heard (%s); a rumour may miss some, %s", "%[2]d 个节点中有 %[1]d 个没听到（%[3]s）；谣言难免漏掉一些，%[4]s", lab.Count(missed), lab.Count(p.living), p.deaf(), bound)
 			}},
 		{Name: "quiet", Kind: lab.Finally,
 			Claim: lab.Text{
 				En: "In the end nobody spreads the rumour any more.",
 				Zh: "最后没有节点再传播谣言。"},
-			Holds:  func() bool { return p.infective == 0 },
-			Detail: func() lab.Text { return lab.Say("%d still spread it", "还有 %d 个在传播", p.infective) }},
+			Holds: func() bool { return p.infective == 0 },
+			Detail: func() lab.Text {
+				return lab.Say("%d still spread it", "还有 %d 个在传播", lab.Count(p.infective))
+			}},
 		{Name: "drops", Kind: lab.Sometimes,
 			Claim: lab.Text{
 				En: "Some node loses interest.",

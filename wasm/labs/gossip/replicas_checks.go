@@ -39,18 +39,18 @@ func (r *replicas) checkEqual(net *sim.Network) lab.Check {
 			for key, v := range r.newest {
 				if r.current == 0 && !r.held(key, v) {
 					return lab.Say("all %d nodes hold the same data, but a crash has taken the last copy of %s", "%d 个节点的数据完全相同，但 %s的最后一份已在崩溃中丢失",
-						up, sayVersion("%s, version %v", "%s 的版本 %v", keyName(key), v))
+						lab.Count(up), sayVersion("%s, version %v", "%s 的版本 %v", keyName(key), v))
 				}
 			}
 			return lab.Say(lab.Plural(up, "only %d node is left", "all %d nodes hold the same data"),
-				"%d 个节点的数据完全相同", up)
+				"%d 个节点的数据完全相同", lab.Count(up))
 		},
 	}
 }
 
 // sayDiffer is what the check all-equal has found where it fails, in gossip/backup too.
 func sayDiffer(different, up int, names string) lab.Text {
-	return lab.Say("%d of %d nodes hold other data than the first node that is up: %s", "%[2]d 个节点里有 %[1]d 个的数据与第一个存活节点不同：%[3]s", different, up, names)
+	return lab.Say("%d of %d nodes hold other data than the first node that is up: %s", "%[2]d 个节点里有 %[1]d 个的数据与第一个存活节点不同：%[3]s", lab.Count(different), lab.Count(up), names)
 }
 
 // checkForward remembers, apart from the stores, the highest version that
@@ -60,7 +60,7 @@ func (r *replicas) checkForward() lab.Check {
 		Name: "forward", Kind: lab.Always,
 		Claim:  lab.Text{En: "At no node does a version ever go back.", Zh: "任何节点上的版本都不会倒退。"},
 		Holds:  func() bool { return r.wentBack == 0 },
-		Detail: func() lab.Text { return lab.Say("times back: %d", "倒退了 %d 次", r.wentBack) },
+		Detail: func() lab.Text { return lab.Say("times back: %d", "倒退了 %d 次", lab.Count(r.wentBack)) },
 	}
 }
 

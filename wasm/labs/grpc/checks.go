@@ -25,15 +25,15 @@ func (w *world) checks() []lab.Check {
 				}
 				if n := w.unstarted(); n > 0 {
 					return lab.Say("calls that have ended: %d; programs that have not begun, for want of a first connection: %d%s",
-						"%d 个调用已经结束；另有 %d 个程序一直没连上，还没有开始调用%s", t.ended, n, w.plan.tooImpatient())
+						"%d 个调用已经结束；另有 %d 个程序一直没连上，还没有开始调用%s", lab.Count(t.ended), lab.Count(n), w.plan.tooImpatient())
 				}
 				if t.ended == 0 {
 					return lab.Text{En: "no call has ended", Zh: "还没有调用结束"}
 				}
 				if failed := t.ended - t.codes[grpc.OK]; failed > 0 {
-					return lab.Say("calls that have ended: %d, and %d of them not with OK", "%d 个调用已经结束，其中 %d 个的状态不是 OK", t.ended, failed)
+					return lab.Say("calls that have ended: %d, and %d of them not with OK", "%d 个调用已经结束，其中 %d 个的状态不是 OK", lab.Count(t.ended), lab.Count(failed))
 				}
-				return lab.Say("calls that have ended: %d, all with OK", "%d 个调用已经结束，状态都是 OK", t.ended)
+				return lab.Say("calls that have ended: %d, all with OK", "%d 个调用已经结束，状态都是 OK", lab.Count(t.ended))
 			}},
 		lab.None("none-lost", lab.Always, lab.Text{En: "No call that a server has begun is lost with its connection.", Zh: "服务器已开始处理的调用，不会随连接一起丢失。"},
 			"calls lost with their connection: %d", "有 %d 个调用随连接一起丢失", func() int { return len(w.lost()) }).
@@ -46,9 +46,9 @@ func (w *world) checks() []lab.Check {
 			Holds: func() bool { return t.unread <= maxUnreadBytes },
 			Detail: func() lab.Text {
 				if t.unreadAt == 0 {
-					return lab.Say("most bytes waiting to be read: %d", "最多积压了 %d 字节", t.unread)
+					return lab.Say("most bytes waiting to be read: %d", "最多积压了 %d 字节", lab.Count(t.unread))
 				}
-				return lab.Say("most bytes waiting to be read: %d, in call #%d", "最多积压了 %d 字节，属于调用 #%d", t.unread, t.unreadAt)
+				return lab.Say("most bytes waiting to be read: %d, in call #%d", "最多积压了 %d 字节，属于调用 #%d", lab.Count(t.unread), t.unreadAt)
 			}},
 	}
 }

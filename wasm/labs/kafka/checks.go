@@ -25,23 +25,23 @@ func (w *cluster) checkKept() lab.Check {
 			s := w.survey()
 			if s.lost == 0 {
 				if s.held != nil {
-					return lab.Say("%d of %d records that count as sent are there", "%[2]d 条算作已发出的记录中，%[1]d 条都在", s.there, w.history.Acked)
+					return lab.Say("%d of %d records that count as sent are there", "%[2]d 条算作已发出的记录中，%[1]d 条都在", lab.Count(s.there), lab.Count(w.history.Acked))
 				}
 				if s.replaced > 0 {
-					return lab.Say("%d acknowledged records are there, %d made room for later ones of their keys", "%d 条已确认的记录都在，另有 %d 条让位给了同键的新记录", s.there, s.replaced)
+					return lab.Say("%d acknowledged records are there, %d made room for later ones of their keys", "%d 条已确认的记录都在，另有 %d 条让位给了同键的新记录", lab.Count(s.there), lab.Count(s.replaced))
 				}
 				if s.deleted > 0 {
-					return lab.Say("%d acknowledged records are there, %d were deleted as too old, as retention asks", "%d 条已确认的记录都在，另有 %d 条超过保留时间，按设置删除了", s.there, s.deleted)
+					return lab.Say("%d acknowledged records are there, %d were deleted as too old, as retention asks", "%d 条已确认的记录都在，另有 %d 条超过保留时间，按设置删除了", lab.Count(s.there), lab.Count(s.deleted))
 				}
-				return lab.Say("%d of %d acknowledged records are there", "%[2]d 条已确认的记录中，%[1]d 条都在", s.there, w.history.Acked)
+				return lab.Say("%d of %d acknowledged records are there", "%[2]d 条已确认的记录中，%[1]d 条都在", lab.Count(s.there), lab.Count(w.history.Acked))
 			}
 			if s.held != nil {
-				return lab.Say("%d of %d records that count as sent are in no leader's log, the first is #%d", "%[2]d 条算作已发出的记录中，有 %[1]d 条不在主副本的日志里，第一条是 #%[3]d", s.lost, w.history.Acked, s.firstLost)
+				return lab.Say("%d of %d records that count as sent are in no leader's log, the first is #%d", "%[2]d 条算作已发出的记录中，有 %[1]d 条不在主副本的日志里，第一条是 #%[3]d", lab.Count(s.lost), lab.Count(w.history.Acked), s.firstLost)
 			}
 			if s.away == s.lost { // a broker that comes back may still have them
-				return lab.Say("%d of %d acknowledged records are out of reach, the first is #%d: their partitions have no leader", "%[2]d 条已确认的记录中，有 %[1]d 条读不到，第一条是 #%[3]d：它们的分区没有主副本", s.lost, w.history.Acked, s.firstLost)
+				return lab.Say("%d of %d acknowledged records are out of reach, the first is #%d: their partitions have no leader", "%[2]d 条已确认的记录中，有 %[1]d 条读不到，第一条是 #%[3]d：它们的分区没有主副本", lab.Count(s.lost), lab.Count(w.history.Acked), s.firstLost)
 			}
-			return lab.Say("%d of %d acknowledged records are lost, the first is #%d", "%[2]d 条已确认的记录丢了 %[1]d 条，第一条是 #%[3]d", s.lost, w.history.Acked, s.firstLost)
+			return lab.Say("%d of %d acknowledged records are lost, the first is #%d", "%[2]d 条已确认的记录丢了 %[1]d 条，第一条是 #%[3]d", lab.Count(s.lost), lab.Count(w.history.Acked), s.firstLost)
 		}}
 }
 
@@ -53,7 +53,7 @@ func (w *cluster) checkStays() lab.Check {
 	found := c.Detail
 	c.Detail = func() lab.Text {
 		if s := w.survey(); s.vanishedAway > 0 && s.vanishedAway == len(s.vanished) { // a broker that comes back may still have them
-			return lab.Say("records read and now out of reach: %d (%s); their partitions have no leader", "读过、现在却读不到的记录：%d 条（%s）；它们的分区没有主副本", s.vanishedAway, lab.Numbers(s.vanished))
+			return lab.Say("records read and now out of reach: %d (%s); their partitions have no leader", "读过、现在却读不到的记录：%d 条（%s）；它们的分区没有主副本", lab.Count(s.vanishedAway), lab.Numbers(s.vanished))
 		}
 		return found()
 	}
@@ -94,7 +94,7 @@ func (w *cluster) checkCopies() lab.Check {
 	c.Holds = func() bool { return noneRead() && left() == nil }
 	c.Detail = func() lab.Text {
 		if copies := left(); noneRead() && copies != nil {
-			return lab.Say("records in the log at a second offset: %d (%s)", "在日志里另一个偏移量又出现的记录：%d 条（%s）", len(copies), lab.Numbers(copies))
+			return lab.Say("records in the log at a second offset: %d (%s)", "在日志里另一个偏移量又出现的记录：%d 条（%s）", lab.Count(len(copies)), lab.Numbers(copies))
 		}
 		return found()
 	}
@@ -129,7 +129,7 @@ func (w *cluster) checkACopyEach() lab.Check {
 			var en, zh []string
 			for i := range w.history.Groups {
 				if numbers := missed(i); len(numbers) > 0 {
-					said := lab.Say("consumer/%d has missed %d "+lab.Plural(len(numbers), "record", "records")+": %s", "consumer/%d 错过了 %d 条记录：%s", i, len(numbers), lab.Numbers(numbers))
+					said := lab.Say("consumer/%d has missed %d "+lab.Plural(len(numbers), "record", "records")+": %s", "consumer/%d 错过了 %d 条记录：%s", i, lab.Count(len(numbers)), lab.Numbers(numbers))
 					en, zh = append(en, said.En), append(zh, said.Zh)
 				}
 			}
@@ -138,7 +138,7 @@ func (w *cluster) checkACopyEach() lab.Check {
 			}
 			if len(en) == 0 {
 				return lab.Say(lab.Plural(w.history.Acked, "subscribers: %d; each has worked on %d record", "subscribers: %d; each has worked on all %d records"),
-					"%d 个订阅者，每个都处理了全部 %d 条记录", len(w.history.Groups), w.history.Acked)
+					"%d 个订阅者，每个都处理了全部 %d 条记录", len(w.history.Groups), lab.Count(w.history.Acked))
 			}
 			return lab.Text{En: strings.Join(en, "; "), Zh: strings.Join(zh, "；")}
 		}}
@@ -194,12 +194,12 @@ func (w *cluster) whenCutShort(c lab.Check) lab.Check {
 		for i := range w.plan.producers {
 			if s := w.producers.Member(i); s != nil && s.why != nil {
 				why := s.whyStopped()
-				stopped := lab.Say("%s has stopped after %d of %d records: ", "%[1]s 要发 %[3]d 条记录，发了 %[2]d 条就停了：", w.net.Name(w.producerID(i)), l.Made[i]-w.unplanned[i], w.plan.records)
+				stopped := lab.Say("%s has stopped after %d of %d records: ", "%[1]s 要发 %[3]d 条记录，发了 %[2]d 条就停了：", w.net.Name(w.producerID(i)), lab.Count(l.Made[i]-w.unplanned[i]), lab.Count(w.plan.records))
 				return lab.Text{En: stopped.En + why.En, Zh: stopped.Zh + why.Zh}
 			}
 		}
 		if len(l.All) > 0 && l.Acked+l.Withdrawn == 0 {
-			return lab.Say("records sent: %d, and none is acknowledged", "发出了 %d 条记录，没有一条得到确认", len(l.All))
+			return lab.Say("records sent: %d, and none is acknowledged", "发出了 %d 条记录，没有一条得到确认", lab.Count(len(l.All)))
 		}
 		return said
 	}
@@ -223,7 +223,7 @@ func (w *cluster) checkCommitted() lab.Check {
 		if said := found(); said.En != "" || read == nil {
 			return said
 		}
-		return lab.Say("records read whose transaction has not ended yet: %d (%s); it may still be taken back", "读到了、事务却还没结束的记录：%d 条（%s）；事务仍可能被中止", len(read), lab.Numbers(read))
+		return lab.Say("records read whose transaction has not ended yet: %d (%s); it may still be taken back", "读到了、事务却还没结束的记录：%d 条（%s）；事务仍可能被中止", lab.Count(len(read)), lab.Numbers(read))
 	}
 	return c
 }

@@ -144,7 +144,7 @@ func buildKafka(v lab.Values, seed uint64) (*lab.World, error) {
 		world.Curves = append(world.Curves[:2], w.readBy(w.groupName(0), lab.Blue), w.readBy(w.groupName(consumers-1), lab.Pink))
 		world.Checks[0] = w.whenAllRead(world.Checks[0], func() lab.Text {
 			return lab.Say(lab.Plural(w.history.Acked, "each of the %d groups has worked on %d record", "each of the %d groups has worked on all %d records, those of a partition in their order"),
-				"%d 个消费者组各自都处理了全部 %d 条记录，分区之内顺序不变", groups, w.history.Acked)
+				"%d 个消费者组各自都处理了全部 %d 条记录，分区之内顺序不变", groups, lab.Count(w.history.Acked))
 		})
 	}
 	return world, nil

@@ -69,7 +69,7 @@ func buildPTP(v lab.Values, seed uint64) (*lab.World, error) {
 	})
 	once := w.whenAllRead(w.history.CheckOnce(), func() lab.Text {
 		return lab.Say(lab.Plural(w.history.Acked, "%d record was worked on, and not twice", "all %d records were worked on, and none twice"),
-			"%d 条记录全部处理了，没有一条处理两次", w.history.Acked)
+			"%d 条记录全部处理了，没有一条处理两次", lab.Count(w.history.Acked))
 	})
 	return w.world(once, w.checkAllRead(), w.history.CheckOrder(), w.checkKept()), nil
 }

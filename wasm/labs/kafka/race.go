@@ -38,15 +38,15 @@ func (r *race) began(producer int) sim.Time { return r.first[producer] }
 // timed is how many of a producer's records were written since then.
 func (r *race) timed(producer int) int { return r.acked(producer) - r.before[producer] }
 
-// rate is how many records a second a producer gets written. Batches are acknowledged whole, so
+// rate is how fast a producer gets records written. Batches are acknowledged whole, so
 // it holds from one to the next, until that one is overdue.
-func (r *race) rate(producer int) int64 {
+func (r *race) rate(producer int) rate {
 	began := r.began(producer)
 	if began == 0 || r.w.net.Now() <= began {
 		return 0
 	}
-	over := func(records int, until sim.Time) int64 {
-		return int64(records) * int64(sim.Second) / int64(max(until-began, 1))
+	over := func(records int, until sim.Time) rate {
+		return rateOf(records, max(until-began, 1))
 	}
 	return min(over(r.timed(producer), r.w.history.lastAck[producer]), over(r.timed(producer)+r.batch-1, r.w.net.Now()))
 }
@@ -118,7 +118,7 @@ func (r *race) checkTenTimes() lab.Check {
 		Claim: lab.Text{En: "The log takes ten times as many records a second as the table, or more.", Zh: "日志每秒写入的记录，至少是表的十倍。"},
 		Holds: func() bool { return r.rate(0) > 0 && r.rate(0) >= 10*r.rate(1) },
 		Detail: func() lab.Text {
-			return lab.Say("the log takes %d records a second, the table %d", "日志每秒 %d 条，表每秒 %d 条", r.rate(0), r.rate(1))
+			return lab.Say("records a second: the log takes %v, the table %v", "日志每秒 %v 条，表每秒 %v 条", r.rate(0), r.rate(1))
 		}}
 }
 
@@ -129,7 +129,7 @@ func (r *race) checkOnDisk() lab.Check {
 		Holds: func() bool { inLog, inTable := r.lost(); return inLog+inTable == 0 },
 		Detail: func() lab.Text {
 			inLog, inTable := r.lost()
-			return lab.Say("acknowledged records that are lost: %d of the log, %d of the table", "确认过的记录，日志丢了 %d 条，表丢了 %d 条", inLog, inTable)
+			return lab.Say("acknowledged records that are lost: %d of the log, %d of the table", "确认过的记录，日志丢了 %d 条，表丢了 %d 条", lab.Count(inLog), lab.Count(inTable))
 		}}
 }
 

@@ -13,7 +13,7 @@ const raceDelay = sim.Millisecond
 
 // Disk is the lab queue/kafka-disk.
 var Disk = lab.Lab{
-	ID: "queue/kafka-disk", Version: 10, SameSince: 1,
+	ID: "queue/kafka-disk", Version: 11, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A rate counted the first batch, without its time.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("batch") > 1 }},
@@ -43,6 +43,11 @@ var Disk = lab.Lab{
 		// Here the disks are busy enough to hold up any election after the first.
 		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
 			return slowVotes(v, script) || v.Int("brokers") > 1 && lab.Mentions("broker")(v, script)
+		}},
+		// Rates were cut to whole numbers, which could decide ten-times where the table takes under 100 records a second.
+		{Version: 11, Touches: func(v lab.Values, script []lab.Action) bool {
+			link := lab.Physics(v)
+			return len(script) > 0 || link.Loss > 0 || beyond(link, 20*sim.Millisecond) > 0
 		}},
 	},
 	Title: lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},

@@ -14,8 +14,8 @@ func (r *race) metrics() []lab.Metric {
 	}
 	empty := int64(tableBytes / w.plan.size * w.plan.size) // the table was made before the race
 	return []lab.Metric{
-		{Name: "log_rate", Label: lab.Text{En: "log: records a second", Zh: "日志：每秒记录数"}, Value: float64(r.rate(0))},
-		{Name: "table_rate", Label: lab.Text{En: "table: records a second", Zh: "表：每秒记录数"}, Value: float64(r.rate(1))},
+		{Name: "log_rate", Label: lab.Text{En: "log: records a second", Zh: "日志：每秒记录数"}, Value: lab.Per(r.rate(0), oneASecond)},
+		{Name: "table_rate", Label: lab.Text{En: "table: records a second", Zh: "表：每秒记录数"}, Value: lab.Per(r.rate(1), oneASecond)},
 		{Name: "ratio", Label: lab.Text{En: "the log is so many times as fast", Zh: "日志的速度是表的几倍"}, Value: float64(r.rate(0)) / lab.Measured(r.rate(1))},
 		{Name: "log_moves", Label: lab.Text{En: "log: moves of the head", Zh: "日志：磁头移动次数"}, Value: float64(l.Seeks)},
 		{Name: "table_moves", Label: lab.Text{En: "table: moves of the head", Zh: "表：磁头移动次数"}, Value: float64(t.Seeks)},

@@ -68,7 +68,7 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 			eased = lab.All(eased, past.Setting("cache"))
 		}
 		causes = lab.All(causes, lab.At(0, "writing all over costs the table little: its disk works %v for a record", "随机写没让表吃什么亏：每条记录磁盘只忙 %v", each).Because(eased))
-	} else if moves := int64(sim.Second / w.plan.disk.Seek); cached && r.rate(1) > moves && r.rate(0) >= 10*moves {
+	} else if moves := rateOf(1, w.plan.disk.Seek); cached && r.rate(1) > moves && r.rate(0) >= 10*moves {
 		causes = lab.All(causes, lab.At(0, "the table takes more rows than its head can go to: they wait in the page cache", "表收下的行比磁头写得过来的还多：它们先留在页缓存里").Because(past.Setting("cache")))
 	}
 	if causes = lab.All(lab.At(0, "the log's writing is held up", "日志的写入被耽误了").OnlyBecause(faults), causes); causes == nil || far {

@@ -57,7 +57,7 @@ func (s *Sharing) Check(net *sim.Network, consumers int, hands Hands) lab.Check 
 			case s.longest > Tolerated && s.waiting == 1: // just now
 				return lab.Say("for over %v consumer/%d had nothing to do, while a message waited at consumer/%d", "有 %v 以上，consumer/%d 闲着，却有 1 条消息在 consumer/%d 那里排队", Tolerated, s.Idle, s.Full)
 			case s.longest > Tolerated:
-				return lab.Say("for over %v consumer/%d had nothing to do, while %d messages waited at consumer/%d", "有 %[1]v 以上，consumer/%[2]d 闲着，却有 %[3]d 条消息在 consumer/%[4]d 那里排队", Tolerated, s.Idle, s.waiting, s.Full)
+				return lab.Say("for over %v consumer/%d had nothing to do, while %d messages waited at consumer/%d", "有 %[1]v 以上，consumer/%[2]d 闲着，却有 %[3]d 条消息在 consumer/%[4]d 那里排队", Tolerated, s.Idle, lab.Count(s.waiting), s.Full)
 			case t > 0:
 				return lab.Say("no consumer stood idle longer than %v while messages waited at another one", "消息在别处排队时，消费者最多闲了 %v", t)
 			}

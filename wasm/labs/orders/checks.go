@@ -29,7 +29,7 @@ func CheckOnce(name func(book, order int) string, books ...*Book) lab.Check {
 		Detail: func() lab.Text {
 			for i, b := range books {
 				if b.ExecutedMost > 1 {
-					return lab.Say("%s was executed %d times; orders executed more than once: %d", "%s 执行了 %d 次；重复执行的订单共 %d 份", name(i, b.ExecutedWho), b.ExecutedMost, twice())
+					return lab.Say("%s was executed %d times; orders executed more than once: %d", "%s 执行了 %d 次；重复执行的订单共 %d 份", name(i, b.ExecutedWho), lab.Count(b.ExecutedMost), lab.Count(twice()))
 				}
 			}
 			return lab.Text{En: "each order was executed once, or not at all", Zh: "每份订单至多执行一次"}

@@ -44,7 +44,7 @@ func (a *availability) checks() []lab.Check {
 			if a.missed.count == 0 {
 				return lab.Text{}
 			}
-			all := lab.Say("; requests without success: %d of %d", "；%[2]d 个请求里有 %[1]d 个没成功", a.missed.count, a.judged)
+			all := lab.Say("; requests without success: %d of %d", "；%[2]d 个请求里有 %[1]d 个没成功", lab.Count(a.missed.count), lab.Count(a.judged))
 			return joined(a.missed.first, all)
 		}}}
 }

@@ -105,7 +105,7 @@ func (w *world) onlyRefused() *op {
 // checkBudget is the claim that nodes do not send one another too many messages.
 func (w *world) checkBudget() lab.Check {
 	return lab.Check{Name: "budget", Kind: lab.Finally,
-		Claim: lab.Say("For each request nodes send one another %d messages at most.", "为每个请求，节点之间最多发 %d 条消息。", w.plan.budget),
+		Claim: lab.Say("For each request nodes send one another %d messages at most.", "为每个请求，节点之间最多发 %d 条消息。", lab.Count(w.plan.budget)),
 		Holds: func() bool { return w.between <= w.plan.budget*len(w.ops) },
 		Detail: func() lab.Text {
 			return lab.Say("nodes sent one another %.1f messages for each request", "为每个请求，节点之间平均发了 %.1f 条消息", w.each())
@@ -150,7 +150,7 @@ func (w *world) notAsked(end sim.Time) lab.Text {
 			"无法判定：时间到了，客户端还在等待下一轮，%[2]d 个请求发了 %[1]d 个。请缩短请求间隔", len(w.ops), w.plan.ops)
 	case w.net.Now() >= end:
 		return lab.Say("not judged: the time was up after %d of %d requests. Choose fewer, or more time between them",
-			"无法判定：时间到了，%[2]d 个请求只发了 %[1]d 个。请减少请求数，或加大请求间隔", len(w.ops), w.plan.ops)
+			"无法判定：时间到了，%[2]d 个请求只发了 %[1]d 个。请减少请求数，或加大请求间隔", lab.Count(len(w.ops)), lab.Count(w.plan.ops))
 	case w.clients.waited > 0:
 		return lab.Say("the nodes have yet to be asked: c/0 waits for a fault to end, for %v at most", "还没有问各个节点：c/0 在等故障结束，最多等 %v", patience)
 	}

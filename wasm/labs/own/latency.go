@@ -230,12 +230,12 @@ func (w *world) tellLate(b *bound) (said lab.Text) {
 	counted, excused := w.counted(b)
 	if late := w.late(b); late != nil {
 		said = lab.Say("after %[1]v n/%[2]d did not have #%[3]d; messages that were late: %[4]d of %[5]d", "过了 %[1]v，n/%[2]d 还没有 #%[3]d；%[5]d 条消息里有 %[4]d 条迟到",
-			b.within, late[0].node, late[0].number, len(late), counted)
+			b.within, late[0].node, late[0].number, lab.Count(len(late)), lab.Count(counted))
 	}
 	if excused == 0 {
 		return said
 	}
-	cut := lab.Say("not counted, because of a cut or a lost read: %d", "有 %d 条因网络中断或 read 丢失而不算", excused)
+	cut := lab.Say("not counted, because of a cut or a lost read: %d", "有 %d 条因网络中断或 read 丢失而不算", lab.Count(excused))
 	if said.En == "" {
 		return cut
 	}

@@ -120,7 +120,7 @@ func (f *fault) show(by *op, what lab.Text, messages ...int) {
 func (f *fault) check(name string, kind lab.CheckKind, claim lab.Text) lab.Check {
 	return lab.Check{Name: name, Kind: kind, Claim: claim, Holds: func() bool { return f.count == 0 }, Detail: func() lab.Text {
 		if f.count > 1 {
-			all := lab.Say("; faults in all: %d", "；错误共 %d 处", f.count)
+			all := lab.Say("; faults in all: %d", "；错误共 %d 处", lab.Count(f.count))
 			if f.all != nil {
 				all = f.all(f.count)
 			}

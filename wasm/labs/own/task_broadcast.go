@@ -100,7 +100,7 @@ func (t *broadcast) allOrNone(message int) {
 
 func (t *broadcast) checks() []lab.Check {
 	t.lost.all = func(count int) lab.Text {
-		return lab.Say("; missing messages, summed over all nodes: %d", "；各节点一共缺 %d 条消息", count)
+		return lab.Say("; missing messages, summed over all nodes: %d", "；各节点一共缺 %d 条消息", lab.Count(count))
 	}
 	check := t.lost.check("all", lab.Finally, lab.Text{En: "At the end every node has every message that was taken.", Zh: "最后，每个节点都有每一条已接收的消息。"})
 	mute, lost := t.mute.check("", check.Kind, check.Claim), check

@@ -13,16 +13,16 @@ func (w *calls) checkReturns() lab.Check {
 				return lab.Text{En: "no call has begun", Zh: "还没有发起过调用"}
 			}
 			if missing := w.which((*outcome).lacks); missing != "" {
-				said := lab.Say("%d of %d calls returned, but not %s", "%[2]d 次调用中有 %[1]d 次返回了结果，%[3]s 没有", w.tally.returned, w.tally.begun, missing)
+				said := lab.Say("%d of %d calls returned, but not %s", "%[2]d 次调用中有 %[1]d 次返回了结果，%[3]s 没有", lab.Count(w.tally.returned), lab.Count(w.tally.begun), missing)
 				if w.tally.returned == 0 {
-					said = lab.Say("0 of %d calls returned; no result for %s", "%d 次调用都没有返回结果：%s", w.tally.begun, missing)
+					said = lab.Say("0 of %d calls returned; no result for %s", "%d 次调用都没有返回结果：%s", lab.Count(w.tally.begun), missing)
 				}
 				if refused := w.which(func(o *outcome) bool { return o.lacks() && o.noRoom }); refused != "" {
 					return lab.Say("%s; refused by a full duplicate table: %s", "%s；因去重表已满而被拒绝过的：%s", said, refused)
 				}
 				return said
 			}
-			return lab.Say("%d of %d calls returned", "%[2]d 次调用中有 %[1]d 次返回了结果", w.tally.returned, w.tally.begun)
+			return lab.Say("%d of %d calls returned", "%[2]d 次调用中有 %[1]d 次返回了结果", lab.Count(w.tally.returned), lab.Count(w.tally.begun))
 		},
 	}
 }
@@ -65,7 +65,7 @@ func (w *calls) checkFlowing() lab.Check {
 			if w.tally.held == 0 {
 				return lab.Text{}
 			}
-			return lab.Say("messages held up: %d; the longest wait was in call #%d: %v", "有 %d 条消息被耽搁；等得最久的属于调用 #%d，等了 %v", w.tally.held, w.tally.heldWho, w.tally.heldWorst)
+			return lab.Say("messages held up: %d; the longest wait was in call #%d: %v", "有 %d 条消息被耽搁；等得最久的属于调用 #%d，等了 %v", lab.Count(w.tally.held), w.tally.heldWho, w.tally.heldWorst)
 		},
 	}
 }

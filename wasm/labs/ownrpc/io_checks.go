@@ -36,7 +36,7 @@ func (w *ioWorld) checkAnswered() lab.Check {
 					return said
 				}
 				return lab.Say("%d "+lab.Plural(halved, "frame was", "frames were")+" sent in two halves, %v apart; counted from a frame's last byte, %s",
-					"有 %d 个帧分成两半、相隔 %v 发出；从整个帧发完算起，%s", halved, ioHalfWait, said)
+					"有 %d 个帧分成两半、相隔 %v 发出；从整个帧发完算起，%s", lab.Count(halved), ioHalfWait, said)
 			}
 			for _, t := range w.tallies {
 				switch {
@@ -72,11 +72,11 @@ func (w *ioWorld) checkAccepted() lab.Check {
 			for _, t := range w.tallies {
 				if t.refused > 0 && !t.whenFull.noMemory {
 					return lab.Say("%s/0 had no room for another connection: its %d threads were taken, and its queue was full", "%s/0 再也容不下新连接：%d 个线程都被占用，排队的连接也已达上限",
-						ioRoles[t.model], w.plan.pool)
+						ioRoles[t.model], lab.Count(w.plan.pool))
 				}
 				if t.refused > 0 {
 					return lab.Say("%s/0 had no room for another connection: %d "+lab.Plural(t.threadsMax, "thread", "threads")+", %d MiB of memory in use", "%s/0 再也容不下新连接：已有 %d 个线程，用了 %d MiB",
-						ioRoles[t.model], t.threadsMax, t.memoryMax>>20)
+						ioRoles[t.model], lab.Count(t.threadsMax), lab.Count(t.memoryMax>>20))
 				}
 			}
 			return lab.Text{En: "none was turned away for want of room", Zh: "没有连接因为容不下而被拒绝"}

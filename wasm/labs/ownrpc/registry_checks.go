@@ -19,7 +19,7 @@ func (w *registryWorld) checkDeadCalls() lab.Check {
 			case t.begun == 0:
 				return noCallSent
 			case t.answered == 0 && t.deadFor <= bound:
-				return lab.Say("none of the %d calls got its answer in time; %s", "%d 次调用都没有及时得到应答；%s", t.begun, t.callsToDead())
+				return lab.Say("none of the %d calls got its answer in time; %s", "%d 次调用都没有及时得到应答；%s", lab.Count(t.begun), t.callsToDead())
 			}
 			return w.tally.callsToDead()
 		},
@@ -36,7 +36,7 @@ func (t *registryTally) callsToDead() lab.Text {
 	case 1:
 		return lab.Say("1 call, #%d, went to a dead server, %v after the crash", "有 1 次调用（#%d）发给了已崩溃的服务器，在崩溃 %v 后", t.deadest, t.deadFor)
 	}
-	return lab.Say("%d calls went to a dead server, #%d as late as %v after the crash", "有 %d 次调用发给了已崩溃的服务器，最晚的是 #%d，在崩溃 %v 后", t.toDead, t.deadest, t.deadFor)
+	return lab.Say("%d calls went to a dead server, #%d as late as %v after the crash", "有 %d 次调用发给了已崩溃的服务器，最晚的是 #%d，在崩溃 %v 后", lab.Count(t.toDead), t.deadest, t.deadFor)
 }
 
 // checkAddresses says that nobody who knew servers is left without.
@@ -51,7 +51,7 @@ func (w *registryWorld) checkAddresses() lab.Check {
 			}
 			if w.tally.noServer == 0 && w.tally.early > 0 {
 				return lab.Say("calls not sent because their clients had not heard of any server yet: %d; no other met an empty list",
-					"有 %d 次调用没有发出，当时客户端还没有得知任何服务器；其余调用都没有遇到空列表", w.tally.early)
+					"有 %d 次调用没有发出，当时客户端还没有得知任何服务器；其余调用都没有遇到空列表", lab.Count(w.tally.early))
 			}
 			if w.tally.noServer == 0 {
 				return lab.Say("no call met an empty list; the oldest in use was %v old", "没有哪次调用遇到空列表；用过的列表最旧的是 %v 前的", w.tally.oldest)

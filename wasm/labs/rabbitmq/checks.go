@@ -47,18 +47,18 @@ func (w *world) checkKept() lab.Check {
 				return w.ended()
 			case allDropped && unconfirmed:
 				return lab.Say("the broker had taken %s and then threw "+them+" away: %d of %d messages (#%d: %s)", "代理收下了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
-					list, n, len(w.All), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
+					list, lab.Count(n), lab.Count(len(w.All)), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
 			case allDropped && all(func(b *became) bool { return b.droppedFor == dropCodes[rabbitmq.TooMany] }):
-				return lab.Say("the broker had confirmed %s and then threw "+them+" away, as the queue was full: %d of %d messages", "代理确认了 %s，后来因为队列满了又把它们丢掉：%[3]d 条消息里有 %[2]d 条", list, n, len(w.All))
+				return lab.Say("the broker had confirmed %s and then threw "+them+" away, as the queue was full: %d of %d messages", "代理确认了 %s，后来因为队列满了又把它们丢掉：%[3]d 条消息里有 %[2]d 条", list, lab.Count(n), lab.Count(len(w.All)))
 			case allDropped:
 				return lab.Say("the broker had confirmed %s and then threw "+them+" away: %d of %d messages (#%d: %s)", "代理确认了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
-					list, n, len(w.All), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
+					list, lab.Count(n), lab.Count(len(w.All)), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
 			case !w.plan.confirms && all(func(b *became) bool { return b.left != 0 }):
-				return lab.Say("%d of %d messages "+were+" delivered without an acknowledgement and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条不等消费者确认就投递，结果丢了：%[3]s", n, len(w.All), list)
+				return lab.Say("%d of %d messages "+were+" delivered without an acknowledgement and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条不等消费者确认就投递，结果丢了：%[3]s", lab.Count(n), lab.Count(len(w.All)), list)
 			case unconfirmed:
-				return lab.Say("%d of %d messages "+were+" published without a confirm and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条没等确认就发布，结果丢了：%[3]s", n, len(w.All), list)
+				return lab.Say("%d of %d messages "+were+" published without a confirm and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条没等确认就发布，结果丢了：%[3]s", lab.Count(n), lab.Count(len(w.All)), list)
 			}
-			return lab.Say("%d of %d messages "+were+" confirmed and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条确认过却丢了：%[3]s", n, len(w.All), list)
+			return lab.Say("%d of %d messages "+were+" confirmed and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条确认过却丢了：%[3]s", lab.Count(n), lab.Count(len(w.All)), list)
 		}}
 }
 
@@ -71,7 +71,7 @@ func (w *world) isPutAside(number int) bool {
 // ended says what became of the messages of a run that has lost none.
 func (w *world) ended() lab.Text {
 	done := w.count(workedOn)
-	text := lab.Say("%d of %d messages "+lab.Plural(done, "was", "were")+" worked on%s", "%[2]d 条消息处理了 %[1]d 条%[3]s", done, len(w.All), w.fromEveryQueue(done))
+	text := lab.Say("%d of %d messages "+lab.Plural(done, "was", "were")+" worked on%s", "%[2]d 条消息处理了 %[1]d 条%[3]s", lab.Count(done), lab.Count(len(w.All)), w.fromEveryQueue(done))
 	failed := lab.Text{En: "refused", Zh: "被拒绝"}
 	for i := range w.plan.producers {
 		if lab.CrashedSince(w.net, w.first+sim.NodeID(i), 0) {
@@ -93,7 +93,7 @@ func (w *world) ended() lab.Text {
 		{onItsWay, "has not arrived", "have not arrived", "没有送到"},
 	} {
 		if n := w.count(other.is); n > 0 {
-			text = lab.Say("%s, %d %s", "%s，%d 条%s", text, n, lab.Text{En: lab.Plural(n, other.one, other.many), Zh: other.zh})
+			text = lab.Say("%s, %d %s", "%s，%d 条%s", text, lab.Count(n), lab.Text{En: lab.Plural(n, other.one, other.many), Zh: other.zh})
 		}
 	}
 	if why, _ := w.impatience(); why.En != "" && w.count(onItsWay) > 0 {
@@ -135,7 +135,7 @@ func (w *world) checkRouted() lab.Check {
 			}
 			if n := w.count(returned); n > 0 {
 				return lab.Say(lab.Plural(n, "%d message fitted no binding, and came back to its producer", "%d messages fitted no binding, and came back to their producer"),
-					"%d 条消息不符合任何绑定，被退回给生产者", n)
+					"%d 条消息不符合任何绑定，被退回给生产者", lab.Count(n))
 			}
 			if !w.anyQueued() {
 				return lab.Text{En: "no message has reached a queue", Zh: "还没有消息进入队列"}
@@ -190,15 +190,15 @@ func (w *world) checkEnds() lab.Check {
 			case rounds > maxRounds:
 				return lab.Say("#%d was delivered over %d times, and still goes round", "#%d 已经投递了 %d 次以上，还在打转", number, maxRounds)
 			case rounds > 0 && w.fate(number) == inQueue && w.became[number].buried != 0:
-				return lab.Say("#%d was delivered %d "+lab.Plural(rounds, "time", "times")+", and then sent to a dead letter exchange", "#%d 投递了 %d 次，然后被送到死信交换器", number, rounds)
+				return lab.Say("#%d was delivered %d "+lab.Plural(rounds, "time", "times")+", and then sent to a dead letter exchange", "#%d 投递了 %d 次，然后被送到死信交换器", number, lab.Count(rounds))
 			case rounds > 0 && w.fate(number) == inQueue:
-				return lab.Say("#%d was delivered %d "+lab.Plural(rounds, "time", "times")+", and has not been put aside", "#%d 投递了 %d 次，还没有被放到一边", number, rounds)
+				return lab.Say("#%d was delivered %d "+lab.Plural(rounds, "time", "times")+", and has not been put aside", "#%d 投递了 %d 次，还没有被放到一边", number, lab.Count(rounds))
 			case rounds > 0 && w.fate(number) == lost && w.became[number].dead == 0:
 				return lab.Say("#%d was lost before it was put aside", "#%d 还没被放到一边就丢失了", number)
 			case rounds == 1:
 				return lab.Say("#%d was delivered once, and then put aside", "#%d 投递了一次，就被放到一边", number)
 			case rounds > 0:
-				return lab.Say("#%d was delivered %d times, and then put aside", "#%d 投递了 %d 次，然后被放到一边", number, rounds)
+				return lab.Say("#%d was delivered %d times, and then put aside", "#%d 投递了 %d 次，然后被放到一边", number, lab.Count(rounds))
 			case w.count(workedOn) == 0 || w.plan.bad > 0:
 				return lab.Text{En: "no consumer has met a message that cannot be worked on", Zh: "消费者没有遇到无法处理的消息"}
 			}

@@ -174,7 +174,7 @@ func (w *world) checkWhole() lab.Check {
 			if order == 0 {
 				done := w.count(workedOn)
 				return lab.Say("no order reached the queue incomplete: %d "+lab.Plural(done, "message was", "messages were")+" worked on%s, %d "+lab.Plural(len(w.All)-done, "was", "were")+" not",
-					"没有哪份订单只有一部分进了队列：处理了 %d 条消息%s，其余 %d 条都没有处理", done, w.fromEveryQueue(done), len(w.All)-done)
+					"没有哪份订单只有一部分进了队列：处理了 %d 条消息%s，其余 %d 条都没有处理", lab.Count(done), w.fromEveryQueue(done), lab.Count(len(w.All)-done))
 			}
 			return lab.Say("an order has %d messages, but for one order the queue got only %s", "每份订单有 %d 条消息，可有一份，队列只收到 %s", w.orders[order-1], lab.Numbers(came))
 		}}

@@ -33,9 +33,9 @@ func (g *group) checks() []lab.Check {
 				}
 				who, knows, found := g.odd()
 				if !found {
-					return lab.Say("each knows of %d members, and they are not the same", "每个成员都知道 %d 个成员，但并不相同", there)
+					return lab.Say("each knows of %d members, and they are not the same", "每个成员都知道 %d 个成员，但并不相同", lab.Count(there))
 				}
-				return lab.Say("the group has %d members, but %s knows of %d", "在场的成员有 %d 个，%s 知道的却是 %d 个", there, g.net.Name(who), knows)
+				return lab.Say("the group has %d members, but %s knows of %d", "在场的成员有 %d 个，%s 知道的却是 %d 个", lab.Count(there), g.net.Name(who), lab.Count(knows))
 			}},
 	}
 }

@@ -28,14 +28,14 @@ func (w *world) checks() []lab.Check {
 				unread := w.unread()
 				switch {
 				case len(unread) > 0:
-					return lab.Say("messages that an intended receiver has not worked on: %d of %d (%s)", "%[2]d 条里有 %[1]d 条没有被该收的一方处理完：%[3]s", len(unread), len(w.All), lab.Numbers(unread))
+					return lab.Say("messages that an intended receiver has not worked on: %d of %d (%s)", "%[2]d 条里有 %[1]d 条没有被该收的一方处理完：%[3]s", lab.Count(len(unread)), lab.Count(len(w.All)), lab.Numbers(unread))
 				case w.Acked == 0:
 					return lab.Text{En: "no socket took a message", Zh: "套接字没有收下任何消息"}
 				case w.Acked < len(w.All):
-					return lab.Say("sockets took %d of %d messages, and all of those were read", "%[2]d 条消息里，套接字收下了 %[1]d 条，这些都读到了", w.Acked, len(w.All))
+					return lab.Say("sockets took %d of %d messages, and all of those were read", "%[2]d 条消息里，套接字收下了 %[1]d 条，这些都读到了", lab.Count(w.Acked), lab.Count(len(w.All)))
 				}
 				return lab.Say(lab.Plural(w.Acked, "%d message was read", "all %d messages were read"),
-					"%d 条消息全部读到", w.Acked)
+					"%d 条消息全部读到", lab.Count(w.Acked))
 			}},
 		{Name: "exits", Kind: lab.Finally,
 			Claim: lab.Text{En: "Every sender that has not crashed sends all it has, and exits.", Zh: "没有崩溃的发送方，都能发完消息并退出。"},
