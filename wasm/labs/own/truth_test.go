@@ -74,7 +74,7 @@ func TestWords(t *testing.T) {
 		"late by pause":  {verdict{lab: broadcastLab, code: gossips, settings: "max-latency 2s", script: during(1000, "pause n/1", 4000, "resume n/1"), want: "n/1 is paused"}, maxLatency, ""},
 		"none can tell":  {verdict{lab: counterLab, code: program("counter.draft"), script: []lab.Action{{At: 4 * sim.Second, Do: "pause seq-kv/0"}}, want: "seq-kv/0 is paused"}, "sum", "have been made"},
 		"never asks":     {verdict{lab: counterLab, code: counts + `on("read", () => ({ type: "read_ok", value: last }))`, want: "were added"}, "sum", "older value"},
-		"a key to sync":  {verdict{lab: counterLab, code: counts + `on("read", () => kv({ type: "write", key: "sync", value: now() }).then(() => ({ type: "read_ok", value: 1 })))`, want: "says 1,"}, "sum", "to be lost"},
+		"a key to sync":  {verdict{lab: counterLab, code: counts + `on("read", () => kv({ type: "write", key: "sync", value: now() }).then(() => ({ type: "read_ok", value: 1 })))`, want: "the counter is 1,"}, "sum", "to be lost"},
 		"no pairs":       {verdict{lab: logLab, code: with(program("log.answer"), "[from + i, msg]", "msg"), want: "a list of [offset, message]"}, "offsets", ""},
 		"skips one":      {verdict{lab: logLab, code: with(program("log.answer"), "[from + i, msg])", "[from + i, msg]).slice(1)"), want: "poll_ok"}, "kept", ""},
 		"polled":         {verdict{lab: logLab, code: program("log.answer")}, "read", "holds, but"},

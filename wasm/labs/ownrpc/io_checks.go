@@ -21,18 +21,18 @@ func (w *ioWorld) checkAnswered() lab.Check {
 				return lab.Say("%s is paused, and has had no answer within %v", "%s 暂停了，过了 %v 还没有拿到应答", w.net.Name(client), w.plan.limit)
 			}
 			if late() == 0 {
-				slowest, halved := w.tallies[0], 0
+				slowest := w.tallies[0]
 				for _, t := range w.tallies {
 					if t.asked == 0 {
 						return lab.Say("%s/0 was sent no request", "没有请求发给 %s/0", ioRoles[t.model])
 					}
-					halved += t.halved
 					if t.slowest > slowest.slowest {
 						slowest = t
 					}
 				}
 				said := lab.Say("the slowest answer took %v, at %s/0", "最慢的应答用了 %v，来自 %s/0", slowest.slowest, ioRoles[slowest.model])
-				if halved == 0 {
+				halved := slowest.halved
+				if halved == 0 || len(w.tallies) > 1 { // side by side, what matters is which server is slow
 					return said
 				}
 				return lab.Say("%d "+lab.Plural(halved, "frame was", "frames were")+" sent in two halves, %v apart; counted from a frame's last byte, %s",

@@ -313,7 +313,7 @@ func TestCostOfAMessageUnderWay(t *testing.T) {
 func TestCutExcusesOnlyWhatIsMissing(t *testing.T) {
 	g := open(t, 1, split, "crash", "0%", "messages", "6")
 	g.run(sim.Forever)
-	if detail := g.checkAllHear().Detail().En; !strings.HasSuffix(detail, "cut off from the sender: #2 #3 #4 #5") {
+	if detail := g.checkAllHear().Detail().En; !strings.HasSuffix(detail, "cut off from the sender, and so not counted: #2 #3 #4 #5") {
 		t.Error(detail)
 	}
 }
