@@ -65,7 +65,7 @@ func (w *calls) checkFlowing() lab.Check {
 			if w.tally.held == 0 {
 				return lab.Text{}
 			}
-			return lab.Say("messages held up: %d; the longest wait was in call #%d: %v", "有 %d 条消息被耽搁；等得最久的属于调用 #%d，等了 %v", lab.Count(w.tally.held), w.tally.heldWho, w.tally.heldWorst)
+			return lab.Say("messages held up: %d; a message of call #%d waited longest, %v", "有 %d 条消息被耽搁；等得最久的属于调用 #%d，等了 %v", lab.Count(w.tally.held), w.tally.heldWho, w.tally.heldWorst)
 		},
 	}
 }
