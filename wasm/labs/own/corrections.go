@@ -20,20 +20,38 @@ func mayAskNothing(_ lab.Values, script []lab.Action) bool {
 	})
 }
 
+// Code that may leave holes in an array, and code after which the interpreter may overlook them.
+const (
+	makesHoles     = `\w\[.+\]\s*[?|]*=[^=]|\bdelete \w|\bArray\(`
+	miscountsHoles = `\.(map|pop)\(|\.length\s*=[^=]`
+)
+
 // misread has, for each fault of the interpreter's that older runs may have met, what such code has in it.
 var misread = [][]string{
 	// A break or continue in a branch such as that of if (false): other parts were skipped, or the interpreter failed.
 	{`\bif\s*\([\s!(]*(true|false|null|\d+\s*[)&|])|(\bwhile\s*\(|;)\s*(false|0)\b`, `\b(break|continue)\b`},
 	// A set made of a list with holes: the interpreter failed.
-	{`\bnew Set\(\s*[^\s)]`, `\.(map|pop)\(|\.length\s*=[^=]`, `\w\[.+\]\s*[?|]*=[^=]|\bdelete \w|\bArray\(`},
+	{`\bnew Set\(\s*[^\s)]`, miscountsHoles, makesHoles},
 }
 
 // mayBeMisread is the Touches of their correction.
-func mayBeMisread(_ lab.Values, script []lab.Action) bool {
+func mayBeMisread(_ lab.Values, script []lab.Action) bool { return hasCode(script, misread...) }
+
+// mayMisreadChainOrHole is the Touches of the correction to optional calls with a spread, and to holes in arrays.
+func mayMisreadChainOrHole(_ lab.Values, script []lab.Action) bool {
+	return hasCode(script,
+		// none?.f(...await a) spoiled the expression around it, as did none?.f(...a).#x; delete o?.f(...a).x did nothing.
+		[]string{`\?\.`, `[(,]\s*\.\.\.`, `\b(await|yield|delete)\b|\.#`},
+		// These did not read a hole as undefined.
+		[]string{`\.includes\(\s*(undefined|void)\b|\.(toReversed|toSorted|toSpliced|with)\(`, miscountsHoles, makesHoles})
+}
+
+// hasCode reports whether a script has a program with all the parts of one of the patterns.
+func hasCode(script []lab.Action, patterns ...[]string) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {
 		_, packed, _ := strings.Cut(a.Do, " "+orderProgram+" ")
 		code, err := unpack(packed)
 		lacks := func(part string) bool { return !regexp.MustCompile(part).MatchString(code.Source) }
-		return err == nil && slices.ContainsFunc(misread, func(parts []string) bool { return !slices.ContainsFunc(parts, lacks) })
+		return err == nil && slices.ContainsFunc(patterns, func(parts []string) bool { return !slices.ContainsFunc(parts, lacks) })
 	})
 }

@@ -48,6 +48,11 @@ func TestCorrectedForMisreadCode(t *testing.T) {
 		`while (true) if (nodes.pop() === me) break`:     true,
 		`for (const n of nodes) if (false) send(n, {})`:  true,
 		`const a = []; a[1] = 1; new Set(a.map(String))`: false,
+		`async () => [me.f?.(...await nodes)]`:           false,
+		`async () => [me.f?.(await nodes)]`:              true,
+		`delete me?.at(...nodes).x`:                      false,
+		`Array(2).map(String).includes(undefined)`:       false,
+		`Array(2).map(String).includes(me)`:              true,
 		`new Set(nodes.map(String))`:                     true,
 	} {
 		run := lab.Run{Lab: &echoLab.Lab, Version: 2, Script: []lab.Action{{Do: "send n program " + pack(code)}}}
