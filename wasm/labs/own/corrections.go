@@ -46,6 +46,11 @@ func mayMisreadChainOrHole(_ lab.Values, script []lab.Action) bool {
 		[]string{`\.includes\(\s*(undefined|void)\b|\.(toReversed|toSorted|toSpliced|with)\(`, miscountsHoles, makesHoles})
 }
 
+// mayHaveHalves is the Touches of the correction to IDs, keys and values with a lone half of a surrogate pair, or U+FFFD.
+func mayHaveHalves(_ lab.Values, script []lab.Action) bool {
+	return hasCode(script, []string{`fromCharCode|fromCodePoint|\\u|[\x{FFFD}-\x{10FFFF}]`})
+}
+
 // hasCode reports whether a script has a program with all the parts of one of the patterns.
 func hasCode(script []lab.Action, patterns ...[]string) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {

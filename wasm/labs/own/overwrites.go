@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"grapevine/protocols/maelstrom"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -12,7 +13,7 @@ import (
 // overwrites finds the first lost update: a node reads a value from a service, another node
 // changes it there, and the first one writes what it has made of the old value.
 type overwrites struct {
-	keys  map[string]*versions // by service and by the key in its one spelling; only looked up
+	keys  map[string]*versions // by service and by the key's canonical form; only looked up
 	all   []*versions
 	first lab.Text
 	lost  []int // the number of the request that first names; nil: none yet
@@ -73,9 +74,9 @@ func (o *overwrites) hear(s *service, now sim.Time, from string, body, answer []
 	if json.Unmarshal(body, &asked) != nil || json.Unmarshal(answer, &got) != nil || got.Type == "error" {
 		return
 	}
-	id := strconv.Itoa(slices.Index(w.services, s)) + " " + string(oneSpelling(asked.Key))
-	asked.Value, asked.From, asked.To = oneSpelling(asked.Value), oneSpelling(asked.From), oneSpelling(asked.To)
-	got.Value = oneSpelling(got.Value)
+	id := strconv.Itoa(slices.Index(w.services, s)) + " " + string(maelstrom.Canonical(asked.Key))
+	asked.Value, asked.From, asked.To = maelstrom.Canonical(asked.Value), maelstrom.Canonical(asked.From), maelstrom.Canonical(asked.To)
+	got.Value = maelstrom.Canonical(got.Value)
 	v := o.keys[id]
 	if v == nil {
 		v = &versions{key: string(asked.Key), seen: map[string]int{}, read: map[string]sim.Time{}, older: map[string]sim.Time{}}

@@ -3,7 +3,6 @@ package own
 import (
 	"bytes"
 	"encoding/json"
-	"unicode/utf8"
 
 	"grapevine/protocols/maelstrom"
 	"grapevine/wasm/sim"
@@ -60,21 +59,9 @@ func (s *service) Deliver(ctx *sim.Ctx, p sim.Packet) {
 
 // has reports whether a key has that value now.
 func (s *service) has(key, value []byte) (has bool) {
-	key, value = oneSpelling(key), oneSpelling(value)
+	key, value = maelstrom.Canonical(key), maelstrom.Canonical(value)
 	s.machine.Each(func(k string, v json.RawMessage) {
-		has = has || bytes.Equal(oneSpelling([]byte(k)), key) && bytes.Equal(oneSpelling(v), value)
+		has = has || bytes.Equal(maelstrom.Canonical([]byte(k)), key) && bytes.Equal(maelstrom.Canonical(v), value)
 	})
 	return has
-}
-
-// oneSpelling is the same for all ways to write a key or a value that a service takes for equal.
-func oneSpelling(value []byte) []byte {
-	if !bytes.ContainsAny(value, "{[\\<>&\u2028\u2029") { // a number, or a plain string
-		return value
-	}
-	// Canonical turns all halves of surrogate pairs into the same character.
-	if c := maelstrom.Canonical(value); !bytes.ContainsRune(c, utf8.RuneError) {
-		return c
-	}
-	return value
 }

@@ -30,10 +30,7 @@ func (t *ids) told(o *op) {
 		t.twice.show(o, lab.Say("the answer to #%d has no id: %s", "#%d 的应答里没有 id：%s", o.number, inWords(o.answer)), o.number)
 		return
 	}
-	id := answer.ID
-	if id[0] == '{' || id[0] == '[' { // the order of fields makes no other ID
-		id = maelstrom.Canonical(id)
-	}
+	id := maelstrom.Canonical(answer.ID)
 	if before := t.given[string(id)]; before > 0 {
 		t.twice.show(o, lab.Say("#%d and #%d both got the ID %s", "#%d 和 #%d 得到了同一个 ID：%s", before, o.number, answer.ID), before, o.number)
 	}
@@ -54,6 +51,7 @@ var idsLab = newLab(lab.Lab{
 		{Version: 4, Touches: mayExcuseAll},
 		{Version: 5, Touches: lab.Mentions("program")}, // an object passed as another ID with its fields in another order
 		{Version: 6, Touches: mayMisreadChainOrHole},
+		{Version: 6, Touches: mayHaveHalves},
 	},
 	Claim: lab.Text{En: "Three nodes hand out IDs, without asking one another, and none may ever be given twice.", Zh: "三个节点各自发放 ID，互不商量，却永远不能发出重复的。"},
 	Presets: []lab.Preset{

@@ -417,6 +417,7 @@ var logLab = newLab(lab.Lab{
 		{Version: 7, Touches: lab.Mentions("program")}, // null passed as an offset, and so did entries of three items
 		{Version: 8, Touches: lab.Mentions("program")}, // the service took a key with its fields in another order for another key
 		{Version: 9, Touches: mayMisreadChainOrHole},
+		{Version: 9, Touches: mayHaveHalves},
 	},
 	Claim: lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
 	Presets: []lab.Preset{

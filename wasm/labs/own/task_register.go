@@ -142,6 +142,7 @@ var registerLab = newLab(lab.Lab{
 		{Version: 4, Touches: lab.Mentions("program")}, // code passed that broke at each read or cas that it did not refuse
 		{Version: 5, Touches: lab.Mentions("program")}, // the service took a key with its fields in another order for another key
 		{Version: 6, Touches: mayMisreadChainOrHole},
+		{Version: 6, Touches: mayHaveHalves},
 	},
 	Claim: lab.Text{En: "Three nodes keep values, and clients must not notice that there are three: whoever asks gets the newest.", Zh: "三个节点保存数据，却不能让客户端察觉有三个：谁来读，都是最新的值。"},
 	Presets: []lab.Preset{

@@ -218,6 +218,7 @@ var transactionsLab = newLab(lab.Lab{
 		{Version: 5, Touches: lab.Mentions("program")}, // steps of two or four items passed
 		{Version: 6, Touches: lab.Mentions("program")}, // the service took a key with its fields in another order for another key
 		{Version: 7, Touches: mayMisreadChainOrHole},
+		{Version: 7, Touches: mayHaveHalves},
 	},
 	Claim: lab.Text{En: "Requests read and write several values at a time, and no other may see them half done.", Zh: "一次请求要读写好几个值，别的请求不能看到做了一半的结果。"},
 	Presets: []lab.Preset{

@@ -366,13 +366,18 @@ func TestIDsThatAreObjects(t *testing.T) {
 	gives := func(id string) string {
 		return `let n = 0; on("generate", () => { n++; return { type: "generate_ok", id: ` + id + ` }; })`
 	}
+	halves := gives(`[me, String.fromCharCode(0xd800 + n)]`)
 	reordered := gives(`me === "n0" ? { n, of: 1 } : { of: 1, n }`)
 	expect(t, map[string]verdict{
 		"its own":      {lab: idsLab, code: gives(`{ me, n }`)},
 		"reordered":    {lab: idsLab, settings: "nodes 2", code: reordered, want: "unique: #1 and #2 both got the ID"},
 		"in a list":    {lab: idsLab, settings: "nodes 2", code: gives(`[me === "n0" ? { n, of: 1 } : { of: 1, n }]`), want: "unique: "},
+		"half a pair":  {lab: idsLab, code: halves},
 		"a list's own": {lab: idsLab, settings: "nodes 2", code: gives(`me === "n0" ? [n, 0] : [0, n]`)},
 	})
+	if (lab.Run{Lab: &idsLab.Lab, Version: 5, Script: []lab.Action{{Do: "send n program " + pack(halves)}}}).Repeats() {
+		t.Error("an older link with halves of surrogate pairs gets no notice")
+	}
 	if (lab.Run{Lab: &idsLab.Lab, Version: 4, Script: []lab.Action{{Do: "send n program " + pack(reordered)}}}).Repeats() {
 		t.Error("an older link gets no notice")
 	}
