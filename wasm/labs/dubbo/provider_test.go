@@ -40,7 +40,14 @@ func TestServe(t *testing.T) {
 		}), dubbo.ServiceError, 0},
 		"no order": {with(func(i *dubbo.Invocation) { i.Arguments = []hessian.Value{hessian.Text("tea")} }), dubbo.ServiceError, 0},
 		"a text for a number": {with(func(i *dubbo.Invocation) {
-			i.Arguments = []hessian.Value{hessian.MapOf("", hessian.Text("id"), hessian.Long(5), hessian.Text("count"), hessian.Text("3"))}
+			i.Arguments = []hessian.Value{hessian.MapOf("", hessian.Text("id"), hessian.Text("1001"), hessian.Text("count"), hessian.Text("3"))}
+		}), dubbo.OK, hessian.ObjectKind},
+		"a text in a generic call": {with(func(i *dubbo.Invocation) {
+			i.Arguments = []hessian.Value{hessian.Object("grapevine.Order", []string{"count"}, hessian.Text("3"))}
+			*i = dubbo.Generic(*i)
+		}), dubbo.OK, hessian.MapKind},
+		"a text that is no number": {with(func(i *dubbo.Invocation) {
+			i.Arguments = []hessian.Value{hessian.MapOf("", hessian.Text("count"), hessian.Text("three"))}
 		}), dubbo.ServiceError, 0},
 		"whole doubles, as from Gson": {with(func(i *dubbo.Invocation) {
 			i.Arguments = []hessian.Value{hessian.MapOf("", hessian.Text("id"), hessian.Double(0x4014000000000000), hessian.Text("count"), hessian.Double(0x4008000000000000))}

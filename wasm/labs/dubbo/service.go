@@ -2,6 +2,7 @@ package dubbo
 
 import (
 	"fmt"
+	"strconv"
 
 	"grapevine/protocols/dubbo"
 	"grapevine/protocols/dubbo/hessian"
@@ -51,9 +52,15 @@ func Serve(i dubbo.Invocation) (dubbo.Result, dubbo.Status, string) {
 }
 
 // fieldOf is a field of an order. A whole double becomes a long: gateways that read JSON with
-// Gson send every number as a double.
+// Gson send every number as a double. So does a text such as "1001", which Java's Dubbo converts
+// in generic calls (CompatibleTypeUtils).
 func fieldOf(order hessian.Value, name string) hessian.Value {
 	v := order.Get(name)
+	if v.Kind == hessian.StringKind {
+		if n, err := strconv.ParseInt(v.Text, 10, 64); err == nil {
+			return hessian.Long(n)
+		}
+	}
 	if v.Kind != hessian.DoubleKind {
 		return v
 	}
