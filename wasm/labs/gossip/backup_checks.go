@@ -26,7 +26,7 @@ func (b *backupRole) checks(net *sim.Network) []lab.Check {
 					return noneRuns
 				}
 				if apart := b.apart(); len(apart) > 0 {
-					return sayDiffer(len(apart), b.living, some(apart))
+					return sayDiffer(net, len(apart), b.living, some(apart))
 				}
 				return lab.Say(lab.Plural(b.living, "only %d node is left", "all %d nodes hold the same data"),
 					"%d 个节点的数据完全相同", lab.Count(b.living))

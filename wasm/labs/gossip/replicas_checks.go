@@ -34,7 +34,7 @@ func (r *replicas) checkEqual(net *sim.Network) lab.Check {
 				return noneRuns
 			}
 			if len(different) > 0 {
-				return sayDiffer(len(different), up, lab.Some(different))
+				return sayDiffer(net, len(different), up, lab.Some(different))
 			}
 			for key, v := range r.newest {
 				if r.current == 0 && !r.held(key, v) {
@@ -49,8 +49,11 @@ func (r *replicas) checkEqual(net *sim.Network) lab.Check {
 }
 
 // sayDiffer is what the check all-equal has found where it fails, in gossip/backup too.
-func sayDiffer(different, up int, names string) lab.Text {
-	return lab.Say("%d of %d nodes hold other data than the first node that is up: %s", "%[2]d 个节点里有 %[1]d 个的数据与第一个存活节点不同：%[3]s", lab.Count(different), lab.Count(up), names)
+// Both compare with the first node that is up.
+func sayDiffer(net *sim.Network, different, up int, names string) lab.Text {
+	first, _ := firstNode(net, net.Up)
+	return lab.Say("%d of %d nodes "+lab.Plural(different, "disagrees", "disagree")+" with %s: %s",
+		"%[2]d 个节点里有 %[1]d 个的数据与 %[3]s 不同：%[4]s", lab.Count(different), lab.Count(up), net.Name(first), names)
 }
 
 // checkForward remembers, apart from the stores, the highest version that
