@@ -20,8 +20,8 @@ type survey struct {
 	deleted      int          // that were deleted as too old, read or not
 	expired      []int        // acknowledged records that were deleted as too old before a group had read them
 	leaderless   []string     // partitions
-	unheld       []int        // where nothing is acknowledged: the lost
-	held         map[int]bool // where nothing is acknowledged: the records in the logs; nil if some log has deleted any
+	unheld       []int        // where producers ask for no acknowledgement: the lost records
+	held         map[int]bool // likewise: the records in the logs; nil if some log has deleted any
 }
 
 // survey looks through the logs, once for each instant that it is asked about.
