@@ -61,9 +61,11 @@ func sayDiffer(net *sim.Network, different, up int, names string) lab.Text {
 func (r *replicas) checkForward() lab.Check {
 	return lab.Check{
 		Name: "forward", Kind: lab.Always,
-		Claim:  lab.Text{En: "At no node does a version ever go back.", Zh: "任何节点上的版本都不会倒退。"},
-		Holds:  func() bool { return r.wentBack == 0 },
-		Detail: func() lab.Text { return lab.Say("times back: %d", "倒退了 %d 次", lab.Count(r.wentBack)) },
+		Claim: lab.Text{En: "At no node does a version ever go back.", Zh: "任何节点上的版本都不会倒退。"},
+		Holds: func() bool { return r.wentBack == 0 },
+		Detail: func() lab.Text {
+			return lab.Say("times a version went back: %d", "版本倒退了 %d 次", lab.Count(r.wentBack))
+		},
 	}
 }
 
