@@ -25,7 +25,7 @@ func (w *world) metrics() []lab.Metric {
 	}
 	add("receipts", "orders that went well for the client", "客户端认为成功的订单", "", func(l *lane) float64 { return float64(l.book.Fates[orders.Placed]) })
 	add("failed", "orders that failed for the client", "客户端认为失败的订单", "", func(l *lane) float64 { return float64(l.book.Fates[orders.Failed]) })
-	add("calls", "calls sent", "发出的调用", "", func(l *lane) float64 { return float64(l.book.Sent) })
+	add("calls", "calls sent, with retries", "发出的调用（含重试）", "", func(l *lane) float64 { return float64(l.book.Sent) })
 	add("executed", "executions", "执行次数", "", func(l *lane) float64 { return float64(l.book.Executed) })
 	add("unjust", "executed, and reported as failed", "执行了、却报告为失败的", "", func(l *lane) float64 { return float64(l.book.Unjust) })
 	add("stopped", "stopped by the server in time", "服务器及时停止的", "", func(l *lane) float64 { return float64(l.stopped) })

@@ -125,7 +125,7 @@ func rumorChecks(p *population) []lab.Check {
 				Zh: "最后没有节点再传播谣言。"},
 			Holds: func() bool { return p.infective == 0 },
 			Detail: func() lab.Text {
-				return lab.Say("%d still spread it", "还有 %d 个在传播", lab.Count(p.infective))
+				return lab.Say(lab.Plural(int(p.infective), "%d still spreads it", "%d still spread it"), "还有 %d 个在传播", lab.Count(p.infective))
 			}},
 		{Name: "drops", Kind: lab.Sometimes,
 			Claim: lab.Text{

@@ -43,7 +43,7 @@ var PTP = lab.Lab{
 				{At: 10500 * sim.Millisecond, Do: "restart consumer"},
 			}},
 		{ID: "one-lane", Label: lab.Text{En: "One partition: strictly first in, first out", Zh: "只有一个分区：严格先进先出"},
-			Settings: lab.Settings("partitions", "1")},
+			Settings: lab.Settings("partitions", "1"), About: "in-order"},
 	},
 	States: loneStates, Signs: queueSigns, Kinds: clusterKinds, Layout: "columns", SpeedPermille: 300,
 	Orders: []lab.Button{buttonMore, buttonLeave, buttonJoin},

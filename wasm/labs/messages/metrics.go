@@ -38,7 +38,7 @@ func (h *History) Waits() []lab.Metric {
 	mean, longest := lab.MeanAndWorst(taken, took, worst)
 	return []lab.Metric{
 		{Name: "t_ack", Label: lab.Text{En: "an acknowledgement takes, on average", Zh: "确认平均用时"}, Value: mean, Unit: "us"},
-		{Name: "t_worst", Label: lab.Text{En: "the slowest took", Zh: "最慢的用时"}, Value: longest, Unit: "us"},
+		{Name: "t_worst", Label: lab.Text{En: "the slowest acknowledgement took", Zh: "最慢的一次确认用时"}, Value: longest, Unit: "us"},
 	}
 }
 

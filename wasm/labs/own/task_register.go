@@ -67,10 +67,10 @@ func (t *register) judge() bool {
 	}
 	o := ends[first]
 	a := o.asked.(access)
-	said := lab.Say("#%d asked “%s” and got “%s” at %v: no single copy could say that",
+	said := lab.Say("#%d asked “%s” and got “%s” at %v: a store with only one copy could not give that answer",
 		"#%d 请求“%s”，在 %[4]v 得到“%[3]s”：单一副本不可能这样回答", o.number, inWords(o.body), inWords(o.answer), o.ended)
 	if a.Type == "read" && o.fate == refused && tellsValue(o) {
-		said = lab.Say("#%d found nothing under key %d at %v: no single copy could say that",
+		said = lab.Say("#%d found nothing under key %d at %v: a store with only one copy could not give that answer",
 			"#%d 在 %[3]v 读到键 %[2]d 不存在：单一副本不可能这样回答", o.number, a.Key, o.ended)
 	}
 	before := latest(ends[:first], a.Key)

@@ -176,7 +176,7 @@ func (t *transactions) read(o *op, m micro, writes map[int]write) {
 	case w.by.fate == refused:
 		what = lab.Say("#%d has read %d, which #%d wrote, and #%[3]d was aborted", "#%d 读到了 %d，是 #%d 写的，而 #%[3]d 已经中止", o.number, *m.value, w.by.number)
 	case w.replace:
-		what = lab.Say("#%d has read %d, which #%d wrote and then replaced: it saw a transaction half done", "#%d 读到了 %d，是 #%d 写了又改掉的：它看到了做到一半的事务", o.number, *m.value, w.by.number)
+		what = lab.Say("#%d has read %d, which #%d wrote and then replaced: it saw a transaction half done", "#%d 读到了未完成事务的中间值 %d：#%d 写下这个值，随后又改掉了", o.number, *m.value, w.by.number)
 	default:
 		return
 	}

@@ -14,7 +14,7 @@ func (w *registryWorld) metrics() []lab.Metric {
 		{Name: "answered", Label: lab.Text{En: "calls that returned", Zh: "成功返回的调用"}, Value: float64(t.answered)},
 		{Name: "failed", Label: lab.Text{En: "calls that failed", Zh: "失败的调用"}, Value: float64(t.failed)},
 		{Name: "to_dead", Label: lab.Text{En: "sent to a crashed server", Zh: "发给已崩溃服务器的调用"}, Value: float64(t.toDead)},
-		{Name: "elsewhere", Label: lab.Text{En: "tried at another server", Zh: "换服务器重试的次数"}, Value: float64(t.elsewhere)},
+		{Name: "elsewhere", Label: lab.Text{En: "retries at another server", Zh: "换服务器重试的次数"}, Value: float64(t.elsewhere)},
 		{Name: "homeless", Label: lab.Text{En: "calls with nobody left to call", Zh: "列表变空后无处可调用的次数"}, Value: float64(t.noServer)},
 		{Name: "t_dead", Label: lab.Text{En: "called the longest after its crash", Zh: "崩溃后多久还有人调用"}, Value: float64(t.deadFor), Unit: "us"},
 		{Name: "t_oldest", Label: lab.Text{En: "the oldest list in use", Zh: "用过的最旧列表"}, Value: float64(t.oldest), Unit: "us"},

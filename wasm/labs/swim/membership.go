@@ -48,7 +48,7 @@ var Membership = lab.Lab{
 		lab.BoolParam("insert", true, lab.Text{En: "Insert newcomers", Zh: "插入新成员"},
 			lab.Text{En: "A newcomer gets a random place in the turns under way, as in SWIM. Otherwise it is probed only when all others have had their turn.",
 				Zh: "像 SWIM 那样，把新成员插到本轮探测的随机位置；否则要等其他成员都轮过一遍，才探测它。"}),
-		lab.IntParam("suspicion", 4, 0, 20, lab.Text{En: "Time to object", Zh: "反驳时限倍数"},
+		lab.IntParam("suspicion", 4, 0, 20, lab.Text{En: "Time to object (factor)", Zh: "反驳时限倍数"},
 			lab.Text{En: "A suspect has so many periods to object, times the logarithm of the group's size; with 0 it is declared faulty at once.",
 				Zh: "疑似故障的成员有这么多个周期可以反驳，再乘以成员数的对数；0 表示立即确认故障。"}),
 		lab.BoolParam("lifeguard", false, lab.Text{En: "Lifeguard", Zh: "Lifeguard"},
