@@ -47,7 +47,8 @@ func openAddress(m Model, address string) (Model, []Effect) {
 		at = undone
 	}
 	m.Opening, m.Push = true, false
-	return m, m.start(link.Run, at, !wait)
+	effects := m.start(link.Run, at, !wait)
+	return m, effects
 }
 
 // setAddress writes the run's link into the address bar. One that is too long to be
@@ -78,7 +79,7 @@ func (m *Model) start(run api.Run, at int64, play bool) []Effect {
 	if m.Still {
 		effects = append(effects, command(api.Command{Verb: api.Pause}))
 	}
-	m.OpensLate = false
+	m.Asked, m.OpensLate = &run, false
 	return append(effects, After{openingMillis, OpeningTick{}})
 }
 
@@ -126,7 +127,8 @@ func takeBack(m Model, action int) (Model, []Effect) {
 	if m.Panel == Labs { // on a phone it would lie where the picture is
 		m.Panel = Folded
 	}
-	return m, append(m.start(run, script[action].At, true), Focus{"play"})
+	effects := m.start(run, script[action].At, true)
+	return m, append(effects, Focus{"play"})
 }
 
 // plainLink is an address' run without the instant to wait at.
@@ -154,5 +156,6 @@ func (m *Model) run() api.Run {
 func open(m Model, run api.Run) (Model, []Effect) {
 	m.Opening, m.Push, m.Taken = true, true, m.Edits
 	m.Notices = nil
-	return m, m.start(run, 0, true)
+	effects := m.start(run, 0, true)
+	return m, effects
 }

@@ -38,9 +38,19 @@ func updateForm(m Model, msg Msg) (Model, []Effect) {
 		return reopen(m)
 	case Defaults:
 		m.Drafts, m.Changed = nil, nil
-		return open(m, api.Run{Lab: m.Opened.Lab, Seed: m.Opened.Run.Seed})
+		m.Edits++ // what was typed last opens nothing any more
+		return open(m, api.Run{Lab: m.Opened.Lab, Seed: m.runToChange().Seed})
 	}
 	return m, nil
+}
+
+// runToChange is the run that a change in the form builds on: the open one, unless
+// another of its lab is on the way.
+func (m *Model) runToChange() api.Run {
+	if m.Asked != nil && m.Asked.Lab == m.Opened.Lab {
+		return *m.Asked
+	}
+	return m.run()
 }
 
 // reopen opens the run that the fields now describe, if all of them make
@@ -50,18 +60,22 @@ func reopen(m Model) (Model, []Effect) {
 	if lab == nil || m.seedFault() != nil {
 		return m, nil
 	}
-	run := m.run()
+	run := m.runToChange()
+	values := map[string]string{}
+	for _, s := range run.Params {
+		values[s.Name] = s.Value
+	}
+	otherVersion := run.Version != 0 && run.Version != lab.Version // its defaults may differ
 	run.Params = nil
 	for _, p := range lab.Params {
-		value := m.value(p.Name)
 		if text, typed := m.Drafts[p.Name]; typed {
 			checked, fault := checkValue(p, text)
 			if fault != nil {
 				return m, nil
 			}
-			value = checked
+			values[p.Name] = checked
 		}
-		if value != p.Default {
+		if value, set := values[p.Name]; set && (value != p.Default || otherVersion) {
 			run.Params = append(run.Params, api.Setting{Name: p.Name, Value: value})
 		}
 	}

@@ -21,7 +21,7 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		return opened(m, frame)
 	case Overtaken:
 		next, effects := opened(m, frame.Opened)
-		next.Drafts = m.Drafts // they describe the run that is still to come
+		next.Asked, next.Drafts = m.Asked, m.Drafts // they describe the run that is still to come
 		return next, effects
 	case api.Status:
 		if m.Opening {
@@ -118,7 +118,7 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 			m.forgetWhy()
 		}
 		m.notify(frame.Text)
-		m.Opening, m.GoesOn = false, false
+		m.Opening, m.Asked, m.GoesOn = false, nil, false
 	}
 	return m, nil
 }
@@ -157,7 +157,7 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 	m.describe(frame.About)
 	m.Opened = frame
 	m.Node, m.Second = m.nodeByName(node), m.nodeByName(second)
-	m.Opening = false
+	m.Opening, m.Asked = false, nil
 	if m.Panel == Code && !m.hasCode() {
 		m.Panel = Folded
 	}

@@ -44,7 +44,8 @@ type Model struct {
 	Opening bool
 	Push    bool
 
-	OpensLate bool // while Opening: it has lasted long enough to be told
+	OpensLate bool     // while Opening: it has lasted long enough to be told
+	Asked     *api.Run // the run asked for last; nil once it is open or refused
 
 	// Drafts are fields as typed, which stand in the place of the run's values.
 	// Edits counts changes, so that only the last one of a burst opens a run.

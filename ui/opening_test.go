@@ -25,3 +25,38 @@ func TestSlowOpeningIsTold(t *testing.T) {
 		t.Error("it is said at once, and would flicker with each small run")
 	}
 }
+
+func TestAChangeBuildsOnTheRunAskedFor(t *testing.T) {
+	const lab = "gossip/rumor?"
+	pull, preset := SetParam{"mode", "pull"}, AddressChanged{lab + "v=1&n=900&seed=5&do=2s%20heal"}
+	earlier := Overtaken{fakeOpened(defaultRun("gossip/rumor"))}
+	for name, c := range map[string]struct {
+		msgs []Msg
+		want string
+	}{
+		"defaults":                {[]Msg{Defaults{}, pull}, "mode=pull&seed=1"},
+		"a preset":                {[]Msg{preset, pull}, "v=1&n=900&mode=pull&seed=5&do=2s%20heal"},
+		"an earlier run opens":    {[]Msg{LuckDrawn{1}, preset, earlier, pull}, "v=1&n=900&mode=pull&seed=5&do=2s%20heal"},
+		"an action taken back":    {[]Msg{TakeBack{0}, pull}, "v=1&n=20&mode=pull&seed=1&do="},
+		"new luck, then defaults": {[]Msg{LuckDrawn{7}, Defaults{}}, "seed=7"},
+		"a refused run":           {[]Msg{preset, api.Problem{}, pull}, "v=1&n=20&mode=pull&seed=1&do=1s%20heal"},
+		"another lab":             {[]Msg{AddressChanged{"gossip/spread?n=9"}, pull}, "v=1&n=20&mode=pull&seed=1&do=1s%20heal"},
+		"another version":         {[]Msg{AddressChanged{lab + "v=2&n=50"}, SetParam{"mode", "push"}}, "v=2&n=50&mode=push&seed=1"},
+	} {
+		b := newBrowser(t)
+		b.send(AddressChanged{lab + "n=20&do=1s%20heal"})
+		b.mute = true
+		b.send(c.msgs...)
+		if got, want := b.last().Run.Link(), plainLink(lab+c.want); got != want {
+			t.Errorf("%s: asked for %s, expected %s", name, got, want)
+		}
+	}
+}
+
+func TestDefaultsEndWhatWasTyped(t *testing.T) {
+	m, later := Update(newBrowser(t).m, TypeParam{"n", "20"})
+	m, _ = Update(m, Defaults{})
+	if _, effects := Update(m, later[0].(After).Msg); len(effects) > 0 {
+		t.Errorf("the pause after the last key gave %v, expected nothing", effects)
+	}
+}

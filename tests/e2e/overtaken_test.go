@@ -27,3 +27,11 @@ func TestChoiceWhileARunOpens(t *testing.T) {
 		t.Errorf("the change of the clock is lost: %s", tab.Script("location.hash"))
 	}
 }
+
+func TestChoiceWhileTheDefaultsOpen(t *testing.T) {
+	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#gossip/rumor?n=20&mode=pull")
+	opened(tab, "gossip/rumor")
+	tab.Script(`[...document.querySelectorAll("#left button")].find((b) => b.textContent === "Back to defaults").click(),
+		document.querySelector("input[value=push-pull]").click(), true`)
+	tab.Wait(`location.hash.includes("mode=push-pull") && !location.hash.includes("n=20")`)
+}
