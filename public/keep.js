@@ -8,6 +8,9 @@ const page = new URL(location.pathname, location.href).href;
 /** The lessons that go step by step, see path.js: some labs lead to one. */
 const paths = ["rpc", "queue", "gossip"].flatMap((family) => ["en", "zh"].map((lang) => new URL(`lessons/${lang}/path-${family}.md`, page).href));
 
+/** The address of a file in this version's folder. @param {string} name */
+const addressOf = (name) => new URL(name, import.meta.url).href;
+
 /** Starts the service worker, and keeps this page. Call it when the page runs. */
 export async function keepForOffline() {
   // Packages for learning platforms have no service worker.
@@ -28,10 +31,12 @@ export function keepIfWatched() {
 function tell(worker, more = []) {
   if (!worker) return;
   // What the page's own list may lack: the engine's worker loads wasm_exec.js, and the others come only when they are needed.
-  const support = ["wasm_exec.js", "catalogue.cbor", "sequence.js", "pictures.js", "beside.js", "given.js"].map((name) => new URL(name, import.meta.url).href);
+  const support = ["wasm_exec.js", "catalogue.cbor", "sequence.js", "pictures.js", "beside.js", "given.js", "board.js"].map(addressOf);
   new PerformanceObserver((list) => {
     const asked = list.getEntries().map((entry) => entry.name.split("#")[0]);
     const loaded = asked.filter((url) => !asked.includes(`${url}.gz`)); // of two forms, the one that was used
+    // The editor is large, and only the labs of this program have it.
+    if (loaded.some((url) => url.includes("/page-own.wasm"))) loaded.push(addressOf("editor.js"));
     worker.postMessage([page, ...new Set([...loaded, ...support, ...more])].filter((url) => url.startsWith(location.origin)));
   }).observe({ type: "resource", buffered: true });
 }

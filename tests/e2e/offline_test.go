@@ -72,3 +72,28 @@ func TestOffline(t *testing.T) {
 	tab.Click("#restart")
 	tab.Wait(fmt.Sprintf(`grapevine.stage.stats().framesDrawn > %d`, drawn))
 }
+
+// TestEditorOffline: the Code panel opens without a network, also for the first time.
+func TestEditorOffline(t *testing.T) {
+	site, stop := plainServer(t, browser.Built(t, "site"))
+	tab := chromium(t).Open(site + "?lang=en#own/echo")
+	opened(tab, "own/echo")
+	kept(tab, program(t, "own/echo"))
+	stop()
+	tab.Expect("net::ERR")
+	tab.Click("#tab-code")
+	tab.Wait(`document.querySelector("#editor .code")?.shadowRoot.textContent.includes("echo")`)
+}
+
+// TestBoardOffline: a cluster has no board, but other runs of its program have.
+func TestBoardOffline(t *testing.T) {
+	site, stop := plainServer(t, browser.Built(t, "site"))
+	tab := chromium(t).Open(site + "?lang=en#queue/rabbitmq-mirrors")
+	opened(tab, "queue/rabbitmq-mirrors")
+	kept(tab, program(t, "queue/rabbitmq-mirrors"))
+	stop()
+	tab.Expect("net::ERR")
+	choose(tab, "queue/rabbitmq")
+	opened(tab, "queue/rabbitmq")
+	showsBoard(tab)
+}
