@@ -2,6 +2,7 @@ package bridge
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
 	"slices"
 )
@@ -38,9 +39,12 @@ func isAMQP1(b []byte) bool {
 	return bytes.HasPrefix(b, []byte("AMQP\x00\x01\x00\x00")) || bytes.HasPrefix(b, []byte("AMQP\x03\x01\x00\x00"))
 }
 
-// isMQTT says whether it begins with MQTT's CONNECT.
+// isMQTT says whether it begins with MQTT's CONNECT: its type, its length in one byte
+// or more, and the protocol's name.
 func isMQTT(b []byte) bool {
-	return len(b) > 8 && b[0] == 0x10 && (string(b[4:8]) == "MQTT" || string(b[4:8]) == "MQIs") // "MQIsdp" before 3.1.1
+	rest, isConnect := bytes.CutPrefix(b, []byte{0x10})
+	_, n := binary.Uvarint(rest)
+	return isConnect && n > 0 && (bytes.HasPrefix(rest[n:], []byte("\x00\x04MQTT")) || bytes.HasPrefix(rest[n:], []byte("\x00\x06MQIsdp"))) // the latter before 3.1.1
 }
 
 // isStreamProtocol says whether it begins with the stream protocol's first command: behind

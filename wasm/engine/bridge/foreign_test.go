@@ -26,6 +26,7 @@ func TestProgramsThatSpeakOtherwise(t *testing.T) {
 		"take a client that speaks STOMP":       says("\x00\x00\x00\xf0\x01ActiveMQ\x00\x00\x00\x0c\x01"),
 		"a page opens a WebSocket":              says("GET / HTTP/1.1\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n"),
 		"a program speaks MQTT":                 says("\x10\x0d\x00\x04MQTT\x04\x02\x00\x3c\x00\x01a"),
+		"speaks MQTT to":                        says("\x10\x8c\x01\x00\x04MQTT\x04\x02\x00\x3c\x00\x80" + strings.Repeat("a", 128)),
 		"take a client that speaks AMQP 0-9-1,": says("AMQP\x03\x01\x00\x00"),
 	} {
 		b := bridge(t, &echoLab)
