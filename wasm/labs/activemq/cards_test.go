@@ -206,3 +206,12 @@ func TestAConsumerWorksUntilItsLastJobIsDone(t *testing.T) {
 		t.Error("no jobs overlap")
 	}
 }
+
+func TestLatePacketIsNoWaitForRoom(t *testing.T) {
+	p := open(t, &ActiveMQ, "full", lab.Settings("receipts", "false", "messages", "60", "heartbeat", "2s", "jitter", "3s")...)
+	for at := sim.Time(0); at < 30*sim.Second; at += 50 * sim.Millisecond {
+		if playTo(p, at); p.World.State(0) == stateStuck {
+			t.Fatalf("at %v %s waits for room, though it asks for no receipts", at, p.World.Net.Name(0))
+		}
+	}
+}

@@ -32,7 +32,7 @@ func (w *world) state(node sim.NodeID) uint8 {
 		switch {
 		case !p.IsOpen():
 			return stateApart
-		case p.stuck() > 0:
+		case w.stuck > 0 && w.Waiting[p.member] > 0: // without receipts it waits for nothing
 			return stateStuck
 		case w.Made[p.member] < w.plan.messages:
 			return stateBusy
@@ -50,16 +50,6 @@ func (w *world) state(node sim.NodeID) uint8 {
 		}
 	}
 	return stateIdle
-}
-
-// stuck is how many of a producer's messages the broker has not taken yet,
-// though they should be there by now.
-func (p *producer) stuck() int {
-	w := p.w
-	if w.stuck == 0 {
-		return 0
-	}
-	return max(w.Waiting[p.member], p.Conn.Stream.Stuck())
 }
 
 func talk(t lab.Talk) lab.Dissect {
