@@ -73,9 +73,9 @@ func (w *world) customerRows(n *node, c *customer) []lab.Row {
 	}
 	told := lab.Row{Label: lab.Text{En: "receipts", Zh: "回执"}, Form: lab.Tail, Room: min(w.plan.orders, shownOrders), Sample: lab.Plain("#24")}
 	told.More = max(0, len(c.ended)-shownOrders)
-	for _, number := range c.ended[told.More:] {
-		cell := orders.Cell(number, lab.Green, lab.Usual)
-		if w.book.All[number].Fate == orders.Failed {
+	for _, place := range c.ended[told.More:] {
+		cell := orders.Cell(place, lab.Green, lab.Usual)
+		if w.book.All[place].Fate == orders.Failed {
 			cell.Color, cell.Look = cellFaulty.Color, cellFaulty.Look
 		}
 		told.Cells = append(told.Cells, cell)
@@ -86,7 +86,7 @@ func (w *world) customerRows(n *node, c *customer) []lab.Row {
 func (s *shop) row() lab.Row {
 	row := lab.Row{Label: lab.Text{En: "in hand", Zh: "处理中"}, Form: lab.Strip, Room: 2, Sample: lab.Plain("#24")}
 	for _, j := range s.jobs {
-		cell := orders.Cell(j.number, lab.Orange, lab.Lit)
+		cell := orders.Cell(j.place, lab.Orange, lab.Lit)
 		if j.written {
 			cell.Color, cell.Look = cellWritten.Color, cellWritten.Look
 		}
@@ -98,10 +98,10 @@ func (s *shop) row() lab.Row {
 // maxNumbered is how many of the orders that wait a card shows: the first ones.
 const maxNumbered = 12
 
-func numbered(numbers []int, more *int) (cells []lab.Cell) {
-	*more = max(0, len(numbers)-maxNumbered)
-	for _, number := range numbers[:len(numbers)-*more] {
-		cells = append(cells, orders.Cell(number, lab.Blue, lab.Usual))
+func numbered(places []int, more *int) (cells []lab.Cell) {
+	*more = max(0, len(places)-maxNumbered)
+	for _, place := range places[:len(places)-*more] {
+		cells = append(cells, orders.Cell(place, lab.Blue, lab.Usual))
 	}
 	return cells
 }
@@ -109,14 +109,14 @@ func numbered(numbers []int, more *int) (cells []lab.Cell) {
 func (w *world) warehouseRows(p *warehouse) []lab.Row {
 	packs := lab.Row{Label: lab.Text{En: "packs", Zh: "正在打包"}}
 	if j := p.parcel; j != nil {
-		cell := orders.Cell(j.number, lab.Orange, lab.Lit)
+		cell := orders.Cell(j.place, lab.Orange, lab.Lit)
 		cell.Value, cell.Max = int64(min(w.net.Now(), j.until)-j.since), int64(j.until-j.since)
 		packs.Cells = []lab.Cell{cell}
 	}
 	done := lab.Row{Label: lab.Text{En: "packed", Zh: "已打包"}, Form: lab.Tail, Room: min(w.plan.customers*w.plan.orders, 2*shownOrders), Sample: lab.Plain("#24")}
 	done.More = max(0, len(p.packed)-2*shownOrders)
-	for _, number := range p.packed[done.More:] {
-		done.Cells = append(done.Cells, w.book.ExecutedCell(number))
+	for _, place := range p.packed[done.More:] {
+		done.Cells = append(done.Cells, w.book.ExecutedCell(place))
 	}
 	return []lab.Row{packs, done}
 }

@@ -115,11 +115,11 @@ func (w *world) adds(e *sim.Event) lab.Text {
 	}
 	for _, j := range s.jobs {
 		switch {
-		case j.number < 0 || j.written:
-		case w.book.All[j.number].Fate == orders.Placed && w.book.All[j.number].Sent == 1:
-			return lab.Say("Its customer has the receipt of %[1]s, but %[1]s was nowhere else.", "顾客已经拿到 %[1]s 的回执，可 %[1]s 别处都没有。", orders.Name(j.number))
+		case j.place < 0 || j.written:
+		case w.book.All[j.place].Fate == orders.Placed && w.book.All[j.place].Sent == 1:
+			return lab.Say("Its customer has the receipt of %[1]s, but %[1]s was nowhere else.", "顾客已经拿到 %[1]s 的回执，可 %[1]s 别处都没有。", orders.Name(j.place))
 		default:
-			return lab.Say("It had %s in hand.", "它正在处理 %s。", orders.Name(j.number))
+			return lab.Say("It had %s in hand.", "它正在处理 %s。", orders.Name(j.place))
 		}
 	}
 	return lab.Text{}

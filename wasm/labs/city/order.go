@@ -41,15 +41,15 @@ func (w *world) strike(node sim.NodeID) {
 		hit(t.order)
 	case *shop:
 		for _, j := range t.jobs {
-			hit(j.number)
+			hit(j.place)
 		}
 	case *queue:
-		for _, number := range t.holds() {
-			hit(number)
+		for _, place := range t.holds() {
+			hit(place)
 		}
 	case *warehouse:
 		if t.parcel != nil {
-			hit(t.parcel.number)
+			hit(t.parcel.place)
 		}
 	}
 }
@@ -103,7 +103,7 @@ func (w *world) became(n int) lab.Text {
 // somewhere says whether a shop or the queue has an order, or may still get it from a shop that has crashed.
 func (w *world) somewhere(n int) (is bool) {
 	for i := range w.plan.shops {
-		if s, ok := w.trade(w.shop(i)).(*shop); ok && w.net.Up(w.shop(i)) && slices.ContainsFunc(s.jobs, func(j *job) bool { return j.number == n }) {
+		if s, ok := w.trade(w.shop(i)).(*shop); ok && w.net.Up(w.shop(i)) && slices.ContainsFunc(s.jobs, func(j *job) bool { return j.place == n }) {
 			return true
 		}
 	}

@@ -81,11 +81,11 @@ func (w *world) written(body []byte) int {
 }
 
 // holds are the orders that are in the queue, the oldest first; -1: from outside.
-func (q *queue) holds() (numbers []int) {
+func (q *queue) holds() (places []int) {
 	if q.broker != nil {
 		for _, held := range q.broker.Queue(queueName) {
-			numbers = append(numbers, q.w.written(held.Body))
+			places = append(places, q.w.written(held.Body))
 		}
 	}
-	return numbers
+	return places
 }

@@ -39,7 +39,7 @@ type job struct {
 	call    *grpc.Call // nil: it was answered
 	conn    *callConn
 	order   pb.Order
-	number  int // in the book; -1: from outside
+	place   int // in the book; -1: from outside
 	until   sim.Time
 	written bool // it was sent to the queue, whose receipt has not come yet
 }
@@ -151,9 +151,9 @@ func (s *shop) take(h *sim.Host, conn *callConn, e *grpc.Event) {
 		_ = e.Call.Finish(grpc.Status{Code: grpc.InvalidArgument, Message: "this is no grapevine.orders.v1.Order"}, nil)
 		return
 	}
-	j.number = s.w.known(conn.Stream.Peer(), j.order.Id)
+	j.place = s.w.known(conn.Stream.Peer(), j.order.Id)
 	s.jobs = append(s.jobs, j)
-	h.Note(noteTakes, about(j.number, h.Self()))
+	h.Note(noteTakes, about(j.place, h.Self()))
 	h.After(j.until-h.Now(), timerWork)
 	if s.w.plan.early {
 		s.answer(j)
@@ -189,7 +189,7 @@ func (s *shop) noteDone(h *sim.Host, code uint16, j *job) {
 	if !slices.ContainsFunc(s.jobs, func(other *job) bool { return other != j && !other.written }) {
 		s.w.doings.Next(s.w.net, lab.Resting)
 	}
-	h.Note(code, about(j.number, h.Self()))
+	h.Note(code, about(j.place, h.Self()))
 }
 
 // writeReady sends the queue the orders that are prepared. Without a connection they wait.

@@ -21,7 +21,7 @@ type warehouse struct {
 // parcel is an order that is being packed.
 type parcel struct {
 	frame        stomp.Frame
-	number       int // -1: from outside
+	place        int // in the book; -1: from outside
 	since, until sim.Time
 	lost         bool // the connection by which it came is no more
 }
@@ -67,15 +67,15 @@ func (p *warehouse) begin(h *sim.Host) {
 	for p.parcel == nil && len(p.inbox) > 0 {
 		f := p.inbox[0]
 		p.inbox = p.inbox[1:]
-		number := p.w.written(f.Body)
-		if p.w.plan.remembers && number >= 0 && slices.Contains(p.packed, number) {
-			h.Note(noteKnows, about(number, h.Self()))
+		place := p.w.written(f.Body)
+		if p.w.plan.remembers && place >= 0 && slices.Contains(p.packed, place) {
+			h.Note(noteKnows, about(place, h.Self()))
 			p.acknowledge(h, &f)
 			continue
 		}
 		work := max(p.w.plan.pack, sim.Microsecond)
-		p.parcel = &parcel{frame: f, number: number, since: h.Now(), until: h.Now() + work}
-		h.Note(notePacks, about(number, h.Self()))
+		p.parcel = &parcel{frame: f, place: place, since: h.Now(), until: h.Now() + work}
+		h.Note(notePacks, about(place, h.Self()))
 		h.After(work, timerPacked)
 	}
 }
@@ -83,16 +83,16 @@ func (p *warehouse) begin(h *sim.Host) {
 func (p *warehouse) finish(h *sim.Host) {
 	done := p.parcel
 	p.parcel = nil
-	if done.number >= 0 {
-		p.packed = append(p.packed, done.number)
-		p.w.book.Execute(done.number)
-		p.w.step(messages.Finishes, done.number)
+	if done.place >= 0 {
+		p.packed = append(p.packed, done.place)
+		p.w.book.Execute(done.place)
+		p.w.step(messages.Finishes, done.place)
 	}
 	note := notePacked
-	if done.number >= 0 && p.w.book.All[done.number].Executed > 1 {
+	if done.place >= 0 && p.w.book.All[done.place].Executed > 1 {
 		note = noteTwice
 	}
-	h.Note(note, about(done.number, h.Self()))
+	h.Note(note, about(done.place, h.Self()))
 	if !done.lost {
 		p.acknowledge(h, &done.frame)
 	}

@@ -39,7 +39,7 @@ func (w *world) client(node sim.NodeID) messages.Client {
 		is.Open = t.IsOpen()
 	case *warehouse:
 		if is.Open = t.IsOpen(); t.parcel != nil {
-			is.Works = []int{t.parcel.number + 1}
+			is.Works = []int{t.parcel.place + 1}
 		}
 		for _, f := range t.inbox {
 			is.Waits = append(is.Waits, w.written(f.Body)+1)
@@ -93,7 +93,7 @@ func (w *world) atShop(past *lab.Past, node sim.NodeID, n int) lab.Causes {
 	if s == nil || !w.net.Up(node) {
 		return nil
 	}
-	i := slices.IndexFunc(s.jobs, func(j *job) bool { return j.number == n })
+	i := slices.IndexFunc(s.jobs, func(j *job) bool { return j.place == n })
 	if i < 0 {
 		return nil
 	}
@@ -353,8 +353,8 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 		}
 		return lab.At(0, "it has placed %d of its %d orders, and none is under way", "它的 %[2]d 份订单下了 %[1]d 份，现在没有进行中的", w.made[t.member], w.plan.orders)
 	case *shop:
-		if len(t.jobs) > 0 && t.jobs[0].number >= 0 {
-			return w.atShop(past, node, t.jobs[0].number)
+		if len(t.jobs) > 0 && t.jobs[0].place >= 0 {
+			return w.atShop(past, node, t.jobs[0].place)
 		}
 		if len(t.jobs) == 0 && t.node.away {
 			return past.Event(past.Last(nil, lab.Noted(node, noteCloses)))
