@@ -90,7 +90,7 @@ func (w *world) metrics() (all []lab.Metric) {
 	add("done", "worked on", "已处理", "", count(done))
 	add("t_half", "half of those worked on took at most", "已处理的消息，半数用时不超过", "us", within(50))
 	add("t_most", "nine in ten took at most", "九成用时不超过", "us", within(90))
-	add("t_worst", "the slowest of these", "其中最慢的", "us", within(100))
+	add("t_worst", "the slowest took", "最慢的用时", "us", within(100))
 	add("left", "not worked on: waiting, or lost", "没有处理：还在等，或已丢失", "", count(func(l *messages.Lane) int { return len(left(l)) }))
 	add("again", "worked on again", "重复处理", "", count(func(l *messages.Lane) int { return l.Again + l.Copies }))
 	add("overtaken", "out of order within their key", "同一个键内乱序的", "", count(func(l *messages.Lane) int { return len(overtaken(l, w.load.Keys)) }))

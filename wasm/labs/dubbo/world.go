@@ -96,7 +96,7 @@ type world struct {
 
 // tally counts what happened.
 type tally struct {
-	elsewhere int // calls that went to another provider after a failure
+	elsewhere int // calls made again after a failure, at whichever provider
 	timeouts  int
 	atFirst   int      // executions by provider/0, which has the new version in a gray release
 	refused   []int    // orders in calls for which a provider had no thread

@@ -5,8 +5,8 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// metrics of gossip/multicast: those of all gossip labs, counted over all
-// pairs of a message and a member that has not crashed, and the load.
+// metrics of gossip/multicast: those of all gossip labs, and the load. Misses count only at members
+// that have never crashed. Times also count at a node that hears again after a restart, even the source.
 func (m *multicast) metrics(net *sim.Network) []lab.Metric {
 	steady, misses, deaf := 0, 0, 0
 	for node := 1; node <= m.config.group; node++ {

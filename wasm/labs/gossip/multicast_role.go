@@ -42,7 +42,7 @@ type multicastState struct {
 	planned   int // those of them that nobody ordered
 	latest    int // members of the group that have the latest of them
 	total     uint64
-	firsts    uint64 // copies that were the first to reach a member
+	firsts    uint64 // copies that were news to a node, as they are again after its crash
 	lateSum   sim.Time
 	lateMax   sim.Time
 	hopsMax   int
