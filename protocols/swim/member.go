@@ -200,7 +200,7 @@ func (m *Member) Receive(now int64, conn Conn, b []byte) {
 		m.merge(now, s)
 	case h.done && h.single.Type == Ack:
 		m.probe.byStream = m.probe.byStream || m.probe.on && h.single.SeqNo == m.probe.seqNo
-	case h.done && h.single.Type == Ping:
+	case h.done && h.single.Type == Ping && m.isMeant(h.single):
 		m.reply(s, (&Message{Type: Ack, SeqNo: h.single.SeqNo}).Append(nil))
 	case h.wrong && !s.ours:
 		m.reply(s, (&Message{Type: failure, Payload: Bytes(h.why)}).Append(nil))

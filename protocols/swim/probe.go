@@ -191,6 +191,9 @@ func (m *Member) feel(worse int) {
 	}
 }
 
+// isMeant says whether a ping is for this member: another one may have had its address before.
+func (m *Member) isMeant(ping *Message) bool { return ping.Node == "" || ping.Node == m.config.Name }
+
 // answer takes in a message of a datagram.
 func (m *Member) answer(now int64, from Addr, n *Message) {
 	back := n.Source
@@ -199,7 +202,7 @@ func (m *Member) answer(now int64, from Addr, n *Message) {
 	}
 	switch n.Type {
 	case Ping:
-		if n.Node == "" || n.Node == m.config.Name {
+		if m.isMeant(n) {
 			m.send(back, [][]byte{(&Message{Type: Ack, SeqNo: n.SeqNo}).Append(nil)})
 		}
 	case PingReq:

@@ -71,3 +71,13 @@ func TestStreamsHearWhatIsWrong(t *testing.T) {
 		t.Errorf("a user's message is answered with %q, expected nothing", got)
 	}
 }
+
+// A member that has taken over an address must not keep its former owner alive.
+func TestStreamPingsForAnotherNameGetNoAck(t *testing.T) {
+	m := New(0, DefaultConfig("a", addrOf(0)))
+	for name, want := range map[string]bool{"a": true, "": true, "former": false} {
+		if got := ask(m, 1, m.ping(name, 7)); (len(got) > 0) != want {
+			t.Errorf("a ping for %q is answered with %q; an ack is expected: %v", name, got, want)
+		}
+	}
+}
