@@ -19,7 +19,9 @@ import (
 //
 // Versions: 0 to 2.
 //
-// Left out: waiting for followers that are alive but out of sync.
+// Left out: waiting for followers that are alive but out of sync, and for the disk: a crash
+// just after the answer may undo the deletion. With only one listener, it may undo
+// earlier ones too: see log.Log.KeepStarts.
 
 // deleteWait is a DeleteRecords that is not answered yet.
 type deleteWait struct {

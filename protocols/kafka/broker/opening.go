@@ -96,6 +96,9 @@ func (b *Broker) openLog(now int64, p *partition) {
 		p.fail(b, err)
 		return
 	}
+	if len(b.config.Listeners) > 1 { // programs outside delete records; runs without them keep their digests
+		p.log.KeepStarts()
+	}
 	b.opener.until = max(b.opener.until, p.log.ReadyAt())
 	b.configurePartition(p)
 	p.highWatermark = min(max(b.checkpointed[p.dir], p.log.Start()), p.log.End())

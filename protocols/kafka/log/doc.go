@@ -37,7 +37,7 @@
 //   - reading: read.go by offset, timestamps.go by time, walker.go batch by batch
 //   - segments: segment.go, index.go, seal.go, snapshot.go, recover.go
 //   - state derived from batches: epochs.go, producers.go, txn.go
-//   - deleting: truncate.go, retain.go, clean.go (compaction)
+//   - deleting: truncate.go, start.go (the log start offset), retain.go, clean.go (compaction)
 //   - what a Log is given: config.go, disk.go; memory.go is a Disk for tests
 //
 // Left out: message formats before version 2 (refused), tiered storage,

@@ -29,6 +29,8 @@ type Log struct {
 	cleaned    int64  // offsets below were compacted since Open
 	passes     []pass // the compactions since Open, as far as tombstones wait for them
 
+	keepsStarts bool // see KeepStarts
+
 	// Reused by one call after the other.
 	buffer  []byte
 	headers []batch.Header

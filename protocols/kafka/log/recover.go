@@ -1,7 +1,6 @@
 package log
 
 import (
-	"encoding/binary"
 	"slices"
 
 	"grapevine/protocols/kafka/batch"
@@ -202,22 +201,6 @@ func (l *Log) readSmall(now int64, file string) []byte {
 	}
 	l.readyAt = max(l.readyAt, at)
 	return b[:n]
-}
-
-// startFile holds the log start offset, if it is not that of a segment.
-func (l *Log) startFile() string { return l.dir + "/log-start-offset" }
-
-func (l *Log) writeStart(now int64) {
-	l.overwrite(now, l.startFile(), withChecksum(binary.BigEndian.AppendUint64(make([]byte, 4), uint64(l.start))))
-}
-
-func (l *Log) readStart(now int64) (int64, bool) {
-	r := checkedReader(l.readSmall(now, l.startFile()))
-	start := r.i64()
-	if r.bad || start < 0 || start > maxOffset {
-		return 0, false
-	}
-	return start, true
 }
 
 // deleteFiles deletes all files of a segment. The batches go first: what is

@@ -139,8 +139,11 @@ func (l *Log) DeleteBefore(now, offset int64) error {
 	if err := l.dropBefore(now, offset); err != nil {
 		return err
 	}
+	former, base := l.start, l.segments[0].base
 	l.raise(offset)
-	if l.start > l.segments[0].base {
+	if l.keepsStarts && former > base {
+		l.appendStart(now)
+	} else if l.start > base {
 		l.writeStart(now)
 	}
 	return nil
