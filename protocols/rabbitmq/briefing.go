@@ -34,8 +34,8 @@ func (b *Broker) isOutdated(l *link, version uint64) bool {
 // learned applies a briefing that is whole. Exchanges and bindings are made anew; queues
 // that are still there keep their messages.
 func (b *Broker) learned(now int64, from *link) {
-	l := b.briefing
-	if l == nil || l.from != from {
+	told := b.briefing
+	if told == nil || told.from != from {
 		return // another teacher has begun since, and is not done
 	}
 	b.briefing = nil
@@ -47,7 +47,7 @@ func (b *Broker) learned(now int64, from *link) {
 	}
 	leaders := map[*queue]int{}
 	known := map[uint64]bool{}
-	for _, c := range l.changes {
+	for _, c := range told.changes {
 		if m, ok := c.(*queueMade); ok {
 			// The number alone does not tell: both sides of a partition give out the same ones.
 			q := b.queues[m.Number]
@@ -56,41 +56,41 @@ func (b *Broker) learned(now int64, from *link) {
 	}
 	for _, number := range sorted(b.queues) {
 		if !known[number] {
-			b.setAside(b.queues[number], l)
+			b.setAside(b.queues[number], told)
 			b.refusePending(b.queues[number])
 			(&queueGone{number}).apply(b, now)
-		} else if q := b.queues[number]; b.running.has(q.leader) || !b.present.has(q.leader) || !l.running.has(q.leader) {
+		} else if q := b.queues[number]; b.running.has(q.leader) || !b.present.has(q.leader) || !told.running.has(q.leader) {
 			leaders[q] = q.leader
 		} else {
 			leaders[q] = nobody // this node alone has missed it, and sent it nothing since
 		}
 	}
-	for _, c := range l.changes {
+	for _, c := range told.changes {
 		if m, ok := c.(*policyMade); ok {
 			m.set(b) // where mirrors are is taught with their queues
 			continue
 		}
 		c.apply(b, now)
 	}
-	b.version, b.briefed = l.version, l.version
+	b.version, b.briefed = told.version, told.version
 	b.heardByAll()
 	if b.disk != nil {
 		b.beginFile(now)
 	}
-	b.vanished, b.briefedAt = b.vanished|b.present&^l.running, now
-	b.senior, b.present, b.orphaned = l.from.node, l.running, false
-	added := l.running &^ b.running
-	b.setRunning(now, l.running)
+	b.vanished, b.briefedAt = b.vanished|b.present&^told.running, now
+	b.senior, b.present, b.orphaned = told.from.node, told.running, false
+	added := told.running &^ b.running
+	b.setRunning(now, told.running)
 	if b.standing == running {
 		b.announce()
-		b.withdraw(^l.running)
+		b.withdraw(^told.running)
 		b.proposeAgain(now)
 		b.followAll()
 		b.sendOutboxes(now)
 		for _, number := range sorted(b.queues) {
 			if q := b.queues[number]; q != nil && !q.isQuorum() { // a new leader says so again
 				was, ok := leaders[q]
-				b.catchUpWith(now, q, ok && (was != q.leader || (b.vanished&l.running).has(was)))
+				b.catchUpWith(now, q, ok && (was != q.leader || (b.vanished&told.running).has(was)))
 			}
 		}
 		b.eachQuorum(func(m *quorum) {
@@ -99,7 +99,7 @@ func (b *Broker) learned(now int64, from *link) {
 			}
 		})
 	}
-	b.vanished &^= l.running
+	b.vanished &^= told.running
 	b.inherit(now)
 }
 
@@ -160,8 +160,8 @@ func (b *Broker) refusePending(q *queue) {
 // setAside keeps, in memory, the member of a quorum queue of which a new senior node has never heard.
 // The declare is often proposed again, and gives the same queue, while the first leader lives on
 // across a partition. A member that had forgotten its vote would elect a second one for that term.
-func (b *Broker) setAside(q *queue, l *briefing) {
-	if q.quorum != nil && b.standing == running && l.version < b.version {
+func (b *Broker) setAside(q *queue, told *briefing) {
+	if q.quorum != nil && b.standing == running && told.version < b.version {
 		b.aside = append(b.aside, q)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"grapevine/protocols/amqp"
 	"grapevine/protocols/machine"
+	"grapevine/protocols/splitmix"
 )
 
 // Broker is one RabbitMQ.
@@ -223,7 +224,7 @@ func sorted[K cmp.Ordered, V any](m map[K]V) []K { return slices.Sorted(maps.Key
 // madeUp makes a name that nobody else has, at another node or before a restart:
 // "amq.gen-" and 22 letters, as RabbitMQ's. They are the node, a count and the time.
 func (b *Broker) madeUp(kind string) string {
-	const stir = 0x9e3779b97f4a7c15 // odd, so what differs stays different
+	const stir = splitmix.Golden // odd, so what differs stays different
 	b.names++
 	id := binary.BigEndian.AppendUint64(nil, (b.names<<8|uint64(b.self))*stir)
 	id = binary.BigEndian.AppendUint64(id, uint64(b.config.Wall(b.now))*stir)

@@ -6,6 +6,7 @@ import (
 	"grapevine/protocols/kafka/batch"
 	"grapevine/protocols/kafka/wire"
 	"grapevine/protocols/machine"
+	"grapevine/protocols/splitmix"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -101,7 +102,7 @@ func New(now int64, c Config, disk Disk) (*Table, error) {
 // rows do that are found by a hash. False: the record has no key.
 func (t *Table) Row(value []byte) (int64, bool) {
 	key, ok := t.config.Key(value)
-	return int64(uint64(key) * 0x9E3779B97F4A7C15 >> 11 % uint64(t.config.Rows)), ok
+	return int64(uint64(key) * splitmix.Golden >> 11 % uint64(t.config.Rows)), ok
 }
 
 // Count is how many rows were written in this life.
