@@ -77,3 +77,10 @@ func overloadsAgain(v lab.Values, script []lab.Action) bool {
 		})
 	})
 }
+
+// renames reports whether a node may come back under another name. In version 8 it answered pings
+// by stream for its former one, and declaring that one faulty counted as a false alarm.
+func renames(v lab.Values, script []lab.Action) bool {
+	has := func(words string) bool { return lab.Mentions(words)(v, script) }
+	return has(" join ") && (has(" leave") || has("restart "))
+}

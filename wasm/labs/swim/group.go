@@ -197,7 +197,8 @@ func (g *group) opinion(h *sim.Host, e *swim.Event, own bool) {
 		}
 		g.current(node).declared, g.current(node).judge = true, h.Self()
 		g.current(node).incarnations[h.Now()] = e.Incarnation
-		if well := g.well(node); well && g.current(node).cut {
+		well := g.well(node) && e.Node == g.names[node] // a former name is gone indeed
+		if well && g.current(node).cut {
 			t.excused = append(t.excused, g.latest[node])
 		} else if well {
 			if t.wrong++; t.wrong == 1 {

@@ -215,3 +215,17 @@ func TestStoryIsGatheredAnewWhenItsSuspicionEnds(t *testing.T) {
 		t.Errorf("%q has the place %q, and %q has %q", open.Fate.En, open.Place, over.Fate.En, over.Place)
 	}
 }
+
+// Nobody hears this goodbye, so the former name is rightly declared faulty.
+func TestFormerNameIsDropped(t *testing.T) {
+	script := []lab.Action{{At: sim.Second, Do: "send member/5 leave"}, {At: sim.Second, Do: "lose member/5 to member 100%"},
+		{At: 1100 * sim.Millisecond, Do: "send member/5 join other"}, {At: 2600 * sim.Millisecond, Do: "heal"}}
+	for _, c := range play(t, 2, script, nil, "tcp", "true").Checks() {
+		if c.State != lab.Held {
+			t.Error(c.Detail.En)
+		}
+	}
+	if (lab.Run{Lab: &Membership, Version: 8, Script: script}).Repeats() {
+		t.Error("a link of version 8 gets no notice")
+	}
+}
