@@ -222,6 +222,7 @@ test("a row in words", () => {
   assert.equal(describeRow({ label, form: "tail", cells: [cell("a"), cell("b")], more: 3 }), "threads: +3, a, b");
   assert.equal(describeRow({ label, form: "tail", cells: [cell("", 2), cell(""), cell("", 2)] }), "threads: 2 × waiting");
   assert.equal(describeRow({ label, form: "table", cells: [cell("17", 1), cell("add")] }), "threads: 17 = add (now)");
+  assert.equal(describeRow({ label, form: "table", cells: [cell("17"), cell("add")], more: 36 }), "threads: 17 = add, +18");
   assert.equal(describeRow({ label, form: "table", cells: ["0", "4, 2", "1", "5, 5"].map((text) => cell(text)) }), "threads: 0 = 4, 2; 1 = 5, 5");
   assert.equal(describeRow({ label, form: "gauge", cells: [["", "", "", 0, 3, 4]] }), "threads: 3 / 4");
   for (const form of ["strip", "tail", "table", "stations", "gauge"]) assert.equal(describeRow({ label, form, cells: [] }), "threads: none");
@@ -279,6 +280,7 @@ test("a tail with little room keeps its last cells, and counts the others before
     return said.join(" ");
   };
   assert.equal(drawn(row(["1", "2", "HW", "3"], 0), 110, 20), "1 2 HW 3");
+  assert.equal(drawn(row(["0", "HW", "1", "2", "3", "4"], 0), 110, 20), "+2 2 3 4"); // the mark is no record
   assert.equal(drawn(row(["1", "2", "HW", "3"], 7), 110, 20), "+8 2 HW 3");
   assert.equal(drawn(row(["1", "2", "HW", "3"], 7), 60, 20), "+9 3");
   assert.equal(drawn(row(["1", "2", "3", "4", "5"], 0), 60, 43), "+2 3 4 5");

@@ -215,12 +215,15 @@ function keyWidth(c, row, shape, scale, w) {
   return value <= w / 2 ? w - value : Math.min(key, w / 2);
 }
 
+/** How many entries the engine has left out of a row: one of a table is two cells. @param {Row} row */
+export const leftOut = ({ form, more = 0 }) => (form === "table" ? Math.ceil(more / 2) : more);
+
 /** The lines of a table that have room, the lit one among them, and how many have not. @param {Row} row @param {Sizes} z @param {number} h */
 function linesIn(row, z, h) {
   const pairs = Math.ceil(row.cells.length / 2);
   const lit = row.cells.findIndex((cell, i) => i % 2 === 0 && cell[3] === LIT) >> 1;
   const [first, end] = seen(pairs, Math.floor((h + 0.5) / z.pair), lit);
-  return { pairs, first, end, hidden: pairs - (end - first) + Math.ceil((row.more ?? 0) / 2) };
+  return { pairs, first, end, hidden: pairs - (end - first) + leftOut(row) };
 }
 
 /** @param {CanvasRenderingContext2D} c @param {Theme} theme @param {Sizes} z @param {Row} row @param {Shape} shape @param {number} x @param {number} y @param {number} w @param {number} h @param {boolean} counted what is hidden is said already */

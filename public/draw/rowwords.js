@@ -2,7 +2,7 @@
 
 import { cellText, CROSSED, FADED, HATCHED, LIT } from "./cells.js";
 import { say } from "./language.js";
-import { gaugeText } from "./rows.js";
+import { gaugeText, leftOut } from "./rows.js";
 
 const none = { en: "none", zh: "无" };
 
@@ -34,7 +34,7 @@ export function describeRow(row, signs = []) {
   }
   for (const [look, count] of marks) parts.push(count > 1 ? `${count} × ${look}` : look);
   if (parts.length === 0 && row.cells.length > 0) parts.push(String(row.cells.length)); // squares that are all alike
-  if (row.more) parts[row.form === "tail" ? "unshift" : "push"](`+${row.more}`);
+  if (row.more) parts[row.form === "tail" ? "unshift" : "push"](`+${leftOut(row)}`);
   const all = parts.join(parts.some((part) => part.includes(", ")) && row.form === "table" ? "; " : ", "); // its values may be lists
   return label ? `${label}: ${all || say(none)}` : all;
 }

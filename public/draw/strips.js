@@ -60,9 +60,12 @@ export function drawStrip(c, theme, z, row, cell, x, y, w, h) {
 
 const fewCells = 3;
 
+/** @param {import("./cells.js").Cell[]} cells */
+const withoutMarks = (cells) => cells.filter(([, , color]) => color);
+
 /**
  * A strip whose last cells are what stays; what has no room is counted before
- * them. Where only a few have room, marks, which have no colour, make way.
+ * them. Marks, which have no colour, are not counted, and make way where only a few cells have room.
  * @param {CanvasRenderingContext2D} c @param {Theme} theme @param {Sizes} z @param {Row} row @param {number} cell @param {number} x @param {number} y @param {number} w @param {number} h
  */
 export function drawTail(c, theme, z, row, cell, x, y, w, h) {
@@ -78,11 +81,11 @@ export function drawTail(c, theme, z, row, cell, x, y, w, h) {
     return [Math.max(0, Math.floor((w - from + z.gap) / step)) + (lines - 1) * Math.floor((w + z.gap) / step), from];
   };
   let cells = row.cells;
-  if (room(cells.length)[0] < Math.min(cells.length, fewCells)) cells = cells.filter((one) => one[2]);
+  if (room(cells.length)[0] < Math.min(cells.length, fewCells)) cells = withoutMarks(cells);
   let [places, from] = room(cells.length);
   if (places < cells.length) {
     places = Math.max(1, places);
-    left += cells.length - places;
+    left += withoutMarks(cells.slice(0, -places)).length;
     cells = cells.slice(-places);
     if (places === 1) [from, cell] = [moreWidth(c, left), Math.min(cell, w - moreWidth(c, left))]; // as much of it as there is room for
   }
