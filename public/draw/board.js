@@ -139,8 +139,8 @@ function drawBox(c, theme, { box, column, x, y, w, h }, cell, down) {
   }
 }
 
-/** A board in words, its lit way first: "orders (topic) → tea by *.tea (now)". @param {Board} board */
-export function describeBoard({ boxes, lines }) {
+/** A board in words, its lit way first: "orders (topic) → tea by *.tea (now)". @param {Board} board @param {import("./frames.js").Sign[]} signs */
+export function describeBoard({ boxes, lines }, signs = []) {
   const chinese = language() === "zh";
   /** @param {string} text @param {string[]} notes */
   const noted = (text, ...notes) => {
@@ -154,7 +154,7 @@ export function describeBoard({ boxes, lines }) {
     return noted(label ? `${way} ${say(words.by)} ${label}` : way, line.lit ? say(words.now) : "");
   });
   const inside = boxes.flatMap((box, i) => {
-    const row = box.row?.cells.length ? describeRow(box.row) : "";
+    const row = box.row?.cells.length ? describeRow(box.row, signs) : "";
     const joined = lines.some((line) => line.from === i || line.to === i);
     return row || !joined ? [`${noted(nameOf(box), say(box.kind))}${row ? (chinese ? "：" : ": ") + row : ""}`] : [];
   });

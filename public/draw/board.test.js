@@ -112,6 +112,7 @@ test("a board in words", () => {
   const board = boardOf(1, 2, ["0 > 0 #", "0 > 1 *.tea"], "0 > 1");
   Object.assign(board.boxes[1], { row: { form: "strip", label: { en: "", zh: "" }, cells: [["#1", "", "", 2, 0, 0]], more: 4 } });
   assert.equal(describeBoard(board), "exchange0 (topic) → queue1 by *.tea (now); exchange0 (topic) → queue0 by #; queue0 (topic): #1 (waiting), +4");
+  assert.match(describeBoard(board, [{ look: "hatched", label: { en: "delivered", zh: "" } }]), /#1 \(delivered\)/);
 });
 
 test("a card makes room for its board, says it in words, and draws it with whatever room there is", async () => {

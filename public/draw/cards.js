@@ -176,7 +176,7 @@ export class Cards {
   /** A card in words, "" for none. @param {number} node @param {import("./frames.js").Sign[]} signs */
   describe(node, signs = []) {
     const board = this.boards[node];
-    return [boardScript && board ? boardScript.describeBoard(board) : "", ...(this.rows[node] ?? []).map((row) => describeRow(row, signs))].filter(Boolean).join("; ");
+    return [boardScript && board ? boardScript.describeBoard(board, signs) : "", ...(this.rows[node] ?? []).map((row) => describeRow(row, signs))].filter(Boolean).join("; ");
   }
 
   /**
