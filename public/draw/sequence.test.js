@@ -134,3 +134,11 @@ test("short names tell roles apart that begin alike", () => {
   assert.deepEqual(lanes(["push", "pull", "worker"], 40), { names: ["pus0", "pul0", "w0"], rows: 1 });
   assert.deepEqual(lanes(["kafka-producer", "kafka-broker", "zeromq-push", "zeromq-pull"], 22), { names: ["kp0", "kb0", "zpus0", "zpul0"], rows: 2 });
 });
+
+test("among too many notes, the marks that are drawn can be clicked", () => {
+  const ids = Float64Array.from({ length: 200 }, (_, i) => i + 1);
+  const q = sequence(1, { lit: 1, mark_id: ids, mark_at: ids.map((id) => 100 * id), mark_node: new Uint32Array(200), mark_kind: new Uint8Array(200), mark_way: new Uint8Array(200) });
+  q.mark_kind[1] = 1; // a crash
+  q.mark_way[2] = 1; // of the story
+  assert.deepEqual([10, 20, 30].map((y) => markAt(q, box, 10, y, 5)), [0, 2, 3]);
+});

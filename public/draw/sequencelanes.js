@@ -16,14 +16,16 @@ import { cross } from "./shapes.js";
  */
 /** @typedef {{x0: number, y0: number, x1: number, y1: number}} Line */
 
-// Values of Sequence.fate, span_doing and mark_kind: wasm/api/sequence.go.
+// Values of Sequence.fate, span_doing, mark_kind and lit: wasm/api/sequence.go.
 export const FLYING = 0;
 export const LOST = 2;
 export const REFUSED = 3;
 export const DOOMED = 4;
-const maxNotes = 120; // with more they would be a line
 const [WAIT, DOWN, HELD] = [2, 3, 4];
 const [CRASH, START] = [1, 2];
+const STORY = 1;
+
+const maxNotes = 120; // with more they would be a line
 
 /** @param {Box} box @param {number} node */
 export const laneX = (box, node) => box.left + node * box.step;
@@ -80,10 +82,15 @@ export function nearestPassage(q, shown, box, x, y, reach) {
   return best;
 }
 
+/** Whether mark i has to do with what is followed. @param {Sequence} q @param {number} i */
+const isRelated = (q, i) => q.mark_way[i] > 0 || (q.picked > 0 && q.mark_id[i] === q.picked);
+
+/** Of too many marks, only crashes, starts and those of a message's story are drawn. @param {Sequence} q @param {number} i */
+const isDrawn = (q, i) => q.mark_id.length <= maxNotes || q.mark_kind[i] === CRASH || q.mark_kind[i] === START || (q.lit === STORY && isRelated(q, i));
+
 /** The mark at a point, 0 for none. @param {Sequence} q @param {Box} box @param {number} x @param {number} y @param {number} reach */
 export function markAt(q, box, x, y, reach) {
-  if (q.mark_id.length > maxNotes) return 0; // they are not drawn
-  const i = q.mark_at.findIndex((at, i) => Math.hypot(laneX(box, q.mark_node[i]) - x, timeY(box, at) - y) < reach);
+  const i = q.mark_at.findIndex((at, i) => isDrawn(q, i) && Math.hypot(laneX(box, q.mark_node[i]) - x, timeY(box, at) - y) < reach);
   return i < 0 ? 0 : q.mark_id[i];
 }
 
@@ -166,17 +173,15 @@ export function drawLineage(c, theme, q, box) {
 /** Those that have to do with what is followed, or the others. @param {CanvasRenderingContext2D} c @param {Theme} theme @param {Sequence} q @param {Box} box @param {boolean} lit */
 export function drawMarks(c, theme, q, box, lit) {
   const arm = 5 * theme.scale;
-  const crowded = q.mark_node.length > maxNotes;
   for (let i = 0; i < q.mark_node.length; i++) {
     const [x, y, kind] = [laneX(box, q.mark_node[i]), timeY(box, q.mark_at[i]), q.mark_kind[i]];
-    const related = q.mark_way[i] > 0 || (q.picked > 0 && q.mark_id[i] === q.picked);
-    if (related !== lit || (crowded && !(related && q.lit === 1) && kind !== CRASH && kind !== START)) continue;
+    if (isRelated(q, i) !== lit || !isDrawn(q, i)) continue;
     c.strokeStyle = c.fillStyle = theme.ink;
     c.lineWidth = 2;
     c.beginPath();
     if (kind === CRASH) cross(c, x, y, arm);
     else if (kind === START) c.arc(x, y, arm * 0.8, 0, 2 * Math.PI);
-    else if (lit && q.lit === 1) c.rect(x - 3, y - 3, 6, 6);
+    else if (lit && q.lit === STORY) c.rect(x - 3, y - 3, 6, 6);
     else c.rect(x - 1.5, y - 1.5, 3, 3);
     if (kind === CRASH || kind === START) c.stroke();
     else c.fill();
