@@ -68,7 +68,7 @@ export function drawCell(c, theme, cell, x, y, w, h, align = "center") {
     c.fillStyle = look === FADED || look === CROSSED ? theme.muted : theme.ink;
     write(c, shown, at, y + h / 2, taken);
   }
-  if (look === CROSSED) cross(c, theme, x, y, w, h); // over the letters: they may fill the cell
+  if (look === CROSSED) strike(c, theme, x, y, w, h); // over the letters: they may fill the cell
   if ((theme.followed ?? -1) >= 0 && messageOf(cell) === theme.followed) {
     c.strokeStyle = theme.accent;
     c.lineWidth = 3;
@@ -113,7 +113,7 @@ export function hatch(c, color, x, y, w, h) {
 }
 
 /** @param {CanvasRenderingContext2D} c @param {Theme} theme @param {number} x @param {number} y @param {number} w @param {number} h */
-function cross(c, theme, x, y, w, h) {
+function strike(c, theme, x, y, w, h) {
   c.strokeStyle = theme.ink;
   c.lineWidth = 1.5;
   c.beginPath();

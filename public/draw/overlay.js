@@ -8,7 +8,7 @@ import { STATE_MASK } from "./frames.js";
 import { describeFlight, describeNode } from "./names.js";
 import { packetSide } from "./packets.js";
 import { drawNode } from "./shapes.js";
-import { textOn } from "./theme.js";
+import { kindColor, textOn } from "./theme.js";
 import { traceWay, wayLength, wayOf } from "./ways.js";
 
 /** @typedef {import("./stage.js").View} View */
@@ -171,7 +171,7 @@ function drawLens(c, view, x, y, chosen) {
     const at = placeOf(p, plan, i);
     const [px, py] = [x + (at.x - x) * zoom, y + (at.y - y) * zoom];
     if (Math.abs(px - x) > radius + side || Math.abs(py - y) > radius + side) continue;
-    c.fillStyle = theme.color(scene.kinds[p.kind[i]]?.color ?? "yellow");
+    c.fillStyle = kindColor(theme, scene.kinds[p.kind[i]]);
     c.fillRect(px - side / 2, py - side / 2, side, side);
   }
   c.restore();

@@ -4,7 +4,7 @@
 
 import { partOf, placeOf, progress } from "./flights.js";
 import { cross } from "./shapes.js";
-import { textOn } from "./theme.js";
+import { kindColor, textOn } from "./theme.js";
 import { traceWay, wayLength, wayOf, wayX, wayY } from "./ways.js";
 
 /** @typedef {import("./stage.js").View} View */
@@ -33,7 +33,7 @@ export function drawPackets(c, view) {
     drawSquares(c, view, -1, side + 2);
   }
   for (let kind = 0; kind < Math.max(1, scene.kinds.length); kind++) {
-    c.fillStyle = theme.color(scene.kinds[kind]?.color ?? "yellow");
+    c.fillStyle = kindColor(theme, scene.kinds[kind]);
     drawSquares(c, view, kind, side);
   }
   if (side > 6) hollowCopies(c, view, side);
@@ -68,7 +68,7 @@ function drawTails(c, { picture: p, plan, scene, theme }) {
   c.lineWidth = 1.25;
   c.globalAlpha = 0.5;
   for (let kind = 0; kind < Math.max(1, scene.kinds.length); kind++) {
-    c.strokeStyle = theme.color(scene.kinds[kind]?.color ?? "yellow");
+    c.strokeStyle = kindColor(theme, scene.kinds[kind]);
     c.beginPath();
     for (let i = 0; i < p.from.length; i++) {
       if (p.kind[i] !== kind) continue;
@@ -85,7 +85,7 @@ function drawDeaths(c, { picture: p, plan, scene, theme, deaths, still }, arm) {
   c.lineWidth = arm * 0.35;
   for (const d of deaths.list) {
     c.globalAlpha = still ? 1 : 1 - (p.now - d.due) / Math.max(1, d.due - d.sent);
-    c.strokeStyle = theme.color(scene.kinds[d.kind]?.color ?? "yellow");
+    c.strokeStyle = kindColor(theme, scene.kinds[d.kind]);
     const way = wayOf(plan, d.from, d.to);
     c.beginPath();
     cross(c, wayX(way, 0.5), wayY(way, 0.5), arm);
@@ -105,7 +105,7 @@ function drawLettered(c, { picture: p, plan, scene, theme }, side) {
   c.textBaseline = "middle";
   for (const i of [...p.from.keys()].sort((a, b) => p.kind[b] - p.kind[a])) {
     const kind = scene.kinds[p.kind[i]];
-    const color = theme.color(kind?.color ?? "yellow");
+    const color = kindColor(theme, kind);
     const { x, y } = placeOf(p, plan, i);
     /** @param {string} fill @param {number} size */
     const square = (fill, size) => {

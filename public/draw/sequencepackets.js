@@ -3,7 +3,7 @@
 import { meet } from "./sequencedense.js";
 import { DOOMED, FLYING, lineOf, LOST, REFUSED } from "./sequencelanes.js";
 import { cross } from "./shapes.js";
-import { textOn } from "./theme.js";
+import { kindColor, textOn } from "./theme.js";
 
 /** @typedef {import("./sequence.js").Sequence} Sequence */
 /** @typedef {import("./sequencelanes.js").Box} Box */
@@ -22,7 +22,7 @@ export function drawPackets(c, theme, scene, q, box, shown, chosen, heavy) {
   const crowded = shown.length > maxLettered;
   const size = 14 * theme.scale;
   /** @param {number} i */
-  const color = (i) => theme.color(scene.kinds[q.kind[i]]?.color ?? "yellow");
+  const color = (i) => kindColor(theme, scene.kinds[q.kind[i]]);
   for (const i of shown) {
     const line = lineOf(q, i, box);
     if (line.y1 < box.top) continue;

@@ -66,6 +66,9 @@ export function watchTheme(changed) {
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", changed);
 }
 
+/** The colour of a kind of packets. @param {Theme} theme @param {import("./frames.js").Kind | undefined} kind undefined: the lab names none */
+export const kindColor = (theme, kind) => theme.color(kind?.color ?? "yellow");
+
 /**
  * The text colour, black or white, that reads best on a fill.
  * @param {string} fill #rrggbb
