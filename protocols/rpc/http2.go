@@ -263,9 +263,10 @@ func (t *overHTTP2) write(x *exchange2, body []byte) {
 
 // push goes on with a body that was held back.
 func (t *overHTTP2) push(x *exchange2) {
-	if len(x.out) > 0 {
-		t.unsent -= len(x.out)
-		t.write(x, x.out)
+	if body := x.out; len(body) > 0 {
+		t.unsent -= len(body)
+		x.out = body[:0]
+		t.write(x, body)
 	}
 }
 
