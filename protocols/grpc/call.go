@@ -178,6 +178,9 @@ func (call *Call) send(m Message, last bool) error {
 // write sends b, or as much as the peer has given credit for; the rest waits.
 func (call *Call) write(b []byte, end bool) error {
 	if call.waiting {
+		if call.sent > call.Queued() { // the queue of a steady sender never runs empty
+			call.queue, call.sent = call.queue[:copy(call.queue, call.queue[call.sent:])], 0
+		}
 		call.queue = append(call.queue, b...)
 		call.queueEnds = call.queueEnds || end
 		return nil
