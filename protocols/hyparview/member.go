@@ -1,7 +1,6 @@
 package hyparview
 
 import (
-	"math/bits"
 	"slices"
 
 	"grapevine/protocols/machine"
@@ -85,8 +84,7 @@ func (m *Member) Clone() *Member {
 // draw is a number below n, by SplitMix64.
 func (m *Member) draw(n int) int {
 	m.luck++
-	high, _ := bits.Mul64(splitmix.Mix((m.config.Seed+m.luck)*splitmix.Golden), uint64(n))
-	return int(high)
+	return splitmix.Below(splitmix.Mix((m.config.Seed+m.luck)*splitmix.Golden), n)
 }
 
 func (m *Member) say(e Event) { m.events = append(m.events, e) }

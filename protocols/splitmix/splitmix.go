@@ -1,5 +1,7 @@
 package splitmix
 
+import "math/bits"
+
 // Golden is 2^64 divided by the golden ratio, and odd: its multiples lie far apart.
 const Golden = 0x9E3779B97F4A7C15
 
@@ -14,4 +16,10 @@ func Mix(x uint64) uint64 {
 func Next(state *uint64) uint64 {
 	*state += Golden
 	return Mix(*state)
+}
+
+// Below maps a random word onto [0, n) without division; the bias is below n / 2^64.
+func Below(word uint64, n int) int {
+	high, _ := bits.Mul64(word, uint64(n))
+	return int(high)
 }

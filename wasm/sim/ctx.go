@@ -1,6 +1,10 @@
 package sim
 
-import "fmt"
+import (
+	"fmt"
+
+	"grapevine/protocols/splitmix"
+)
 
 // Ctx is what a role may use while one of its nodes runs. It is valid only
 // during the call it was given to.
@@ -39,7 +43,7 @@ func (c *Ctx) Intn(n int) int {
 	if n <= 0 {
 		panic("sim: Intn needs n > 0")
 	}
-	return below(c.Rand(), n)
+	return splitmix.Below(c.Rand(), n)
 }
 
 // Chance reports true with probability p, from the node's own luck.

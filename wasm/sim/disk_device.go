@@ -2,6 +2,8 @@ package sim
 
 import (
 	"slices"
+
+	"grapevine/protocols/splitmix"
 )
 
 // device is the hardware: it does one thing after the other.
@@ -214,7 +216,7 @@ func (d *Disk) crash(cause EventID) {
 		done := int64(0)
 		if w.from < now && w.length > 0 { // the device is at it: the first of them
 			d.torn++
-			done = int64(below(draw(d.net.seed, keyDisk, uint64(d.node), d.torn), int(w.length)))
+			done = int64(splitmix.Below(draw(d.net.seed, keyDisk, uint64(d.node), d.torn), int(w.length)))
 			d.stats.TornBytes += w.length - done
 			w.file.safe = max(w.file.safe, w.offset+done)
 		}

@@ -1,5 +1,7 @@
 package sim
 
+import "grapevine/protocols/splitmix"
+
 // Link is the default physics between two roles, one direction. The zero Link
 // delivers everything in the same microsecond.
 type Link struct {
@@ -47,7 +49,7 @@ func (l *Link) carry(seed uint64, from NodeID, n uint64) transit {
 		return t
 	}
 	word := draw(seed, keyLink, uint64(from), n)
-	t.delay += Time(below(word, int(l.Jitter)+1))
+	t.delay += Time(splitmix.Below(word, int(l.Jitter)+1))
 	word = nextWord(word)
 	if l.Loss.hits(word) {
 		t.why = WhyLoss
@@ -60,7 +62,7 @@ func (l *Link) carry(seed uint64, from NodeID, n uint64) transit {
 	word = nextWord(word)
 	if l.Duplicate.hits(word) {
 		t.twice = true
-		t.copy = l.Delay + Time(below(nextWord(word), int(l.Jitter)+1))
+		t.copy = l.Delay + Time(splitmix.Below(nextWord(word), int(l.Jitter)+1))
 	}
 	return t
 }

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"fmt"
-	"math/bits"
 	"strconv"
 	"strings"
 
@@ -64,15 +63,8 @@ func draw(seed, key, who, n uint64) uint64 {
 	return splitmix.Mix(splitmix.Mix(splitmix.Mix(seed+key*splitmix.Golden)+who*splitmix.Golden) + n*splitmix.Golden)
 }
 
-// below maps a random word onto [0, n) without division; the bias is below
-// n / 2^64.
-func below(word uint64, n int) int {
-	hi, _ := bits.Mul64(word, uint64(n))
-	return int(hi)
-}
-
 // hits reports whether a random word falls within the probability.
-func (p PPM) hits(word uint64) bool { return below(word, int(Certain)) < int(p) }
+func (p PPM) hits(word uint64) bool { return splitmix.Below(word, int(Certain)) < int(p) }
 
 // nextWord derives another random word from one.
 func nextWord(word uint64) uint64 { return splitmix.Mix(word + splitmix.Golden) }
@@ -98,5 +90,5 @@ func (l *Luck) Intn(n int) int {
 	if n <= 0 {
 		panic("sim: Intn needs n > 0")
 	}
-	return below(l.Uint64(), n)
+	return splitmix.Below(l.Uint64(), n)
 }

@@ -1,5 +1,7 @@
 package sim
 
+import "grapevine/protocols/splitmix"
+
 // Span is a run of nodes with consecutive IDs.
 type Span struct {
 	First NodeID
@@ -46,7 +48,7 @@ func (v *Verdict) judge(l *Link, seed uint64, from NodeID, n uint64, t *transit)
 		return
 	}
 	word = nextWord(word)
-	behind := Time(below(nextWord(word), int(l.Jitter)+1))
+	behind := Time(splitmix.Below(nextWord(word), int(l.Jitter)+1))
 	if v.Duplicate.hits(word) && !t.twice {
 		t.twice, t.copy = true, t.delay+behind
 	}

@@ -62,7 +62,7 @@ const walkerPort = 7
 
 func (w *walker) Start(h *Host) {
 	h.Listen(walkerPort)
-	h.After(Time(below(h.Rand(), 20_000)), 0)
+	h.After(Time(splitmix.Below(h.Rand(), 20_000)), 0)
 }
 
 func (w *walker) adopt(s *Stream) {
@@ -85,7 +85,7 @@ func (w *walker) Opened(h *Host, s *Stream) {
 }
 
 func (w *walker) Data(h *Host, s *Stream) {
-	if below(h.Rand(), 2) == 0 {
+	if splitmix.Below(h.Rand(), 2) == 0 {
 		w.read(h, s)
 	}
 }
@@ -124,7 +124,7 @@ func (w *walker) Closed(h *Host, s *Stream) {
 func (w *walker) read(h *Host, s *Stream) {
 	e := s.User.(*walked)
 	before := s.Unread()
-	b := s.Read(1 + below(h.Rand(), 2*before+1))
+	b := s.Read(1 + splitmix.Below(h.Rand(), 2*before+1))
 	if len(b)+s.Unread() != before {
 		w.pipes.wrong("%d read of %d, %d left", len(b), before, s.Unread())
 	}
@@ -158,7 +158,7 @@ func (w *walker) write(h *Host, s *Stream) {
 	if p.done {
 		return
 	}
-	b := make([]byte, below(h.Rand(), 1<<below(h.Rand(), 16)))
+	b := make([]byte, splitmix.Below(h.Rand(), 1<<splitmix.Below(h.Rand(), 16)))
 	for i := range b {
 		b[i] = p.at(p.written + i)
 	}
@@ -179,12 +179,12 @@ func (w *walker) finish(s *Stream) {
 }
 
 func (w *walker) Wake(h *Host, _ Timer) {
-	if !*w.ending && below(h.Rand(), 3) == 0 {
+	if !*w.ending && splitmix.Below(h.Rand(), 3) == 0 {
 		port := uint16(walkerPort)
-		if below(h.Rand(), 10) == 0 {
+		if splitmix.Below(h.Rand(), 10) == 0 {
 			port++
 		}
-		w.adopt(h.Dial(NodeID(below(h.Rand(), w.nodes+1)), port))
+		w.adopt(h.Dial(NodeID(splitmix.Below(h.Rand(), w.nodes+1)), port))
 	}
 	kept := w.streams[:0]
 	for _, s := range w.streams {
@@ -193,11 +193,11 @@ func (w *walker) Wake(h *Host, _ Timer) {
 			continue
 		}
 		kept = append(kept, s)
-		for range 1 + below(h.Rand(), 3) {
+		for range 1 + splitmix.Below(h.Rand(), 3) {
 			w.read(h, s)
 			w.write(h, s)
 		}
-		switch luck := below(h.Rand(), 100); {
+		switch luck := splitmix.Below(h.Rand(), 100); {
 		case *w.ending:
 			for s.Unread() > 0 {
 				w.read(h, s)
@@ -213,7 +213,7 @@ func (w *walker) Wake(h *Host, _ Timer) {
 	clear(w.streams[len(kept):])
 	w.streams = kept
 	if !*w.ending || len(kept) > 0 {
-		h.After(Time(1+below(h.Rand(), 100_000)), 0)
+		h.After(Time(1+splitmix.Below(h.Rand(), 100_000)), 0)
 	}
 }
 

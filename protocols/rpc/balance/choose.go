@@ -1,6 +1,6 @@
 package balance
 
-import "math/bits"
+import "grapevine/protocols/splitmix"
 
 // MaxWeight is the greatest weight that counts; a greater one counts as this.
 const MaxWeight = 1000
@@ -21,15 +21,9 @@ func total(list []Instance) uint64 {
 	return sum
 }
 
-// below maps a random word onto [0, n).
-func below(luck, n uint64) uint64 {
-	hi, _ := bits.Mul64(luck, n)
-	return hi
-}
-
 // Random chooses by luck, each instance as often as its weight says.
 func Random(list []Instance, luck uint64) int {
-	at := below(luck, total(list))
+	at := uint64(splitmix.Below(luck, int(total(list))))
 	for i := range list {
 		if w := list[i].weight(); at < w {
 			return i
