@@ -85,11 +85,7 @@ func (c *Coordinator) Deadline() int64 { return c.timers.Deadline() }
 
 // Tick does what is due: sessions, rebalances, expiry. It costs nothing when nothing is due.
 func (c *Coordinator) Tick(now int64) {
-	for {
-		t, ok := c.timers.Due(now)
-		if !ok {
-			return
-		}
+	for t, ok := c.timers.Due(now); ok; t, ok = c.timers.Due(now) {
 		switch {
 		case t.Of.member != nil && t.Of.member.storing > 0:
 			c.watch(now, t.Of.member)

@@ -77,11 +77,7 @@ func (c *Coordinator) Deadline() int64 { return c.timers.Deadline() }
 
 // Tick does what is due: timeouts, retries, expiry. It costs nothing when nothing is due.
 func (c *Coordinator) Tick(now int64) {
-	for {
-		t, ok := c.timers.Due(now)
-		if !ok {
-			return
-		}
+	for t, ok := c.timers.Due(now); ok; t, ok = c.timers.Due(now) {
 		c.due(now, t.Of)
 	}
 }
