@@ -24,7 +24,8 @@ import (
 //	[0, client, ...
 //
 // What is not understood is answered (400 and others: an http1.Refused) with
-// "connection: close", and the connection is over.
+// "connection: close", and the connection is over. Earlier requests that still wait
+// get no response, though they may be executed.
 //
 // Versions: HTTP/1.1 alone.
 //
