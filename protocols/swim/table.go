@@ -144,6 +144,6 @@ func (t *table) named(number int) bool {
 	if len(t.numbers) == 0 {
 		return true
 	}
-	now, _ := t.find(t.at(number).Name)
-	return now == number
+	current, _ := t.find(t.at(number).Name)
+	return current == number
 }

@@ -65,10 +65,10 @@ func (m *made) read(words []string) (parts []string) {
 	for _, word := range words {
 		what, times, _ := strings.Cut(word, "*")
 		n, err := strconv.Atoi(times)
-		text, quoted := strconv.Unquote(word)
+		text, unquoteErr := strconv.Unquote(word)
 		var which int
 		switch {
-		case quoted == nil:
+		case unquoteErr == nil:
 			word = text
 		case err == nil:
 			word = strings.Repeat(what, n)
