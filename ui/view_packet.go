@@ -57,8 +57,17 @@ const maxShownBytes = 10_000
 type bytesKey struct {
 	packet uint64
 	size   int
+	fields int // a stream's may come later, when the journal has its beginning again
 	mark   span
 	lang   Lang
+}
+
+func countFields(f field.Field) int {
+	count := 1
+	for _, part := range f.Children {
+		count += countFields(part)
+	}
+	return count
 }
 
 // viewBytes shows a packet's bytes, and their fields below. Pointing at either
@@ -67,7 +76,7 @@ func viewBytes(m *Model, view *api.PacketReport) *Node {
 	if len(view.Bytes) == 0 {
 		return el("p.quiet", Attr{"key", "bytes"}, m.say(wNoBytes))
 	}
-	key := bytesKey{view.Packet, len(view.Bytes), m.Mark, m.Lang}
+	key := bytesKey{view.Packet, len(view.Bytes), countFields(view.Field), m.Mark, m.Lang}
 	mark, lang := m.Mark, m.Lang
 	return lazy("bytes", key, func() *Node {
 		shown := view.Bytes[:min(len(view.Bytes), maxShownBytes)]

@@ -141,6 +141,20 @@ func TestBytesBeyondTheLimitAreToldOf(t *testing.T) {
 	}
 }
 
+// After a jump, a stream's bytes get their names only when the journal has its beginning again.
+func TestFieldsThatComeLaterAreShown(t *testing.T) {
+	m := New(English, Auto)
+	unnamed, again := *fakePacket, *fakePacket
+	unnamed.Field.Children = nil
+	named := viewBytes(&m, fakePacket)
+	if viewBytes(&m, &unnamed).Same == named.Same {
+		t.Error("the document keeps the bytes without their names")
+	}
+	if viewBytes(&m, &again).Same != named.Same {
+		t.Error("an equal report is laid out again")
+	}
+}
+
 // The journal forgets bytes before it forgets their packet.
 func TestForgottenBytesAreToldOf(t *testing.T) {
 	b := newBrowser(t)
