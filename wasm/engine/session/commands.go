@@ -176,6 +176,7 @@ func (s *Session) doAct(c api.Command) error {
 func (s *Session) forgetFindings() {
 	s.ended, s.sentSamples, s.sentMoments, s.dissected = 0, 0, -1, dissection{}
 	s.odds, s.hunt, s.comparison, s.inquiry, s.history, s.lineage = nil, nil, nil, nil, nil, nil
+	s.bytesInFlight = nil // the followed number may now be another packet's
 }
 
 func (s *Session) doInspect(c api.Command) error {
@@ -191,9 +192,6 @@ func (s *Session) doInspect(c api.Command) error {
 func (s *Session) doFollow(c api.Command) error {
 	s.packet = c.Packet
 	s.bytesInFlight = nil
-	if b, ok := s.play.World.Net.Payload(sim.EventID(c.Packet)); ok {
-		s.bytesInFlight = append([]byte{}, b...)
-	}
 	s.touch()
 	return nil
 }

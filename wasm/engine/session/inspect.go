@@ -114,7 +114,7 @@ func byteCount(n uint32) api.Text {
 func (s *Session) packetReport(id sim.EventID) *api.PacketReport {
 	w := s.play.World
 	n := w.Net
-	r := &api.PacketReport{Packet: uint64(id), State: "unknown", Bytes: s.bytesInFlight}
+	r := &api.PacketReport{Packet: uint64(id), State: "unknown"}
 	kind := uint8(0)
 	known := false
 	var sent sim.Event
@@ -126,6 +126,11 @@ func (s *Session) packetReport(id sim.EventID) *api.PacketReport {
 		r.From, r.To, r.Sent, r.Due = n.Name(f.From), n.Name(f.To), int64(f.Sent), int64(f.Due)
 		return false
 	})
+	if known && s.bytesInFlight == nil {
+		b, _ := n.Payload(id)
+		s.bytesInFlight = append([]byte{}, b...)
+	}
+	r.Bytes = s.bytesInFlight
 	if e, ok := n.Journal.Find(id); ok {
 		sent = e
 		if !known {

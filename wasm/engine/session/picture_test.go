@@ -136,6 +136,29 @@ func TestSeriesColumns(t *testing.T) {
 	}
 }
 
+// After an action in the past, another packet may have the number of the followed one.
+func TestFollowedPacketHasItsOwnBytes(t *testing.T) {
+	p := newPage(t)
+	p.open(sim.Second, api.Setting{Name: "n", Value: "10000"}, api.Setting{Name: "tokens", Value: "100"})
+	var id sim.EventID
+	p.session.play.World.Net.Flights(func(f sim.Flight) bool { id = f.ID; return false })
+	p.order(api.Command{Verb: api.Follow, Packet: uint64(id)})
+	before := latest[api.Inspection](p).Packet.Bytes
+	p.order(api.Command{Verb: api.Seek, At: int64(100 * sim.Millisecond)})
+	p.settle()
+	p.order(api.Command{Verb: api.Act, Do: "slow node 30ms"})
+	p.order(api.Command{Verb: api.Act, Do: "slow node 60ms"}) // every other event is a send, so the number stays that of a packet
+	for p.session.play.World.Net.Journal.Total() < uint64(id) && p.session.play.Step() == sim.Budget {
+	}
+	want, flies := p.session.play.World.Net.Payload(id)
+	if !flies || string(want) == string(before) {
+		t.Fatalf("packet %d has %v as before, or is none: the test sees too little", id, want)
+	}
+	if got := p.session.packetReport(id).Bytes; string(got) != string(want) {
+		t.Errorf("the packet has the bytes %v, expected %v", got, want)
+	}
+}
+
 // A node and a packet are inspected: state, latest events, bytes, fields, causes.
 func TestInspection(t *testing.T) {
 	p := newPage(t)
