@@ -139,7 +139,10 @@ func (h *history) does(w *lab.World, e *sim.Event, l *lane) {
 	case sim.KindPause:
 		l.isHeld, l.held = true, e.At
 	case sim.KindResume:
-		h.span(e, l.isHeld, l.held, api.DoingHeld)
+		if !l.isHeld { // it was paused before the journal begins
+			l.held = h.begins
+		}
+		h.span(e, true, l.held, api.DoingHeld)
 		l.isHeld = false
 	case sim.KindNote:
 		h.mark(e, api.MarkNote)
@@ -269,10 +272,12 @@ func (h *history) now(net *sim.Network, nodes []sim.NodeID, visit func(doing)) {
 		}
 		if l.isHeld {
 			visit(doing{node, l.held, at, api.DoingHeld})
+		} else if net.Paused(node) && net.Journal.Level() == sim.All { // since before the journal begins
+			visit(doing{node, h.begins, at, api.DoingHeld})
 		}
 		if l.isDown {
 			visit(doing{node, l.down, at, api.DoingDown})
-		} else if !net.Up(node) && net.Journal.Level() == sim.All { // since before the journal begins
+		} else if !net.Up(node) && net.Journal.Level() == sim.All { // likewise
 			visit(doing{node, h.begins, at, api.DoingDown})
 		}
 	}

@@ -146,6 +146,26 @@ func TestSequenceKnowsEarlierDoings(t *testing.T) {
 	}
 }
 
+// A node may have been paused before the journal begins.
+func TestSequenceKnowsAForgottenPause(t *testing.T) {
+	p := newPage(t)
+	p.open(0, api.Setting{Name: "n", Value: "500"}, api.Setting{Name: "tokens", Value: "3000"})
+	p.order(api.Command{Verb: api.Act, Do: "pause node/499"})
+	p.order(api.Command{Verb: api.Seek, At: int64(4 * sim.Second)})
+	p.settle()
+	p.order(api.Command{Verb: api.Inspect, Node: 499})
+	p.order(api.Command{Verb: api.Watch, Span: 10_000})
+	if _, since := p.session.play.World.Net.Journal.Begins(); since < sim.Millisecond {
+		t.Fatal("the journal still has the pause: the test sees too little")
+	}
+	for _, when := range []string{"during the pause", "after it"} {
+		if q := p.session.sequence(); len(q.SpanDoing) != 1 || q.SpanDoing[0] != api.DoingHeld || q.SpanFrom[0] != q.From {
+			t.Errorf("%s the nodes %v do %v from %v", when, q.SpanNode, q.SpanDoing, q.SpanFrom)
+		}
+		p.order(api.Command{Verb: api.Act, Do: "resume node/499"})
+	}
+}
+
 // What is too much for arrows is told as shares of time, of all that happened.
 func TestSequenceLimits(t *testing.T) {
 	p := newPage(t)
