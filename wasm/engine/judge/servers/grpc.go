@@ -62,12 +62,15 @@ func http2Frame(kind, flags byte, payload string) []byte {
 	return append([]byte{byte(n >> 16), byte(n >> 8), byte(n), kind, flags, 0, 0, 0, 0}, payload...)
 }
 
+// frameLength is how many bytes follow a frame's head: its first three say so.
+func frameLength(head []byte) int { return int(binary.BigEndian.Uint32(head) >> 8) }
+
 // frame waits for the next frame of a connection that no machine reads.
 func (t *talk) frame(what string) (kind, flags byte, payload []byte, err error) {
 	for t.next(); ; {
 		b := t.came[t.begin:]
 		if len(b) >= frameHead {
-			size := int(binary.BigEndian.Uint32(b) >> 8)
+			size := frameLength(b)
 			if size > maxFrame {
 				return 0, 0, nil, t.fault("expected %s, and what came is no frame of HTTP/2: it would have %d bytes, and %d are allowed", what, size, maxFrame)
 			}
@@ -254,7 +257,7 @@ func (g *grpcServer) smallWindow() error {
 // dataBytes is how much of a window the frames take.
 func dataBytes(frames []byte) (sum int) {
 	for len(frames) >= frameHead {
-		size := int(binary.BigEndian.Uint32(frames) >> 8)
+		size := frameLength(frames)
 		if frames[3] == frameData {
 			sum += size
 		}

@@ -120,7 +120,7 @@ func (l *grpcLine) wait(found func(grpc.Event) bool, what string) error {
 // the question or after it: a server that has said no more has not begun to answer.
 func (l *grpcLine) passOverSettings() {
 	for b := l.came[l.talk.begin:]; len(b) >= frameHead && (b[3] == frameSettings || b[3] == frameWindowUpdate); b = l.came[l.talk.begin:] {
-		size := frameHead + int(binary.BigEndian.Uint32(b)>>8)
+		size := frameHead + frameLength(b)
 		if size > len(b) {
 			return
 		}
@@ -219,7 +219,7 @@ func lengthIn(prefix []byte) int64 { return int64(binary.BigEndian.Uint32(prefix
 func dataOf(b []byte, stream uint32) (body []byte) {
 	const flagPadded = 8
 	for len(b) >= frameHead {
-		end := frameHead + int(binary.BigEndian.Uint32(b)>>8)
+		end := frameHead + frameLength(b)
 		if end > len(b) {
 			break
 		}
