@@ -19,7 +19,7 @@ func Next(state *uint64) uint64 {
 }
 
 // Below maps a random word onto [0, n) without division; the bias is below n / 2^64.
-func Below(word uint64, n int) int {
+func Below[N int | uint64](word uint64, n N) N {
 	high, _ := bits.Mul64(word, uint64(n))
-	return int(high)
+	return N(high)
 }

@@ -23,7 +23,7 @@ func total(list []Instance) uint64 {
 
 // Random chooses by luck, each instance as often as its weight says.
 func Random(list []Instance, luck uint64) int {
-	at := uint64(splitmix.Below(luck, int(total(list))))
+	at := splitmix.Below(luck, total(list))
 	for i := range list {
 		if w := list[i].weight(); at < w {
 			return i
