@@ -131,7 +131,7 @@ func (w *world) leftUndone(c *consumer) lab.Text {
 	return lab.Text{}
 }
 
-// misanswered are the messages with two answers, with one though they are not done, and with none though they are.
+// misanswered are the messages with several answers, with one though they are not done, and with none though they are.
 func (w *world) misanswered() (twice, refused, missing []int) {
 	for number := range w.became {
 		switch b, done := &w.became[number], w.Missing(&w.All[number]) == 0; {
@@ -160,7 +160,11 @@ func (w *world) checkAnswered() lab.Check {
 		Detail: func() lab.Text {
 			switch twice, refused, missing := w.misanswered(); {
 			case len(twice) > 0:
-				return sayOf(twice, "answered twice: the broker kept the first answer, but without an ACK it delivered again", "应答了两次：第一次的应答已经生效，确认却没有，代理于是重新投递")
+				often := lab.Text{En: "twice", Zh: "两次"}
+				if slices.ContainsFunc(twice, func(number int) bool { return w.became[number].answers > 2 }) {
+					often = lab.Text{En: "more than once", Zh: "不止一次"}
+				}
+				return sayOf(twice, "answered "+often.En+": the broker kept the first answer, but without an ACK it delivered again", "应答了"+often.Zh+"：第一次的应答已经生效，确认却没有，代理于是重新投递")
 			case slices.ContainsFunc(refused, func(number int) bool { return !w.became[number].bad }):
 				return sayOf(refused, "answered, and never finished", "已经应答，却始终没有处理完")
 			case len(refused) > 0:

@@ -49,6 +49,14 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
+func TestThreeAnswersAreNotCalledTwo(t *testing.T) {
+	got := verdict(play(t, &ActiveMQ, "answers alone consumers 3 messages 1 work 10s",
+		lab.Action{At: 7 * sim.Second, Do: "crash consumer/0"}, lab.Action{At: 15 * sim.Second, Do: "crash consumer/1"}))
+	if !strings.HasPrefix(got.En, "#0 was answered more than once:") || !strings.Contains(got.Zh, "不止一次") {
+		t.Errorf("the verdict is %q, %q", got.En, got.Zh)
+	}
+}
+
 // A copy that a subscriber of the topic gets again is no message of the queue that
 // is worked on twice.
 func TestCopiesAreNotTheQueues(t *testing.T) {

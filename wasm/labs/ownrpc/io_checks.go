@@ -71,7 +71,7 @@ func (w *ioWorld) checkAccepted() lab.Check {
 		Detail: func() lab.Text {
 			for _, t := range w.tallies {
 				if t.refused > 0 && !t.whenFull.noMemory {
-					return lab.Say("%s/0 had no room for another connection: its %d threads were taken, and its queue was full", "%s/0 再也容不下新连接：%d 个线程都被占用，排队的连接也已达上限",
+					return lab.Say("%s/0 had no room for another connection: its %d "+lab.Plural(w.plan.pool, "thread was", "threads were")+" taken, and its queue was full", "%s/0 再也容不下新连接：%d 个线程都被占用，排队的连接也已达上限",
 						ioRoles[t.model], lab.Count(w.plan.pool))
 				}
 				if t.refused > 0 {

@@ -75,6 +75,8 @@ func TestAPoolWithoutAQueue(t *testing.T) {
 	expectCheck(t, p, "accepted", lab.Held, "")
 	p = played(t, &IO, lab.Settings("model", "pool", "backlog", "0", "n", "4", "pool", "3", "requests", "0"), sim.Forever)
 	expectCheck(t, p, "accepted", lab.Failed, "its 3 threads were taken, and its queue was full")
+	p = played(t, &IO, lab.Settings("model", "pool", "backlog", "0", "n", "4", "pool", "1", "requests", "0"), sim.Forever)
+	expectCheck(t, p, "accepted", lab.Failed, "its 1 thread was taken")
 }
 
 func TestNoCardNamesARequestThatIsNone(t *testing.T) {
