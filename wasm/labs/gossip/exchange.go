@@ -68,7 +68,7 @@ func buildExchange(v lab.Values, seed uint64) (*lab.World, error) {
 	n, keys, writes := v.Int("n"), v.Int("keys"), v.Int("writes")
 	if writes > n {
 		return nil, lab.Say("writes=%d, but there are only n=%d nodes, and each writes once at the beginning",
-			"writes=%d，可是只有 n=%d 个节点，而开头每个节点最多写一次", lab.Count(writes), lab.Count(n))
+			"writes=%d，可是只有 n=%d 个节点，而开头每个节点最多写一次", writes, n)
 	}
 	if v.Int("fanout") >= n {
 		return nil, tooWide(v.Int("fanout"), n)

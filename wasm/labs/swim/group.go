@@ -197,7 +197,7 @@ func (g *group) opinion(h *sim.Host, e *swim.Event, own bool) {
 		}
 		g.current(node).declared, g.current(node).judge = true, h.Self()
 		g.current(node).incarnations[h.Now()] = e.Incarnation
-		well := g.well(node) && e.Node == g.names[node] // a former name is gone indeed
+		well := g.well(node) && e.Node == g.names[node] // declaring a former name faulty is no false alarm
 		if well && g.current(node).cut {
 			t.excused = append(t.excused, g.latest[node])
 		} else if well {

@@ -11,8 +11,8 @@ import (
 
 // programs is what the group knows of members that are programs outside, by
 // `./build.sh bridge`. Members tell one another where each of them is. So the lab's
-// own have the addresses then at which the bridge listens, and a program is whoever
-// is at another port there.
+// members take the addresses at which the bridge listens, and any other port of that
+// host is a program's.
 type programs struct {
 	nodes map[swim.Addr]sim.NodeID // by address; nil: there is no outside
 	tell  *lab.World               // this one, for the Tell that a bridge sets

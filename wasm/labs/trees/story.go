@@ -174,8 +174,8 @@ func (s *story) findWays() {
 	slices.Reverse(s.path)
 }
 
-// named are messages, a bit each, by their names, which lead to their stories.
-// None is left out: an ellipsis would hide the gaps.
+// named is a fact that lists the messages whose bits are set. Unlike names it leaves none out,
+// because each name is a link to that message's story.
 func named(label lab.Text, bits uint64) []lab.Fact {
 	var all []string
 	for number := 1; number <= maxMessages; number++ {
