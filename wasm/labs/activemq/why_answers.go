@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"grapevine/wasm/lab"
-	"grapevine/wasm/labs/messages"
 )
 
 // whyAnswered is why a message has not as many answers as it should.
@@ -17,9 +16,6 @@ func (w *world) whyAnswered(past *lab.Past) lab.Causes {
 	}
 	counts := lab.If(w.plan.answers == alone, lab.At(0, "an answer that is sent alone counts at once, with or without the ACK", "单独发出的应答立即生效，不管有没有确认").Because(past.Setting("answers")))
 	switch {
-	case len(twice) > 0 && w.about(past, last, number, noteAnswers) == nil:
-		return lab.At(last.At, "#%d is answered once, but the broker puts that answer into its queue anew when it reads its disk", "#%d 只应答了一次，但代理重启读盘时，又把这条应答放进了队列", number).
-			OnlyBecause(past.Told(messages.Crash(past, w.broker(), last.At, past.Now())))
 	case len(twice) > 0:
 		return lab.All(past.Told(w.about(past, last, number, noteAnswers)), counts, w.push.Delivered(past, w.push.Got(last.Node, number, last.At), w.producerOf(number)))
 	case len(refused) > 0:
