@@ -90,7 +90,7 @@ func TestHeadlines(t *testing.T) {
 	for _, c := range []struct{ lab, preset, want string }{
 		{"queue/kafka-disk", "power", "acknowledged records that are lost: 207 of the log, 17 of the table"},
 		{"queue/compare", "consumer", "messages lost: 4 by ZeroMQ (#12 #14 #16 #18)"},
-		{"rpc/grpc", "deadline", "calls that have ended: 4, and 4 of them not with OK"},
+		{"rpc/grpc", "deadline", "calls that have ended: 4, of which 4 failed"},
 		{"rpc/io", "half", "27 frames were sent in two halves, 2 s apart; counted from a frame's last byte, the slowest answer took 215 ms, at loop/0"},
 		{"rpc/io", "blocks", "#123 to loop/0 had no answer within 2 s"},
 	} {

@@ -13,7 +13,7 @@ func (w *world) checks() []lab.Check {
 			"calls refused, retries included: %d", "被拒绝的调用（含重试）：%d 次", func() int { return len(t.refused) }).
 			Naming(func() string { return names(t.refused) }),
 		lab.None("found", lab.Finally, lab.Text{En: "A consumer that has once known a provider always has one to ask.", Zh: "服务消费者只要得到过列表，就总有服务提供者可调用。"},
-			"orders with nobody to ask: %d", "没有服务提供者可调用的订单：%d 份", func() int { return len(t.nobody) }).
+			"orders for which the consumer knew no provider: %d", "没有服务提供者可调用的订单：%d 份", func() int { return len(t.nobody) }).
 			Naming(func() string { return names(t.nobody) }),
 		{Name: "gone", Kind: lab.Finally, Claim: lab.Say("Nobody calls a provider that has left the registry %v ago or more.", "服务提供者注销 %v 之后，就没有人再调用它。", w.plan.grace()),
 			Holds: func() bool { return t.stray == 0 },

@@ -31,9 +31,9 @@ func (w *world) checks() []lab.Check {
 					return lab.Text{En: "no call has ended", Zh: "还没有调用结束"}
 				}
 				if failed := t.ended - t.codes[grpc.OK]; failed > 0 {
-					return lab.Say("calls that have ended: %d, and %d of them not with OK", "%d 个调用已经结束，其中 %d 个的状态不是 OK", lab.Count(t.ended), lab.Count(failed))
+					return lab.Say("calls that have ended: %d, of which %d failed", "%d 个调用已经结束，其中 %d 个的状态不是 OK", lab.Count(t.ended), lab.Count(failed))
 				}
-				return lab.Say("calls that have ended: %d, all with OK", "%d 个调用已经结束，状态都是 OK", lab.Count(t.ended))
+				return lab.Say("calls that have ended: %d, all with the status OK", "%d 个调用已经结束，状态都是 OK", lab.Count(t.ended))
 			}},
 		lab.None("none-lost", lab.Always, lab.Text{En: "No call that a server has begun is lost with its connection.", Zh: "服务器已开始处理的调用，不会随连接一起丢失。"},
 			"calls lost with their connection: %d", "有 %d 个调用随连接一起丢失", func() int { return len(w.lost()) }).

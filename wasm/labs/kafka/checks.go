@@ -28,7 +28,7 @@ func (w *cluster) checkKept() lab.Check {
 					return lab.Say("%d of %d records that count as sent are there", "%[2]d 条算作已发出的记录中，%[1]d 条都在", lab.Count(s.there), lab.Count(w.history.Acked))
 				}
 				if s.replaced > 0 {
-					return lab.Say("%d acknowledged records are there, %d made room for later ones of their keys", "%d 条已确认的记录都在，另有 %d 条让位给了同键的新记录", lab.Count(s.there), lab.Count(s.replaced))
+					return lab.Say("%d acknowledged records are there; compaction replaced %d more by newer records with the same key", "%d 条已确认的记录都在，另有 %d 条让位给了同键的新记录", lab.Count(s.there), lab.Count(s.replaced))
 				}
 				if s.deleted > 0 {
 					return lab.Say("%d acknowledged records are there, %d were deleted as too old, as retention asks", "%d 条已确认的记录都在，另有 %d 条超过保留时间，按设置删除了", lab.Count(s.there), lab.Count(s.deleted))

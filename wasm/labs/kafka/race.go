@@ -118,7 +118,7 @@ func (r *race) checkTenTimes() lab.Check {
 		Claim: lab.Text{En: "The log takes ten times as many records a second as the table, or more.", Zh: "日志每秒写入的记录，至少是表的十倍。"},
 		Holds: func() bool { return r.rate(0) > 0 && r.rate(0) >= 10*r.rate(1) },
 		Detail: func() lab.Text {
-			return lab.Say("records a second: the log takes %v, the table %v", "日志每秒 %v 条，表每秒 %v 条", r.rate(0), r.rate(1))
+			return lab.Say("records a second: the log takes %v, the table %v", "日志每秒写入 %v 条，表每秒写入 %v 条", r.rate(0), r.rate(1))
 		}}
 }
 

@@ -15,7 +15,7 @@ func (w *world) metrics() []lab.Metric {
 	sending[1].Label = taken
 	own := []lab.Metric{
 		{Name: "dropped", Label: lab.Text{En: "thrown away by sockets", Zh: "被套接字丢掉的"}, Value: float64(t.dropped)},
-		{Name: "blocked", Label: lab.Text{En: "times a program had to wait for room", Zh: "程序等待空间的次数"}, Value: float64(t.blocked)},
+		{Name: "blocked", Label: lab.Text{En: "times a program had to wait for room in a send queue", Zh: "程序等待发送队列空位的次数"}, Value: float64(t.blocked)},
 		{Name: "stuck", Label: lab.Text{En: "questions that could not be asked", Zh: "问不出去的问题"}, Value: float64(len(t.stuck))},
 		{Name: "wrong", Label: lab.Text{En: "answers to another question", Zh: "答非所问的应答"}, Value: float64(len(t.wrong))},
 	}
