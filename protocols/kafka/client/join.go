@@ -136,10 +136,7 @@ func (m *member) joined(resp *kmsg.JoinGroupResponse) {
 func (m *member) watchTopics(resp *kmsg.JoinGroupResponse) {
 	m.topics = nil
 	for i := range resp.Members {
-		var meta kmsg.ConsumerMemberMetadata
-		if meta.ReadFrom(resp.Members[i].ProtocolMetadata) == nil {
-			m.topics = append(m.topics, meta.Topics...)
-		}
+		m.topics = append(m.topics, assign.ReadMember(&resp.Members[i]).Topics...)
 	}
 	slices.Sort(m.topics)
 	m.topics = slices.Compact(m.topics)

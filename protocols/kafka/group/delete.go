@@ -5,6 +5,8 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"grapevine/protocols/kafka/wire"
 )
 
 // DeleteGroups (key 42) and OffsetDelete (key 47)
@@ -144,8 +146,8 @@ const consumers = "consumer"
 func (g *group) subscribed() func(topic string) bool {
 	var topics []string
 	for _, m := range g.members {
-		var said kmsg.ConsumerMemberMetadata
-		if said.ReadFrom(m.metadata(g.protocol)) != nil {
+		said, err := wire.ParseSubscription(m.metadata(g.protocol))
+		if err != nil {
 			return func(string) bool { return true }
 		}
 		topics = append(topics, said.Topics...)

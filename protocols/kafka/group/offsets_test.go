@@ -388,3 +388,19 @@ func TestExpirySparesACommitOnItsWay(t *testing.T) {
 		t.Errorf("42 was committed: the offset is %d, and %d at the next coordinator", now, later)
 	}
 }
+
+func TestOffsetsAreDeletedBesideAConsumerOfKafkaGo(t *testing.T) {
+	w := newWorld(t, Config{})
+	join := joinReq(1, "", "range")
+	join.Protocols[0].Metadata[1] = 1 // version 1, without owned partitions
+	w.Send(join)
+	w.Wait(5 * second)
+	r := kmsg.NewPtrOffsetDeleteRequest()
+	r.Group = "g"
+	for _, topic := range []string{"t", "u"} {
+		r.Topics = append(r.Topics, kmsg.OffsetDeleteRequestTopic{Topic: topic, Partitions: []kmsg.OffsetDeleteRequestTopicPartition{{}}})
+	}
+	topics := ask[*kmsg.OffsetDeleteResponse](w, r).Topics
+	expect(t, "its topic", topics[0].Partitions[0].ErrorCode, kerr.GroupSubscribedToTopic)
+	expect(t, "another topic", topics[1].Partitions[0].ErrorCode, nil)
+}

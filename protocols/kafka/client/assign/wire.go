@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"grapevine/protocols/kafka/wire"
 )
 
 // Lead is a leader's work: it reads the members that have joined, and works out their plan. Unlike
@@ -34,9 +36,8 @@ func readMember(from *kmsg.JoinGroupResponseMember) (m Member, owns []Partition)
 	if from.InstanceID != nil {
 		m.InstanceID = *from.InstanceID
 	}
-	var meta kmsg.ConsumerMemberMetadata
-	meta.Default()
-	if meta.ReadFrom(from.ProtocolMetadata) != nil {
+	meta, err := wire.ParseSubscription(from.ProtocolMetadata)
+	if err != nil {
 		return m, nil
 	}
 	m.Topics = meta.Topics

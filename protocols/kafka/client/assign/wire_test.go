@@ -16,3 +16,17 @@ func TestLostPartitionsAreNotWithheld(t *testing.T) {
 		t.Errorf("the plan is %v, expected a partition for each", plan)
 	}
 }
+
+func TestASubscriptionOfKafkaGoGetsItsShare(t *testing.T) {
+	whole := kmsg.ConsumerMemberMetadata{Version: 2, Topics: []string{"t"}}
+	short := []byte{0, 1, 0, 0, 0, 1, 0, 1, 't', 0xff, 0xff, 0xff, 0xff} // version 1, without owned partitions
+	joined := []kmsg.JoinGroupResponseMember{
+		{MemberID: "ours", ProtocolMetadata: whole.AppendTo(nil)},
+		{MemberID: "kafka-go", ProtocolMetadata: short},
+		{MemberID: "broken", ProtocolMetadata: short[:8]},
+		{MemberID: "empty"},
+	}
+	if _, plan := Lead(Range, joined, []Topic{{"t", 4}}); len(plan[0]) != 2 || len(plan[1]) != 2 {
+		t.Errorf("the plan is %v, expected two partitions for each of the first two", plan)
+	}
+}
