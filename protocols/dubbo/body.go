@@ -37,7 +37,7 @@ func appendInvocation(b []byte, i *Invocation, timeoutMicros int64) []byte {
 		all = append(all, "group", i.Group)
 	}
 	if timeoutMicros > 0 {
-		all = append(all, "timeout", strconv.FormatInt((timeoutMicros+999)/1000, 10))
+		all = append(all, "timeout", strconv.FormatInt((timeoutMicros-1)/1000+1, 10))
 	}
 	for _, a := range i.Attachments {
 		if !own(a.Key) && a.Key != "timeout" { // a timeout here is that of an earlier call, whose attachments were passed on

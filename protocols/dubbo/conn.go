@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"grapevine/protocols/dubbo/hessian"
+	"grapevine/protocols/machine"
 )
 
 // Config says how a Conn behaves. A zero field stands for its default.
@@ -126,7 +127,7 @@ func (c *Conn) Call(now int64, i Invocation, o Options) (id uint64, err error) {
 	}
 	waits := call{method: i.Method, begun: now, end: c.wrote}
 	if timeout > 0 {
-		waits.at = now + timeout
+		waits.at = now + min(timeout, machine.Never-now)
 		at := len(c.due) // nearly always
 		for at > 0 && c.due[at-1].at > waits.at {
 			at--

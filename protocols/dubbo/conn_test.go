@@ -408,3 +408,10 @@ func BenchmarkCalls(b *testing.B) {
 	}
 	b.ReportMetric(float64(done)/b.Elapsed().Seconds(), "calls/s")
 }
+
+func TestTheLongestTimeoutDoesNotOverflow(t *testing.T) {
+	c := NewClient(Config{HeartbeatMicros: -1})
+	ask(t, c, 1000, order(1), Options{TimeoutMicros: machine.Never})
+	c.Tick(2000)
+	want(t, told(c), "")
+}

@@ -50,7 +50,7 @@ func (c *Client) Call(now int64, method string, arguments Struct, o Options) (se
 	} else {
 		due := machine.Never
 		if o.TimeoutMicros > 0 {
-			due = now + o.TimeoutMicros
+			due = now + min(o.TimeoutMicros, machine.Never-now)
 		}
 		c.calls = append(c.calls, call{method, c.seq, due})
 	}
