@@ -66,8 +66,11 @@ async function receive({ src, body }) {
   }
 }
 
+// Lines may come together. Each gets a turn of its own, so that its promises settle before the next: as in Grapevine.
+const take = (line) => setImmediate(receive, JSON.parse(line));
+
 // Not by require: a folder's package.json may say that its programs are modules.
-import("node:readline").then((all) => all.createInterface({ input: process.stdin }).on("line", (line) => receive(JSON.parse(line))));
+import("node:readline").then((all) => all.createInterface({ input: process.stdin }).on("line", take));
 `;
 
 /** @param {string} code */

@@ -60,3 +60,14 @@ test("saved code passes over an answer that nobody waits for, as in the page", a
   const late = { type: "gossip_ok", msg_id: 7, in_reply_to: 7 }; // as return { ...body, type: "gossip_ok" } makes it
   assert.deepEqual(await answers("", [init, late]), [{ type: "init_ok", in_reply_to: 1 }]);
 });
+
+test("saved code takes messages one at a time, as in the page, even if they come together", async () => {
+  const codes = [
+    'state.n = 0; on("next", () => { state.n++; return state; });',
+    'let last = 0; const read = async () => last; on("next", async () => ({ n: (last = (await read()) + 1) }));',
+  ];
+  for (const code of codes) {
+    const said = await answers(code, [init, { type: "next", msg_id: 2 }, { type: "next", msg_id: 3 }]);
+    assert.deepEqual(said.slice(1).map(({ n }) => n), [1, 2], code);
+  }
+});
