@@ -30,7 +30,7 @@ func chooseTheme(query js.Value) Theme {
 // asked is what the address' query asks for, or else what the browser
 // remembers, "" if neither does.
 func asked(query js.Value, name string) string {
-	value := parameter(query, name)
+	value := strings.ToLower(parameter(query, name))
 	if value != "" {
 		return value
 	}
