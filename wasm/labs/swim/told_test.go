@@ -229,3 +229,27 @@ func TestFormerNameIsDropped(t *testing.T) {
 		t.Error("a link of version 8 gets no notice")
 	}
 }
+
+func TestRepeatedCutsBlockNoMoreUDP(t *testing.T) {
+	cut := lab.Action{At: sim.Second, Do: "cut udp member/1-2"}
+	w := play(t, 1, []lab.Action{cut, cut, cut}, nil, "n", "10", "tcp", "true").World
+	for node := range sim.NodeID(10) {
+		if blocked := w.State(node) == stateTCP; blocked != (node == 1 || node == 2) {
+			t.Errorf("member/%d is shown with its UDP blocked: %v", node, blocked)
+		}
+	}
+}
+
+func TestBlockedUDPIsExplainedByItsCut(t *testing.T) {
+	for _, cut := range []string{"cut udp member/0-3", "cut udp member member", "cut udp member/0-3 to member/4-9"} {
+		p := play(t, 1, []lab.Action{{At: sim.Second, Do: cut}}, nil, "n", "10", "tcp", "true")
+		past := p.Recall(p.Now())
+		for !past.Advance(1 << 20) {
+		}
+		for node := range sim.NodeID(4) {
+			if why := past.WhyNode(node); len(why) != 1 || why[0].At != sim.Second || !strings.Contains(why[0].Text.En, "UDP") {
+				t.Errorf("%s, member/%d: %v", cut, node, why)
+			}
+		}
+	}
+}

@@ -1,6 +1,8 @@
 package swim
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -106,13 +108,28 @@ func (g *group) state(node sim.NodeID) uint8 {
 
 // onlyTCP says whether the datagrams of a node are dropped on the way to most others.
 func (g *group) onlyTCP(node sim.NodeID) bool {
-	deaf := 0
+	count, _ := g.deafTo(node)
+	return 2*count > g.n
+}
+
+// deafTo counts the nodes to which a node's datagrams are dropped, each once however many
+// rules say so, and names one of them.
+func (g *group) deafTo(node sim.NodeID) (count int, one sim.NodeID) {
+	spans := make([]sim.Span, 0, 8) // on the stack: every node is asked for every picture
 	for _, r := range g.net.Rules() {
-		if r.Verdict.DropDatagrams && r.From.Has(node) {
-			deaf += int(r.To.Count)
+		if r.Verdict.DropDatagrams && r.From.Has(node) && r.To.Count > 0 {
+			spans = append(spans, r.To)
 		}
 	}
-	return 2*deaf > g.n
+	slices.SortFunc(spans, func(a, b sim.Span) int { return cmp.Compare(a.First, b.First) })
+	var counted sim.NodeID // up to this node
+	for _, s := range spans {
+		if end := s.First + sim.NodeID(s.Count); end > counted {
+			count += int(end - max(s.First, counted))
+			counted, one = end, s.First
+		}
+	}
+	return count, one
 }
 
 func (g *group) say(e *sim.Event) lab.Text {
@@ -194,7 +211,7 @@ func (g *group) inspect(node sim.NodeID) []lab.Fact {
 	add("members it knows of", "知道的成员数", strconv.Itoa(m.swim.Members()))
 	add("probes now", "正在探测", m.swim.Probing())
 	add("suspects", "怀疑", list(swim.Suspect))
-	add("holds for faulty", "确认故障", list(swim.Faulty))
+	add("considers faulty", "确认故障", list(swim.Faulty))
 	if g.config.Lifeguard {
 		add("doubts itself (0 to 7)", "对自己的怀疑（0 到 7）", strconv.Itoa(m.swim.Health()))
 	}

@@ -273,7 +273,8 @@ func (g *group) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 	case stateSuspect, stateFaulty:
 		return g.whySuspicion(past, g.latest[node])
 	case stateTCP:
-		return past.Between(node, (node+1)%sim.NodeID(g.n), now, now)
+		_, deaf := g.deafTo(node)
+		return past.Rules(node, deaf, now, now, "cut udp")
 	case stateOutside:
 		if gone := past.Last(nil, lab.Noted(node, noteGone)); gone != nil {
 			return past.Event(gone)
