@@ -9,4 +9,7 @@
 // for ready". After one is lost, the next server is dialled half a second later, without a growing
 // back-off. Keepalive (gRFC A8) has no least time, goes on while no call is open, and is not
 // doubled after too_many_pings; a server counts such PINGs like any others.
+//
+// A client's program begins with its first connection. A call that is ordered earlier is made only
+// then: until then no deadline runs, and "cancel" finds nothing to end.
 package grpc

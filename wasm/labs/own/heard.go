@@ -12,8 +12,8 @@ import (
 // those whose number stands in a body's message or messages.
 type heard struct {
 	by   []map[int]bool // by node
-	last []sim.Time     // by message: when the latest node has
-	all  []int          // by message: how many have
+	last []sim.Time     // by message: when it last came to a new node
+	all  []int          // by message: how many nodes have got it
 }
 
 // hears notes which of the clients' messages a node gets for the first time.
@@ -24,7 +24,7 @@ func (w *world) hears(ctx *sim.Ctx, node int, body []byte) {
 	messagesIn(body, func(message []byte) { w.hearsOf(ctx, node, message) })
 }
 
-// messagesIn visits the messages of clients that one among nodes passes on. Code that calls
+// messagesIn visits the clients' messages that a body carries. Code that calls
 // its fields otherwise gets no such notes.
 func messagesIn(body []byte, visit func(message []byte)) {
 	var one, many []byte

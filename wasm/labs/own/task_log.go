@@ -21,7 +21,7 @@ type logs struct {
 	wrong  fault
 	lost   fault
 	shown  bool        // some node has answered a poll at the end
-	failed map[int]any // by node: the latest poll at the end that it has not, or with too little; only looked up
+	failed map[int]any // by node: the latest poll at the end that got no answer, or too little; only looked up
 	waited []sim.Time  // by node: for its logs to catch up
 
 	follows   bool           // clients poll from 0 or from behind what was read, as Maelstrom's do: programs written for it rely on that
@@ -36,7 +36,8 @@ type reader struct {
 	node int
 }
 
-// reader: Maelstrom's clients stay with one node, and name no offset that it has not shown them.
+// reader is who reads a log at a node. Maelstrom's clients stay with one node, and name only offsets
+// that it has shown them; the lab's own share what they have read.
 func (t *logs) reader(key string, node int) reader {
 	if !t.follows {
 		node = 0
@@ -56,7 +57,7 @@ func (s stretch) skips(offset int) bool {
 	return s.from <= offset && offset < s.list[len(s.list)-1][0] && !slices.ContainsFunc(s.list, func(entry [2]int) bool { return entry[0] == offset })
 }
 
-// skipped says that it has, although the message was taken after the poll had begun.
+// skipped tells of a poll that has gone past a message whose send was answered after the poll began.
 func (s stretch) skipped(key string, r record) lab.Text {
 	return lab.Say("the poll #%d of log %s has gone past offset %d without #%d, which was still being written there: who reads on never gets it",
 		"#%d 读取日志 %s 时跳过了偏移量 %d，#%d 当时还在往那里写：接着往后读的人再也读不到它", s.by.number, key, r.offset, r.message)
@@ -324,7 +325,7 @@ func (t *logs) turnsUp(key string, offset, message int) {
 	}
 }
 
-// compare judges a poll by such a message.
+// compare judges a poll by a message of unknown outcome that another poll has got.
 func (t *logs) compare(key string, s stretch, r record) {
 	if s.skips(r.offset) {
 		t.lost.show(s.by, lab.Say("a poll of log %s at n/%d has gone past offset %d without #%d, which another poll has got there",

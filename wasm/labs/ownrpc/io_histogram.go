@@ -15,7 +15,7 @@ type ioHistogram struct {
 
 const (
 	ioBucketBits = 4
-	ioBuckets    = 32 << ioBucketBits // up to 2^32 us, more than an hour
+	ioBuckets    = 32 << ioBucketBits // up to 2^35 us, more than nine hours
 )
 
 func ioBucket(t sim.Time) int {

@@ -32,8 +32,8 @@ func (w *ioWorld) metrics() []lab.Metric {
 			p50, p99 = float64(t.all.percentile(50)), float64(t.all.percentile(99))
 		}
 		metric("throughput", "answers a second", "每秒应答数", lab.Per(float64(t.served), float64(min(w.net.Now(), w.plan.stop))/float64(sim.Second)), "")
-		metric("p50", "half of the answers within", "一半的应答不超过", p50, "us")
-		metric("p99", "99% of the answers within", "99% 的应答不超过", p99, "us")
+		metric("p50", "half of the answers within (rounded up)", "一半的应答不超过（向上取近似值）", p50, "us")
+		metric("p99", "99% of the answers within (rounded up)", "99% 的应答不超过（向上取近似值）", p99, "us")
 		metric("late", "late answers", "超时的应答数", float64(w.late(t)), "")
 		metric("refused", "connections turned away", "拒绝的连接数", float64(t.refused), "")
 		metric("threads", "threads, at most", "线程数最多时", float64(t.threadsMax), "")

@@ -14,7 +14,8 @@ import "grapevine/wasm/sim"
 //
 // Left out: priorities, caches (the cost of a switch stands for cold ones too),
 // and that moving to another core costs more than staying. Interrupts and the
-// kernel's own work are free.
+// kernel's own work are free. A new thread may get the number of one that has ended:
+// a core that ran that one last takes it without a switch.
 type processor struct {
 	slice, switchCost sim.Time // the longest turn; the cost of a switch
 	cores             []core

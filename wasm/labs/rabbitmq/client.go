@@ -119,7 +119,7 @@ func (c *client) redial(h *sim.Host) {
 	h.After(redialAfter, timerDial)
 }
 
-// tick tells the machine the time. Who hears nothing any more hangs up.
+// tick tells the machine the time. A client that no longer hears its broker hangs up.
 func (c *client) tick(h *sim.Host) {
 	c.timer.Fired(h)
 	if c.conn == nil {

@@ -73,8 +73,8 @@ func (g *group) edges(visit func(a, b sim.NodeID, strong bool)) {
 	}
 }
 
-// look is where a node stands with the latest message. One that has missed that before,
-// or has no neighbour, is cut off until a message comes.
+// look is where a node stands with the latest message. One that has also missed the previous
+// message, or has no neighbour, is cut off until a message comes.
 func (g *group) look(id sim.NodeID) uint8 {
 	n, newest := &g.nodes[id], g.newest()
 	if newest == 0 || !g.net.Up(id) {
@@ -150,7 +150,7 @@ func (g *group) inspect(id sim.NodeID) []lab.Fact {
 	}
 	missed := (uint64(1)<<len(g.messages) - 2) &^ n.heard
 	return append(facts,
-		lab.NumberFact(lab.Text{En: "knows, for times of need", Zh: "备用的节点（被动视图）"}, len(n.views.Known())),
+		lab.NumberFact(lab.Text{En: "spare nodes (passive view)", Zh: "备用的节点（被动视图）"}, len(n.views.Known())),
 		lab.Fact{Label: lab.Text{En: "messages", Zh: "消息"}, Value: lab.Say("%d of %d", "%d 条，共 %d 条", bits.OnesCount64(n.heard), len(g.messages)-1),
 			Parts: append(named(lab.Text{En: "has", Zh: "已收到"}, n.heard), named(lab.Text{En: "has not", Zh: "没有收到"}, missed)...)})
 }
