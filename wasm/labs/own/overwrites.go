@@ -105,7 +105,7 @@ func (o *overwrites) hear(s *service, now sim.Time, from string, body, answer []
 		// A node that never reads a key makes nothing of its value: such writes only move a reader to the present.
 		if _, read := v.read[from]; read && v.seen[from] < over && v.by[over] != nil && o.first.En == "" {
 			o.lost = []int{v.by[over].number}
-			o.first = lab.Say(". The first addition to be lost was #%d: at %v %s overwrote it with a result computed from an older value",
+			o.first = lab.Say(". The first addition lost was #%d: at %v %s overwrote it, counting from an old value",
 				"。最先丢失的增量是 #%d：%v 时，%s 用较早读到的值算出结果，把它覆盖了", v.by[over].number, now, w.nameOf(from))
 		}
 		if over < last {

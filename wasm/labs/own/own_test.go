@@ -325,7 +325,7 @@ func TestStoppedLoop(t *testing.T) {
 // A verdict says where it went wrong: which update was lost, and what was said before.
 func TestPlaces(t *testing.T) {
 	for l, want := range map[*taskLab]string{
-		counterLab:  "n/0 says the counter is 50, but 107 were added; faults in all: 3. The first addition to be lost was #4: at 712 ms n/1 overwrote it with a result computed from an older value",
+		counterLab:  "n/0 says the counter is 50, but 107 were added; faults in all: 3. The first addition lost was #4: at 712 ms n/1 overwrote it, counting from an old value",
 		registerLab: "#22 found nothing under key 1 at 1.05 s: a store with only one copy could not give that answer. Just before: #21 write, key 1, value 2",
 	} {
 		if _, details := failed(play(t, lab.Run{Lab: &l.Lab, Seed: 1})); len(details) != 1 || details[0] != want {
