@@ -103,7 +103,7 @@ export class Chart {
 
     this.#axes(box, px, py, series.x[0] * toUnit, last * toUnit, toUnit, yMax, size);
     const xs = series.x.subarray(0, shown);
-    inTurns(c, series.curves, size, w, h, (curve) => line(c, curve, xs, px, py, theme.color(curve.color), theme.scale));
+    inTurns(series.curves, size, (curve, dashes) => line(c, curve, xs, px, py, theme.color(curve.color), theme.scale, dashes));
     const now = this.now / series.x_micros;
     if (now <= last) {
       c.strokeStyle = theme.ink; // no curve has this colour
@@ -210,36 +210,32 @@ function nameCurves(curves) {
 }
 
 /**
- * Draws curves so that none hides another: their colours take turns on top, in upright stripes.
- * @param {CanvasRenderingContext2D} c @param {import("./frames.js").Curve[]} curves
- * @param {number} stripe its width @param {number} w @param {number} h
- * @param {(curve: import("./frames.js").Curve) => void} draw
+ * Draws curves so that none hides another: where a later one has the same values, a curve
+ * is drawn again in dashes, each curve's in another place.
+ * @param {import("./frames.js").Curve[]} curves @param {number} dash its length
+ * @param {(curve: import("./frames.js").Curve, dashes: number[]) => void} draw
  */
-function inTurns(c, curves, stripe, w, h, draw) {
-  curves.forEach(draw);
-  const colors = [...new Set(curves.map((curve) => curve.color))];
-  colors.forEach((color, turn) => {
-    c.save();
-    c.globalCompositeOperation = "source-atop"; // a line that is drawn again gets no thicker
-    c.beginPath();
-    for (let x = turn * stripe; x < w; x += colors.length * stripe) c.rect(x, 0, stripe, h);
-    c.clip();
-    curves.filter((curve) => curve.color === color).forEach(draw);
-    c.restore();
+function inTurns(curves, dash, draw) {
+  for (const curve of curves) draw(curve, curve.theory ? [5, 4] : []);
+  const solid = curves.filter((curve) => !curve.theory);
+  solid.slice(0, -1).forEach((curve, turn) => {
+    const later = solid.slice(turn + 1);
+    const hidden = curve.y.map((y, i) => (later.some((other) => other.y[i] === y) ? y : NaN));
+    draw({ ...curve, y: hidden }, [0, turn * dash, dash, later.length * dash]);
   });
 }
 
 /**
  * Draws one curve, leaving gaps where it has no value.
  * @param {CanvasRenderingContext2D} c @param {import("./frames.js").Curve} curve @param {Float64Array} xs
- * @param {(x: number) => number} px @param {(y: number) => number} py @param {string} color @param {number} scale
+ * @param {(x: number) => number} px @param {(y: number) => number} py @param {string} color @param {number} scale @param {number[]} dashes
  */
-function line(c, curve, xs, px, py, color, scale) {
+function line(c, curve, xs, px, py, color, scale, dashes) {
   let open = false;
   c.strokeStyle = color;
   c.lineWidth = (curve.theory ? 1.5 : 2) * scale;
   c.lineJoin = "round";
-  c.setLineDash(curve.theory ? [5, 4] : []);
+  c.setLineDash(dashes);
   c.beginPath();
   for (let i = 0; i < xs.length; i++) {
     const y = curve.y[i];
