@@ -66,12 +66,17 @@ func (m *Message) Check(b []byte, version int16) (end, elements int, err error) 
 }
 
 // WalkNested is Walk for bytes that are a message of their own, with its version
-// in front: a Subscription or an Assignment.
+// in front: a Subscription or an Assignment. One that ends with the fields of
+// version 0 is read as such, whatever it says: segmentio's kafka-go says 1.
 func (k Kind) WalkNested(b []byte, v Visitor) (end int, err error) {
 	if len(b) < 2 {
 		return 0, errShort
 	}
-	return nested[k].Walk(b, int16(binary.BigEndian.Uint16(b)), v)
+	version := int16(binary.BigEndian.Uint16(b))
+	if end, err := nested[k].Walk(b, 0, nil); err == nil && end == len(b) {
+		version = min(version, 0)
+	}
+	return nested[k].Walk(b, version, v)
 }
 
 // Size is how many bytes fields of one size take, 0 for all others.
