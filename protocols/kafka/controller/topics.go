@@ -17,6 +17,9 @@ import (
 // collide, as in Kafka. Without an assignment replicas go to the
 // brokers that live first, see placement.go. Part of the topics of a request may fail.
 //
+// If DeleteTopics or CreatePartitions names a topic twice, the first entry is carried out.
+// Kafka leaves the topic as it is, and answers INVALID_REQUEST.
+//
 // Versions: all. What a version does not have is not written.
 //
 // Left out: policies; delete.topic.enable.
