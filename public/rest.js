@@ -1,5 +1,9 @@
 // Pauses a run while nobody can see it.
 
+// The share of the element that must be in view. Chromium can round a slide that a carousel has left
+// one pixel into view, and in a closed <details> Firefox says that the frame intersects, with no area.
+const leastShare = 1 / 128; // a power of two, which compares alike in single and double precision
+
 export class Rest {
   /**
    * @param {Element} element
@@ -18,14 +22,13 @@ export class Rest {
     this.woken = false; // somebody wants it to play, in sight or not
     this.inWindow = false;
     this.element = element;
-    // In a closed <details>, Firefox says that the frame intersects, with no area.
-    const anyArea = { threshold: [0, 1e-6] };
     this.observer = new IntersectionObserver((entries) => {
       const { isIntersecting, intersectionRatio } = entries[entries.length - 1]; // the latest: a busy page tells several at once
-      const seen = isIntersecting && intersectionRatio !== 0;
+      const sliver = intersectionRatio < leastShare;
+      const seen = isIntersecting && !sliver;
       if (seen || this.inWindow || !this.woken) this.see(seen);
       this.inWindow = seen;
-    }, anyArea);
+    }, { threshold: [0, leastShare] });
     this.observer.observe(element);
   }
 

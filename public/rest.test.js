@@ -7,10 +7,13 @@ function framed() {
   let paint = () => {};
   class IntersectionObserver {
     told = false;
-    /** @param {(entries: object[]) => void} tell */
-    constructor(tell) {
+    reached = 0;
+    /** @param {(entries: object[]) => void} tell @param {{threshold: number[]}} options */
+    constructor(tell, { threshold }) {
       paint = () => {
-        if (!this.told) tell([{ isIntersecting: true, intersectionRatio: run.share }]);
+        const reached = threshold.filter((share) => run.share >= share).length;
+        if (!this.told || reached !== this.reached) tell([{ isIntersecting: true, intersectionRatio: run.share }]);
+        this.reached = reached;
         this.told = true;
       };
     }
@@ -67,9 +70,17 @@ test("a run that is paused as its frame is hidden stays paused", () => {
 });
 
 test("a run rests where its frame only touches the window, as in a closed <details>", () => {
-  const { run, rest, show } = framed();
+  const { run, show } = framed();
   run.share = 0;
-  rest.observer.disconnect(); // so that it tells again
   show(true);
   assert.ok(!run.plays);
+});
+
+test("a run rests where a carousel's rounding leaves one pixel of it, and plays where a strip shows", () => {
+  const { run, show } = framed();
+  for (const pixels of [1, 20, 1, 600]) {
+    run.share = pixels / 600;
+    show(true);
+    assert.equal(run.plays, pixels > 1, `${pixels} px`);
+  }
 });
