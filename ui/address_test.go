@@ -40,3 +40,26 @@ func TestRunWithoutALinkIsNotOfferedBeside(t *testing.T) {
 		}
 	}
 }
+
+// public/editor.js finds the lab and the code in the address by their spelling.
+func TestAddressIsSpeltAsTheEngineDoes(t *testing.T) {
+	const link = "own/echo?seed=1&v=4&do=0s+send+n+program+abc"
+	spaced := strings.ReplaceAll(link, "+", "%20")
+	for address, want := range map[string]string{
+		link: "", link + "&t=2s": "",
+		spaced: link, spaced + "&t=2s": link + "&t=2s", "O" + link[1:]: link, link + ").": link,
+	} {
+		m := New(English, Auto)
+		m.Address = address
+		_, effects := Update(m, api.Opened{Lab: "own/echo", Link: link})
+		got := ""
+		for _, e := range effects {
+			if e, ok := e.(ReplaceURL); ok {
+				got = e.Link
+			}
+		}
+		if got != want {
+			t.Errorf("%s is replaced by %q, expected %q", address, got, want)
+		}
+	}
+}

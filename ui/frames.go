@@ -166,6 +166,9 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 	m.Drafts = stillTyped(m)
 	if frame.Link != plainLink(m.Address) {
 		effects = append(effects, m.setAddress(frame.Link, m.Push)...)
+	} else if link, err := api.ParseLink(m.Address); err == nil && link.String() != m.Address {
+		// The same run, as a mail may spell it. The editor reads only our own spelling.
+		effects = append(effects, m.setAddress(link.String(), false)...)
 	}
 	m.Push = false
 	if m.SpeedChosen && m.SpeedKept != frame.StartSpeed {
