@@ -22,7 +22,7 @@ import { reloadAsMeant } from "./meant.js";
 import { opening } from "./moments.js";
 import { beginWait, hideNotice, showFailure, showProgress, showStarting } from "./notice.js";
 import { Poster } from "./poster.js";
-import { programOf } from "./program.js";
+import { labIn, programOf } from "./program.js";
 import { Recording, recordingOf } from "./recording.js";
 import { Rest } from "./rest.js";
 import { leadTo, offer } from "./wayout.js";
@@ -124,7 +124,7 @@ function post(command) {
 }
 
 function tell() {
-  const lab = labs.get(run?.lab ?? (link.split("?")[0] || labs.keys().next().value));
+  const lab = labs.get(run?.lab ?? (labIn(link) || labs.keys().next().value));
   caption.tell({ urgent, status, moments, opened: run, lab: run?.about ?? lab });
 }
 
@@ -181,7 +181,7 @@ function listen() {
 function nameForPaper() {
   const host = byId("poster");
   if (!host || stage.picture || host.hasChildNodes()) return;
-  new Poster(host, { file: null, still, show: route }).name(labs.get(link.split("?")[0]), link);
+  new Poster(host, { file: null, still, show: route }).name(labs.get(labIn(link)), link);
   addEventListener("afterprint", () => host.replaceChildren(), { once: true });
 }
 
@@ -272,7 +272,7 @@ async function wait() {
   poster = new Poster(byId("poster"), { file, still, show: route });
   if (rest.seen) poster.play();
   await ready;
-  poster.name(labs.get(link.split("?")[0]), link);
+  poster.name(labs.get(labIn(link)), link);
 }
 
 leadTo(link);

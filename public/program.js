@@ -11,7 +11,7 @@ const programs = (document.documentElement.dataset.programs ?? "").split(" ").ma
  * @returns {string}
  */
 export function programOf(link) {
-  const [name] = /^[\w/-]*/.exec(link) ?? [""];
+  const name = labIn(link);
   let [, nearest] = programs[0];
   let least = name ? Infinity : 0;
   for (const [lab, program] of programs) {
@@ -19,6 +19,16 @@ export function programOf(link) {
     if (d < least) [nearest, least] = [program, d];
   }
   return nearest;
+}
+
+/** The lab's name, also where a mail or a chat has changed the link: see locate in wasm/api. @param {string} link */
+export function labIn(link) {
+  const names = link.replace(/%(25)+/g, "%").split(/#|%23/).map((part) => {
+    const text = new URLSearchParams(`=${part}`).get("") ?? ""; // decodeURIComponent would throw at a bare %
+    const plain = text.normalize("NFKC").toLowerCase().replace(/[\s\p{Cf}]/gu, "").replace(/\p{Pd}/gu, "-");
+    return /^[^\w?]*([\w/-]*)/.exec(plain)?.[1] ?? "";
+  });
+  return names.find((name) => name.includes("/")) ?? names[0];
 }
 
 /** How many letters must be changed, added or left out to make b of a. @param {string} a @param {string} b */

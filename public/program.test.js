@@ -19,3 +19,18 @@ test("a link is opened by the program of its lab, or of the nearest", () => {
     assert.equal(programOf(link), lab, link);
   }
 });
+
+test("a link that a mail or a chat has changed is opened by the same program", () => {
+  for (const link of [
+    "queue%2Fkafka-replicas%3Fseed%3D7",
+    "queue%252Fkafka-replicas%253Fseed%253D7",
+    "QUEUE/KAFKA-REPLICAS?loss=10%",
+    "!/queue/kafka-replicas",
+    "%20queue/kafka-%E2%80%8Breplicas",
+    "queue%EF%BC%8Fkafka%E2%80%93replicas",
+    "https://example.org/labs/?lang=zh&theme=dark#queue/kafka-replicas",
+    "queue/kafka-replicas?do=1s+send+a/0+write+%23rpc/grpc",
+  ]) {
+    assert.equal(programOf(link), "queue/kafka-replicas", link);
+  }
+});
