@@ -74,9 +74,8 @@ type mark struct {
 
 // lane is what a node is at, and since when.
 type lane struct {
-	doing             uint8
-	since, down, held sim.Time
-	isDown, isHeld    bool
+	doing uint8
+	since sim.Time
 }
 
 func newHistory(kinds []lab.Kind) *history {
@@ -112,7 +111,7 @@ func (h *history) event(w *lab.World, e *sim.Event) {
 		}
 	case sim.KindDeliver, sim.KindDrop:
 		h.end(w, e)
-	case sim.KindCrash, sim.KindStart, sim.KindPause, sim.KindResume, sim.KindNote:
+	case sim.KindCrash, sim.KindStart, sim.KindNote:
 		l := h.lanes[e.Node]
 		was := l
 		if h.does(w, e, &l); l != was {
@@ -126,24 +125,11 @@ func (h *history) does(w *lab.World, e *sim.Event, l *lane) {
 	switch e.Kind {
 	case sim.KindCrash:
 		h.mark(e, api.MarkCrash)
-		h.close(e, l)
-		l.isDown, l.down = true, e.At
+		h.turn(e, l, 0)
 	case sim.KindStart:
 		if e.At > 0 {
 			h.mark(e, api.MarkStart)
-			if !l.isDown { // it crashed before the journal begins
-				l.isDown, l.down = true, h.begins
-			}
 		}
-		h.close(e, l)
-	case sim.KindPause:
-		l.isHeld, l.held = true, e.At
-	case sim.KindResume:
-		if !l.isHeld { // it was paused before the journal begins
-			l.held = h.begins
-		}
-		h.span(e, true, l.held, api.DoingHeld)
-		l.isHeld = false
 	case sim.KindNote:
 		h.mark(e, api.MarkNote)
 		if h.arrived >= 0 && e.Cause == h.arrival {
@@ -153,26 +139,19 @@ func (h *history) does(w *lab.World, e *sim.Event, l *lane) {
 			return
 		}
 		if what := w.Doing(e); what != lab.Unsaid {
-			h.span(e, l.doing != 0, l.since, l.doing)
-			l.doing, l.since = doings[what], e.At
+			h.turn(e, l, doings[what])
 		}
 	}
 }
 
 var doings = [...]uint8{lab.Unsaid: 0, lab.Resting: 0, lab.Working: api.DoingWork, lab.Waiting: api.DoingWait}
 
-// close ends all that a node was at.
-func (h *history) close(e *sim.Event, l *lane) {
-	h.span(e, l.doing != 0, l.since, l.doing)
-	h.span(e, l.isHeld, l.held, api.DoingHeld)
-	h.span(e, l.isDown, l.down, api.DoingDown)
-	*l = lane{}
-}
-
-func (h *history) span(e *sim.Event, was bool, since sim.Time, what uint8) {
-	if was && since < e.At {
-		h.doings = append(h.doings, doing{e.Node, since, e.At, what})
+// turn ends what a node was at, and begins the next; 0 is nothing.
+func (h *history) turn(e *sim.Event, l *lane, next uint8) {
+	if l.doing != 0 && l.since < e.At {
+		h.doings = append(h.doings, doing{e.Node, l.since, e.At, l.doing})
 	}
+	*l = lane{next, e.At}
 }
 
 func (h *history) mark(e *sim.Event, kind uint8) {
@@ -262,23 +241,27 @@ func repeats(a, b []byte) bool {
 	return false
 }
 
-// now are the doings of some nodes that last, as if they ended now.
-func (h *history) now(net *sim.Network, nodes []sim.NodeID, visit func(doing)) {
-	at := net.Now()
-	for _, node := range nodes {
-		l := h.lanes[node]
-		if l.doing != 0 {
-			visit(doing{node, l.since, at, l.doing})
+// outages visits the stretches in which a node is down or paused, also those to come. They are
+// read from the script: the journal may begin later, or follow another node.
+func outages(script []sim.Action, node sim.NodeID, visit func(doing)) {
+	d := doing{node: node}
+	turn := func(at sim.Time, next uint8) {
+		if d.to = at; d.what != 0 {
+			visit(d)
 		}
-		if l.isHeld {
-			visit(doing{node, l.held, at, api.DoingHeld})
-		} else if net.Paused(node) && net.Journal.Level() == sim.All { // since before the journal begins
-			visit(doing{node, h.begins, at, api.DoingHeld})
-		}
-		if l.isDown {
-			visit(doing{node, l.down, at, api.DoingDown})
-		} else if !net.Up(node) && net.Journal.Level() == sim.All { // likewise
-			visit(doing{node, h.begins, at, api.DoingDown})
+		d.from, d.what = at, next
+	}
+	for i := range script {
+		a := &script[i]
+		switch verb := a.Verb(); {
+		case !a.Concerns(node):
+		case verb == "crash" && d.what != api.DoingDown:
+			turn(a.At, api.DoingDown)
+		case verb == "pause" && d.what == 0:
+			turn(a.At, api.DoingHeld)
+		case verb == "restart" && d.what == api.DoingDown, verb == "resume" && d.what == api.DoingHeld:
+			turn(a.At, 0)
 		}
 	}
+	turn(sim.Forever, 0)
 }

@@ -121,7 +121,12 @@ func (q *sequence) spans() (spans []doing) {
 	for _, d := range h.doings[first:] {
 		take(d)
 	}
-	h.now(q.session.play.World.Net, q.lanes.nodes, take)
+	for _, node := range q.lanes.nodes {
+		if l := h.lanes[node]; l.doing != 0 {
+			take(doing{node, l.since, q.to, l.doing})
+		}
+		outages(q.session.play.World.Net.Script(), node, take)
+	}
 	return spans
 }
 

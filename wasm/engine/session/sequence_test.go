@@ -166,6 +166,33 @@ func TestSequenceKnowsAForgottenPause(t *testing.T) {
 	}
 }
 
+// The journal of a large network begins when a node is picked.
+func TestSequenceKnowsFaultsBeforeANodeWasPicked(t *testing.T) {
+	for _, c := range []struct {
+		before, after string
+		want          []uint8
+	}{
+		{"pause", "pause", []uint8{api.DoingHeld}},
+		{"pause", "restart", []uint8{api.DoingHeld}},
+		{"pause", "crash", []uint8{api.DoingHeld, api.DoingDown}},
+		{"crash", "pause", []uint8{api.DoingDown}},
+		{"crash", "resume", []uint8{api.DoingDown}},
+	} {
+		p := newPage(t)
+		p.open(0, api.Setting{Name: "n", Value: "2001"})
+		for i, verb := range []string{c.before, c.after} {
+			p.order(api.Command{Verb: api.Act, Do: verb + " node/2000"})
+			p.session.play.Advance(sim.Time(i+1)*20*sim.Millisecond, chunkSteps*10)
+			p.order(api.Command{Verb: api.Inspect, Node: 2000})
+		}
+		p.session.watch = sim.Second
+		q := p.session.sequence()
+		if !slices.Equal(q.SpanDoing, c.want) || q.SpanFrom[0] != q.From || q.SpanTo[len(c.want)-1] != q.Now {
+			t.Errorf("%s, then %s: the node does %v from %v to %v", c.before, c.after, q.SpanDoing, q.SpanFrom, q.SpanTo)
+		}
+	}
+}
+
 // What is too much for arrows is told as shares of time, of all that happened.
 func TestSequenceLimits(t *testing.T) {
 	p := newPage(t)
