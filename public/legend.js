@@ -15,6 +15,7 @@ import { make } from "./element.js";
  */
 
 const maxUnfolded = 6; // entries that a phone has room for
+const maxPackets = 3; // each takes a whole line
 
 const words = {
   legend: { en: "Legend", zh: "图例" },
@@ -34,7 +35,7 @@ export class Legend {
     const nodes = (states ?? []).map(({ id, shape, color, label }) => entry(`node ${shape} c-${color}`, "", label, id));
     const cells = (signs ?? []).map(({ look, color = "grey", mark, label }) => entry(`cell ${look ?? ""} c-${color}`, mark, label));
     const packets = (kinds ?? []).filter((kind) => !kind.unused).map(({ color, mark, label }) => entry(`packet c-${color}`, mark, label));
-    const isLong = nodes.length + cells.length + packets.length > maxUnfolded;
+    const isLong = nodes.length + cells.length + packets.length > maxUnfolded || packets.length > maxPackets;
     // What a run may come to: see count.
     nodes.push(entry("node down c-grey", "", words.crashed, "crashed"), entry("cut", "", words.cut, "cut"));
     for (const item of nodes.slice(-2)) item.hidden = true;
