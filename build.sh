@@ -36,6 +36,7 @@ TEXT
 main() {
   local command=${1:-help}
   shift || true
+  [[ ! "$command ${1:-}" =~ ^(site|binary|shots)\ (-h|--?help)$ ]] || command=help # not a name to write to
   case $command in
     serve) serve "$@" ;;
     test) source tests/steps.sh; run_tests "$@" ;;
