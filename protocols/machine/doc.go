@@ -11,7 +11,8 @@
 //
 // The rules:
 //
-//  1. Time is in microseconds and never goes back.
+//  1. Time is in microseconds and never goes back. Times and settings stay below a hundred
+//     years, since machines add them unchecked: Never is no value for a setting.
 //  2. After each call that changes a machine, its caller takes all events out
 //     of Poll, and then passes Output on.
 //  3. Receive takes any pieces of what the peer sent, in order. The bytes are
