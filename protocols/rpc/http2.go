@@ -176,6 +176,11 @@ func (t *overHTTP2) refuse(x *exchange2, status string) {
 
 // ended is called when the peer has sent all of its message.
 func (t *overHTTP2) ended(x *exchange2) {
+	if len(x.out) > 0 { // answered before the request was all sent
+		t.conn.Reset(x.stream, http2.NoError)
+		t.unsent -= len(x.out)
+		x.out = x.out[:0]
+	}
 	switch {
 	case x.refused || !t.server && len(x.in) == 0:
 		t.close(x)
@@ -183,11 +188,6 @@ func (t *overHTTP2) ended(x *exchange2) {
 		x.given = true
 		t.ready = append(t.ready, x)
 	default:
-		if len(x.out) > 0 { // answered before the request was all sent
-			t.conn.Reset(x.stream, http2.NoError)
-			t.unsent -= len(x.out)
-			x.out = x.out[:0]
-		}
 		delete(t.streams, x.stream)
 		t.ready = append(t.ready, x)
 	}
@@ -277,7 +277,7 @@ func (t *overHTTP2) open(stream uint32) *exchange2 {
 	return x
 }
 
-// close forgets an exchange. One that Poll still has to return stays with it.
+// close forgets an exchange. The one that Poll returned last is not used again: its caller still reads it.
 func (t *overHTTP2) close(x *exchange2) {
 	t.unsent -= len(x.out)
 	x.out = x.out[:0]
