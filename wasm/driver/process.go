@@ -1,8 +1,6 @@
 package driver
 
 import (
-	"math"
-
 	"grapevine/protocols/machine"
 	"grapevine/wasm/sim"
 )
@@ -19,10 +17,9 @@ type Process[ID comparable] struct {
 	// Dialled is told that a connection which the machine asked for stands; nil:
 	// it does not want to know.
 	Dialled func(now int64, conn ID)
-	// Window is how many bytes the machine takes of a connection now; nil: any.
-	// When there is room again the app calls Resume. A peer that does not read what it
-	// is sent is not read from either, unless the window is math.MaxInt32: nodes of one
-	// cluster need that, or two that have much to say would wait for each other.
+	// Window is how many bytes the machine takes of a connection now. When there is room
+	// again the app calls Resume. Such a machine bounds its own output. nil: it takes any,
+	// and the driver stops reading from a peer that leaves maxUnsentBytes unread.
 	Window func(conn ID) int
 	// MarksOf says what a connection's packets look like; nil: all are of kind 0.
 	MarksOf func(s *sim.Stream) Marks
@@ -123,7 +120,7 @@ func (p *Process[ID]) read(h *sim.Host, c *processConn[ID]) {
 				return // until there is room
 			}
 		}
-		if window != math.MaxInt32 && c.full && len(c.Machine.Output()) >= maxUnsentBytes {
+		if p.Window == nil && c.full && len(c.Machine.Output()) >= maxUnsentBytes {
 			break // until the peer has read some of that
 		}
 		if !c.readPart(h, min(window, maxReadBytes)) {
@@ -137,7 +134,7 @@ func (p *Process[ID]) read(h *sim.Host, c *processConn[ID]) {
 }
 
 // maxUnsentBytes is how much may wait for room in a stream before nothing more
-// is read from it.
+// is read from it, for a machine without a Window.
 const maxUnsentBytes = 1 << 20
 
 // ended tells the machine that a connection is over, once.
