@@ -46,13 +46,21 @@ func restoreHalves(value []byte) []byte { return toRestore.ReplaceAll(value, []b
 // some languages write them in another one each time. A character may be escaped or not:
 // read itself answers with < escaped.
 func same(a, b json.RawMessage) bool {
-	a, b = compact(a), compact(b)
+	a, b = compact(orNull(a)), compact(orNull(b))
 	if bytes.Equal(a, b) {
 		return true
 	}
 	mayBeReordered := len(a) == len(b) && bytes.IndexByte(a, '{') >= 0
 	hasEscapes := bytes.IndexByte(a, '\\') >= 0 || bytes.IndexByte(b, '\\') >= 0
 	return (mayBeReordered || hasEscapes) && bytes.Equal(Canonical(a), Canonical(b))
+}
+
+// orNull reads a field that a request leaves out as null, as Maelstrom does.
+func orNull(value json.RawMessage) json.RawMessage {
+	if len(value) == 0 {
+		return json.RawMessage("null")
+	}
+	return value
 }
 
 func compact(value json.RawMessage) []byte {

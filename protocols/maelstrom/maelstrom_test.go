@@ -29,6 +29,10 @@ func TestKV(t *testing.T) {
 		{`{"type":"cas","key":"b","from":"\u003cé/","to":["\u00e9\/"]}`, `{"type":"cas_ok"}`},
 		{`{"type":"cas","key":"b","from":["é/"],"to":"\n"}`, `{"type":"cas_ok"}`},
 		{`{"type":"cas","key":"b","from":"n","to":1}`, `{"type":"error","code":22,"text":"expected \"n\", but had \"\\n\""}`},
+		{`{"type":"write","key":"c"}`, `{"type":"write_ok"}`},
+		{`{"type":"read","key":"c"}`, `{"type":"read_ok","value":null}`},
+		{`{"type":"cas","key":"c","from":null,"to":null}`, `{"type":"cas_ok"}`},
+		{`{"type":"cas","key":"c","to":1}`, `{"type":"cas_ok"}`},
 		{`{"type":"delete","key":1}`, `{"type":"error","code":10,"text":"this service knows read, write and cas, not \"delete\""}`},
 		{`[]`, `{"type":"error","code":12,"text":"expected a body with a key"}`},
 	} {
