@@ -10,11 +10,12 @@ const maxIOConnections = 10_000
 // IO is the lab rpc/io: one kind of work, three ways to share a server's
 // threads among its connections.
 var IO = lab.Lab{
-	ID: "rpc/io", Version: 3, SameSince: 1,
+	ID: "rpc/io", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: hasNoQueue},
 		// The requests of a paused client were late only once it went on.
 		{Version: 3, Touches: lab.Mentions("pause client")},
+		{Version: 4, Touches: replacesThreads},
 	},
 	Title: lab.Text{En: "Threads and event loops", Zh: "线程与事件循环"},
 	Claim: lab.Text{
@@ -94,6 +95,12 @@ var ioMoments = []lab.Moment{{Note: noteIOTakes}, {Note: noteIOStalls}, {Note: n
 // turned all away there, also while threads were free.
 func hasNoQueue(v lab.Values, _ []lab.Action) bool {
 	return v.Int("backlog") == 0 && (v.Choice("model") == "pool" || v.Choice("model") == "all")
+}
+
+// replacesThreads reports whether a thread may begin after another has ended: because clients connect
+// anew, or because the last ones are accepted only when the first leave. Version 3 could skip its first switch.
+func replacesThreads(v lab.Values, _ []lab.Action) bool {
+	return v.Choice("model") == "threads" || v.Choice("model") == "all"
 }
 
 // ioC10k is the load of the presets with 10,000 connections: most of the time

@@ -14,8 +14,7 @@ import "grapevine/wasm/sim"
 //
 // Left out: priorities, caches (the cost of a switch stands for cold ones too),
 // and that moving to another core costs more than staying. Interrupts and the
-// kernel's own work are free. A new thread may get the number of one that has ended:
-// a core that ran that one last takes it without a switch.
+// kernel's own work are free.
 type processor struct {
 	slice, switchCost sim.Time // the longest turn; the cost of a switch
 	cores             []core
@@ -85,6 +84,11 @@ func (p *processor) end(now sim.Time, t int) {
 	p.threads[t].state = threadGone
 	p.free = append(p.free, t)
 	p.living--
+	for i := range p.cores {
+		if c := &p.cores[i]; c.last == t {
+			c.last = nobody // the next thread with this number is another
+		}
+	}
 }
 
 // run gives a thread that is blocked, or has had its burst, another one.

@@ -177,3 +177,16 @@ func TestProcessorAgainstTwin(t *testing.T) {
 		}
 	}
 }
+
+// A new thread needs a switch, also with the number of the one that its core ran last.
+func TestNewThreadIsSwitchedTo(t *testing.T) {
+	p := newProcessor(1, 10, 3)
+	for _, now := range []sim.Time{0, 100} {
+		thread := p.spawn()
+		if p.run(now, thread, 5); p.next() != now+8 {
+			t.Fatalf("a burst from %v is done at %v, expected %v", now, p.next(), now+8)
+		}
+		p.advance(now + 8)
+		p.end(now+8, thread)
+	}
+}
