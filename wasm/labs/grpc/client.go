@@ -227,7 +227,7 @@ func (c *clientNode) Order(h *sim.Host, args []string) {
 		c.tasks = append(c.tasks, new(task))
 	}
 	t := c.tasks[i]
-	*t = task{number: i, extra: true, step: taskWaiting, place: -1, kind: kindNamed(args[0])}
+	*t = task{number: i, extra: true, ordered: h.Ctx().Cause(), step: taskWaiting, place: -1, kind: kindNamed(args[0])}
 	if args[0] == "mistake" {
 		t.kind, t.wrong = unary, someMistake(h)
 	}
@@ -238,6 +238,9 @@ func (c *clientNode) Order(h *sim.Host, args []string) {
 
 // cancel ends the oldest call, also one that waits for a connection.
 func (c *clientNode) cancel(h *sim.Host) {
+	if !c.started {
+		c.recordFirstOrdered(h)
+	}
 	var oldest *task
 	for _, t := range c.tasks {
 		if t.underWay() && (oldest == nil || t.place < oldest.place) {
@@ -255,4 +258,18 @@ func (c *clientNode) cancel(h *sim.Host) {
 		oldest.conn.Flush(h)
 	}
 	c.arm(h)
+}
+
+// recordFirstOrdered puts the oldest of a visitor's calls into the history, so that it can be cancelled
+// before the first connection. The program itself has made no call by then.
+func (c *clientNode) recordFirstOrdered(h *sim.Host) {
+	var first *task
+	for _, t := range c.tasks {
+		if t.extra && t.step == taskWaiting && (first == nil || t.ordered < first.ordered) {
+			first = t
+		}
+	}
+	if first != nil {
+		c.record(h, first)
+	}
 }

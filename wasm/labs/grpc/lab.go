@@ -13,7 +13,7 @@ import (
 
 // GRPC is the lab rpc/grpc: the four kinds of call, and what ends them.
 var GRPC = lab.Lab{
-	ID: "rpc/grpc", Version: 10, SameSince: 1,
+	ID: "rpc/grpc", Version: 11, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Over 1,000 frames of cancelled calls ended a connection.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("calls")*v.Int("messages") > 200 }},
@@ -44,6 +44,8 @@ var GRPC = lab.Lab{
 		{Version: 9, Touches: lab.MayLeaveManyGaps("calls", "messages")},
 		// A server that shut down during a handshake served that connection, and did not begin anew.
 		{Version: 10, Touches: mayDialAtShutdown},
+		// An ordered call was sent, though it had been cancelled before the first connection.
+		{Version: 11, Touches: mayCancelUnconnected},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{
@@ -192,4 +194,18 @@ func mayDialAtShutdown(v lab.Values, script []lab.Action) bool {
 	connecting := 4 * lab.Longest(link)
 	redials := len(script) > 1 || link.Loss > 0 || v.Time("pings") > 0 || connecting >= settingsTimeout || keepalive > 0 && keepalive <= connecting
 	return lab.Mentions("shutdown")(v, script) && (redials || script[0].At <= connecting)
+}
+
+// mayCancelUnconnected says whether a visitor may order a call and cancel it before a client's first connection.
+func mayCancelUnconnected(v lab.Values, script []lab.Action) bool {
+	connecting := 4 * lab.Longest(lab.Physics(v))
+	late := losesConnections(v, script) || connecting >= settingsTimeout || lab.Physics(v).Reorder > 0
+	calls, cancels := false, false
+	for _, a := range script {
+		if strings.Contains(a.Do, "send") && (late || a.At <= connecting) {
+			isCancel := strings.Contains(a.Do, "cancel")
+			calls, cancels = calls || !isCancel, cancels || isCancel
+		}
+	}
+	return calls && cancels
 }

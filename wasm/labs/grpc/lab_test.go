@@ -310,3 +310,21 @@ func TestAShutdownDuringAHandshakeEnds(t *testing.T) {
 		t.Errorf("%d calls failed, the last ended at %v; expected all to wait until the server begins anew", failed, now)
 	}
 }
+
+// Ordered calls that are cancelled before the first connection are never sent. The oldest goes first.
+func TestCancelBeforeTheFirstConnection(t *testing.T) {
+	var script []lab.Action
+	for i, order := range []string{"unary", "server", "cancel", "bidi", "cancel"} {
+		script = append(script, lab.Action{At: sim.Time(1+i) * sim.Millisecond, Do: "send client/0 " + order})
+	}
+	w := at(t, 10*sim.Millisecond, script...)
+	want := map[string]float64{"unary": 1, "server": 1, "bidi": 0, "cancelled": 2}
+	for _, m := range w.Metrics() {
+		if value, ok := want[m.Name]; ok && m.Value != value {
+			t.Errorf("%s is %v, expected %v", m.Name, m.Value, value)
+		}
+	}
+	if (lab.Run{Lab: &GRPC, Version: 10, Script: script}).Repeats() {
+		t.Error("an older link gets no notice")
+	}
+}

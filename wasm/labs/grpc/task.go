@@ -23,6 +23,8 @@ type task struct {
 	place  int                  // in the history; -1 while its call is not there yet
 	due    [taskTimers]sim.Time // never for those that are not set
 
+	ordered sim.EventID // of an extra one: the visitor's order
+
 	sent, received int
 	offer          pb.Offer
 	stalled        bool // what it wants to send next has to wait
@@ -116,8 +118,13 @@ func (c *clientNode) call(h *sim.Host, t *task) {
 		c.open(h, t)
 		return
 	}
-	t.place = c.w.begin(h.Now(), callRecord{client: c.member, kind: t.kind, mistake: t.wrong})
+	c.record(h, t)
 	c.submit(h, t)
+}
+
+// record puts a task's call into the history.
+func (c *clientNode) record(h *sim.Host, t *task) {
+	t.place = c.w.begin(h.Now(), callRecord{client: c.member, kind: t.kind, mistake: t.wrong})
 }
 
 // again sends a call once more that has crossed a GOAWAY. No server has begun it, so gRPC's
