@@ -49,7 +49,7 @@ func (c *consumer) isVoid(d *delivery) bool {
 // reply answers a message.
 func (c *consumer) reply(h *sim.Host, d *delivery) {
 	d.answered = true
-	f := stomp.Frame{Command: "SEND", Body: c.w.Value(nil, d.number, c.w.plan.size)}
+	f := stomp.Frame{Command: "SEND", Body: c.w.Value(nil, d.number)}
 	f.Add("destination", answersName)
 	if c.w.plan.persistent {
 		f.Add("persistent", "true")

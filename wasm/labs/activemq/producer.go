@@ -85,7 +85,7 @@ func (p *producer) send(h *sim.Host) {
 // transmit gives a message to the connection.
 func (p *producer) transmit(h *sim.Host, number int) {
 	w := p.w
-	f := stomp.Frame{Command: "SEND", Body: w.Value(nil, number, w.plan.size)}
+	f := stomp.Frame{Command: "SEND", Body: w.Value(nil, number)}
 	switch {
 	case w.became[number].mistake:
 	case w.plan.both():

@@ -60,7 +60,7 @@ func join(net *sim.Network, p plan) *cluster {
 		p.awaitMembers()
 		p.lengthenTimeouts()
 	}
-	w := &cluster{plan: p, net: net, first: sim.NodeID(net.Nodes()), history: newHistory(p.producers), unfenced: make([]bool, p.brokers),
+	w := &cluster{plan: p, net: net, first: sim.NodeID(net.Nodes()), history: newHistory(p.producers, p.size), unfenced: make([]bool, p.brokers),
 		lives: make([]*brokerNode, p.brokers), inTxn: make([]txnRecords, p.producers), unplanned: make([]int, p.producers)}
 	w.producers = sim.NewHosts(p.producers, func(i int) *producerNode { return &producerNode{w: w, member: i} })
 	w.brokers = sim.NewHosts(p.brokers, func(i int) *brokerNode { return &brokerNode{w: w, member: i} })

@@ -76,8 +76,8 @@ type inSync struct {
 	replicas []int32
 }
 
-func newHistory(producers int) history {
-	return history{History: messages.New(producers, lab.Text{En: "record", Zh: "记录"}, lab.Text{En: "partition", Zh: "分区"}),
+func newHistory(producers, size int) history {
+	return history{History: messages.New(producers, size, lab.Text{En: "record", Zh: "记录"}, lab.Text{En: "partition", Zh: "分区"}),
 		acks: make([]int, producers), lastAck: make([]sim.Time, producers),
 		owners: map[owned]owner{}, partitions: map[partitionID]*partitionPast{}}
 }

@@ -26,7 +26,7 @@ func TestNotes(t *testing.T) {
 
 // The history tells a second reading from a second writing, and order from disorder.
 func TestTake(t *testing.T) {
-	l := newHistory(2)
+	l := newHistory(2, 10)
 	for i := range 6 {
 		n := l.Begin(0, i%2, i%3, 0)
 		l.Settle(sim.Time(i), n, messages.Acked, 0, int64(n))
@@ -48,7 +48,7 @@ func TestTake(t *testing.T) {
 
 // A partition has two owners in one generation only if nobody gave it up.
 func TestOwners(t *testing.T) {
-	l := newHistory(1)
+	l := newHistory(1, 10)
 	l.own(0, 0, 1, 0, 5)
 	l.disown(0, 0, 1, 0)
 	l.own(0, 0, 1, 1, 5)

@@ -130,7 +130,7 @@ func (s *producerNode) make(h *sim.Host) {
 	}
 	number := l.Begin(h.Now(), s.member, which, topic)
 	h.Note(noteSent, pack(number, 0, 0))
-	s.value = l.Value(s.value[:0], number, p.size)
+	s.value = l.Value(s.value[:0], number)
 	err := s.producer.Send(int64(h.Now()), client.Message{Topic: p.topics[topic], Partition: client.AnyPartition,
 		Key: messages.Key(which), Value: s.value, ID: uint64(number)})
 	if s.txn.open {

@@ -148,7 +148,7 @@ func (r *race) lost() (inLog, inTable int) {
 	var value []byte
 	for i := range w.history.All {
 		if r.forTable(i) && w.history.All[i].Fate == messages.Acked {
-			value = w.history.Value(value[:0], i, w.plan.size)
+			value = w.history.Value(value[:0], i)
 			row, _ := t.table.Row(value)
 			latest[row] = int32(i) + 1
 		}

@@ -24,11 +24,11 @@ func (r *race) tableHasLost(number int) bool {
 		return false
 	}
 	size := w.plan.size
-	r.want = w.history.Value(r.want[:0], number, size)
+	r.want = w.history.Value(r.want[:0], number)
 	row, _ := t.table.Row(r.want)
 	_, err := t.disk.Peek(table.File, r.found, row*int64(size))
 	if later, ok := w.history.Number(r.found); ok && later > number {
-		r.want = w.history.Value(r.want[:0], later, size)
+		r.want = w.history.Value(r.want[:0], later)
 	}
 	return err != nil || !bytes.Equal(r.found, r.want)
 }

@@ -5,8 +5,9 @@ import (
 	"strconv"
 )
 
-// Value is a message's body: text that says its number, filled up to size bytes.
-func (h *History) Value(dst []byte, number, size int) []byte {
+// Value is a message's body: text that says its number, filled up with dots to the run's size.
+func (h *History) Value(dst []byte, number int) []byte {
+	size := h.size
 	dst = append(slices.Grow(dst, size), '#')
 	dst = strconv.AppendInt(dst, int64(number), 10)
 	const dots = "................................................................"
@@ -17,21 +18,23 @@ func (h *History) Value(dst []byte, number, size int) []byte {
 }
 
 // Number reads a message's number out of its body; -1 and false: it is from outside.
+// A body counts as the lab's only if it begins, ends and is as long as Value makes it.
 func (h *History) Number(value []byte) (int, bool) {
 	if len(value) < 2 || value[0] != '#' {
 		return -1, false
 	}
-	n := 0
+	n, digits := 0, 0
 	for _, c := range value[1:] {
 		if c == '.' {
 			break
 		}
-		if c < '0' || c > '9' || n > len(h.All) {
+		if c < '0' || c > '9' || n > len(h.All) || n == 0 && digits > 0 {
 			return -1, false
 		}
-		n = n*10 + int(c-'0')
+		n, digits = n*10+int(c-'0'), digits+1
 	}
-	if n >= len(h.All) {
+	filled := len(value) == 1+digits || value[len(value)-1] == '.'
+	if digits == 0 || n >= len(h.All) || len(value) != max(h.size, 1+digits) || !filled {
 		return -1, false
 	}
 	return n, true

@@ -14,7 +14,7 @@ func TestTheGaugeOfAPausedWorkerStopsAtFull(t *testing.T) {
 }
 
 func TestAProducersCardCountsAllItsMessagesAndDoesNotGrow(t *testing.T) {
-	h := New(2, lab.Plain("message"), lab.Plain("queue"))
+	h := New(2, 10, lab.Plain("message"), lab.Plain("queue"))
 	for sent := 1; sent <= 3*Shown; sent++ {
 		if sent%5 == 0 {
 			h.Unplanned(0)

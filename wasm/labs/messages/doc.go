@@ -5,7 +5,7 @@
 // A lab's nodes tell its History what happens to them:
 //
 //	n := history.Begin(now, producer, key, topic) // the producer has a message to send
-//	body := history.Value(nil, n, size)           // that says its own number
+//	body := history.Value(nil, n)                 // that says its own number
 //	history.Settle(now, n, messages.Acked, 0, -1) // the broker has acknowledged it
 //	n, ok := history.Number(body)                 // a consumer has worked on it
 //	history.Read(now, n, group, lane, again)

@@ -37,6 +37,7 @@ type History struct {
 	repeated, copied                             int // the messages that Again and Copies are about
 	firstScattered, firstDisordered, firstCopied int // messages
 
+	size int                // bytes of a body
 	last map[sequence]int32 // the highest message that was read there; only looked up
 }
 
@@ -79,9 +80,9 @@ type sequence struct {
 	at       int32 // the lane or the key
 }
 
-// New makes the History of a run with so many producers.
-func New(producers int, word, lane lab.Text) History {
-	return History{Word: word, Lane: lane, Made: make([]int, producers), Waiting: make([]int, producers), Ordered: make([]int, producers), last: map[sequence]int32{}}
+// New makes the History of a run with so many producers, and bodies of size bytes.
+func New(producers, size int, word, lane lab.Text) History {
+	return History{Word: word, Lane: lane, size: size, Made: make([]int, producers), Waiting: make([]int, producers), Ordered: make([]int, producers), last: map[sequence]int32{}}
 }
 
 // Group is the number of a group: of those who share messages among them.

@@ -10,16 +10,16 @@ import (
 
 // What went in by value comes out by number, and nothing else does.
 func TestValues(t *testing.T) {
-	l := New(1, lab.Text{}, lab.Text{})
+	l := New(1, 10, lab.Text{}, lab.Text{})
 	for i := range 1200 {
 		l.Begin(0, 0, -1, 0)
-		for _, size := range []int{1, 10, 40} {
-			if got, ok := l.Number(l.Value(nil, i, size)); !ok || got != i {
+		for _, l.size = range []int{1, 40, 10} {
+			if got, ok := l.Number(l.Value(nil, i)); !ok || got != i {
 				t.Fatalf("message %d came back as %d, %v", i, got, ok)
 			}
 		}
 	}
-	for _, text := range []string{"", "#", "#x", "17", "#1200", "#99999999999999999999", "#1 7"} {
+	for _, text := range []string{"", "#", "#x", "17", "#1200", "#99999999999999999999", "#1 7", "#5", "#5. Buy tea", "#5. Buy it", "#05.......", "#.........", "#5..."} {
 		if n, ok := l.Number([]byte(text)); ok {
 			t.Errorf("%q is message %d", text, n)
 		}
@@ -28,7 +28,7 @@ func TestValues(t *testing.T) {
 
 // A transaction that is taken back leaves no message owed to anybody.
 func TestAbort(t *testing.T) {
-	h := New(1, lab.Text{}, lab.Text{})
+	h := New(1, 10, lab.Text{}, lab.Text{})
 	g := h.Group("g")
 	for range 3 {
 		h.Begin(0, 0, -1, 0)
@@ -46,7 +46,7 @@ func TestAbort(t *testing.T) {
 
 // Where nothing is acknowledged, no acknowledgement has taken 0 s.
 func TestNoAcknowledgementHasNoTime(t *testing.T) {
-	h := New(1, lab.Text{}, lab.Text{})
+	h := New(1, 10, lab.Text{}, lab.Text{})
 	h.Settle(5, h.Begin(0, 0, -1, 0), Failed, -1, -1)
 	h.Assume(5, h.Begin(5, 0, -1, 0))
 	for _, m := range h.Waits() {
@@ -57,7 +57,7 @@ func TestNoAcknowledgementHasNoTime(t *testing.T) {
 }
 
 func TestChecksCountMessagesAndNotReads(t *testing.T) {
-	h := New(1, lab.Text{En: "record"}, lab.Text{En: "partition"})
+	h := New(1, 10, lab.Text{En: "record"}, lab.Text{En: "partition"})
 	first, second := h.Begin(0, 0, 0, 0), h.Begin(0, 0, 0, 0)
 	for _, group := range []string{"a", "b"} {
 		for _, number := range []int{second, first, first, first} {

@@ -152,7 +152,7 @@ func (p *producer) send(h *sim.Host, byHand *route) {
 	} else if to.headers != nil {
 		properties = w.properties(to.headers, 0)
 	}
-	m := &amqp.Message{Properties: properties, Body: w.Value(nil, number, w.plan.size)}
+	m := &amqp.Message{Properties: properties, Body: w.Value(nil, number)}
 	note := noteSent
 	if p.transacts() {
 		note = noteGathers

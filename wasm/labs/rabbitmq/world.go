@@ -99,7 +99,7 @@ func join(net *sim.Network, p plan) *world {
 		p.vhosts = vhosts[:1]
 	}
 	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), served: make([]bool, p.consumers), delayedUrgent: -1, twice: -1, apartAt: sim.Forever, rounds: map[copyIn]int{},
-		History: messages.New(p.producers, lab.Text{En: "message", Zh: "消息"}, lab.Text{En: "queue", Zh: "队列"})}
+		History: messages.New(p.producers, p.size, lab.Text{En: "message", Zh: "消息"}, lab.Text{En: "queue", Zh: "队列"})}
 	w.push = messages.Push{Trail: messages.Trail{Net: net}, Link: p.link, Heartbeat: p.heartbeat, AutoAck: p.noAck, Quorum: p.quorum,
 		Client: w.client, Shut: w.shut, Shutdown: w.shutdown, ChannelClosed: channelClosed, Uncopied: w.unmirrored}
 	for _, q := range p.topology.queues {

@@ -40,7 +40,7 @@ func TestBurstIsPassedOn(t *testing.T) {
 		if p == proxied {
 			between = w.proxies
 		}
-		socket, frame := between.Member(0).ends[0].socket, append([]byte{0, 10}, w.Value(nil, 0, 10)...)
+		socket, frame := between.Member(0).ends[0].socket, append([]byte{0, 10}, w.Value(nil, 0)...)
 		socket.Receive(int64(w.net.Now()), socket.Look()[0].ID, bytes.Repeat(frame, 10_000))
 		w.net.Advance(3*sim.Second, 1<<20) // the lab's second message wakes the program
 		if w.tally.dropped > 0 || w.Made[0] != 2 {

@@ -86,7 +86,7 @@ func (n *node) next(h *sim.Host) {
 // send gives the message at hand to the socket.
 func (n *node) send(h *sim.Host) {
 	w := n.w
-	parts := [][]byte{w.Value(nil, n.number, w.plan.size)}
+	parts := [][]byte{w.Value(nil, n.number)}
 	if w.plan.pattern == routerDealer {
 		to := workerName(n.number % w.plan.receivers)
 		if every := w.plan.strays; every > 0 && (n.number+1)%every == 0 {

@@ -91,7 +91,7 @@ func newWorld(p plan, seed uint64) *world { return join(sim.New(seed), p) }
 // join adds the programs to a network.
 func join(net *sim.Network, p plan) *world {
 	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), filled: make([]sim.Time, p.receivers), exited: make([]bool, p.senders),
-		History: messages.New(p.senders, lab.Text{En: "message", Zh: "消息"}, lab.Text{En: "connection", Zh: "连接"})}
+		History: messages.New(p.senders, p.size, lab.Text{En: "message", Zh: "消息"}, lab.Text{En: "connection", Zh: "连接"})}
 	for i := range p.receivers {
 		w.Group(w.groupOf(i))
 	}
