@@ -21,7 +21,7 @@
 //	lab.go      a Lab; param.go and values.go: its parameters; network.go: those of its links
 //	versions.go what older links mean, and which of their runs were corrected
 //	world.go    a World; its probes are in checks.go, metrics.go, card.go, board.go, trace.go,
-//	            moment.go, doing.go (for the sequence view) and talk.go (bytes by their names)
+//	            moment.go, moment_large.go, doing.go (for the sequence view) and talk.go (bytes by their names)
 //	ending.go   what a run waits for before it ends
 //	play.go     a Play; seek.go: going back; curves.go: its samples
 //	objections.go: why an action is refused, or may not do what its writer expects

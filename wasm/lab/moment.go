@@ -37,6 +37,8 @@ type Happened struct {
 	row   int         // of the lab's table, or crashRow, or a checkRow
 	event sim.EventID // the latest one when it came
 	place int         // among the moments as they are told, from 0: crashes of one instant share one
+
+	crashes int // how many it tells of, in a large network
 }
 
 // crashRow and checkRow number the moments that every lab has, below the rows of its table.
@@ -49,7 +51,7 @@ func (h *Happened) IsCrash() bool { return h.row == crashRow }
 
 const (
 	maxMoments     = 200
-	maxMomentNodes = 2000 // in larger networks no single node is the story
+	maxMomentNodes = 2000 // larger networks have only those of moment_large.go, and failing checks
 )
 
 // moments collects what has happened along the way. Going back forgets nothing:
@@ -58,6 +60,8 @@ type moments struct {
 	all     []Happened
 	seen    sim.EventID // the latest event that was looked at
 	crashed bool
+
+	uncounted sim.Time // in a large network, crashes from this instant on are still to be counted
 }
 
 // Moments returns the moments that the play has met so far, in order, also those
@@ -67,7 +71,7 @@ func (p *Play) Moments() []Happened { return p.moments.all }
 // watchMoments collects the moments, each when the run first comes to it.
 func (p *Play) watchMoments() {
 	net := p.World.Net
-	if net.Nodes() > maxMomentNodes {
+	if p.isLarge() {
 		return
 	}
 	var wanted sieve
@@ -207,5 +211,5 @@ func (m *moments) forgetAfter(t sim.Time, last sim.EventID) {
 		m.crashed = m.crashed || m.all[n].IsCrash()
 		n++
 	}
-	m.all, m.seen = m.all[:n:n], last
+	m.all, m.seen, m.uncounted = m.all[:n:n], last, min(m.uncounted, t)
 }

@@ -152,10 +152,14 @@ func (p *Play) Advance(until sim.Time, budget int) sim.Halt {
 	net := p.World.Net
 	until = min(until, p.World.End)
 	for budget > 0 {
-		target := min(until, p.curves.next())
+		crashes := p.nextCrashes()
+		target := min(until, p.curves.next(), crashes)
 		before := net.Steps()
 		halt := net.Advance(target, min(budget, p.keys.room(before)))
 		budget -= int(net.Steps() - before)
+		if halt != sim.Budget && net.Now() >= crashes && p.isLarge() {
+			p.countCrashes()
+		}
 		switch halt {
 		case sim.Finished:
 			p.finish()
