@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 
 	"grapevine/protocols/kafka/client"
@@ -176,6 +177,9 @@ func (s *producerNode) heard(h *sim.Host, e client.ProducerEvent) {
 		}
 		s.noteEnd(h, noteAcked, pack(int(e.ID), e.Partition, e.Offset))
 	case client.Failed:
+		if s.w.asked && errors.Is(e.Err, client.ErrAborted) {
+			s.w.unsent = append(s.w.unsent, int(e.ID))
+		}
 		l.Settle(h.Now(), int(e.ID), messages.Failed, -1, -1)
 		s.noteEnd(h, noteFailed, pack(int(e.ID), 0, 0))
 	case client.Fatal:

@@ -220,17 +220,23 @@ func (w *cluster) whyUnwritten(past *lab.Past, number int) lab.Causes {
 // whyGivenUp is why a producer no longer tries to have a record written.
 func (w *cluster) whyGivenUp(past *lab.Past, number int) lab.Causes {
 	m := &w.history.All[number]
-	if past.Last(nil, w.ofRecord(number, noteFailed)) == nil {
+	failed := past.Last(nil, w.ofRecord(number, noteFailed))
+	if failed == nil {
 		return lab.At(0, "its producer has forgotten #%d", "生产者忘掉了 #%d", number).OnlyBecause(past.Stopped(w.producerOf(number), m.Sent, m.Settled))
 	}
-	causes := w.hindered(past, number, m.Settled)
+	if slices.Contains(w.unsent, number) {
+		order := w.order(past, failed.Node, m.Sent, failed.At, orderAbort)
+		return lab.At(failed.At, "its producer takes the transaction back while #%d still waits to be sent", "生产者中止事务时，#%d 还在等着发出", number).
+			Because(lab.Or(past.Told(order), lab.If(w.plan.aborts > 0, past.Setting("aborts"))))
+	}
+	causes := w.hindered(past, number, failed.At)
 	if writes := w.writesOf(number); causes == nil && writes != nil && w.plan.produce.Acks == client.AcksAll {
 		if at := writes[len(writes)-1]; w.holds(at) {
 			leader, state := w.leader(w.plan.topics[at.topic], at.partition)
 			causes = w.uncommitted(past, at, leader, &state)
 		}
 	}
-	return lab.At(m.Settled, "#%d has not been acknowledged in time", "#%d 一直没有得到确认", number).OnlyBecause(causes)
+	return lab.At(failed.At, "#%d has not been acknowledged in time", "#%d 一直没有得到确认", number).OnlyBecause(causes)
 }
 
 // hindered is what has kept a producer from having a record written until an instant.
