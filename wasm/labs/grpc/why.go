@@ -49,24 +49,27 @@ func (w *world) call(past *lab.Past, place int, until sim.Time) *orders.Call {
 }
 
 // unsent is why a call has had to wait for a connection; nil if it has not.
-func (w *world) unsent(past *lab.Past, place int) lab.Causes {
+func (w *world) unsent(past *lab.Past, place int, until sim.Time) lab.Causes {
 	r := &w.history[place]
 	if r.stream != 0 && r.sent == r.begun {
 		return nil
 	}
-	since := max(r.begun, r.refused)
+	since := r.begun
+	if r.refused <= until {
+		since = max(since, r.refused)
+	}
 	end := past.Last(nil, lab.During(0, since, lab.Noted(sim.NodeID(r.client), noteClosed, noteLeft)))
-	return lab.At(since, "%s waits for a connection", "%s 在等连接", orders.Name(place)).Because(past.Event(end), w.unconnected(past, r, end))
+	return lab.At(since, "%s waits for a connection", "%s 在等连接", orders.Name(place)).Because(past.Event(end), w.unconnected(past, r, end, until))
 }
 
 // unconnected is what has kept a client from the servers that it dialled after a connection's end,
 // while a call waited.
-func (w *world) unconnected(past *lab.Past, r *callRecord, end *sim.Event) (causes lab.Causes) {
-	client, until := sim.NodeID(r.client), past.Now()
+func (w *world) unconnected(past *lab.Past, r *callRecord, end *sim.Event, until sim.Time) (causes lab.Causes) {
+	client := sim.NodeID(r.client)
 	if r.stream != 0 {
-		until = r.sent
+		until = min(until, r.sent)
 	} else if r.over {
-		until = r.ended
+		until = min(until, r.ended)
 	}
 	for i := range w.plan.servers {
 		server := w.server(i)
@@ -88,7 +91,7 @@ func (w *world) whyNote(past *lab.Past, e *sim.Event, n int) lab.Causes {
 	case noteCalls:
 		return orders.Next(past, e)
 	case noteWaits:
-		return w.unsent(past, n)
+		return w.unsent(past, n, e.At)
 	case noteEnds:
 		return w.whyEnds(past, e, n)
 	case noteClosed:
@@ -129,9 +132,9 @@ func (w *world) whyEnds(past *lab.Past, e *sim.Event, place int) lab.Causes {
 	switch r := &w.history[place]; r.code {
 	case grpc.DeadlineExceeded:
 		if r.stream == 0 {
-			return lab.All(w.unsent(past, place), past.Setting("deadline"))
+			return lab.All(w.unsent(past, place, past.Now()), past.Setting("deadline"))
 		}
-		return lab.All(w.unsent(past, place), w.call(past, place, e.At).TimedOut("deadline"))
+		return lab.All(w.unsent(past, place, past.Now()), w.call(past, place, e.At).TimedOut("deadline"))
 	case grpc.Canceled:
 		return past.Event(past.Last(e, orders.About(e.Node, place, noteCancels)))
 	case grpc.Unavailable:
@@ -186,7 +189,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 	r, ended := &w.history[number-1], past.Last(nil, orders.About(sim.Nobody, number-1, noteEnds))
 	switch c := w.call(past, number-1, past.Now()); {
 	case ended == nil && r.stream == 0:
-		return w.unsent(past, number-1)
+		return w.unsent(past, number-1, past.Now())
 	case ended == nil:
 		return c.Unanswered()
 	case r.serverOver && r.serverCode == grpc.OK && r.code != grpc.OK:
@@ -271,7 +274,7 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 		place := w.hangs() - 1
 		r := &w.history[place]
 		c := w.call(past, place, r.begun+orders.MaxWait)
-		causes, waits := w.unsent(past, place), past.Setting("deadline")
+		causes, waits := w.unsent(past, place, past.Now()), past.Setting("deadline")
 		if r.stream != 0 && r.sent <= c.Until {
 			causes = lab.All(causes, c.Overdue())
 			if past.Silence(c.Client, c.Server, c.Until) != nil {
