@@ -31,6 +31,7 @@ type conn struct {
 	opened     uint32 // how many channels it has opened, ever
 
 	out       line[byte]
+	offered   int               // bytes of out that are messages for which there was room; what is sent counts as the others first
 	unsent    line[delivery]    // messages for its consumers, to be written when there is room
 	relieved  bool              // unsent was full, and its queues have not heard yet that it has room
 	lastTurn  uint16            // the channel that has put a message there last
@@ -168,7 +169,8 @@ func (b *Broker) Sent(id Conn, n int) {
 	if c == nil || n == 0 {
 		return
 	}
-	if c.out.drop(n); c.out.len() == 0 {
+	c.out.drop(n)
+	if c.offered = min(c.offered, c.out.len()); c.out.len() == 0 {
 		c.told = false
 		if c.phase == over {
 			delete(b.conns, id)
@@ -221,9 +223,15 @@ func (c *conn) unsend(ch *channel) {
 // crowded says whether so much waits to be sent that nothing is to be added.
 func (c *conn) crowded() bool { return c.out.len() >= c.broker.config.Limits.MaxOutputBytes }
 
+// isUnread says whether the client has left so many answers unread that it gets no more. Messages
+// do not count: a consumer acknowledges and publishes while its backlog is on the way.
+func (c *conn) isUnread() bool {
+	return c.out.len()-c.offered >= c.broker.config.Limits.MaxOutputBytes
+}
+
 // held says whether a connection is not read from.
 func (c *conn) held() bool {
-	return c.broker.now < c.broker.readyAt || c.crowded() || c.waiting > 0 || c.publishes && (c.broker.used > c.broker.config.MemoryBytes || c.broker.behind > 0)
+	return c.broker.now < c.broker.readyAt || c.isUnread() || c.waiting > 0 || c.publishes && (c.broker.used > c.broker.config.MemoryBytes || c.broker.behind > 0)
 }
 
 // sayMessage says a method that carries a message.

@@ -243,7 +243,10 @@ func (c *conn) writeUnsent(all bool) {
 	for ; n < c.unsent.len() && (all || !c.crowded()); n++ {
 		d := &c.unsent.all()[n]
 		c.deliverer = amqp.BasicDeliver{ConsumerTag: d.tag, DeliveryTag: d.number, Redelivered: d.again, Exchange: d.msg.exchange, RoutingKey: d.msg.key()}
-		c.sayMessage(d.channel.number, &c.deliverer, &d.msg.Message)
+		size, hasRoom := c.out.len(), !c.crowded()
+		if c.sayMessage(d.channel.number, &c.deliverer, &d.msg.Message); hasRoom {
+			c.offered += c.out.len() - size
+		}
 		c.written(d)
 	}
 	if n > 0 {
@@ -273,6 +276,7 @@ func (ch *channel) get(now int64, m *amqp.BasicGet) *amqp.Error {
 			ch.unacked.push(unacked{tag: ch.tag, id: n.id, queue: q})
 		}
 		ok := amqp.BasicGetOk{DeliveryTag: ch.tag, Redelivered: n.again, Exchange: n.msg.exchange, RoutingKey: n.msg.key(), Messages: uint32(n.messages)}
+		ch.conn.writeUnsent(true) // delivery tags go out in their order
 		ch.conn.sayMessage(ch.number, &ok, &counted(q, n).Message)
 		return nil
 	})
@@ -343,6 +347,7 @@ func (ch *channel) recover(now int64, m *amqp.BasicRecover) *amqp.Error {
 	if i := slices.IndexFunc(ch.unacked.all(), unacked.ofStream); i >= 0 {
 		return ch.unacked.all()[i].queue.cannot("basic.recover")
 	}
+	ch.conn.writeUnsent(true) // no tag that is void comes behind the answer
 	ch.done = append(ch.done[:0], ch.unacked.all()...)
 	ch.unacked.drop(len(ch.done))
 	ch.finish(now, requeue, ch.done)

@@ -14,7 +14,7 @@ import (
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 15, SameSince: 5, // before that, the systems had unequal disks and packets
+	ID: "queue/compare", Version: 16, SameSince: 5, // before that, the systems had unequal disks and packets
 	Older: []lab.OldDefault{{Version: 14, Setting: rabbitmq.AnswerFirst}},
 	Corrections: []lab.Correction{
 		// ActiveMQ's clients waited for ever for a CONNECTED that was lost.
@@ -49,6 +49,10 @@ var Compare = lab.Lab{
 		// Over long links, brokers gave their clients up before the first heartbeat could arrive.
 		{Version: 14, Touches: messages.LengthensHeartbeat},
 		{Version: 15, Touches: rabbitmq.ImportsLimits},
+		// RabbitMQ did not notice a consumer's silence while its backlog was sent.
+		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("settings") == "fast" && rabbitmq.MayCrowd(v.Int("messages")+len(script), v.Int("size"))
+		}},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

@@ -70,6 +70,22 @@ func fillsJournal(v lab.Values, _ []lab.Action) bool {
 	return MayFillJournal(v.Int("producers")*v.Int("messages"), v.Int("size"))
 }
 
+// MayCrowd says whether so many messages may fill the 256 KiB of a broker's output to one consumer.
+// Each may come from several queues.
+func MayCrowd(messages, size int) bool {
+	const framesBytes = 200
+	return messages > (64<<10)/(size+framesBytes)
+}
+
+// crowdsConsumer says that of a run. The prefetch holds only for consumers that acknowledge.
+func crowdsConsumer(v lab.Values, script []lab.Action, acks bool) bool {
+	ahead := v.Int("producers")*v.Int("messages") + len(script)
+	if prefetch := v.Int("prefetch"); prefetch > 0 && acks {
+		ahead = min(ahead, prefetch)
+	}
+	return MayCrowd(ahead, v.Int("size"))
+}
+
 // outrunsDisk says whether a broker may be briefed before its disk has synced the journal that it began with.
 func outrunsDisk(v lab.Values, script []lab.Action) bool {
 	return v.Time("delay") < 10*sim.Millisecond || isUneven(v, script)

@@ -9,7 +9,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 15, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
+	ID: "queue/rabbitmq", Version: 16, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -111,6 +111,8 @@ var Exchanges = lab.Lab{
 		{Version: 14, Touches: lab.Mentions("policies")},
 		// Operator policies were passed over, and arguments went before a policy's expiry or retention.
 		{Version: 15, Touches: ImportsLimits},
+		// A consumer's acknowledgements were not read, nor its silence noticed, while its backlog was sent.
+		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool { return crowdsConsumer(v, script, v.Bool("ack")) }},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 24, SameSince: 4, Older: []lab.OldDefault{neverRecovered, {Version: 23, Setting: AnswerFirst}},
+	ID: "queue/rabbitmq-mirrors", Version: 25, SameSince: 4, Older: []lab.OldDefault{neverRecovered, {Version: 23, Setting: AnswerFirst}},
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -122,6 +122,8 @@ var Mirrors = lab.Lab{
 		// A new master confirmed before its disk knew of the promotion, and two departures were written in the wrong order.
 		// A broker did not hear that another had given it up just as their link came to stand.
 		{Version: 24, Touches: briefsAgain},
+		// A consumer's acknowledgements were not read, nor its silence noticed, while its backlog was sent.
+		{Version: 25, Touches: func(v lab.Values, script []lab.Action) bool { return crowdsConsumer(v, script, true) }},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
