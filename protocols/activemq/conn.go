@@ -156,7 +156,7 @@ func (b *Broker) serve(now int64, c *conn) {
 	}
 	n := 0
 	for ; n < len(c.owed) && c.owed[n].at <= now; n++ {
-		c.write(now, &c.owed[n].frame)
+		c.writeAnswer(now, &c.owed[n].frame)
 	}
 	c.owed = slices.Delete(c.owed, 0, n)
 	for len(c.outbox) > 0 && len(c.out) < b.config.Limits.MaxOutputBytes {
@@ -196,12 +196,16 @@ func (c *conn) write(now int64, f *stomp.Frame) {
 	c.pulse.Sent(now)
 }
 
+func (c *conn) writeAnswer(now int64, f *stomp.Frame) {
+	size := len(c.out)
+	c.write(now, f)
+	c.answered += len(c.out) - size
+}
+
 // answer sends a frame when the disk is done, and behind all other answers.
 func (c *conn) answer(now, at int64, f stomp.Frame) {
 	if at <= now && len(c.owed) == 0 {
-		size := len(c.out)
-		c.write(now, &f)
-		c.answered += len(c.out) - size
+		c.writeAnswer(now, &f)
 		return
 	}
 	c.owed = append(c.owed, owed{max(at, now), f})

@@ -132,3 +132,18 @@ func TestProducerEndsWhileItWaits(t *testing.T) {
 		}
 	}
 }
+
+func TestUnreadReceiptsCountAfterTheDisk(t *testing.T) {
+	v := &virtual{now: 1, disk: &prototest.Disk{SyncMicros: 10}, config: Config{Limits: Limits{MaxOutputBytes: 500}}}
+	v.start()
+	v.Open("c")
+	v.Write("c", []byte("CONNECT\n\n\x00"))
+	for range 100 {
+		v.Write("c", []byte("SEND\ndestination:/queue/a\npersistent:true\nreceipt:r\n\n\x00"))
+		v.now += 100
+		v.broker.Tick(v.now)
+	}
+	if n := len(v.broker.Output(v.names["c"])); n < 500 || n > 600 {
+		t.Errorf("%d bytes of answers wait for a client that does not read", n)
+	}
+}
