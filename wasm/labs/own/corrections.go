@@ -51,6 +51,9 @@ func mayHaveHalves(_ lab.Values, script []lab.Action) bool {
 	return hasCode(script, []string{`fromCharCode|fromCodePoint|\\u|[\x{FFFD}-\x{10FFFF}]`})
 }
 
+// mayOmitValue is the Touches of the correction by which the services take a missing value, from or to for null.
+func mayOmitValue(_ lab.Values, script []lab.Action) bool { return hasCode(script, []string{`-kv\b`}) }
+
 // hasCode reports whether a script has a program with all the parts of one of the patterns.
 func hasCode(script []lab.Action, patterns ...[]string) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {
