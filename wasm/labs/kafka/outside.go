@@ -55,7 +55,7 @@ func (b *brokerNode) advise(why error) {
 	name := b.w.net.Name(b.w.brokerID(b.member))
 	var version *wire.UnsupportedVersion
 	if errors.As(why, &version) && version.TooOld() {
-		b.w.tell.Advise(name + " does not understand a program, as Kafka 4 would not: its client speaks as before Kafka 2.1; take a newer version of it, or another client")
+		b.w.tell.Advise(name + " does not understand a program, as Kafka 4 would not: its client speaks as before Kafka 2.1; set a later version of Kafka in its settings, or take a newer client")
 		return
 	}
 	b.w.tell.Advise(fmt.Sprintf("%s hangs up on a program: %v", name, why))
