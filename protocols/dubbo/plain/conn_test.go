@@ -74,10 +74,11 @@ func TestTelnet(t *testing.T) {
 		{"invoke place({数量:Set['茶',1e2]})\n", "Use default service grapevine.Orders.\r\nresult: " + `{"service":"grapevine.Orders","got":[{"数量":["茶",100`},
 		{"invoke place({id:tea})\n", "Invalid json argument, cause: "},
 		{"invoke place('tea\\)\n", "Invalid json argument, cause: "},
+		{"invoke DemoService.sayHello({\"name\":7})\n", "Use default service DemoService.\r\nresult: \"Hello 7\""},
 		{"invoke DemoService.sayHello(null)\n", "Use default service DemoService.\r\nresult: \"Hello null\""},
 		{"invoke DemoService.sayHello({a: 'b', c: 'd'})\n", "Use default service DemoService.\r\nsayHello of DemoService takes one text, or an object with one\r\ndubbo>"},
 		{"invoke DemoService.$echo('OK')\n", "Use default service DemoService.\r\nresult: \"OK\""},
-		{"invoke DemoService.sayHello(\"\xca\xc0\xbd\xe7\")\n", "The line is not UTF-8"},    // GBK
+		{"invoke DemoService.sayHello(\"\xca\xc0\xbd\xe7\")\n", "The line is not UTF-8"}, // GBK
 		{"lx\b茶\x7fs\r\x00", "PROVIDER:"},                                                   // Enter, a key at a time
 		{"\b\x1b[A\x1bOB\x1b[3~\x01ls\r\n", "PROVIDER:"},                                    // arrows and Delete
 		{"\xff\xfb\x1f\xff\xfd\x0a\xff\xfa\x1f\x00\x0a\xff\xf0\xff\xf1ls\r\n", "PROVIDER:"}, // options, as PuTTY begins

@@ -77,9 +77,9 @@ func demo(call *dubbo.Invocation) (r dubbo.Result, ok bool) {
 				return r, false
 			}
 		}
-		switch name.Kind {
-		case hessian.StringKind:
-		case hessian.LongKind, hessian.NullKind: // name=7; Java greets "null"
+		switch kind := name.Kind; {
+		case kind == hessian.StringKind:
+		case kind == hessian.LongKind, kind == hessian.IntKind && isObject, kind == hessian.NullKind: // name=7, {"name":7}; Java greets "null"
 			name.Text = format(name)
 		default:
 			return r, false
