@@ -13,7 +13,7 @@ func (v Value) AsDoubles() Value {
 		if n := int64(v.Bits); n < 0 {
 			v.Bits = -toDouble(-v.Bits)
 		} else {
-			v.Bits = toDouble(v.Bits)
+			v.Bits = min(toDouble(v.Bits), 1<<63-1) // 2^63 would read as negative
 		}
 	case List, Struct:
 		items := make([]Value, len(v.Items))

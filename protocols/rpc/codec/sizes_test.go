@@ -47,6 +47,9 @@ func TestAsDoubles(t *testing.T) {
 	if got := toDouble(1<<64 - 1); got != 1<<64-1 {
 		t.Errorf("the greatest number becomes %d", got)
 	}
+	if got := (Value{Type: Int, Bits: 1<<63 - 1}).AsDoubles(); got.Bits != 1<<63-1 {
+		t.Errorf("the greatest signed number becomes %v", got)
+	}
 	if got := Example(&Order).AsDoubles().Items[0].Bits; got != 1<<53 {
 		t.Errorf("2^53+1 becomes %d", got)
 	}
