@@ -3,7 +3,6 @@ package grpc
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"grapevine/protocols/http2"
 )
@@ -37,15 +36,9 @@ func (c *Conn) notGRPC(call *Call, httpMethod string, e http2.Event) {
 	c.add(call)
 	if e.End {
 		c.peerEnds(call, e)
-	} else if slices.ContainsFunc(e.Fields, expectsContinue) {
-		// It fails only where the peer has gone or does not read.
-		_ = c.http.SendHeaders(call.stream, []http2.HeaderField{{Name: ":status", Value: "100"}}, false)
+	} else {
+		c.http.Continue(e)
 	}
-}
-
-// expectsContinue says whether the client holds its body back until it gets the status 100 (RFC 9110, 10.1.1).
-func expectsContinue(f http2.HeaderField) bool {
-	return f.Name == "expect" && strings.EqualFold(f.Value, "100-continue")
 }
 
 // collect takes a piece of a Request's body.

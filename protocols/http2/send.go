@@ -1,6 +1,9 @@
 package http2
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+	"strings"
+)
 
 // sending finds the stream that the caller wants to send on, and checks that
 // its state allows it.
@@ -93,6 +96,15 @@ func (c *Conn) SendHeaders(stream uint32, fields []HeaderField, end bool) error 
 	s.sent.next(next)
 	c.sendBlock(s, fields, end)
 	return nil
+}
+
+// Continue answers a request's Headers with the status 100, if its client holds the body
+// back until then (RFC 9110 section 10.1.1).
+func (c *Conn) Continue(request Event) {
+	if !request.End && strings.EqualFold(Value(request.Fields, "expect"), "100-continue") {
+		// It fails only where the peer has gone or does not read.
+		_ = c.SendHeaders(request.Stream, []HeaderField{{Name: ":status", Value: "100"}}, false)
+	}
 }
 
 // fits checks a header list against what the peer takes and Output has room for.

@@ -123,7 +123,9 @@ func (t *overHTTP2) handle(e http2.Event) {
 	}
 	switch e.Kind {
 	case http2.Headers:
-		t.judge(x, e.Fields)
+		if t.judge(x, e.Fields); t.server && !x.refused {
+			t.conn.Continue(e)
+		}
 	case http2.Data:
 		t.conn.Consume(e.Stream, len(e.Bytes))
 		if x.refused {

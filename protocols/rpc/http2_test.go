@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"slices"
 	"testing"
 
 	"grapevine/protocols/http2"
@@ -54,6 +55,28 @@ func TestHeldBackRequestEnds(t *testing.T) {
 		end(client, server)
 		if talk(); client.unsent != 0 || !client.conn.CanOpen() {
 			t.Errorf("%s: %d bytes count as unsent, and the stream is free: %v", name, client.unsent, client.conn.CanOpen())
+		}
+	}
+}
+
+// A client that holds its body back is told to send it, unless its head is refused.
+func TestExpectOverHTTP2(t *testing.T) {
+	for path, want := range map[string]string{"/rpc": "100", "/other": "404"} {
+		client, server := http2.NewClient(http2.Config{}), newHTTP2(TransportLimits{}.withDefaults(), true)
+		fields := append(slices.Clone(requestFields), http2.HeaderField{Name: "expect", Value: "100-Continue"})
+		fields[2].Value = path
+		stream, _ := client.Open(fields, false)
+		pass(client, server.conn)
+		server.Poll()
+		pass(server.conn, client)
+		got := ""
+		for e, ok := client.Poll(); ok; e, ok = client.Poll() {
+			got += http2.Value(e.Fields, ":status")
+		}
+		client.SendData(stream, []byte("frame"), true)
+		pass(client, server.conn)
+		if _, frame, _ := server.Poll(); got != want || (string(frame) == "frame") != (want == "100") {
+			t.Errorf("%s: status %q, expected %s; the server read %q", path, got, want, frame)
 		}
 	}
 }
