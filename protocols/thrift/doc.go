@@ -37,7 +37,8 @@
 //
 // # What ends a connection
 //
-// Bytes that are no message, a message that is too long, CloseOnFailure, or the peer.
+// Bytes that are no message, a message that is too long, more than a server's Window,
+// CloseOnFailure, or the peer.
 // Calls that wait then return with what was wrong, or ErrLost; Ended comes last.
 //
 // # Left out

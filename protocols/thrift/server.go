@@ -3,6 +3,7 @@ package thrift
 import (
 	"bytes"
 	"errors"
+	"math"
 
 	"grapevine/protocols/machine"
 	"grapevine/protocols/thrift/wire"
@@ -14,6 +15,7 @@ type Server struct {
 	busy  bool  // the call below is being executed
 	call  Event // that was told last
 	final bool  // the connection ends with this call
+	needs bool  // Poll has found no whole message in what has come
 }
 
 // NewServer returns a server on a new connection.
@@ -26,6 +28,22 @@ const maxUnsentBytes = 1 << 20
 // Stalled says that further calls wait until more of Output is sent. Poll tells them then.
 func (s *Server) Stalled() bool { return len(s.out.rest()) > maxUnsentBytes }
 
+// Window is how many bytes Receive takes now; more end the connection. A caller that keeps
+// to it slows down a client that calls faster than it is answered. Poll makes room.
+func (s *Server) Window() int {
+	room := unreadMessages*s.config.MaxMessageBytes - s.Unread()
+	if s.ended || room == 0 && s.needs { // waiting would make no room
+		return math.MaxInt32
+	}
+	return room
+}
+
+// Receive takes bytes. They are the caller's again afterwards.
+func (s *Server) Receive(now int64, b []byte) {
+	s.needs = false
+	s.conn.Receive(now, b)
+}
+
 // Poll returns the next event, until there is none. The next call is told when
 // the one before is answered, as a server does that has a thread for each
 // connection.
@@ -36,7 +54,7 @@ func (s *Server) Poll() (Event, bool) {
 		return s.over()
 	}
 	f, m, ok := s.next()
-	if !ok {
+	if s.needs = !ok; s.needs {
 		return s.over()
 	}
 	s.busy, s.final = true, f.last

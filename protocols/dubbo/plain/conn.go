@@ -2,6 +2,7 @@ package plain
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -43,6 +44,7 @@ type Conn struct {
 	person   person // nil: a program, or nobody yet
 	in, out  []byte
 	busy     bool // a call is being worked on
+	needs    bool // Poll has found no whole call in what has come
 	last     bool // the peer sends no more, and may still wait for answers
 	ended    bool
 	why      error // why it has ended, where no answer tells the person
@@ -89,9 +91,19 @@ func (c *Conn) maxInBytes() int {
 	return 1 << 20
 }
 
+// Window is how many bytes Receive takes now; more end the connection. A caller that keeps
+// to it slows down a peer that calls faster than it is answered. Poll makes room.
+func (c *Conn) Window() int {
+	room := c.maxInBytes() - len(c.in)
+	if c.ended || room == 0 && c.needs { // waiting would make no room
+		return math.MaxInt32
+	}
+	return room
+}
+
 // Receive takes bytes of the transport.
 func (c *Conn) Receive(now int64, b []byte) {
-	c.now = now
+	c.now, c.needs = now, false
 	if c.known && c.person == nil && !c.asks(b) {
 		c.Programs.Receive(now, b)
 		return
@@ -174,7 +186,7 @@ func (c *Conn) Poll() (dubbo.Event, bool) {
 		call, answer, n, err := c.person.next(c.in)
 		c.out = append(c.out, answer...)
 		c.ended = err != nil
-		if n == 0 {
+		if c.needs = n == 0; c.needs {
 			break
 		}
 		c.in = c.in[n:]
