@@ -45,11 +45,15 @@ func (c Config) Patient() Config {
 // Tolerant returns c for a server that stock clients call. It is Patient, and takes hundreds
 // of open streams, as their own servers do. Windows that c leaves open are wider than
 // HTTP/2's own, as those of stock servers are or become: with HTTP/2's, 1 MB takes 16 round trips.
-// The connection's window has room for those of 1,000 streams, so that held calls stop no others.
+// The connection's window has room for those of 1,000 streams, so that held calls stop no others,
+// and its output for their metadata and statuses, which wait there for a client that reads late.
 func (c Config) Tolerant() Config {
 	h := &c.HTTP2
 	h.MaxStreams = max(h.MaxStreams, 1000)
 	h.StreamWindowBytes, h.ConnWindowBytes = cmp.Or(h.StreamWindowBytes, 1<<20), cmp.Or(h.ConnWindowBytes, 1<<30)
+	if h.MaxOutputBytes == 0 {
+		h.MaxOutputBytes, h.MaxDataBytes = 128<<20, cmp.Or(h.MaxDataBytes, 512<<10)
+	}
 	return c.Patient()
 }
 

@@ -1,6 +1,7 @@
 package grpc
 
 import (
+	"strings"
 	"testing"
 
 	"grapevine/protocols/http2"
@@ -26,6 +27,21 @@ func TestTolerant(t *testing.T) {
 			for range 2000 {
 				call(p).Cancel()
 				p.run()
+			}
+		},
+		"long statuses that are read late": func(p *pair) {
+			for range 900 {
+				call(p)
+			}
+			p.handle = func(e Event) {
+				if e.Kind == Start {
+					e.Call.Finish(Errorf(NotFound, "%s", strings.Repeat("X", 5000)), nil)
+				}
+			}
+			p.log = func(e Event) {
+				if e.Kind == Finished && e.Status.Code != NotFound {
+					p.t.Fatalf("a call ends with %v", e.Status)
+				}
 			}
 		},
 		"messages that cross an error": func(p *pair) {

@@ -55,11 +55,14 @@ type Config struct {
 	// -9518). Defaults 1000 and 100.
 	MaxIdleFrames       int
 	IdleFramesPerSecond int
-	// MaxOutputBytes bounds what waits in Output. SendData fills half of it;
-	// sending methods that would go beyond the whole return ErrOutputFull, and
+	// MaxOutputBytes bounds what waits in Output.
+	// Sending methods that would go beyond it return ErrOutputFull, and
 	// a peer whose demands do (it asks and never reads) loses the connection.
 	// Default 1 MiB, at least 65,536.
 	MaxOutputBytes int
+	// MaxDataBytes is how far SendData fills Output. The rest is for frames that
+	// flow control cannot hold back. Default and most: half of MaxOutputBytes.
+	MaxDataBytes int
 
 	// HTTP1Answer is what a server tells a client that speaks HTTP/1.1, with status 505.
 	// Such a server sends nothing before the client's preface has come. Without an
@@ -113,6 +116,9 @@ func (c Config) withDefaults() Config {
 			*f.field = f.preset
 		}
 		*f.field = min(max(*f.field, f.low), f.high)
+	}
+	if half := c.MaxOutputBytes / 2; c.MaxDataBytes <= 0 || c.MaxDataBytes > half {
+		c.MaxDataBytes = half
 	}
 	if c.SettingsTimeoutMicros == 0 {
 		c.SettingsTimeoutMicros = 30_000_000

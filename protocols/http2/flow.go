@@ -20,7 +20,7 @@ func (c *Conn) SendData(stream uint32, b []byte, end bool) (taken int, err error
 	if s.sent != atBody {
 		return 0, misuse("DATA on stream %d before its head: call SendHeaders with the final :status first", stream)
 	}
-	room := min(s.sendWindow, c.sendWindow, c.config.MaxOutputBytes/2-c.outputBytes())
+	room := min(s.sendWindow, c.sendWindow, c.config.MaxDataBytes-c.outputBytes())
 	n := max(0, min(len(b), room))
 	if n < len(b) {
 		end = false
@@ -60,7 +60,7 @@ func (c *Conn) SendData(stream uint32, b []byte, end bool) (taken int, err error
 
 // nextWritable looks for a stream that was held back and is not any more.
 func (c *Conn) nextWritable() (Event, bool) {
-	if !c.unblocked || c.sendWindow <= 0 || c.outputBytes() >= c.config.MaxOutputBytes/2 {
+	if !c.unblocked || c.sendWindow <= 0 || c.outputBytes() >= c.config.MaxDataBytes {
 		return Event{}, false
 	}
 	kept := c.blocked[:0]
