@@ -27,7 +27,8 @@
 // What differs between those who write Hessian 2:
 //
 //   - A string's length counts UTF-16's units, and a character of two of them is
-//     sent as two of three bytes each. In a Value it is UTF-8 as everywhere.
+//     sent as two of three bytes each. In a Value it is UTF-8 as everywhere, so half
+//     of such a character, which a string of Java can hold, is read as U+FFFD.
 //   - A double may be sent as thousandths (5f). Java multiplies them by 0.001, Go's
 //     library divides by 1000, and the last bit may differ. It is read as in Java,
 //     and never written.
