@@ -38,7 +38,8 @@ type Happened struct {
 	event sim.EventID // the latest one when it came
 	place int         // among the moments as they are told, from 0: crashes of one instant share one
 
-	crashes int // how many it tells of, in a large network
+	crashes int  // how many it tells of, in a large network
+	opens   bool // it is there only so that those crashes are not the first moment
 }
 
 // crashRow and checkRow number the moments that every lab has, below the rows of its table.
@@ -210,6 +211,9 @@ func (m *moments) forgetAfter(t sim.Time, last sim.EventID) {
 	for n < len(m.all) && m.all[n].At <= t && m.all[n].event <= last {
 		m.crashed = m.crashed || m.all[n].IsCrash()
 		n++
+	}
+	if n == 1 && m.all[0].opens {
+		n = 0
 	}
 	m.all, m.seen, m.uncounted = m.all[:n:n], last, min(m.uncounted, t)
 }

@@ -34,7 +34,7 @@ func (p *Play) countCrashes() {
 		return
 	}
 	if len(m.all) == 0 { // the page replays from the first moment, and would skip all before the crashes
-		m.add(Happened{Text: Say("%d nodes start.", "%d 个节点启动。", Count(net.Nodes()))})
+		m.add(Happened{Text: Say("%d nodes start.", "%d 个节点启动。", Count(net.Nodes())), opens: true})
 	}
 	en := Plural(n, "%d node crashes", "%d nodes crash")
 	text := Say(en+".", "%d 个节点崩溃。", Count(n))

@@ -59,3 +59,18 @@ func TestMomentsOfALargeNetwork(t *testing.T) {
 	}
 	expect("0s 2,001 nodes start. 0s 1,200 nodes crash. 10.001ms 1 node crashes: 1,201 crashes so far. ")
 }
+
+// A fork that takes all crashes away leaves no caption that its link would not have.
+func TestMomentsOfALargeNetworkWithoutCrashes(t *testing.T) {
+	const at = 10 * sim.Millisecond
+	p, _, _ := Open(Run{Lab: &crowded, Seed: 1, Settings: Settings("n", "2001"), Script: []Action{{2 * at, "crash node/1"}}})
+	if err := advance(p, 3*at).SeekFrom(at); err != nil {
+		t.Fatal(err)
+	}
+	if err := advance(p, at).Act("heal"); err != nil {
+		t.Fatal(err)
+	}
+	if got := advance(p, 3*at).Moments(); len(got) != 0 {
+		t.Errorf("no node crashes, and the moments are %v", got)
+	}
+}
