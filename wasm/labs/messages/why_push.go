@@ -240,7 +240,12 @@ func (p *Push) Unworked(past *lab.Past, number int, q Queue) lab.Causes {
 	case q.Held:
 		return lab.All(undone, lab.At(0, "%s takes #%d back only when it has missed that consumer's heartbeats for a while", "%s 要有一阵收不到那个消费者的心跳，才会收回 #%d", broker, number).Because(past.Setting("heartbeat")))
 	}
-	return lab.All(undone, lab.If(p.AutoAck, lab.At(give.At, "%s forgets #%d as soon as it has sent it", "%s 一发出 #%d 就把它删了", broker, number).Because(Setting(past, "ack"))))
+	return lab.All(undone, lab.If(p.AutoAck, p.Forgets(past, give)))
+}
+
+// Forgets is why a broker that expects no acknowledgements no longer has what it has given.
+func (p *Push) Forgets(past *lab.Past, give *Step) lab.Causes {
+	return lab.At(give.At, "%s forgets #%d as soon as it has sent it", "%s 一发出 #%d 就把它删了", p.Net.Name(give.Node), give.Number).Because(Setting(past, "ack"))
 }
 
 // inHand says what a consumer that runs does with a message that it has; nil if it does not have it.

@@ -170,6 +170,12 @@ func (w *world) outboxOf(b *rabbitmq.Broker) (numbers []int) {
 	return numbers
 }
 
+// isGivenAway reports whether each of a message's queues has sent it and forgotten it.
+func (w *world) isGivenAway(number int) bool {
+	b := &w.became[number]
+	return w.plan.noAck && b.queues&^b.left == 0
+}
+
 // fateSoFar is what the steps say that a message has taken.
 func (w *world) fateSoFar(number int) fate {
 	m, b := &w.All[number], &w.became[number]

@@ -196,7 +196,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteLostMirror:
 		return text("takes over, and #%d is lost: no queue has it any more", "接手主队列，#%d 就在这一步丢了：哪个队列里都没有它")
 	case noteSurrendered, noteLostDown:
-		if w.plan.noAck && w.became[n].queues&^w.became[n].left == 0 { // each of its queues has sent it
+		if w.isGivenAway(n) {
 			return text("begins anew without #%d, which it had sent and forgotten before", "重新开始，队列里没有 #%d：它在这之前就已发出并删除了")
 		}
 		return text("begins anew, and #%d is lost: no queue has it any more", "重新开始，#%d 就在这一步丢了：哪个队列里都没有它")

@@ -120,7 +120,11 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 		if w.became[number].loss == nil { // its broker has not come back to miss it
 			return lab.Or(lab.All(last(noteBuried), w.whyForgotten(past, number, past.Now())), w.whyUnworked(past, number))
 		}
-		return lab.Or(last(noteLostDown, noteLostMirror, noteSurrendered), w.whyLost(past, w.became[number].loss, number))
+		noted, causes := last(noteLostDown, noteLostMirror, noteSurrendered), w.whyLost(past, w.became[number].loss, number)
+		if w.isGivenAway(number) { // it was lost at a consumer or on the way there, maybe after the note
+			return lab.Or(causes, noted)
+		}
+		return lab.Or(noted, causes)
 	case returned:
 		return last(noteReturned)
 	case returning, unroutable:
@@ -375,9 +379,20 @@ func (w *world) whyMessageNote(past *lab.Past, e *sim.Event, number int) lab.Cau
 		return lab.At(e.At, "the broker has pushed the others before, and a priority counts only in the queue", "那几条早已推送给消费者，而优先级只在队列里起作用").
 			Because(lab.Or(lab.If(w.plan.noAck, past.Setting("ack")), past.Setting("prefetch")))
 	case noteLostDown, noteLostMirror, noteSurrendered:
+		if give := w.givenAway(number, e.At); give != nil { // a consumer may still finish it
+			return w.push.Forgets(past, give)
+		}
 		return w.whyLost(past, e, number)
 	}
 	return nil
+}
+
+// givenAway is the step by which the last of a message's queues has sent and forgotten it; nil if one has not.
+func (w *world) givenAway(number int, until sim.Time) *messages.Step {
+	if !w.isGivenAway(number) {
+		return nil
+	}
+	return w.push.Latest(until, func(s *messages.Step) bool { return s.Is == messages.Gives && s.Number == number })
 }
 
 // whyNode is why a node is in its state.
