@@ -25,6 +25,23 @@ type callRecord struct {
 	code             grpc.Code // at the client
 	seen, serverOver bool      // the server has heard of it; it has ended it
 	serverCode       grpc.Code
+	earlier          *attempt // the latest that has crossed a GOAWAY
+}
+
+// attempt is a stream on which a call was sent in vain.
+type attempt struct {
+	stream  uint32
+	refusal sim.EventID
+	earlier *attempt
+}
+
+// streamAt is the stream that a call had at an event.
+func (c *callRecord) streamAt(e *sim.Event) uint32 {
+	stream := c.stream
+	for a := c.earlier; a != nil && e.ID <= a.refusal; a = a.earlier {
+		stream = a.stream
+	}
+	return stream
 }
 
 // connCalls are the places of the calls of one connection of a client.

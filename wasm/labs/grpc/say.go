@@ -80,7 +80,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	name, client := c.name(), w.net.Name(sim.NodeID(c.client))
 	switch e.Code {
 	case noteCalls:
-		return lab.Say("calls %s, %s, on stream %d", "调用 %s，%s，走流 %d", name, kindNames[c.kind], c.stream)
+		return lab.Say("calls %s, %s, on stream %d", "调用 %s，%s，走流 %d", name, kindNames[c.kind], c.streamAt(e))
 	case noteWaits:
 		return lab.Say("has no connection for %s, and waits", "没有连接可以发送 %s，只好等着", name)
 	case noteEnds:

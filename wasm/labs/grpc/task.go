@@ -132,6 +132,7 @@ func (c *clientNode) record(h *sim.Host, t *task) {
 func (c *clientNode) again(h *sim.Host, t *task) {
 	t.step, t.call, t.due = taskWaiting, nil, noTimers
 	r := &c.w.history[t.place]
+	r.earlier = &attempt{r.stream, h.Ctx().Cause(), r.earlier}
 	r.stream, r.refused = 0, h.Now()
 	c.submit(h, t)
 }
