@@ -26,9 +26,12 @@ func TestMain(m *testing.M) {
 // mostNodes is the largest run that these tests play out.
 const mostNodes = 20_000
 
-// tooLongForShort says that -short is set, and that a run has 10,000 nodes or connections, or more.
-func tooLongForShort(run lab.Run) bool {
-	return testing.Short() && slices.ContainsFunc(run.Settings, func(s lab.Setting) bool { return s.Name == "n" && len(s.Value) >= 5 })
+// tooLongForShort says that -short is set, and that a run is crowded.
+func tooLongForShort(run lab.Run) bool { return testing.Short() && isCrowded(run) }
+
+// isCrowded says that a run has 10,000 nodes or connections, or more.
+func isCrowded(run lab.Run) bool {
+	return slices.ContainsFunc(run.Settings, func(s lab.Setting) bool { return s.Name == "n" && len(s.Value) >= 5 })
 }
 
 // eachLab tests all labs, as many at a time as there are processors.
