@@ -14,6 +14,9 @@ type Conn struct {
 	// Drain takes the machine's events out of Poll, each time that it was given
 	// something; nil: the app does that after Read and before Flush.
 	Drain func(h *sim.Host)
+	// Window is how many bytes the machine takes now; nil: any. Read leaves the rest in
+	// the stream, and the app calls Resume after it has polled.
+	Window func() int
 
 	kind    uint8 // of the bytes being written
 	left    int   // how many of them are still to come
@@ -51,12 +54,29 @@ const maxReadBytes = 64 << 10
 
 // Read gives the machine what has arrived, and tells it the end.
 func (c *Conn) Read(h *sim.Host) {
-	for c.readPart(h, maxReadBytes) {
+	for c.readPart(h, c.room()) {
 		c.drain(h)
 	}
 	if c.Stream.EOF() {
 		c.Machine.Closed(int64(h.Now()))
 	}
+}
+
+// Resume reads what the Window has held back; true: the machine is to be polled again.
+func (c *Conn) Resume(h *sim.Host) bool {
+	if c.Window == nil || c.Stream.Unread() == 0 || c.Window() <= 0 {
+		return false
+	}
+	c.Read(h)
+	return true
+}
+
+// room is how much is read at once now.
+func (c *Conn) room() int {
+	if c.Window == nil {
+		return maxReadBytes
+	}
+	return min(c.Window(), maxReadBytes)
 }
 
 // readPart gives the machine up to so many bytes; false: none are there.

@@ -70,6 +70,9 @@ func (s *provider) Opened(h *sim.Host, stream *sim.Stream) {
 		c.speaker = s.w.plan.toOutside()
 	}
 	c.Conn = driver.Conn{Machine: c.speaker, Stream: stream, Marks: driver.MarkFunc(c.mark)}
+	if outside, ok := c.speaker.(interface{ Window() int }); ok {
+		c.Window = outside.Window
+	}
 	stream.User = c
 	s.conns = append(s.conns, c)
 	s.settle(h)
@@ -139,7 +142,9 @@ func (s *provider) attend(h *sim.Host, c *session) {
 			c.Close()
 		}
 	}
-	if !c.gone {
+	if c.Resume(h) {
+		s.attend(h, c)
+	} else if !c.gone {
 		c.Flush(h)
 		s.timer.Set(h, c.Machine.Deadline())
 	}

@@ -59,6 +59,9 @@ func (s *serverNode) Opened(h *sim.Host, stream *sim.Stream) {
 		c.end = forOutside(c.end)
 	}
 	c.Conn = driver.Conn{Machine: c.end, Stream: stream, Marks: driver.MarkFunc(c.mark)}
+	if end, ok := c.end.(interface{ Window() int }); ok && s.isOutside(stream) {
+		c.Window = end.Window
+	}
 	stream.User = c
 	s.conns = append(s.conns, c)
 	s.settle(h)
@@ -116,6 +119,10 @@ func (s *serverNode) settle(h *sim.Host) {
 		if c.gone {
 			s.conns = slices.Delete(s.conns, i, i+1)
 			i--
+			continue
+		}
+		if c.Resume(h) {
+			i-- // this one again
 			continue
 		}
 		c.Flush(h)

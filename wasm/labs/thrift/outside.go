@@ -19,6 +19,7 @@ var offered = services.All
 // watchOutside begins a connection with a program outside.
 func (k *serverNode) watchOutside(t *thread) {
 	t.Conn.Machine = &outsideConn{Server: t.machine, server: k, thread: t}
+	t.Window = t.machine.Window
 }
 
 // outsideConn is the machine of a connection with a program outside, which may speak in

@@ -117,6 +117,10 @@ func (k *serverNode) serve(h *sim.Host, t *thread) {
 			t.Close()
 		}
 	}
+	if t.Resume(h) {
+		k.serve(h, t)
+		return
+	}
 	// Where the ends agree, a message may still be on its way.
 	if unread := t.machine.Unread(); unread > 0 && !t.works && !t.puzzled && k.w.plan.serverTransport != k.w.plan.transport {
 		t.puzzled = true
