@@ -11,7 +11,7 @@ import (
 func behindBacklog() (*virtual, *talker) {
 	v := newVirtual(Config{Guests: true, Limits: Limits{MaxOutputBytes: 5000}})
 	slow, p := newTalker(v), newTalker(v)
-	slow.Do(v.now, &amqp.QueueDeclare{Queue: "q"}, &amqp.BasicConsume{Queue: "q"})
+	slow.Do(v.now, &amqp.QueueDeclare{Queue: "q"}, &amqp.BasicConsume{Queue: "q", ConsumerTag: "slow"})
 	slow.write()
 	p.publish(1000)
 	p.write()
@@ -59,5 +59,35 @@ func TestSilentGuestLosesItsBacklog(t *testing.T) {
 	v.broker.Tick(v.now + 2_000_000)
 	if n := v.broker.Queues("/")[0].Ready; n != 1000 {
 		t.Errorf("%d of 1000 messages are ready for others", n)
+	}
+}
+
+func TestGuestIsHeardAfterItsConsumerEnds(t *testing.T) {
+	for _, deleted := range []bool{true, false} {
+		v, slow := behindBacklog()
+		given := 1000 - v.broker.Queues("/")[0].Ready
+		other := newTalker(v)
+		if deleted {
+			other.Do(v.now, &amqp.QueueDelete{Queue: "q"}, &amqp.QueueDeclare{Queue: "q"})
+		} else {
+			other.Do(v.now, &amqp.QueuePurge{Queue: "q"})
+			slow.Do(v.now, &amqp.BasicCancel{ConsumerTag: "slow", NoWait: true})
+		}
+		other.write()
+		slow.publish(5)
+		slow.write()
+		if n := v.broker.Queues("/")[0].Ready; n != 5 {
+			t.Errorf("deleted: %v: %d of its 5 messages were taken", deleted, n)
+		}
+		slow.read()
+		e, ok := slow.Poll()
+		for ; ok && e.Kind != amqp.Cancelled; e, ok = slow.Poll() {
+			if e.Kind == amqp.Delivered {
+				given--
+			}
+		}
+		if given != 0 || ok != deleted {
+			t.Errorf("deleted: %v: basic.cancel came: %v, and %d messages had not", deleted, ok, given)
+		}
 	}
 }

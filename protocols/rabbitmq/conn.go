@@ -53,8 +53,8 @@ type delivery struct {
 	tag     string
 	number  uint64 // its delivery tag
 	again   bool
-	reply   bool // an answer by direct reply-to
-	msg     *message
+	reply   bool     // an answer by direct reply-to
+	msg     *message // nil: the consumer is cancelled
 }
 
 // written says that a delivery waits no more.

@@ -131,6 +131,9 @@ func (ch *channel) cancel(now int64, m *amqp.BasicCancel) {
 		if ch.conn.broker.config.Guests { // its queue may have gone meanwhile: no basic.cancel is to follow the answer
 			ch.cancelled = slices.DeleteFunc(ch.cancelled, func(other string) bool { return other == tag })
 		}
+		if waits && noWait && ch.conn.broker.config.Guests {
+			return nil // it awaits no answer, and so may not be reading
+		}
 		if waits || ch.conn.broker.config.Guests {
 			ch.conn.deliverAll()
 		}
@@ -242,6 +245,10 @@ func (c *conn) writeUnsent(all bool) {
 	n, wasFull := 0, c.unsent.len() >= maxUnsent
 	for ; n < c.unsent.len() && (all || !c.crowded()); n++ {
 		d := &c.unsent.all()[n]
+		if d.msg == nil {
+			c.say(d.channel.number, &amqp.BasicCancel{ConsumerTag: d.tag, NoWait: true})
+			continue
+		}
 		c.deliverer = amqp.BasicDeliver{ConsumerTag: d.tag, DeliveryTag: d.number, Redelivered: d.again, Exchange: d.msg.exchange, RoutingKey: d.msg.key()}
 		size, hasRoom := c.out.len(), !c.crowded()
 		if c.sayMessage(d.channel.number, &c.deliverer, &d.msg.Message); hasRoom {

@@ -123,10 +123,14 @@ func (ch *channel) note() {
 // report tells a client what it has not asked for.
 func (ch *channel) report() {
 	for _, tag := range ch.cancelled {
-		if ch.conn.broker.config.Guests {
-			ch.conn.deliverAll()
+		if c := ch.conn; c.broker.config.Guests {
+			// It waits behind the messages: written all at once, they would count as unread answers.
+			c.unsent.push(delivery{channel: ch, tag: tag})
+			c.writeUnsent(c.unsent.len() > maxUnsent+c.broker.config.Limits.MaxConsumers)
+			c.ready()
+		} else {
+			c.say(ch.number, &amqp.BasicCancel{ConsumerTag: tag, NoWait: true})
 		}
-		ch.conn.say(ch.number, &amqp.BasicCancel{ConsumerTag: tag, NoWait: true})
 	}
 	ch.cancelled = nil
 	if ch.asksAgain {
