@@ -172,6 +172,9 @@ func (m *queueGone) apply(b *Broker, now int64) {
 	}
 	if q.quorum != nil {
 		q.quorum.dropUndecided()
+		if b.config.Guests {
+			b.journal.live -= q.quorum.bytes
+		}
 	}
 	b.firstLed(q)
 	b.moved(now, q, true)

@@ -27,6 +27,7 @@ type quorum struct {
 	unread  bool               // it has begun with a log, of which it has yet to hear what is decided
 	arrives map[uint64]arrival // what is not decided yet, by its place in the log
 	bytes   int64              // of the log
+	applied int64              // bytes of the entries that were decided since the snapshot
 	dirty   bool               // among Broker.proposed
 	told    nodeSet            // the nodes that are apart, and have heard that it leads
 	ignored nodeSet            // the nodes whose commands it has dropped, as they did not run with this one
@@ -260,9 +261,10 @@ func (m *quorum) settle(now int64) {
 			from = min(from, e.Index)
 		case raft.Restore:
 			m.restore(now, e.Data)
-			whole, m.unread = true, false
+			whole, m.unread, m.applied = true, false, 0
 		case raft.Decided:
 			m.unread = false
+			m.applied += int64(len(e.Data))
 			m.decided(now, &e)
 		case raft.Changed:
 			if m.leads {

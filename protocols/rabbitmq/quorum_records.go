@@ -232,20 +232,22 @@ func (m *quorum) save(now int64, from uint64) {
 	b.journal.waiting = append(b.journal.waiting, confirmation{queue: m.queue, id: last, term: term})
 }
 
-// compact replaces a long log by what it has come to.
+// compact replaces a long or large log by what it has come to.
 func (m *quorum) compact(now int64) {
 	p, s := m.queue.process, &m.node.Saved
 	decided, held := int(m.node.Decided()-s.Index), p.count+p.taken.len()
 	if len(m.queue.mirrors) > 0 {
 		held += len(s.Log) - decided // what is still on its way between the members stays in the log
 	}
-	if len(s.Log) < 4096+4*held || decided == 0 {
+	before := int64(len(s.Snapshot))
+	isLarge := m.broker.config.Guests && before+m.applied > slackBytes+2*max(before, p.bytes)
+	if len(s.Log) < 4096+4*held && !isLarge || decided == 0 {
 		return
 	}
 	snapshot := m.snapshot(now)
 	m.node.Compact(snapshot)
 	m.broker.journal.live += int64(len(snapshot)) - m.bytes
-	m.bytes = int64(len(snapshot))
+	m.bytes, m.applied = int64(len(snapshot)), 0
 }
 
 // snapshot writes down what is decided. A leader's process is ahead of that, by changes that another

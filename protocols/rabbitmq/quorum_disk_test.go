@@ -1,0 +1,27 @@
+package rabbitmq
+
+import (
+	"strings"
+	"testing"
+
+	"grapevine/protocols/amqp"
+)
+
+// What has left a quorum queue, or has gone with it, leaves the disks too.
+func TestLargeMessagesLeaveTheLog(t *testing.T) {
+	for _, leave := range []amqp.Method{&amqp.QueuePurge{Queue: "q"}, &amqp.QueueDelete{Queue: "q"}} {
+		w := farApart(t, Config{Guests: true}, 1000)
+		c := w.client(0)
+		for range 150 {
+			c.ask(declareQuorum(false))
+			c.publish("q", strings.Repeat("x", 100_000))
+			w.run(100_000)
+			c.ask(leave)
+		}
+		for i, n := range w.nodes {
+			if size := n.broker.journal.written; size > 10_000_000 {
+				t.Errorf("%v: the journal of node %d has %d bytes", leave.ID(), i, size)
+			}
+		}
+	}
+}
