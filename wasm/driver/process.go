@@ -18,7 +18,7 @@ type Process[ID comparable] struct {
 	// it does not want to know.
 	Dialled func(now int64, conn ID)
 	// Window is how many bytes the machine takes of a connection now. When there is room
-	// again the app calls Resume. Such a machine bounds its own output. nil: it takes any,
+	// again the app calls Resume. The driver then sets no limit on the output. nil: it takes any,
 	// and the driver stops reading from a peer that leaves maxUnsentBytes unread.
 	Window func(conn ID) int
 	// MarksOf says what a connection's packets look like; nil: all are of kind 0.
