@@ -91,3 +91,13 @@ func TestGuestIsHeardAfterItsConsumerEnds(t *testing.T) {
 		}
 	}
 }
+
+func TestCancelComesBeforeItsTagIsUsedAgain(t *testing.T) {
+	v, slow := behindBacklog()
+	slow.Do(v.now, &amqp.QueueDelete{Queue: "q"}, &amqp.QueueDeclare{Queue: "q"}, &amqp.BasicConsume{Queue: "q", ConsumerTag: "slow"})
+	slow.write()
+	cancel, consumeOk := []byte{0, 60, 0, 30}, []byte{0, 60, 0, 21}
+	if _, after, _ := bytes.Cut(v.broker.Output(slow.conn), cancel); !bytes.Contains(after, consumeOk) {
+		t.Error("the new consumer is answered before the old one is cancelled")
+	}
+}

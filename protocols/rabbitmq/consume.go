@@ -98,6 +98,10 @@ func (ch *channel) consume(now int64, m *amqp.BasicConsume) *amqp.Error {
 			ch.consumers = map[string]*subscription{}
 		}
 		ch.consumers[tag] = &subscription{q, c, endsAtFailover}
+		isFormer := func(d delivery) bool { return d.channel == ch && d.tag == tag }
+		if ch.conn.broker.config.Guests && slices.ContainsFunc(ch.conn.unsent.all(), isFormer) {
+			ch.conn.deliverAll() // what waits for a former consumer with this tag
+		}
 		if !m.NoWait {
 			ch.conn.say(ch.number, &amqp.BasicConsumeOk{ConsumerTag: tag})
 		}
