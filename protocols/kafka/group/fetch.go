@@ -10,7 +10,7 @@ import (
 // OffsetFetch (key 9)
 //
 // Behaviour: tells how far groups have read, whoever asks; -1 where nothing is
-// committed. No list of topics means all that there is. A client that requires
+// committed. No list of topics means all committed ones. A client that requires
 // stable offsets (KIP-447) is told UNSTABLE_OFFSET_COMMIT where an open
 // transaction will write one or a commit is not replicated yet, and asks again.
 //
@@ -67,6 +67,9 @@ func (c *Coordinator) fetchGroup(id string, topics []kmsg.OffsetFetchRequestGrou
 		return answer
 	case topics == nil:
 		for _, at := range g.positions() {
+			if _, committed := g.offsets[at]; !committed {
+				continue
+			}
 			if last := len(topics) - 1; last >= 0 && topics[last].Topic == at.topic {
 				topics[last].Partitions = append(topics[last].Partitions, at.partition)
 			} else {

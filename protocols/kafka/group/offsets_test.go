@@ -404,3 +404,19 @@ func TestOffsetsAreDeletedBesideAConsumerOfKafkaGo(t *testing.T) {
 	expect(t, "its topic", topics[0].Partitions[0].ErrorCode, kerr.GroupSubscribedToTopic)
 	expect(t, "another topic", topics[1].Partitions[0].ErrorCode, nil)
 }
+
+func TestAllOffsetsAreThoseCommitted(t *testing.T) {
+	for _, stable := range []bool{false, true} {
+		w := newWorld(t, Config{})
+		all := fetchReq(stable, "t")
+		all.Groups[0].Topics = nil
+		ask[*kmsg.TxnOffsetCommitResponse](w, txnReq(5, 20))
+		if got := ask[*kmsg.OffsetFetchResponse](w, all).Groups[0].Topics; len(got) != 0 {
+			t.Errorf("stable %v, before the marker: %+v, expected nothing", stable, got)
+		}
+		w.marker(5, true)
+		if got := ask[*kmsg.OffsetFetchResponse](w, all).Groups[0].Topics; len(got) != 1 || got[0].Partitions[0].Offset != 20 {
+			t.Errorf("stable %v, after it: %+v, expected offset 20", stable, got)
+		}
+	}
+}
