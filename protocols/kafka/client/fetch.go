@@ -223,7 +223,6 @@ func (k *Consumer) refused(r *reader, s *source, p *kmsg.FetchResponseTopicParti
 	before := s.topic.leads(s.partition)
 	c.heard(s.topic, s.partition, p.CurrentLeader.LeaderID, p.CurrentLeader.LeaderEpoch)
 	if s.topic.leads(s.partition) != before {
-		s.follow()
 		return
 	}
 	if lostLeader(err) {

@@ -206,5 +206,11 @@ func (c *Client) heard(t *topic, partition, node, epoch int32) {
 	}
 	if p := &t.partitions[partition]; epoch > p.epoch {
 		*p = leader{node: node, epoch: epoch}
+		for _, u := range c.users { // also those that did not get the answer must validate their positions
+			if k, ok := u.(*Consumer); ok && k.source(t.name, partition) != nil {
+				k.source(t.name, partition).follow()
+				k.dirty = true
+			}
+		}
 	}
 }

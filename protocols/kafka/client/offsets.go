@@ -270,8 +270,9 @@ func (k *Consumer) validated(s *source, epoch int32, end int64, leaderEpoch int3
 		k.truncated(s, s.next)
 		k.outOfRange(s)
 	case end < s.fetchAt:
-		was := s.next
+		was, before := s.next, min(s.epoch, epoch)
 		s.goTo(min(s.next, end), -1)
+		s.fetchEpoch = before // the next leader may have still less
 		if was > end {
 			s.done, s.doneEpoch = min(s.done, end), -1
 			k.truncated(s, was)
