@@ -159,7 +159,10 @@ func (s *Stream) takeAck(g *Segment) bool {
 		return true // an old acknowledgement; its bytes may still be new
 	}
 	window := min(g.Window, maxWindowBytes)
-	same := window == s.window
+	if advance == 0 && window == 0 && s.stalled() {
+		s.window = 0 // whatever the segment's number: the peer may have only repetitions to send
+	}
+	same, shutOut := window == s.window, s.shutOut()
 	if ahead(g.SequenceNumber, s.wl1) > 0 || g.SequenceNumber == s.wl1 && ahead(ack, s.wl2) >= 0 {
 		s.window, s.wl1, s.wl2 = window, g.SequenceNumber, ack
 	}
@@ -175,6 +178,14 @@ func (s *Stream) takeAck(g *Segment) bool {
 		s.rtoAt = 0
 		if s.window > 0 {
 			s.calm()
+		}
+	case shutOut:
+		// The repetitions serve as probes: a peer that answers them is not given up.
+		s.tries = stallTries
+		if s.window > 0 {
+			s.calm()
+			s.rtoAt = 0
+			s.lost()
 		}
 	case same && len(g.Data) == 0 && !g.Flags.Has(FIN) && !s.recovering:
 		// Three equal acknowledgements say that something arrived, but not what

@@ -88,7 +88,11 @@ func (s *Stream) flush() {
 		s.sendAgain()
 		s.sendNew()
 		if s.ackNow || s.widened() {
-			s.send(s.nxt, ACK, nil, s.host.shared.marks.Ack)
+			seq := s.nxt
+			if s.shutOut() {
+				seq = s.una // the peer ignores what is numbered beyond its window
+			}
+			s.send(seq, ACK, nil, s.host.shared.marks.Ack)
 		}
 	} else if s.state == timeWait && s.ackNow {
 		s.send(s.nxt, ACK, nil, s.host.shared.marks.Ack)
@@ -103,6 +107,17 @@ func (s *Stream) flush() {
 		s.arm()
 	}
 }
+
+// shutOut reports whether bytes were sent beyond a window that has stayed shut for three
+// timeouts (RFC 9293 section 3.8.6). They get there when a repeated segment of the peer moves
+// una on, and its window is taken for old. Shorter stalls are left as they are: released
+// digests depend on that.
+func (s *Stream) shutOut() bool { return s.window == 0 && s.stalled() }
+
+// stalled reports whether bytes were repeated stallTries times without an acknowledgement.
+func (s *Stream) stalled() bool { return s.una != s.nxt && s.out.len() > 0 && s.tries >= stallTries }
+
+const stallTries = 3
 
 // sendNew sends what was never sent, as far as the window reaches.
 func (s *Stream) sendNew() {
