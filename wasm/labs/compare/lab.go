@@ -53,6 +53,16 @@ var Compare = lab.Lab{
 		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("settings") == "fast" && rabbitmq.MayCrowd(v.Int("messages")+len(script), v.Int("size"))
 		}},
+		// After a truncation, a consumer did not ask the next leader whether it has still less.
+		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool {
+			faults := 0
+			for i, a := range script {
+				if sim.IsFault(a.Do) && lab.Mentions("kafka-broker")(v, script[i:i+1]) {
+					faults++
+				}
+			}
+			return v.Choice("settings") == "fast" && faults > 1
+		}},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

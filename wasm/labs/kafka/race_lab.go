@@ -13,7 +13,7 @@ const raceDelay = sim.Millisecond
 
 // Disk is the lab queue/kafka-disk.
 var Disk = lab.Lab{
-	ID: "queue/kafka-disk", Version: 11, SameSince: 1,
+	ID: "queue/kafka-disk", Version: 12, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A rate counted the first batch, without its time.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("batch") > 1 }},
@@ -48,6 +48,10 @@ var Disk = lab.Lab{
 		{Version: 11, Touches: func(v lab.Values, script []lab.Action) bool {
 			link := lab.Physics(v)
 			return len(script) > 0 || link.Loss > 0 || beyond(link, 20*sim.Millisecond) > 0
+		}},
+		// After a truncation, a consumer did not ask the next leader whether it has still less.
+		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Int("consumers") > 0 && !v.Bool("sync") && lab.Mentions("crash broker")(v, script)
 		}},
 	},
 	Title: lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},

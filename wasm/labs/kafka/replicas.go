@@ -11,7 +11,7 @@ import (
 
 // Replicas is the lab queue/kafka-replicas.
 var Replicas = lab.Lab{
-	ID: "queue/kafka-replicas", Version: 12, SameSince: 1, Older: oneOwnReplica,
+	ID: "queue/kafka-replicas", Version: 13, SameSince: 1, Older: oneOwnReplica,
 	Corrections: []lab.Correction{
 		{Version: 3, Touches: correctedCluster},
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -46,6 +46,8 @@ var Replicas = lab.Lab{
 			return lostForGood(script, 0, "cut", "pause") && (len(script) > 1 || beyond(lab.Physics(v), nearBrokers) > 0)
 		}},
 		{Version: 12, Touches: butForPresets(overtaken)},
+		// After a truncation, a consumer did not ask the next leader whether it has still less.
+		{Version: 13, Touches: readsInstead},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{

@@ -9,7 +9,7 @@ import (
 
 // ZeroMQ is the lab queue/zeromq.
 var ZeroMQ = lab.Lab{
-	ID: "queue/zeromq", Version: 5, SameSince: 1,
+	ID: "queue/zeromq", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before a sender had found its receiver again.
 		{Version: 2, Touches: lab.Mentions("restart")},
@@ -26,6 +26,12 @@ var ZeroMQ = lab.Lab{
 		// A closed socket with IMMEDIATE lingered on when it had lost its peer.
 		{Version: 5, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Bool("immediate") && (len(script) > 0 || lab.EndedEarly(v, script))
+		}},
+		// With bytes going both ways, a stream to a receiver at its mark could time out.
+		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool {
+			link := lab.Physics(v)
+			disturbed := len(script) > 0 || link.Loss > 0 || link.Reorder > 0 || link.Jitter > 0 || lab.EndedEarly(v, script)
+			return disturbed && v.Int("hwm") < v.Int("messages") && v.Int("messages")*(v.Int("size")+30) > 64<<10
 		}},
 	},
 	Title: lab.Text{En: "ZeroMQ: queues without a broker", Zh: "ZeroMQ：没有代理的消息队列"},
