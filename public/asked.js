@@ -1,6 +1,7 @@
 // What the address of an embedded run asks for; the page's language, colours and
 // shape are set at once.
 
+import { runIn } from "./meant.js";
 import { isOn, query } from "./query.js";
 
 const root = document.documentElement;
@@ -32,7 +33,7 @@ export const locked = isOn("locked");
 root.toggleAttribute("data-locked", locked);
 
 /** The run, without "#". A whole address behind it will do. */
-export const link = location.hash.replace(/^[^]*#/, "");
+export const link = runIn(location.hash);
 
 /** The visitor asked for less motion. */
 export const still = matchMedia("(prefers-reduced-motion: reduce)").matches;

@@ -18,6 +18,13 @@ export function meantBy(href) {
   return address.href;
 }
 
+/**
+ * The run in a fragment, also behind a whole address. A "#" that no lab's name follows
+ * is part of the run, as in the binding key "drink.#".
+ * @param {string} hash
+ */
+export const runIn = (hash) => hash.replace(/^[^]*#(?=[\w-]+\/)|^[^]*#/, "");
+
 /** Loads this page anew if its address is not as it was meant, and says whether it does. */
 export function reloadAsMeant() {
   const meant = meantBy(location.href);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { meantBy } from "./meant.js";
+import { meantBy, runIn } from "./meant.js";
 
 const page = "https://example.org/embed.html";
 
@@ -20,5 +20,13 @@ test("an address is mended once and for all", () => {
   ]) {
     assert.equal(meantBy(page + given), page + want);
     assert.equal(meantBy(page + want), page + want);
+  }
+});
+
+test("a run may have a whole address before it, and a # within it", () => {
+  const bind = "queue/rabbitmq?do=2s+send+producer/0+bind+orders+terrace+drink.#";
+  for (const run of ["", "rumor", "!/rpc/grpc", "rpc/grpc?seed=7", "rpc/grpc?seed=7#_=_", bind, `${bind};3s+crash+broker/0`]) {
+    assert.equal(runIn(`#${run}`), run);
+    assert.equal(runIn(`#${page}?lang=zh#${run}`), run);
   }
 });
