@@ -12,6 +12,7 @@ import { questionsAsked } from "./comments.js";
 import { say } from "./draw/language.js";
 import { byId, write } from "./element.js";
 import { placeOf } from "./path.js";
+import { labIn } from "./program.js";
 import { query } from "./query.js";
 import { findPlatform } from "./scorm.js";
 import { rightChoices } from "./standing.js";
@@ -84,7 +85,7 @@ async function launch() {
   if (expected && !platform && !records) notify(query.has("fetch") ? "lost" : "alone");
   if (platform?.doubts(platform.saved)) notify("outdated");
 
-  const [lab] = run.split("?");
+  const lab = labIn(run) || run; // an empty name would fetch this page as the lesson
   const named = query.get("lesson");
   // Fetched as the frame does (given.js), or a lesson that was corrected would be marked by its old text.
   const response = await fetch(placeOf(named || lab.replace("/", "-"), root.lang), { cache: named ? "no-cache" : "default" });

@@ -172,3 +172,13 @@ func TestDragOverAChoice(t *testing.T) {
 		t.Errorf("the answer is %q", got)
 	}
 }
+
+// TestLaunchTakesChangedLinks: it finds the lesson of a link that a mail or a template has changed.
+func TestLaunchTakesChangedLinks(t *testing.T) {
+	t.Parallel()
+	site := browser.Serve(t)
+	for _, link := range []string{"rpc%2Fgrpc%3Fseed%3D7", "RPC/GRPC?seed=7"} {
+		tab := chromium(t).Open(site + "launch.html#" + link)
+		tab.Wait(`frames[0]?.location.hash.startsWith("#rpc/grpc?seed=7")`)
+	}
+}
