@@ -100,7 +100,7 @@ export function lanesPlan(scene, wanted, w, h, scale, abreast = 1) {
   });
   if (smallest < 30 * scale || Math.min(...widths) < 60 * scale) {
     const r = Math.max(3, Math.min(8 * scale, smallest / 2));
-    const names = abreast === 1 && smallest >= 22 * scale ? nameSides(scene) : { lx: null, ly: null };
+    const names = abreast === 1 && smallest >= 16 * scale ? nameSides(scene, smallest < 22 * scale) : { lx: null, ly: null };
     // Abreast, a name is wider than its lane's first column.
     return { x, y, r, spacing: smallest, ...names, captions: abreast > 1 ? captions : lowered(() => r), grid: null, cards: null };
   }
@@ -108,11 +108,15 @@ export function lanesPlan(scene, wanted, w, h, scale, abreast = 1) {
   return { x, y, r: 0, spacing: 1000, lx: null, ly: null, captions: lowered((node) => ch[node] / 2), grid: null, cards: { w: cw, h: ch, ways: [], zoom: 1, stageW: w, stageH: h, lines } };
 }
 
-/** Where the dots' names stand: below a single one, and to the left of those that stand above one another. @param {Scene} scene */
-function nameSides({ nodes, roles }) {
+/**
+ * Where the dots' names stand: below a single one, and to the left of those that stand above one another.
+ * @param {Scene} scene @param {boolean} low there is no room below: a single one has its name to the right
+ */
+function nameSides({ nodes, roles }, low) {
   const [lx, ly] = [new Float32Array(nodes), new Float32Array(nodes)];
   for (const { first, count } of roles) {
     if (count > 1) lx.fill(-1, first, first + count);
+    else if (low) lx[first] = 1;
     else ly[first] = 1;
   }
   return { lx, ly };

@@ -83,3 +83,13 @@ test("a lane's name stands just above its first node", () => {
     });
   }
 });
+
+test("below a laptop's chart the dots have names, all on the stage", () => {
+  const lanes = { ...scene, nodes: 16, roles: four };
+  for (const h of [250, 280, 310]) {
+    const plan = lanesOnScreen(lanes, four.map(() => ({ w: 150, whole: 110, h: 60 })), 604, h, 1);
+    const names = placeLabels(/** @type {any} */ ({ measureText: (/** @type {string} */ text) => ({ width: 7 * text.length }) }), lanes, plan, 13, 604);
+    assert.deepEqual(names.slice(12).map(({ text }) => text), ["producer/0", "broker/0", "consumer/0", "consumer/1"], `on a stage ${h} high`);
+    assert.ok(names.every(({ y }) => y + 6.5 <= h));
+  }
+});
