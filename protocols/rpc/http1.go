@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 
 	"grapevine/protocols/http1"
@@ -184,12 +185,20 @@ func newHTTP1Server(l TransportLimits) *http1Server {
 	return &http1Server{reader: httpReader{limits: l, request: true}}
 }
 
+// Window is how many bytes Receive takes now; more end the connection. Poll makes room.
+func (s *http1Server) Window() int {
+	if s.err != nil || s.closing { // they are thrown away
+		return math.MaxInt32
+	}
+	return s.reader.limits.MaxQueueBytes + s.reader.limits.MaxFrameBytes - s.reader.in.len()
+}
+
 func (s *http1Server) Receive(_ int64, b []byte) {
 	if s.err != nil || s.closing {
 		return
 	}
 	s.reader.settle()
-	if s.reader.in.len()+len(b) > s.reader.limits.MaxQueueBytes+s.reader.limits.MaxFrameBytes {
+	if len(b) > s.Window() {
 		s.refuse(refused(400, "more was sent ahead than maxQueueBytes"))
 		return
 	}

@@ -24,6 +24,7 @@ type callee struct {
 	lookup    rpc.Lookup
 	timer     driver.Timer
 	table     *rpc.Table
+	outside   outside
 }
 
 // running is one thread of the server, at work on one call.
@@ -75,11 +76,12 @@ func (c *callee) Start(h *sim.Host) {
 func (c *callee) Opened(h *sim.Host, s *sim.Stream) {
 	c.connected = append(c.connected, uint64(s.ID()))
 	c.pipes[uint64(s.ID())] = newPipe(rpc.NewServerTransport(c.w.plan.transport, rpc.TransportLimits{}), s, s.Peer(), s.PeerPort())
+	c.openOutside(s)
 }
 
 func (c *callee) Data(h *sim.Host, s *sim.Stream) {
 	p := c.pipes[uint64(s.ID())]
-	if p == nil {
+	if p == nil || c.attendOutside(h, s) {
 		return
 	}
 	p.Read(h)
@@ -92,6 +94,7 @@ func (c *callee) Data(h *sim.Host, s *sim.Stream) {
 func (c *callee) Writable(h *sim.Host, s *sim.Stream) {
 	if p := c.pipes[uint64(s.ID())]; p != nil {
 		p.Flush(h)
+		c.attendOutside(h, s)
 	}
 }
 
@@ -125,11 +128,12 @@ func (c *callee) receive(h *sim.Host, connection uint64, p *pipe) {
 func (c *callee) Wake(h *sim.Host, t sim.Timer) {
 	if t != driver.TimerMachine {
 		c.advance(h, int(t-timerThread))
-		return
+	} else {
+		c.timer.Clear(h)
+		c.machine.Tick(int64(h.Now()))
+		c.drain(h)
 	}
-	c.timer.Clear(h)
-	c.machine.Tick(int64(h.Now()))
-	c.drain(h)
+	c.settleOutside(h)
 }
 
 // drain does what the machine wants done: events, frames, timers.
@@ -146,6 +150,7 @@ func (c *callee) drain(h *sim.Host) {
 func (c *callee) send(h *sim.Host, to rpc.Peer, frame []byte) {
 	if p := c.pipes[to.Connection]; p != nil {
 		p.send(h, to.Slot, frame)
+		c.outside.answered(p)
 	}
 }
 

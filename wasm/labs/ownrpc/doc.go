@@ -5,7 +5,8 @@
 // semantics.go, transport.go, registry.go, io.go). What runs in it is one of
 // three worlds:
 //
-//	calls_*.go     the first four labs. The nodes: _caller, _callee; their common parameters: _params
+//	calls_*.go     the first four labs. The nodes: _caller, _callee; their common parameters: _params;
+//	               programs that come by the bridge: _outside
 //	registry_*.go  the nodes: _client, _server, and _node for the registry itself
 //	io_*.go        the nodes: _client, _server. A server's parts: _conn, _work (its threads' tasks),
 //	               _processor, _fifo. The parameters as read: _plan. What is counted: _tally,
