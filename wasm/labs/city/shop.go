@@ -83,7 +83,9 @@ func (s *shop) Data(h *sim.Host, stream *sim.Stream) {
 
 func (s *shop) Writable(h *sim.Host, stream *sim.Stream) {
 	if conn, ok := stream.User.(*callConn); ok {
-		conn.Flush(h)
+		if conn.Flush(h); !s.w.has(stream.Peer()) {
+			s.settle(h) // gRPC sends what has waited for room from within Poll
+		}
 	} else {
 		s.queueClient.Writable(h, stream)
 	}
