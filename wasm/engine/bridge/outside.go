@@ -34,7 +34,11 @@ func (*outside) Start(h *sim.Host) { h.After(sim.Forever, 0) }
 
 func (*outside) Data(_ *sim.Host, s *sim.Stream)     { connOf(s).drain() }
 func (*outside) Writable(_ *sim.Host, s *sim.Stream) { connOf(s).fill() }
-func (*outside) Closed(_ *sim.Host, s *sim.Stream)   { connOf(s).over(s.Err()) }
+
+func (*outside) Closed(_ *sim.Host, s *sim.Stream) {
+	connOf(s).over(s.Err())
+	s.User = nil // the stream may stay in TIME-WAIT, and would keep the connection's buffers
+}
 
 // Room of the outside's streams, in bytes. The lab's own nodes keep to their own limits.
 const (
@@ -52,6 +56,7 @@ func withOutside(l *lab.Lab, made *hosts, post post) *lab.Lab {
 		}
 		h := sim.NewHosts(len(w.Listeners), func(int) *outside { return &outside{post: post} })
 		h.Limits.SegmentBytes, h.Limits.SendBytes, h.Limits.ReceiveBytes = segmentBytes, streamBytes, streamBytes
+		h.Limits.Streams = 2 * maxConnections // fewer than a host has ports: those in TIME-WAIT give way
 		*made = h
 		roles := w.Net.Roles()
 		id := w.Net.AddRole(roleName, len(w.Listeners), h)
