@@ -45,6 +45,7 @@ type journal struct {
 	written int64 // bytes
 	live    int64 // about how many of them are still needed
 	slack   int64 // a file is not begun anew for less history than that
+	beside  int64 // the bytes that it began with, less those of the messages in memory
 	pending []byte
 	encoder amqp.Encoder
 	stored  entryStored // is used again and again
@@ -210,10 +211,14 @@ func (b *Broker) keep(now int64) {
 		j.last = false
 		b.tell(Event{Kind: Stopped, Node: b.self})
 	}
-	if b.disk == nil || b.failed != nil {
+	if b.disk == nil || b.failed != nil || j.at != 0 || b.unheard != nil {
 		return
 	}
-	if j.written > 2*j.live+j.slack && j.at == 0 && b.unheard == nil {
+	// live counts quorum queues' logs whole, with messages that have left: together they can fill the disk.
+	if b.config.Guests && j.written > 2*b.used+j.beside+4*j.slack {
+		b.eachQuorum(func(m *quorum) { m.shed(now) })
+		b.beginFile(now)
+	} else if j.written > 2*j.live+j.slack {
 		b.beginFile(now)
 	}
 }
@@ -288,4 +293,5 @@ func (b *Broker) beginFile(now int64) {
 	if err := j.flush(now); err != nil {
 		b.failed = err
 	}
+	j.beside = max(j.written-b.used, 0)
 }

@@ -241,7 +241,21 @@ func (m *quorum) compact(now int64) {
 	}
 	before := int64(len(s.Snapshot))
 	isLarge := m.broker.config.Guests && before+m.applied > slackBytes+2*max(before, p.bytes)
-	if len(s.Log) < 4096+4*held && !isLarge || decided == 0 {
+	if len(s.Log) >= 4096+4*held || isLarge {
+		m.cut(now)
+	}
+}
+
+// shed cuts a log of any size, unless most of it is messages that still wait.
+func (m *quorum) shed(now int64) {
+	if waiting := m.queue.process.bytes; int64(len(m.node.Snapshot))+m.applied > waiting+waiting/4 {
+		m.cut(now)
+	}
+}
+
+// cut replaces the decided entries of the log by a snapshot.
+func (m *quorum) cut(now int64) {
+	if m.node.Decided() == m.node.Index {
 		return
 	}
 	snapshot := m.snapshot(now)
