@@ -348,6 +348,9 @@ func (b *Broker) moved(now int64, q *queue, gone bool) {
 		for _, number := range sorted(c.channels) {
 			if ch := c.channels[number]; ch != nil && slices.Contains(ch.queues, q) {
 				ch.moved(now, q, gone)
+				if gone && b.config.Guests { // or a channel that lives long keeps every deleted queue, with its log
+					ch.queues = without(ch.queues, func(other *queue) bool { return other == q })
+				}
 				c.ready()
 			}
 		}

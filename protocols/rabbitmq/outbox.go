@@ -188,6 +188,20 @@ func (a *received) add(e *entry) {
 	}
 }
 
+// keptBytes is the size up to which strip leaves a message whole: a copy would save little.
+const keptBytes = 1 << 10
+
+// strip lets go of the content of an entry that has left the queue. The entry is remembered until
+// the next one comes from its node, which may be never.
+func (a *received) strip(e *entry) {
+	if e.msg.size() > keptBytes && a.of(e.origin) == e {
+		bare := *e
+		bare.msg = &message{exchange: e.msg.exchange, keys: slices.Clone(e.msg.keys)}
+		from, at, _ := a.find(e.origin)
+		from.all()[at] = &bare
+	}
+}
+
 // remove forgets that an entry has come.
 func (a *received) remove(e *entry) {
 	if e.origin.posted() {

@@ -110,7 +110,9 @@ func (p *process) tell(kind Kind, m *message, reason Reason, again bool) {
 
 func (p *process) say(to ref, n notice) (taken bool) {
 	p.notice = n
-	return p.host.notify(to, &p.notice)
+	taken = p.host.notify(to, &p.notice)
+	p.notice.msg = nil // or every idle queue keeps a message in memory
+	return taken
 }
 
 // do carries out a command.

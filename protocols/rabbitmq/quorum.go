@@ -426,6 +426,7 @@ func (m *quorum) moved(e *entry, was uint64, taken bool) {
 
 func (m *quorum) forgotten(p *process, e *entry) {
 	m.propose(&entryGone{m.queue.number, e.id}, nil)
+	p.received.strip(e)
 	m.broker.release(e)
 }
 

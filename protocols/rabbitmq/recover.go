@@ -116,6 +116,7 @@ func (b *Broker) replay(now int64, m amqp.Method, msg *amqp.Message) {
 
 func (b *Broker) replayGone(q *queue, id uint64) {
 	if e := q.process.takeOut(id); e != nil {
+		q.process.received.strip(e)
 		b.release(e)
 	}
 }

@@ -145,6 +145,7 @@ func (b *Broker) returned(*process, *entry, uint64) {}
 // forgotten counts an entry that is no more.
 func (b *Broker) forgotten(p *process, e *entry) {
 	b.mark(p, &p.marks.gone, e)
+	p.received.strip(e)
 	for node, f := range p.followers {
 		if f != nil && f.missing > 0 && e.id <= f.upTo {
 			if f.missing--; f.missing == 0 {

@@ -1,0 +1,48 @@
+package rabbitmq
+
+import (
+	"strings"
+	"testing"
+
+	"grapevine/protocols/amqp"
+)
+
+func TestChannelForgetsDeletedQueues(t *testing.T) {
+	v := newVirtual(Config{Guests: true})
+	c := newTalker(v)
+	for range 10 {
+		c.Do(v.now, &amqp.QueueDeclare{Queue: "q"}, &amqp.BasicConsume{Queue: "q"}, &amqp.QueueDelete{Queue: "q"})
+		c.write()
+	}
+	if n := len(v.broker.conns[c.conn].channels[1].queues); n != 0 {
+		t.Errorf("the channel keeps %d queues", n)
+	}
+}
+
+func TestReceivedKeepsNoBodies(t *testing.T) {
+	for _, declare := range []*amqp.QueueDeclare{declareQuorum(false), {Queue: "q"}} {
+		w := farApart(t, Config{Guests: true, Policy: Policy{Mirrors: 2}}, 1000)
+		w.client(0).ask(declare)
+		c := w.client(1)
+		c.publish("q", strings.Repeat("x", 100_000))
+		w.run(100_000)
+		c.ask(&amqp.QueuePurge{Queue: "q"})
+		w.run(1_000_000)
+		for i, n := range w.nodes {
+			if e := n.broker.vhosts["/"].queues["q"].process.received[1].all()[0]; len(e.msg.Body) > 0 {
+				t.Errorf("%v: node %d keeps the body of a message that has left", declare.Declared, i)
+			}
+		}
+	}
+}
+
+func TestQueueForgetsItsLastDelivery(t *testing.T) {
+	v := newVirtual(Config{})
+	c := newTalker(v)
+	c.Do(v.now, &amqp.QueueDeclare{Queue: "q"}, &amqp.BasicConsume{Queue: "q", NoAck: true})
+	c.publish(1)
+	c.write()
+	if v.broker.processes[0].notice.msg != nil {
+		t.Error("the empty queue keeps a message")
+	}
+}
