@@ -20,6 +20,13 @@ func (w *world) bridged([]string) {
 // new connection comes after four.
 const tickDelays = 5
 
+// tellDisk says why a broker cannot write, if it cannot. Programs hear nothing of it.
+func (s *server) tellDisk(err error) {
+	if w := s.w; err != nil {
+		w.tell.Advise(w.net.Name(w.broker(s.member)) + " cannot write to its disk (" + err.Error() + "), and publishers wait in vain for confirms: start the bridge again")
+	}
+}
+
 // tellApart says to whoever runs the bridge that a partition's end has not ended it.
 func (w *world) tellApart() {
 	if w.plan.cluster.Partitions == rabbitmq.Ignore {

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"grapevine/protocols/prototest"
+	"grapevine/protocols/rabbitmq"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -38,5 +40,23 @@ func TestTellsOfDividedCluster(t *testing.T) {
 		if _, told := bridgedFor(t, script, "partitions", partitions); strings.Contains(told, "stay divided") != (partitions == "ignore") {
 			t.Errorf("with partitions=%s is told: %q", partitions, told)
 		}
+	}
+}
+
+func TestTellsOfFullDisk(t *testing.T) {
+	w, told := build(1, plan{producers: 1, brokers: 1, consumers: 1, link: sim.Link{Delay: sim.Second}}), ""
+	w.tell, w.net.Finished = &lab.World{Tell: func(text string) { told += text }}, nil
+	w.net.Advance(sim.Millisecond, 1000)
+	disk := &prototest.Disk{}
+	b, _ := rabbitmq.New(0, rabbitmq.Config{}, disk)
+	disk.MaxBytes = 1
+	w.net.Do(w.broker(0), func(ctx *sim.Ctx) {
+		w.servers.Act(ctx, func(h *sim.Host, s *server) {
+			s.broker = b
+			s.Order(h, []string{orderImport, `{"queues":[{"name":"q","vhost":"/","durable":true}]}`})
+		})
+	})
+	if !strings.Contains(told, "broker/0 cannot write") || !strings.Contains(told, "is full") {
+		t.Errorf("is told: %q", told)
 	}
 }

@@ -30,6 +30,7 @@ func (s *server) Start(h *sim.Host) {
 	b, err := rabbitmq.New(int64(h.Now()), s.w.config(s.member), driver.Disk{Disk: s.w.disks.Member(s.member), Host: h})
 	if err != nil {
 		h.Note(noteBroken, 0)
+		s.tellDisk(err)
 		return
 	}
 	b.WaitForDisk(s.w.plan.diskFirst || s.w.outside)
@@ -102,6 +103,7 @@ func (s *server) settle(h *sim.Host) {
 	if promoted && s.w.plan.brokers > 1 { // only now is it known what it has thrown away for the outboxes' messages
 		s.w.findLosses(h, noteLostMirror)
 	}
+	s.tellDisk(s.broker.Err())
 	s.Arm(h)
 }
 
