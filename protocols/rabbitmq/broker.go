@@ -36,6 +36,7 @@ type Broker struct {
 	arriving  map[uint64]*arriving
 	sent      uint64 // letters that are to be confirmed
 	posted    uint64 // the number of the latest message in an outbox
+	alarms    int    // links whose nodes are short of memory
 	behind    int    // links that have too much to send
 	gathers   bool   // some link has something gathered
 
@@ -191,6 +192,9 @@ func (b *Broker) settle(now int64) {
 			b.tellClients()
 			if b.gathers {
 				b.sayGathered()
+			}
+			if b.config.Guests {
+				b.tellAlarm()
 			}
 			b.keep(now)
 			return

@@ -231,7 +231,7 @@ func (c *conn) isUnread() bool {
 
 // held says whether a connection is not read from.
 func (c *conn) held() bool {
-	return c.broker.now < c.broker.readyAt || c.isUnread() || c.waiting > 0 || c.publishes && (c.broker.used > c.broker.config.MemoryBytes || c.broker.behind > 0)
+	return c.broker.now < c.broker.readyAt || c.isUnread() || c.waiting > 0 || c.publishes && (c.broker.isAlarmed() || c.broker.behind > 0)
 }
 
 // sayMessage says a method that carries a message.
@@ -454,7 +454,7 @@ func (c *conn) ref() ref { return ref{node: c.broker.self, conn: c.id} }
 
 // block tells a publisher that it is not read from.
 func (c *conn) block() {
-	if c.blocked || c.broker.used <= c.broker.config.MemoryBytes || !c.publishes {
+	if c.blocked || !c.broker.isAlarmed() || !c.publishes {
 		return
 	}
 	c.blocked = true

@@ -63,7 +63,8 @@
 //	                     late.go (deliveries that find their channel full)
 //	the disk             store.go (when a message is safe), recover.go (reading the journal)
 //	between nodes        records.go (all that they say), hear.go (where it arrives), forward.go (commands
-//	                     and notices), unlinked.go (before a link stands), briefing.go (joining)
+//	                     and notices), unlinked.go (before a link stands), briefing.go (joining),
+//	                     alarm.go (memory is short)
 //	partitions           partition.go, apart.go
 //	quorum queues        quorum_process.go, quorum_records.go
 //	definitions in JSON  definitions.go, definitions_display.go, json.go, validate.go, import.go, export.go,

@@ -10,6 +10,10 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		b.heard(now, l, m)
 		return
 	}
+	if m, ok := m.(*alarm); ok {
+		l.hearAlarm(m.On)
+		return
+	}
 	if l.node < 0 || !l.greeted {
 		l.end(now)
 		return

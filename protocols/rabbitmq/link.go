@@ -30,6 +30,8 @@ type link struct {
 	joined    bool    // its node was taken in by it
 	apart     bool    // it leads to the other side of a partition: see apart.go
 	weighed   bool    // it has carried this side's figures for Autoheal
+	alarmed   bool    // its node is short of memory
+	warned    bool    // its node was told that this one is
 	with      nodeSet // with whom this node runs, as the other has heard
 	clients   uint32  // how many of this node's the other has heard of
 }
@@ -178,6 +180,7 @@ func (l *link) end(now int64) {
 	}
 	delete(b.links, l.id)
 	b.tell(Event{Kind: Hangup, Conn: l.id})
+	l.hearAlarm(false)
 	if l.out = (line[byte]{}); l.behind {
 		l.catchUp()
 	}

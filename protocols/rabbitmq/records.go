@@ -21,7 +21,7 @@ var recordTypes = numbered(
 	of[wireCommand]("queue.command"), of[wirePublish]("queue.publish"), of[wireNotice]("queue.notice"), of[wireAnswer]("queue.answer"),
 	of[wireDeliver]("queue.deliver"), of[wireConfirmed]("queue.confirmed"), recordType{"queue.post", posted},
 	of[hello]("node.hello"), of[join]("node.join"), of[teaching]("node.teaching"), of[taught]("node.taught"), of[side]("node.side"), of[giveUp]("node.give-up"),
-	of[clients]("node.clients"),
+	of[clients]("node.clients"), of[alarm]("node.alarm"),
 	of[propose]("change.propose"), of[apply]("change.apply"), of[applied]("change.applied"), of[agreed]("change.agreed"),
 	of[declined]("change.declined"),
 	of[follow]("mirror.follow"), of[keep]("mirror.keep"), of[held]("mirror.held"), of[whole]("mirror.whole"), of[quorumHere]("quorum.here"), of[quorumSaid]("quorum.said"),

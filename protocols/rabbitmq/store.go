@@ -175,7 +175,7 @@ func (b *Broker) release(e *entry) {
 func (b *Broker) free(bytes int64) {
 	was := b.used > b.config.MemoryBytes
 	b.used -= bytes
-	if was && b.used <= b.config.MemoryBytes {
+	if was && !b.isAlarmed() {
 		b.unblock()
 	}
 }

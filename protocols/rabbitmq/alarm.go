@@ -1,0 +1,37 @@
+package rabbitmq
+
+import "grapevine/protocols/amqp"
+
+// alarm says whether a node is short of memory. While one is, all nodes that run with it block their
+// publishers, as RabbitMQ's do: these may be the ones that fill its queues.
+type alarm struct{ On bool }
+
+func (*alarm) ID() amqp.ID                       { return ownClass | 68 }
+func (m *alarm) Arguments(see func(string, any)) { see("on", &m.On) }
+
+// isAlarmed says whether this node or another is short of memory.
+func (b *Broker) isAlarmed() bool { return b.used > b.config.MemoryBytes || b.alarms > 0 }
+
+// tellAlarm brings the other nodes up to date.
+func (b *Broker) tellAlarm() {
+	for node := range b.nodes {
+		on := b.used > b.config.MemoryBytes && b.running.has(node)
+		if l := b.nodes[node].link; l != nil && l.warned != on {
+			l.warned = on
+			l.say(&alarm{on})
+		}
+	}
+}
+
+// hearAlarm notes what the link's node has said. Its alarm also ends with the link.
+func (l *link) hearAlarm(on bool) {
+	if l.alarmed == on {
+		return
+	}
+	b := l.broker
+	if l.alarmed = on; on {
+		b.alarms++
+	} else if b.alarms--; !b.isAlarmed() {
+		b.unblock()
+	}
+}
