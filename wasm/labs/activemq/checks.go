@@ -79,7 +79,7 @@ func (w *world) whoMissed(lost []int) lab.Text {
 		return lab.Say("nobody ever finished %d of %d messages: %s", "%[2]d 条消息有 %[1]d 条始终没有处理完：%[3]s", lab.Count(n), lab.Count(sent), numbers)
 	}
 	if !slices.ContainsFunc(lost, func(number int) bool { return !w.became[number].bad }) {
-		return lab.Say("%d of %d messages could not be worked on, and are not in the dead letter queue: %s", "%[2]d 条消息有 %[1]d 条无法处理，也不在死信队列里：%[3]s", lab.Count(n), lab.Count(sent), numbers)
+		return lab.Say("%d of %d messages could not be worked on, and "+lab.Plural(n, "is", "are")+" not in the dead letter queue: %s", "%[2]d 条消息有 %[1]d 条无法处理，也不在死信队列里：%[3]s", lab.Count(n), lab.Count(sent), numbers)
 	}
 	var who []int
 	for i := range w.plan.subscribers {
@@ -90,7 +90,7 @@ func (w *world) whoMissed(lost []int) lab.Text {
 	if len(who) == 1 {
 		return lab.Say("subscriber/%d never finished %d of %d messages: %s", "%[3]d 条消息里，subscriber/%[1]d 有 %[2]d 条始终没有处理完：%[4]s", who[0], lab.Count(n), lab.Count(sent), numbers)
 	}
-	return lab.Say("%d of %d messages were not finished by every subscriber: %s", "%[2]d 条消息有 %[1]d 条不是每个订阅者都处理完了：%[3]s", lab.Count(n), lab.Count(sent), numbers)
+	return lab.Say("%d of %d messages "+lab.Plural(n, "was", "were")+" not finished by every subscriber: %s", "%[2]d 条消息有 %[1]d 条不是每个订阅者都处理完了：%[3]s", lab.Count(n), lab.Count(sent), numbers)
 }
 
 // given are the queue's messages that consumers have and have not acknowledged.
@@ -111,7 +111,7 @@ func (w *world) ended() lab.Text {
 	case len(w.All) == 0:
 		text = lab.Text{En: "no message was sent", Zh: "没有发出任何消息"}
 	case done < len(w.All):
-		text = lab.Say("%d of %d messages were worked on", "%[2]d 条消息处理了 %[1]d 条", lab.Count(done), lab.Count(len(w.All)))
+		text = lab.Say("%d of %d messages "+lab.Plural(done, "was", "were")+" worked on", "%[2]d 条消息处理了 %[1]d 条", lab.Count(done), lab.Count(len(w.All)))
 	case w.plan.subscribers > 0:
 		text = lab.Say(lab.Plural(done, "every subscriber got %d message", "every subscriber got all %d messages"),
 			"每个订阅者都收到全部 %d 条消息", lab.Count(done))

@@ -39,7 +39,7 @@ func (b *backupRole) checks(net *sim.Network) []lab.Check {
 				case b.erased.Counter == 0:
 					return lab.Text{En: "nothing was deleted", Zh: "没有删除过数据"}
 				case len(back) > 0:
-					return lab.Say("%d of %d nodes have the deleted value: %s", "%[2]d 个节点里有 %[1]d 个还有已删除的数据：%[3]s", lab.Count(len(back)), lab.Count(b.living), some(back))
+					return lab.Say("%d of %d nodes "+lab.Plural(len(back), "has", "have")+" the deleted value: %s", "%[2]d 个节点里有 %[1]d 个还有已删除的数据：%[3]s", lab.Count(len(back)), lab.Count(b.living), some(back))
 				case away != nil:
 					return lab.Say("no running node has the deleted value, but it is still on the disk of %s", "运行中的节点都没有已删除的数据，但它还在 %s 的磁盘上", some(away))
 				case b.returned > 0:

@@ -23,9 +23,9 @@ func everybodyHears(p *population) lab.Check {
 				return noneRuns
 			}
 			if p.everyone() {
-				return lab.Say("%d of %d have heard", "%[2]d 个节点中有 %[1]d 个听说了", lab.Count(p.knowing), lab.Count(p.living))
+				return lab.Say("%d of %d "+lab.Plural(int(p.knowing), "has", "have")+" heard", "%[2]d 个节点中有 %[1]d 个听说了", lab.Count(p.knowing), lab.Count(p.living))
 			}
-			return lab.Say("%d of %d have heard, but not %s", "%[2]d 个节点中有 %[1]d 个听说了，没听说的是 %[3]s", lab.Count(p.knowing), lab.Count(p.living), p.deaf())
+			return lab.Say("%d of %d "+lab.Plural(int(p.knowing), "has", "have")+" heard, but not %s", "%[2]d 个节点中有 %[1]d 个听说了，没听说的是 %[3]s", lab.Count(p.knowing), lab.Count(p.living), p.deaf())
 		}}
 }
 

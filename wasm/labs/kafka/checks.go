@@ -25,7 +25,7 @@ func (w *cluster) checkKept() lab.Check {
 			s := w.survey()
 			if s.lost == 0 {
 				if s.held != nil {
-					return lab.Say("%d of %d records that count as sent are there", "%[2]d 条算作已发出的记录中，%[1]d 条都在", lab.Count(s.there), lab.Count(w.history.Acked))
+					return lab.Say("%d of %d records that count as sent "+lab.Plural(s.there, "is", "are")+" there", "%[2]d 条算作已发出的记录中，%[1]d 条都在", lab.Count(s.there), lab.Count(w.history.Acked))
 				}
 				if s.replaced > 0 {
 					return lab.Say("%d acknowledged records are there; compaction replaced %d more by newer records with the same key", "%d 条已确认的记录都在，另有 %d 条让位给了同键的新记录", lab.Count(s.there), lab.Count(s.replaced))
@@ -33,15 +33,15 @@ func (w *cluster) checkKept() lab.Check {
 				if s.deleted > 0 {
 					return lab.Say("%d acknowledged records are there, %d were deleted as too old, as retention asks", "%d 条已确认的记录都在，另有 %d 条超过保留时间，按设置删除了", lab.Count(s.there), lab.Count(s.deleted))
 				}
-				return lab.Say("%d of %d acknowledged records are there", "%[2]d 条已确认的记录中，%[1]d 条都在", lab.Count(s.there), lab.Count(w.history.Acked))
+				return lab.Say("%d of %d acknowledged records "+lab.Plural(s.there, "is", "are")+" there", "%[2]d 条已确认的记录中，%[1]d 条都在", lab.Count(s.there), lab.Count(w.history.Acked))
 			}
 			if s.held != nil {
-				return lab.Say("%d of %d records that count as sent are in no leader's log, the first is #%d", "%[2]d 条算作已发出的记录中，有 %[1]d 条不在主副本的日志里，第一条是 #%[3]d", lab.Count(s.lost), lab.Count(w.history.Acked), s.firstLost)
+				return lab.Say("%d of %d records that count as sent "+lab.Plural(s.lost, "is", "are")+" in no leader's log, the first is #%d", "%[2]d 条算作已发出的记录中，有 %[1]d 条不在主副本的日志里，第一条是 #%[3]d", lab.Count(s.lost), lab.Count(w.history.Acked), s.firstLost)
 			}
 			if s.away == s.lost { // a broker that comes back may still have them
-				return lab.Say("%d of %d acknowledged records are out of reach, the first is #%d: their partitions have no leader", "%[2]d 条已确认的记录中，有 %[1]d 条读不到，第一条是 #%[3]d：它们的分区没有主副本", lab.Count(s.lost), lab.Count(w.history.Acked), s.firstLost)
+				return lab.Say("%d of %d acknowledged records "+lab.Plural(s.lost, "is", "are")+" out of reach, the first is #%d: their partitions have no leader", "%[2]d 条已确认的记录中，有 %[1]d 条读不到，第一条是 #%[3]d：它们的分区没有主副本", lab.Count(s.lost), lab.Count(w.history.Acked), s.firstLost)
 			}
-			return lab.Say("%d of %d acknowledged records are lost, the first is #%d", "%[2]d 条已确认的记录丢了 %[1]d 条，第一条是 #%[3]d", lab.Count(s.lost), lab.Count(w.history.Acked), s.firstLost)
+			return lab.Say("%d of %d acknowledged records "+lab.Plural(s.lost, "is", "are")+" lost, the first is #%d", "%[2]d 条已确认的记录丢了 %[1]d 条，第一条是 #%[3]d", lab.Count(s.lost), lab.Count(w.history.Acked), s.firstLost)
 		}}
 }
 
