@@ -73,9 +73,6 @@
 // A consumer keeps its offset in a topic that is deleted and made anew. If the new
 // log has grown past it by then, the records before it are skipped.
 //
-// If a leader is replaced while it validates a consumer's position, and still answers,
-// its successor is not asked. After an unclean election that, too, can skip records.
-//
 // The files:
 //
 //   - the Client: client.go, node.go (brokers), link.go (connections), versions.go,

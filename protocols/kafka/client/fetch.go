@@ -171,6 +171,10 @@ func (k *Consumer) fetched(r *reader, questions []question, resp *kmsg.FetchResp
 			s.high, s.stable, s.start = p.HighWatermark, p.LastStableOffset, p.LogStartOffset
 			kept := s.keep(p)
 			s.passed = !kept && s.fetchAt < s.readable(k)
+			if kept && s.fetchEpoch >= 0 && s.replaced(questions[at].epoch) {
+				s.become(validating) // follow had no epoch to ask about before these records
+				continue
+			}
 			came = came || kept
 		}
 	}

@@ -266,15 +266,16 @@ func (k *Consumer) validated(s *source, epoch int32, end int64, leaderEpoch int3
 	k.tries = 0
 	s.leaderEpoch = max(s.leaderEpoch, leaderEpoch)
 	switch {
+	case s.replaced(leaderEpoch): // its log no longer counts: the successor is asked
 	case end < 0 || epoch < 0: // it knows nothing of that epoch
 		k.truncated(s, s.next)
 		k.outOfRange(s)
 	case end < s.fetchAt:
 		was, before := s.next, min(s.epoch, epoch)
 		s.goTo(min(s.next, end), -1)
-		s.fetchEpoch = before // the next leader may have still less
+		s.epoch, s.fetchEpoch = before, before // the next leader may have still less
 		if was > end {
-			s.done, s.doneEpoch = min(s.done, end), -1
+			s.done, s.doneEpoch = min(s.done, end), min(s.doneEpoch, epoch)
 			k.truncated(s, was)
 		}
 	default:

@@ -179,6 +179,9 @@ func (s *source) follow() {
 	}
 }
 
+// replaced reports whether the leader of an epoch is known to have a successor.
+func (s *source) replaced(epoch int32) bool { return epoch < s.topic.leads(s.partition).epoch }
+
 // forgetOldTopic is for a topic that was deleted and made anew. Nothing is committed
 // in it, and its epochs begin at 0 again, so its leaders would all look stale. The
 // offset stays, and Reset applies if the new log does not have it.

@@ -14,6 +14,13 @@ type unclean struct {
 }
 
 func newUnclean(t *testing.T) *unclean {
+	u := newUnread(t)
+	u.until("all", func() bool { return len(u.values) == 100 })
+	return u
+}
+
+// newUnread is the consumer before its first request.
+func newUnread(t *testing.T) *unclean {
 	f := newFake(t, Config{})
 	f.fill(0, 0, 100)
 	u := &unclean{taker: newTaker(t, f, solo(ConsumerConfig{Reset: ResetEarliest}))}
@@ -23,7 +30,6 @@ func newUnclean(t *testing.T) *unclean {
 			Partitions: []kmsg.OffsetForLeaderEpochResponseTopicPartition{{LeaderEpoch: 1, EndOffset: u.kept}}}}
 		return resp
 	}
-	u.until("all", func() bool { return len(u.values) == 100 })
 	return u
 }
 
@@ -38,8 +44,8 @@ func (u *unclean) readsOn() {
 	u.t.Helper()
 	u.fill(0, 1000, 1100)
 	u.until("the last", func() bool { return slices.Contains(u.values, "1099") })
-	if len(u.values) != 200 {
-		u.t.Errorf("read %d of the new leader's 100 records; events: %s", len(u.values)-100, u.said())
+	if first := slices.Index(u.values, "1000"); first < 0 || len(u.values)-first != 100 {
+		u.t.Errorf("read %d records, but not the new leader's 100 once each; events: %s", len(u.values), u.said())
 	}
 }
 
@@ -56,4 +62,50 @@ func TestProducerHearsOfTheLeaderFirst(t *testing.T) {
 	u.elect(2, 2, 50)
 	u.c.heard(u.c.topic("t"), 0, 2, 2) // as the answer to a Produce of the same Client does
 	u.readsOn()
+}
+
+func TestTruncatedThrice(t *testing.T) {
+	u := newUnclean(t)
+	for i := range int32(2) {
+		u.elect(1+i, 2+i, int64(80-10*i))
+		u.run(u.now + 2_000_000)
+	}
+	u.elect(0, 4, 50)
+	u.readsOn()
+}
+
+// replaceWhileAnswering elects a leader with 50 records while the next answer of an API is on its way.
+func (u *unclean) replaceWhileAnswering(key int16) {
+	answer, answered := u.answers[key], false
+	u.delay = 10_000
+	u.answers[key] = func(a *asked) kmsg.Response {
+		answered = true
+		return answer(a)
+	}
+	u.until("the request", func() bool { return answered })
+	u.elect(2, 3, 50)
+	u.c.heard(u.c.topic("t"), 0, 2, 3)
+}
+
+func TestReplacedLeaderAnswersValidation(t *testing.T) {
+	u := newUnclean(t)
+	u.elect(1, 2, 100)
+	u.replaceWhileAnswering(23)
+	u.readsOn()
+}
+
+func TestReplacedLeaderAnswersFirstFetch(t *testing.T) {
+	u := newUnread(t)
+	u.replaceWhileAnswering(1)
+	u.readsOn()
+}
+
+// Whoever goes on from a committed offset can validate it only by its epoch.
+func TestTruncationLeavesAnEpochToCommit(t *testing.T) {
+	u := newUnclean(t)
+	u.elect(1, 2, 70)
+	u.run(u.now + 2_000_000)
+	if s := u.k.source("t", 0); s.done != 70 || s.doneEpoch != 1 {
+		t.Errorf("would commit offset %d with epoch %d, want 70 with 1", s.done, s.doneEpoch)
+	}
 }

@@ -63,6 +63,7 @@ var Compare = lab.Lab{
 			}
 			return v.Choice("settings") == "fast" && faults > 1
 		}},
+		{Version: 16, Touches: kafka.AnswersLate},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

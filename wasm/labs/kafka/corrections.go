@@ -251,6 +251,27 @@ func overtaken(v lab.Values, script []lab.Action) bool {
 	return v.Int("brokers") > 1 && (len(faults) > 1 || len(faults) == 1 && patient)
 }
 
+// AnswersLate is the Touches for runs with one broker, whose answer may have reached a consumer that knew
+// of a later epoch: the consumer trusted it. The epoch rises with a restart, or when a slow disk has the broker fenced.
+func AnswersLate(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	held := lab.Mentions("slow ")(v, script) || lab.Mentions("reorder ")(v, script) || lab.Longest(link)-link.Delay > nearBrokers
+	restarts := lab.Mentions("restart broker")(v, script) || lab.Mentions("restart kafka-broker")(v, script)
+	return restarts && held || lab.Mentions("slow disk")(v, script)
+}
+
+// replacedAnswers is AnswersLate for labs with several brokers, where any fault can replace a leader.
+// It spares the runs on a good network in which no more happens than one crash and a restart.
+func replacedAnswers(v lab.Values, script []lab.Action) bool {
+	if v.Int("brokers") == 1 {
+		return AnswersLate(v, script)
+	}
+	faults := slices.DeleteFunc(slices.Clone(script), func(a lab.Action) bool { return !sim.IsFault(a.Do) })
+	oneCrash := len(faults) == 1 && strings.HasPrefix(faults[0].Do, "crash ")
+	link := lab.Physics(v)
+	return link.Loss > 0 || lab.Longest(link) > nearBrokers || lab.Mentions("broker")(v, faults) && !oneCrash
+}
+
 // butForPresets asks touches about the script that queue/kafka-replicas plays, and spares three presets whose runs were right.
 func butForPresets(touches func(lab.Values, []lab.Action) bool) func(lab.Values, []lab.Action) bool {
 	return func(v lab.Values, script []lab.Action) bool {

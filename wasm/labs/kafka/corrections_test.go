@@ -31,3 +31,16 @@ func TestStaleCommitsGetANotice(t *testing.T) {
 		t.Error("older links get no notice")
 	}
 }
+
+// In this run a consumer's first records come from a leader that it knows to be replaced.
+func TestLateAnswersGetANotice(t *testing.T) {
+	run := lab.Run{Lab: &Kafka, Version: 10, Seed: 350,
+		Settings: lab.Settings("consumers", "4", "groups", "2", "jitter", "2ms", "loss", "5%", "delay", "100ms"),
+		Script: []lab.Action{
+			{At: 988_847, Do: "cut broker/2 to broker/1"}, {At: 2_485_844, Do: "send consumer/0 join"}, {At: 2_947_751, Do: "heal broker/2 to broker/1"},
+			{At: 4_061_299, Do: "reorder broker/2 30%"}, {At: 4_210_227, Do: "heal broker/2"}, {At: 7_981_557, Do: "lose broker/2 30%"},
+		}}
+	if run.Repeats() {
+		t.Error("older links get no notice")
+	}
+}

@@ -53,6 +53,9 @@ var Disk = lab.Lab{
 		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Int("consumers") > 0 && !v.Bool("sync") && lab.Mentions("crash broker")(v, script)
 		}},
+		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Int("consumers") > 0 && replacedAnswers(v, script)
+		}},
 	},
 	Title: lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},
 	Claim: lab.Text{

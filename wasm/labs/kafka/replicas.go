@@ -48,6 +48,7 @@ var Replicas = lab.Lab{
 		{Version: 12, Touches: butForPresets(overtaken)},
 		// After a truncation, a consumer did not ask the next leader whether it has still less.
 		{Version: 13, Touches: readsInstead},
+		{Version: 13, Touches: butForPresets(replacedAnswers)},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
