@@ -10,7 +10,7 @@ import (
 
 // ActiveMQ is the lab queue/activemq.
 var ActiveMQ = lab.Lab{
-	ID: "queue/activemq", Version: 9, SameSince: 1,
+	ID: "queue/activemq", Version: 10, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A consumer got nothing of what waited behind the broker's page of 200 messages.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("producers")*v.Int("messages") > 200 }},
@@ -63,6 +63,9 @@ var ActiveMQ = lab.Lab{
 			return mayFill(v, script) && v.Time("heartbeat") == 0 && (len(script) > 0 || lab.Physics(v).Loss > 0)
 		}},
 		{Version: 9, Touches: lab.MayLeaveManyGaps("producers", "messages")},
+		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
+			return messages.MayOverrun(v, script, v.Int("messages"), v.Int("size"))
+		}},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{

@@ -9,7 +9,7 @@ import (
 
 // Shop is the lab city/shop.
 var Shop = lab.Lab{
-	ID: "city/shop", Version: 8, SameSince: 1,
+	ID: "city/shop", Version: 9, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: misended}, {Version: 2, Touches: stranded}, {Version: 2, Touches: opensSoon},
 		// A client waited for ever for a CONNECTED that was lost.
@@ -28,6 +28,9 @@ var Shop = lab.Lab{
 		// A run ended before a call arrived that its customer had given up.
 		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool {
 			return lab.Mentions("slow")(v, script) || lab.Longest(lab.Physics(v)) > v.Time("timeout")
+		}},
+		{Version: 9, Touches: func(v lab.Values, script []lab.Action) bool {
+			return messages.MayOverrun(v, script, v.Int("customers")*v.Int("orders")*(1+v.Int("retries")), 0)
 		}},
 	},
 	Title: lab.Text{En: "A shop in the city", Zh: "城里的商店"},

@@ -64,6 +64,9 @@ var Compare = lab.Lab{
 			return v.Choice("settings") == "fast" && faults > 1
 		}},
 		{Version: 16, Touches: kafka.AnswersLate},
+		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool {
+			return messages.MayOverrun(v, script, v.Int("messages"), v.Int("size"))
+		}},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

@@ -113,6 +113,9 @@ var Exchanges = lab.Lab{
 		{Version: 15, Touches: ImportsLimits},
 		// A consumer's acknowledgements were not read, nor its silence noticed, while its backlog was sent.
 		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool { return crowdsConsumer(v, script, v.Bool("ack")) }},
+		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool {
+			return messages.MayOverrun(v, script, v.Int("messages"), v.Int("size"))
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

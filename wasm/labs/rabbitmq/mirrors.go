@@ -124,6 +124,9 @@ var Mirrors = lab.Lab{
 		{Version: 24, Touches: briefsAgain},
 		// A consumer's acknowledgements were not read, nor its silence noticed, while its backlog was sent.
 		{Version: 25, Touches: func(v lab.Values, script []lab.Action) bool { return crowdsConsumer(v, script, true) }},
+		{Version: 25, Touches: func(v lab.Values, script []lab.Action) bool {
+			return messages.MayOverrun(v, script, v.Int("messages"), v.Int("size"))
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

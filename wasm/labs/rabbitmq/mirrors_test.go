@@ -212,3 +212,12 @@ func TestMasterLeavesUnheard(t *testing.T) {
 		t.Error("a link of version 21 gets no notice")
 	}
 }
+
+// In this run a producer overruns the window of a broker that holds it up.
+func TestOverrunWindowGetsANotice(t *testing.T) {
+	settings := lab.Settings("promote", "when-synced", "producers", "10", "persistent", "false", "loss", "10%",
+		"every", "20ms", "messages", "60", "size", "20000", "prefetch", "1", "heartbeat", "0s")
+	if (lab.Run{Lab: &Mirrors, Version: 24, Settings: settings, Seed: 811}).Repeats() {
+		t.Error("older links get no notice")
+	}
+}
