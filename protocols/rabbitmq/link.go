@@ -99,11 +99,14 @@ func (l *link) sent(n int) {
 	l.out.drop(n)
 	l.told = l.out.len() > 0
 	if l.behind && l.out.len() < creditBytes/2 {
-		l.catchUp()
+		if l.catchUp(); l.broker.behind == 0 {
+			l.broker.settle(l.broker.now)
+		}
 	}
 }
 
-// catchUp lets publishers go on that this link has held up.
+// catchUp lets publishers go on that this link has held up. It does not settle: a link
+// may end in the middle of a change, whose records must not be written yet.
 func (l *link) catchUp() {
 	b := l.broker
 	l.behind = false
@@ -115,7 +118,6 @@ func (l *link) catchUp() {
 			c.ready()
 		}
 	}
-	b.settle(b.now)
 }
 
 func (l *link) said() {

@@ -127,6 +127,10 @@ var Mirrors = lab.Lab{
 		{Version: 25, Touches: func(v lab.Values, script []lab.Action) bool {
 			return messages.MayOverrun(v, script, v.Int("messages"), v.Int("size"))
 		}},
+		// When a link with a backlog ended, its broker read from publishers in the middle of that change.
+		{Version: 25, Touches: func(v lab.Values, script []lab.Action) bool {
+			return MayCrowd(v.Int("producers")*v.Int("messages")+len(script), v.Int("size"))
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
