@@ -12,6 +12,12 @@ func (m *alarm) Arguments(see func(string, any)) { see("on", &m.On) }
 // isAlarmed says whether this node or another is short of memory.
 func (b *Broker) isAlarmed() bool { return b.used > b.config.MemoryBytes || b.alarms > 0 }
 
+// waitsForMemory says whether an alarm holds the connection up. A guest that has only published
+// before the alarm is still read from, as at RabbitMQ: its acknowledgements may end the alarm.
+func (c *conn) waitsForMemory() bool {
+	return c.broker.isAlarmed() && (c.overfills || c.publishes && !c.broker.config.Guests)
+}
+
 // tellAlarm brings the other nodes up to date.
 func (b *Broker) tellAlarm() {
 	for node := range b.nodes {

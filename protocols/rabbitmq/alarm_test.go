@@ -20,8 +20,8 @@ func TestAlarmHoldsPublishersOfOtherNodes(t *testing.T) {
 		far.publish("last", "x")
 		w.run(100_000)
 		count := func(node int, name string) int { return w.nodes[node].broker.vhosts["/"].queues[name].process.count }
-		if n := count(0, "q"); n != 5 {
-			t.Errorf("%d messages were taken, and 5 fill the memory", n)
+		if n := count(0, "q"); n != 6 {
+			t.Errorf("%d messages were taken: 5 fill the memory, and the next one blocks its publisher", n)
 		}
 		if crashes {
 			w.crash(0)
@@ -30,6 +30,32 @@ func TestAlarmHoldsPublishersOfOtherNodes(t *testing.T) {
 		}
 		if w.run(10_000_000); count(1, "last") != 1 {
 			t.Errorf("crashes: %v: the publisher does not go on", crashes)
+		}
+	}
+}
+
+// A consumer may be the only one that can end the alarm. What it has published earlier does not count.
+func TestAlarmSparesFormerPublishers(t *testing.T) {
+	for node := range 2 {
+		w := farApart(t, Config{Guests: true, MemoryBytes: 5000}, 1000)
+		one, other := w.client(0), w.client(node)
+		one.ask(&amqp.QueueDeclare{Queue: "q"})
+		other.publish("nowhere", "hello")
+		for round := range 2 {
+			for range 8 {
+				one.publish("q", strings.Repeat("x", 1000))
+				w.run(100_000)
+			}
+			if !one.life.conns[one.conn].blocked {
+				t.Fatalf("node %d, round %d: the publisher is not blocked", node, round)
+			}
+			for i := range 8 {
+				w.run(100_000)
+				if _, ok := other.ask(&amqp.BasicGet{Queue: "q", NoAck: true}).(*amqp.BasicGetOk); !ok {
+					t.Fatalf("node %d, round %d: message %d does not come", node, round, i)
+				}
+			}
+			one, other = other, one
 		}
 	}
 }

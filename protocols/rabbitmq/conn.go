@@ -41,6 +41,7 @@ type conn struct {
 	noted     []*channel        // that have something to report
 	recent    *channel          // the last one that was spoken on
 	publishes bool              // it has published something
+	overfills bool              // it has done so during the present alarm
 	blocked   bool              // it was told that it is blocked
 	waiting   int               // channels that wait for an answer
 	deliverer amqp.BasicDeliver // these two are used again and again
@@ -231,7 +232,7 @@ func (c *conn) isUnread() bool {
 
 // held says whether a connection is not read from.
 func (c *conn) held() bool {
-	return c.broker.now < c.broker.readyAt || c.isUnread() || c.waiting > 0 || c.publishes && (c.broker.isAlarmed() || c.broker.behind > 0)
+	return c.broker.now < c.broker.readyAt || c.isUnread() || c.waiting > 0 || c.waitsForMemory() || c.publishes && c.broker.behind > 0
 }
 
 // sayMessage says a method that carries a message.
@@ -454,7 +455,7 @@ func (c *conn) ref() ref { return ref{node: c.broker.self, conn: c.id} }
 
 // block tells a publisher that it is not read from.
 func (c *conn) block() {
-	if c.blocked || !c.broker.isAlarmed() || !c.publishes {
+	if c.blocked || !c.waitsForMemory() {
 		return
 	}
 	c.blocked = true
@@ -467,7 +468,8 @@ func (c *conn) block() {
 // unblock lets publishers go on when there is memory again.
 func (b *Broker) unblock() {
 	for _, id := range sorted(b.conns) {
-		if c := b.conns[id]; c.blocked {
+		c := b.conns[id]
+		if c.overfills = false; c.blocked {
 			c.blocked = false
 			b.tell(Event{Kind: Unblocked, Conn: c.id})
 			if c.canBlocked && c.phase == open {
