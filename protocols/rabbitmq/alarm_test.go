@@ -20,8 +20,8 @@ func TestAlarmHoldsPublishersOfOtherNodes(t *testing.T) {
 		far.publish("last", "x")
 		w.run(100_000)
 		count := func(node int, name string) int { return w.nodes[node].broker.vhosts["/"].queues[name].process.count }
-		if n := count(0, "q"); n != 6 {
-			t.Errorf("%d messages were taken: 5 fill the memory, and the next one blocks its publisher", n)
+		if n := count(0, "q"); n != 5 {
+			t.Errorf("%d messages were taken, and 5 fill the memory", n)
 		}
 		if crashes {
 			w.crash(0)
@@ -56,6 +56,23 @@ func TestAlarmSparesFormerPublishers(t *testing.T) {
 				}
 			}
 			one, other = other, one
+		}
+	}
+}
+
+// Otherwise programs that connect for each message would fill the memory without end.
+func TestAlarmHoldsTheFirstMessage(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, MemoryBytes: 5000}, 1)
+	c := w.client(0)
+	c.ask(&amqp.QueueDeclare{Queue: "q"})
+	c.publish("q", strings.Repeat("x", 6000))
+	for _, body := range []string{"", "a", "b"} {
+		w.client(0).publish("q", body)
+	}
+	// c has raised the alarm, but has published nothing during it.
+	for _, want := range []uint32{1, 3} {
+		if m, _ := c.ask(&amqp.QueuePurge{Queue: "q"}).(*amqp.QueuePurgeOk); m == nil || m.Messages != want {
+			t.Fatalf("the purge says %+v, expected %d messages", m, want)
 		}
 	}
 }

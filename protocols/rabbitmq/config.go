@@ -50,7 +50,7 @@ type Config struct {
 	//   - A quorum queue does not expire while one of its messages waits for an acknowledgement.
 	//   - A quorum queue's log is cut by its bytes too, and leaves the disk when the queue is deleted.
 	//   - A node that is short of memory has the other nodes block their publishers too.
-	//   - A connection is blocked only if it publishes while memory is short.
+	//   - A connection is blocked only when it begins a message while memory is short.
 	//   - A declare that takes longer than its queue's x-expires is answered.
 	//   - A stream confirms nothing without a majority of its copies.
 	//   - A silent client is given up after three heartbeat intervals, not two.

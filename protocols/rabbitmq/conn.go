@@ -41,7 +41,7 @@ type conn struct {
 	noted     []*channel        // that have something to report
 	recent    *channel          // the last one that was spoken on
 	publishes bool              // it has published something
-	overfills bool              // it has done so during the present alarm
+	overfills bool              // it has begun a message during the present alarm
 	blocked   bool              // it was told that it is blocked
 	waiting   int               // channels that wait for an answer
 	deliverer amqp.BasicDeliver // these two are used again and again
@@ -286,7 +286,7 @@ func (c *conn) read(now int64) {
 }
 
 // frame takes one frame, and says whether something may follow from it: from the first
-// ones of a message nothing does.
+// ones of a message nothing does, unless memory is short.
 func (c *conn) frame(now int64, f amqp.Frame) bool {
 	switch f.Type {
 	case amqp.MethodFrame, amqp.HeaderFrame, amqp.BodyFrame:
@@ -306,7 +306,9 @@ func (c *conn) frame(now int64, f amqp.Frame) bool {
 	m, msg, err := ch.in.Next(f)
 	switch {
 	case m == nil && err == nil && c.phase == open && ch.life > 0:
-		return false
+		// Only a method that a message follows is incomplete. That message waits for the alarm's end.
+		c.overfills = f.Type == amqp.MethodFrame && c.broker.config.Guests && c.broker.isAlarmed()
+		return c.overfills
 	case err != nil:
 		c.fail(now, err)
 	case f.Channel == 0:

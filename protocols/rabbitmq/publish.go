@@ -24,7 +24,7 @@ type publication struct {
 }
 
 func (ch *channel) publish(now int64, m *amqp.BasicPublish, content *amqp.Message) *amqp.Error {
-	ch.conn.publishes, ch.conn.overfills = true, ch.conn.broker.isAlarmed()
+	ch.conn.publishes = true
 	v := ch.conn.vhost
 	x := v.exchanges[m.Exchange]
 	if x == nil {
@@ -76,7 +76,6 @@ func (ch *channel) pass(now int64, p publication) {
 	for _, q := range p.queues {
 		ch.send(now, q, &command{op: publish, msg: msg, seq: seq})
 	}
-	ch.conn.overfills = b.isAlarmed() // this message may have raised the alarm
 }
 
 // oldestPending is the number of the first of ch.pending.
