@@ -79,7 +79,7 @@ func New(now int64, config Config, disk Disk) (*Broker, error) {
 		b.vhosts[name] = newVhost(name)
 	}
 	if disk != nil {
-		b.disk, b.journal = disk, journal{disk: disk, slack: slackBytes}
+		b.disk, b.journal = disk, journal{disk: disk, slack: slackBytes, shares: config.Guests}
 		if err := b.recover(now); err != nil {
 			return nil, err
 		}

@@ -49,6 +49,7 @@ type Config struct {
 	//   - A quorum queue does not count the consumers that wait behind its single active one.
 	//   - A quorum queue does not expire while one of its messages waits for an acknowledgement.
 	//   - A quorum queue's log is cut by its bytes too, and leaves the disk when the queue is deleted.
+	//   - A large body is written to the disk once for all classic queues (not with GOOS=js).
 	//   - A node that is short of memory has the other nodes block their publishers too.
 	//   - A connection is blocked only when it begins a message while memory is short.
 	//   - A declare that takes longer than its queue's x-expires is answered.

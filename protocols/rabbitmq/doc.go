@@ -61,7 +61,8 @@
 //	                     expiry.go (x-expires during a declare)
 //	clients              handshake.go, message.go, transaction.go, reply.go (direct reply-to),
 //	                     late.go (deliveries that find their channel full)
-//	the disk             store.go (when a message is safe), recover.go (reading the journal)
+//	the disk             store.go (when a message is safe), recover.go (reading the journal),
+//	                     bodies.go (one body for many queues)
 //	between nodes        records.go (all that they say), hear.go (where it arrives), forward.go (commands
 //	                     and notices), unlinked.go (before a link stands), briefing.go (joining),
 //	                     alarm.go (memory is short)

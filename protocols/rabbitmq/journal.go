@@ -49,6 +49,8 @@ type journal struct {
 	pending []byte
 	encoder amqp.Encoder
 	stored  entryStored // is used again and again
+	shares  bool        // queues share large bodies
+	bodies  writtenBodies
 
 	waiting []confirmation // of what was written since the last sync began
 	syncing []confirmation
@@ -144,16 +146,22 @@ func stored(q *queue, e *entry) entryStored {
 }
 
 // store writes an entry down, and returns its record, which is valid until the next one.
+// It is nil if the record lacks the body.
 func (j *journal) store(q *queue, e *entry) (record []byte) {
+	j.live += e.msg.size() + recordBytes
+	if j.share(q, e) {
+		return nil
+	}
 	at := len(j.pending)
 	j.pending = j.append(j.pending, q, e)
-	j.live += e.msg.size() + recordBytes
 	return j.pending[at:]
 }
 
 // copy writes an entry down whose record came from the master.
-func (j *journal) copy(record []byte, e *entry) {
-	j.pending = append(j.pending, record...)
+func (j *journal) copy(record []byte, q *queue, e *entry) {
+	if !j.share(q, e) {
+		j.pending = append(j.pending, record...)
+	}
 	j.live += e.msg.size() + recordBytes
 }
 
@@ -186,6 +194,7 @@ func (j *journal) flush(now int64) error {
 		}
 		j.written += int64(len(j.pending))
 		j.pending = j.pending[:0]
+		j.bodies.trim()
 		if j.lazyAt == 0 {
 			j.lazyAt = now + lazyMicros
 		}
@@ -265,8 +274,8 @@ func (b *Broker) beginFile(now int64) {
 	}
 	j.number++
 	j.file = fmt.Sprintf("%s%08d", filePrefix, j.number)
-	j.pending = slices.Grow(j.pending[:0], int(max(j.live, 0))) // it is not counted while the disk is read
-	j.written, j.live = 0, 0
+	j.pending = slices.Grow(j.pending[:0], int(max(min(j.live, j.written), 0))) // live is not counted while the disk is read
+	j.written, j.live, j.bodies = 0, 0, writtenBodies{}
 	b.eachChange(func(c change) {
 		if c.durable(b) {
 			j.record(now, c)

@@ -119,7 +119,7 @@ func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Messa
 		if q := b.mirrored(m.Queue, l); q != nil {
 			e := b.restore(now, m, msg)
 			if e != nil && e.kept {
-				b.journal.copy(l.record, e)
+				b.journal.copy(l.record, q, e)
 			} else if e == nil && m.Origin.posted() {
 				e = q.process.find(m.Number) // a new master may have it to confirm
 			}

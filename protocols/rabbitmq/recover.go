@@ -50,6 +50,7 @@ func (b *Broker) recover(now int64) error {
 func (b *Broker) readFile(now int64, file string) (content []amqp.Method, messages []*amqp.Message, err error) {
 	reader := amqp.Reader{MaxFrame: 1 << 40}
 	assembler := amqp.Assembler{Other: records}
+	var bodies readBodies
 	buffer := make([]byte, 256<<10)
 	for offset := int64(0); ; {
 		n, at, err := b.journal.disk.ReadAt(now, file, buffer, offset)
@@ -73,6 +74,9 @@ func (b *Broker) readFile(now int64, file string) (content []amqp.Method, messag
 			m, msg, err := assembler.Next(f)
 			if err != nil {
 				return nil, nil, fmt.Errorf("rabbitmq: %s is damaged before byte %d: %w", file, offset, err)
+			}
+			if !bodies.resolve(f.Channel, msg) {
+				return nil, nil, fmt.Errorf("rabbitmq: %s lacks a body before byte %d", file, offset)
 			}
 			if m != nil {
 				content, messages = append(content, m), append(messages, msg)
