@@ -96,7 +96,8 @@ func New(now int64, config Config, disk Disk) (*Broker, error) {
 
 func (b *Broker) size() int { return len(b.nodes) }
 
-// Err is why nothing can be written to the disk any more; nil: it can.
+// Err is why nothing can be written to the disk any more; nil: it can. With Config.Guests the
+// broker keeps trying, and goes on when there is room for what is still needed beside the old journal.
 func (b *Broker) Err() error { return b.failed }
 
 // Poll returns the next event, until there is none.

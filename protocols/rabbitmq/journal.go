@@ -60,6 +60,8 @@ type journal struct {
 	old     []string
 	last    bool // the broker stops, and then nothing may be missing
 
+	triedWith int64 // bytes of messages when the disk failed, or last refused a new file
+
 	members, membersSynced nodeSet // who belongs to the cluster: by the latest record, and as of the latest sync
 }
 
@@ -214,7 +216,10 @@ func (j *journal) flush(now int64) error {
 func (b *Broker) keep(now int64) {
 	j := &b.journal
 	if b.disk != nil && b.failed == nil {
-		b.failed = j.flush(now)
+		b.failed, j.triedWith = j.flush(now), b.used
+	}
+	if b.failed != nil && b.config.Guests {
+		b.tryDisk(now)
 	}
 	if j.last && (j.at == 0 || b.failed != nil) {
 		j.last = false
@@ -229,6 +234,23 @@ func (b *Broker) keep(now int64) {
 		b.beginFile(now)
 	} else if j.written > 2*j.live+j.slack {
 		b.beginFile(now)
+	}
+}
+
+// tryDisk tries a disk that has failed again, every lazyMicros. What has gathered may never fit,
+// while a new file does once messages have left. Making one is dear, so a quarter must have.
+func (b *Broker) tryDisk(now int64) {
+	j := &b.journal
+	if j.at != 0 || now < j.lazyAt {
+		return
+	}
+	if b.failed = j.flush(now); b.failed != nil && b.used < j.triedWith-j.triedWith/4 && b.unheard == nil {
+		b.failed, j.triedWith = nil, b.used
+		b.eachQuorum(func(m *quorum) { m.shed(now) })
+		b.beginFile(now)
+	}
+	if b.failed != nil {
+		j.lazyAt = now + lazyMicros
 	}
 }
 

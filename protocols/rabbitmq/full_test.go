@@ -1,0 +1,37 @@
+package rabbitmq
+
+import (
+	"strings"
+	"testing"
+
+	"grapevine/protocols/amqp"
+)
+
+func TestFullDiskIsTriedAgain(t *testing.T) {
+	for _, grows := range []bool{false, true} {
+		w := newWorld(t, Config{Guests: true}, 1)
+		n, c := w.nodes[0], w.client(0)
+		c.ask(&amqp.QueueDeclare{Queue: "large", Durable: true})
+		c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+		c.ask(&amqp.ConfirmSelect{})
+		n.disk.MaxBytes = 10_000
+		w.client(0).publish("large", strings.Repeat("x", 20_000))
+		c.publish("q", "kept")
+		if w.run(3_000_000); n.broker.Err() == nil || len(c.hear()) > 0 {
+			t.Fatal("the disk is full, and the broker goes on")
+		}
+		if grows {
+			n.disk.MaxBytes = 0
+		} else {
+			w.client(0).ask(&amqp.QueuePurge{Queue: "large"})
+		}
+		if w.run(2_000_000); n.broker.Err() != nil || len(c.hear()) != 1 {
+			t.Fatalf("grows: %v: no confirm; Err is %v", grows, n.broker.Err())
+		}
+		w.crash(0)
+		w.start(0)
+		if _, ok := w.client(0).ask(&amqp.BasicGet{Queue: "q"}).(*amqp.BasicGetOk); !ok {
+			t.Errorf("grows: %v: the confirmed message is lost", grows)
+		}
+	}
+}
