@@ -117,7 +117,11 @@ func join(net *sim.Network, p plan) *world {
 	}
 	producers := w.net.AddRole(p.lane+"producer", p.producers, w.producers)
 	brokers := w.net.AddRole(p.lane+"broker", p.brokers, w.servers)
-	w.disks = w.net.AddDisks(brokers, messages.BrokerDisk())
+	// The memory alarm bounds the journal, but comes after a message has reached all its queues.
+	// Quorum queues write a copy each, and cannot be emptied without writing more.
+	disk := messages.BrokerDisk()
+	disk.CapacityBytes = 1 << 40
+	w.disks = w.net.AddDisks(brokers, disk)
 	consumers := w.net.AddRole(p.lane+"consumer", p.consumers, w.consumers)
 	for _, c := range [...]sim.RoleID{producers, brokers, consumers} {
 		w.net.Connect(c, brokers, p.link)
