@@ -91,9 +91,26 @@ func (c *Conn) maxInBytes() int {
 	return 1 << 20
 }
 
-// Window is how many bytes Receive takes now; more end the connection. A caller that keeps
-// to it slows down a peer that calls faster than it is answered. Poll makes room.
+// maxUnsentBytes is how much may wait for a peer before it is read no more. It is ample,
+// since some programs write all their calls before they read an answer.
+const maxUnsentBytes = 256 << 20
+
+// stalled says that the peer has to read before it is read again.
+func (c *Conn) stalled() bool {
+	unsent := len(c.out)
+	if programs, ok := c.Programs.(*dubbo.Conn); ok { // HTTP/2 has its own bounds
+		unsent += len(programs.Output())
+	}
+	return !c.ended && !c.told && unsent >= maxUnsentBytes
+}
+
+// Window is how many bytes Receive takes now; more may end the connection. A caller that keeps
+// to it slows down a peer that calls faster than it is answered, or than it reads. Poll and
+// Sent make room.
 func (c *Conn) Window() int {
+	if c.stalled() {
+		return 0
+	}
 	room := c.maxInBytes() - len(c.in)
 	if c.ended || room == 0 && c.needs { // waiting would make no room
 		return math.MaxInt32
@@ -326,6 +343,15 @@ func (c *Conn) Sent(n int) {
 		return
 	}
 	c.out = c.out[n:]
+}
+
+// Tick does what is due. A peer that is not read, or has closed its side, is not given
+// up as silent: its heartbeats cannot come.
+func (c *Conn) Tick(now int64) {
+	if programs, ok := c.Programs.(*dubbo.Conn); ok && programs.Deadline() != machine.Never && (c.last && !c.ended || c.stalled()) {
+		programs.Receive(now, nil)
+	}
+	c.Programs.Tick(now)
 }
 
 // Closed says that no more will come. What a person or a program of dubbo:// has sent is
