@@ -48,10 +48,11 @@ type Conn struct {
 	events []Event
 	polled int
 
-	last  uint64 // ID that this end gave
-	calls map[uint64]call
-	due   []due           // the calls' timeouts, in order; those of answered calls stay until they are first
-	asked map[uint64]bool // the peer's requests without an answer: may it have attachments?
+	last       uint64 // ID that this end gave
+	calls      map[uint64]call
+	due        []due               // the calls' timeouts, in order; those of answered calls stay until they are first
+	asked      map[uint64]requests // the peer's that have no answer
+	unanswered int                 // how many they are
 
 	pulse pulse
 }
@@ -61,6 +62,12 @@ type call struct {
 	method    string
 	begun, at int64 // when it was made, and when it is given up
 	end       int64 // of its bytes in all that was written
+}
+
+// requests are those with one ID. A program that replays a message has several.
+type requests struct {
+	count  int
+	attach bool // their answers may have attachments
 }
 
 type due struct {
@@ -74,7 +81,7 @@ func NewServer(config Config) *Conn { return newConn(config) }
 
 func newConn(config Config) *Conn {
 	config = config.WithDefaults()
-	return &Conn{config: config, calls: map[uint64]call{}, asked: map[uint64]bool{}, pulse: pulse{micros: config.HeartbeatMicros}}
+	return &Conn{config: config, calls: map[uint64]call{}, asked: map[uint64]requests{}, pulse: pulse{micros: config.HeartbeatMicros}}
 }
 
 // Why a connection ended.
@@ -141,11 +148,10 @@ func (c *Conn) Call(now int64, i Invocation, o Options) (id uint64, err error) {
 // Reply answers a call. One that was answered, or wants no answer, is left alone. A
 // result that is too long is refused with BadResponse, as in Dubbo.
 func (c *Conn) Reply(now int64, id uint64, r Result) {
-	attach, waits := c.asked[id]
-	if !waits || c.ended {
+	attach, waits := c.takeRequest(id)
+	if !waits {
 		return
 	}
-	delete(c.asked, id)
 	err := c.write(now, header{flags: inHessian, status: OK, id: id}, func(b []byte) []byte { return appendResult(b, &r, attach) })
 	if err != nil {
 		c.refuse(now, id, BadResponse, err.Error())
@@ -154,10 +160,24 @@ func (c *Conn) Reply(now int64, id uint64, r Result) {
 
 // Refuse answers a call that did not come as far as its method.
 func (c *Conn) Refuse(now int64, id uint64, s Status, text string) {
-	if _, waits := c.asked[id]; waits && !c.ended {
-		delete(c.asked, id)
+	if _, waits := c.takeRequest(id); waits {
 		c.refuse(now, id, s, text)
 	}
+}
+
+// takeRequest removes one request from those that wait for an answer.
+func (c *Conn) takeRequest(id uint64) (attach, waits bool) {
+	r, waits := c.asked[id]
+	if !waits {
+		return false, false
+	}
+	c.unanswered--
+	if r.count--; r.count == 0 {
+		delete(c.asked, id)
+	} else {
+		c.asked[id] = r
+	}
+	return r.attach, true
 }
 
 func (c *Conn) refuse(now int64, id uint64, s Status, text string) {
@@ -221,7 +241,7 @@ func (c *Conn) end(err error) {
 		return
 	}
 	c.ended = true
-	c.in, c.due, c.asked = nil, nil, nil
+	c.in, c.due, c.asked, c.unanswered = nil, nil, nil, 0
 	for _, id := range slices.Sorted(maps.Keys(c.calls)) {
 		c.tell(Event{Kind: Returned, ID: id, Status: ChannelInactive,
 			Text: "Channel is inactive. Directly return the unFinished request : " + c.calls[id].method})

@@ -35,7 +35,7 @@ func (c *Conn) Idle() bool {
 }
 
 // Unanswered is how many of the peer's calls wait for Reply or Refuse.
-func (c *Conn) Unanswered() int { return len(c.asked) }
+func (c *Conn) Unanswered() int { return c.unanswered }
 
 // message takes the message that b begins with, and returns how long it is; 0: it
 // is not all there.
@@ -111,7 +111,8 @@ func (c *Conn) called(now int64, h header, d *hessian.Decoder, size int) {
 		return
 	}
 	if !oneway {
-		c.asked[h.id] = takesAttachments(version)
+		c.asked[h.id] = requests{c.asked[h.id].count + 1, takesAttachments(version)}
+		c.unanswered++
 	}
 	c.tell(Event{Kind: Called, ID: h.id, Invocation: i, Oneway: oneway, Bytes: size})
 }

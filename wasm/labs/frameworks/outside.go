@@ -19,7 +19,7 @@ func forOutside(own serverEnd) serverEnd {
 	case *thriftServer:
 		return &thriftOutside{thriftServer: own}
 	case *dubboServer:
-		return &dubboOutside{Conn: plain.NewTelnet(own.Conn, dubbolab.Offer()), results: map[uint64]dubbo.Result{}}
+		return &dubboOutside{Conn: plain.NewTelnet(own.Conn, dubbolab.Offer()), calls: map[uint64]dubbo.Event{}}
 	}
 	return newGRPCServer(grpc.NewTolerantServer(grpc.Config{}))
 }
@@ -68,7 +68,8 @@ func (s *thriftOutside) answer(now int64, call uint64, order int64) {
 // dubboOutside answers as a provider of rpc/dubbo does, also by telnet.
 type dubboOutside struct {
 	*plain.Conn
-	results map[uint64]dubbo.Result // of the calls that are worked on; only looked up
+	calls map[uint64]dubbo.Event // that are worked on, with their results; only looked up
+	last  uint64                 // of their numbers: a program's own IDs may repeat
 }
 
 func (s *dubboOutside) poll(now int64) (serverEvent, bool) {
@@ -79,16 +80,21 @@ func (s *dubboOutside) poll(now int64) (serverEvent, bool) {
 		case dubbo.Called:
 			result, status, text := dubbolab.Serve(e.Invocation)
 			if status == dubbo.OK {
-				s.results[e.ID] = result
-				return serverEvent{kind: callCame, call: e.ID}, true
+				s.last++
+				s.calls[s.last] = dubbo.Event{ID: e.ID, Oneway: e.Oneway, Result: result}
+				return serverEvent{kind: callCame, call: s.last}, true
 			}
-			s.Refuse(now, e.ID, status, text)
+			if !e.Oneway {
+				s.Refuse(now, e.ID, status, text)
+			}
 		}
 	}
 	return serverEvent{}, false
 }
 
 func (s *dubboOutside) answer(now int64, call uint64, _ int64) {
-	s.Reply(now, call, s.results[call])
-	delete(s.results, call)
+	if e := s.calls[call]; !e.Oneway {
+		s.Reply(now, e.ID, e.Result)
+	}
+	delete(s.calls, call)
 }

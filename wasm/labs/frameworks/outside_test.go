@@ -5,6 +5,9 @@ package frameworks
 import (
 	"strings"
 	"testing"
+
+	"grapevine/protocols/dubbo"
+	"grapevine/protocols/dubbo/hessian"
 )
 
 // Read as a frame, SASL's first bytes announce 16 MiB: both ends would wait for ever.
@@ -20,5 +23,26 @@ func TestALoginBySASLIsEnded(t *testing.T) {
 		if e, ok := end.poll(0); ok {
 			t.Errorf("cut after %d bytes: %+v follows the end", cut, e)
 		}
+	}
+}
+
+// A program that replays one message, or always sends the ID 0, gets an answer to each call.
+func TestDubboCallsWithOneID(t *testing.T) {
+	end := forOutside(dubboFramework.server(&serverNode{}))
+	words := []string{"first", "second"}
+	var calls []uint64
+	for _, word := range words {
+		client := dubbo.NewClient(dubbo.Config{})
+		client.Call(0, dubbo.Invocation{Service: dubboService, Method: "$echo", Types: "Ljava/lang/Object;", Arguments: []hessian.Value{hessian.Text(word)}}, dubbo.Options{})
+		end.Receive(0, client.Output())
+		e, _ := end.poll(0)
+		calls = append(calls, e.call)
+	}
+	for i, word := range words {
+		end.answer(0, calls[i], 0)
+		if got := string(end.Output()); !strings.Contains(got, word) {
+			t.Errorf("the %s answer is %q", word, got)
+		}
+		end.Sent(len(end.Output()))
 	}
 }
