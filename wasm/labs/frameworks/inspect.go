@@ -24,7 +24,7 @@ func (w *world) inspect(node sim.NodeID) []lab.Fact {
 	case server != nil:
 		return []lab.Fact{{Label: lab.Text{En: "framework", Zh: "框架"}, Value: lab.Plain(server.framework.name)},
 			lab.NumberFact(lab.Text{En: "connections", Zh: "连接"}, len(server.conns)),
-			lab.NumberFact(lab.Text{En: "orders being worked on", Zh: "正在处理的订单"}, server.working())}
+			lab.NumberFact(lab.Text{En: "orders being worked on", Zh: "正在处理的订单"}, server.working)}
 	}
 	return nil
 }

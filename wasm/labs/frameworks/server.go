@@ -18,6 +18,8 @@ type serverNode struct {
 	framework *framework
 	conns     []*serverConn
 	jobs      []job // one that is over has no connection
+	taken     int   // no job before this one is over
+	working   int   // orders that are worked on
 	executed  []int // the last orders
 	listed    int   // all that have been among those
 	timer     driver.Timer
@@ -131,15 +133,16 @@ func (s *serverNode) settle(h *sim.Host) {
 }
 
 func (s *serverNode) begin(h *sim.Host, j job) {
-	i := 0
+	i := s.taken
 	for i < len(s.jobs) && s.jobs[i].conn != nil {
 		i++
 	}
 	if i == len(s.jobs) {
 		s.jobs = append(s.jobs, job{})
 	}
-	s.jobs[i] = j
-	h.Note(noteStarts, orders.Note(s.orderOf(j), s.working()))
+	s.jobs[i], s.taken = j, i+1
+	s.working++
+	h.Note(noteStarts, orders.Note(s.orderOf(j), s.working))
 	h.After(s.w.plan.work, timerJob+sim.Timer(i))
 }
 
@@ -158,24 +161,26 @@ func (s *serverNode) stop(h *sim.Host, c *serverConn, call uint64) {
 			s.lane.stopped++
 			n := s.orderOf(j)
 			s.jobs[i].stopped = true
-			h.Note(noteStops, orders.Note(n, s.working()))
+			s.working--
+			h.Note(noteStops, orders.Note(n, s.working))
 		}
 	}
 }
 
 func (s *serverNode) finish(h *sim.Host, i int) {
 	j := s.jobs[i]
-	s.jobs[i] = job{}
+	s.jobs[i], s.taken = job{}, min(s.taken, i)
 	if j.stopped {
 		return
 	}
+	s.working--
 	if n := s.orderOf(j); n >= 0 {
 		s.lane.book.Execute(n)
 		note := noteExecutes
 		if s.lane.book.All[n].Executed > 1 {
 			note = noteTwice
 		}
-		h.Note(note, orders.Note(n, s.working()))
+		h.Note(note, orders.Note(n, s.working))
 		if !slices.Contains(s.executed, n) {
 			s.executed = orders.Latest(s.executed, n, shownOrders)
 			s.listed++
@@ -187,14 +192,4 @@ func (s *serverNode) finish(h *sim.Host, i int) {
 		c.Flush(h)
 		c.kind = kindControl
 	}
-}
-
-// working is how many orders are worked on.
-func (s *serverNode) working() (n int) {
-	for _, j := range s.jobs {
-		if j.works() {
-			n++
-		}
-	}
-	return n
 }

@@ -60,7 +60,7 @@ func (w *world) state(node sim.NodeID) uint8 {
 		return orders.Waits
 	case client != nil && !client.open:
 		return orders.Apart
-	case server != nil && server.working() > 0:
+	case server != nil && server.working > 0:
 		return orders.Works
 	}
 	return orders.Idle

@@ -85,7 +85,7 @@ func (w *world) over() bool {
 		if w.net.Up(sim.NodeID(i)) && w.hasMore(l) || l.book.Awaited() {
 			return false
 		}
-		if s := w.servers.Member(i); s != nil && w.net.Up(w.server(i)) && s.working() > 0 {
+		if s := w.servers.Member(i); s != nil && w.net.Up(w.server(i)) && s.working > 0 {
 			return false
 		}
 	}
