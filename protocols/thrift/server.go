@@ -125,7 +125,9 @@ func (s *Server) Closed(int64) {
 	default:
 		s.end(nil)
 	}
-	s.out = pipe{}
+	// The readers and the writer point into the buffers, and would keep them.
+	s.out, s.carrier, s.value.body = pipe{}, nil, nil
+	s.speak(s.cover.protocol)
 }
 
 // Deadline is machine.Never: a server waits for its client.
