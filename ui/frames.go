@@ -18,10 +18,11 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		}
 		return m, []Effect{After{narrateMillis, Narrate{}}}
 	case api.Opened:
-		return opened(m, frame)
+		return opened(m, frame, false)
 	case Overtaken:
-		next, effects := opened(m, frame.Opened)
-		next.Asked, next.Drafts = m.Asked, m.Drafts // they describe the run that is still to come
+		// The address and these fields describe the run that is still to come.
+		next, effects := opened(m, frame.Opened, true)
+		next.Asked, next.Drafts, next.Push, next.Opening = m.Asked, m.Drafts, m.Push, true
 		return next, effects
 	case api.Status:
 		if m.Opening {
@@ -124,7 +125,7 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 }
 
 // opened takes in a new run: what belonged to the old one goes.
-func opened(m Model, frame api.Opened) (Model, []Effect) {
+func opened(m Model, frame api.Opened, overtaken bool) (Model, []Effect) {
 	var effects []Effect
 	m.Welcome = m.Welcome && m.Opened.Lab == ""
 	if frame.Lab != m.Opened.Lab {
@@ -164,9 +165,11 @@ func opened(m Model, frame api.Opened) (Model, []Effect) {
 	m.Watched, m.Until = window{}, 0 // the engine begins anew
 	m.Notices = append(slices.Clip(m.Notices), frame.Notices...)
 	m.Drafts = stillTyped(m)
-	if frame.Link != plainLink(m.Address) {
+	switch link, err := api.ParseLink(m.Address); {
+	case overtaken: // the entry in the history is another run's
+	case frame.Link != plainLink(m.Address):
 		effects = append(effects, m.setAddress(frame.Link, m.Push)...)
-	} else if link, err := api.ParseLink(m.Address); err == nil && link.String() != m.Address {
+	case err == nil && link.String() != m.Address:
 		// The same run, as a mail may spell it. The editor reads only our own spelling.
 		effects = append(effects, m.setAddress(link.String(), false)...)
 	}

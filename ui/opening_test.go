@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -58,5 +59,25 @@ func TestDefaultsEndWhatWasTyped(t *testing.T) {
 	m, _ = Update(m, Defaults{})
 	if _, effects := Update(m, later[0].(After).Msg); len(effects) > 0 {
 		t.Errorf("the pause after the last key gave %v, expected nothing", effects)
+	}
+}
+
+// TestOvertakenRunLeavesTheHistoryAlone: Back is pressed faster than runs open.
+func TestOvertakenRunLeavesTheHistoryAlone(t *testing.T) {
+	b := newBrowser(t)
+	b.send(LuckDrawn{2}, LuckDrawn{3})
+	passed := b.m.Opened
+	b.send(LuckDrawn{4})
+	b.mute = true
+	b.back()
+	b.back()
+	want := slices.Clone(b.history)
+	b.send(Overtaken{passed})
+	b.status(api.Status{})
+	if !slices.Equal(b.history, want) {
+		t.Errorf("the history is %v, expected %v", b.history, want)
+	}
+	if b.send(AddressChanged{passed.Link}); b.last().Run.Seed != 3 {
+		t.Errorf("Forward leads to seed %d, expected 3", b.last().Run.Seed)
 	}
 }
