@@ -4,6 +4,8 @@
 
 /** @typedef {import("./draw/frames.js").Text} Text */
 
+const stallMillis = 30_000; // without a byte, before a download is given up; as in offline.js
+
 const words = {
   file: {
     en: "Opened from a file, the browser does not let this page load its engine. Serve the folder (./build.sh serve) or open it from a web address.",
@@ -200,12 +202,23 @@ async function compile(url, onprogress) {
   // With compression the announced length is not that of what we read.
   const total = response.headers.get("content-encoding") ? 0 : Number(response.headers.get("content-length"));
   let loaded = 0;
+  let whole = false;
+  let /** @type {ReturnType<typeof setTimeout> | undefined} */ timer;
+  const expectMore = (/** @type {TransformStreamDefaultController} */ out) => {
+    clearTimeout(timer);
+    timer = setTimeout(() => whole || out.error(new Error("stalled")), stallMillis);
+  };
   const counted = /** @type {ReadableStream<Uint8Array>} */ (response.body).pipeThrough(
     new TransformStream({
+      start: expectMore,
       transform(chunk, out) {
+        expectMore(out);
         loaded += chunk.byteLength;
         onprogress(loaded, total);
         out.enqueue(chunk);
+      },
+      flush() {
+        whole = true;
       },
     }),
   );
@@ -214,6 +227,8 @@ async function compile(url, onprogress) {
     if (WebAssembly.compileStreaming) return await WebAssembly.compileStreaming(wrapped);
     return await WebAssembly.compile(await wrapped.arrayBuffer());
   } catch (e) {
-    throw new StartError("compile", e);
+    throw new StartError(whole || e instanceof WebAssembly.CompileError ? "compile" : "fetch", e);
+  } finally {
+    clearTimeout(timer);
   }
 }

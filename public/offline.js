@@ -9,6 +9,7 @@
 
 const scope = /** @type {any} */ (globalThis);
 const cacheName = "grapevine";
+const stallMillis = 30_000; // without a byte, before a download is given up; as in engine.js
 
 scope.addEventListener("install", () => scope.skipWaiting());
 scope.addEventListener("activate", (/** @type {any} */ event) => event.waitUntil(scope.clients.claim()));
@@ -35,11 +36,28 @@ const keptOf = (url) => caches.open(cacheName).then((cache) => cache.match(url))
 /** @param {string} url @param {Response} response */
 const put = async (url, response) => (await caches.open(cacheName)).put(url, response);
 
+/**
+ * Fetches a file, and ends the download if it stalls. This worker outlives a reload, and
+ * Chromium has every new request for the file wait for the download that is under way.
+ * @param {Request | string} request @param {RequestInit} [options]
+ */
+async function download(request, options) {
+  const stop = new AbortController();
+  const response = await fetch(request, { ...options, signal: stop.signal });
+  const reader = response.clone().body?.getReader();
+  const watch = () => {
+    const timer = setTimeout(() => stop.abort(), stallMillis);
+    reader?.read().finally(() => clearTimeout(timer)).then(({ done }) => done || watch(), () => {});
+  };
+  if (reader) watch();
+  return response;
+}
+
 /** @param {any} event */
 async function fromVersion(event) {
   const kept = await keptOf(event.request.url);
   if (kept) return kept;
-  const response = await fetch(event.request);
+  const response = await download(event.request);
   if (response.ok) event.waitUntil(put(event.request.url, response.clone()));
   return response;
 }
@@ -95,7 +113,7 @@ async function keep([page, ...loaded]) {
 /** Keeps a file if it is not kept yet, and says whether there is such a file. @param {Cache} cache @param {string} url */
 async function take(cache, url) {
   if (await cache.match(url)) return true;
-  const response = await fetch(url, { cache: folderOf(url) ? "force-cache" : "no-cache" });
+  const response = await download(url, { cache: folderOf(url) ? "force-cache" : "no-cache" });
   if (response.ok) await cache.put(url, response);
   return response.ok;
 }

@@ -5,13 +5,18 @@ import { runInNewContext } from "node:vm";
 
 const origin = "https://example.org";
 const broken = () => Promise.reject(new Error("the disk is full"));
+const working = async () => new Response("from the network");
+const turn = () => new Promise((resolve) => setImmediate(resolve));
 
-/** What the service worker answers for an address, with these caches and a network that works. @param {object} caches @param {string} path */
-async function answerTo(caches, path) {
+/**
+ * What the service worker answers for an address.
+ * @param {object} caches @param {string} path @param {(request: any, options: any) => Promise<Response>} fetch
+ */
+async function answerTo(caches, path, fetch = working) {
   const /** @type {Record<string, (event: object) => void>} */ listeners = {};
   const addEventListener = (/** @type {string} */ name, /** @type {(event: object) => void} */ listener) => (listeners[name] = listener);
-  const fetch = async () => new Response("from the network");
-  runInNewContext(readFileSync(new URL("offline.js", import.meta.url), "utf8"), { addEventListener, caches, fetch, URL, location: { origin } });
+  const scope = { addEventListener, caches, fetch, URL, AbortController, setTimeout, clearTimeout, location: { origin } };
+  runInNewContext(readFileSync(new URL("offline.js", import.meta.url), "utf8"), scope);
   const response = await new Promise((respondWith) =>
     listeners.fetch({ request: { method: "GET", url: origin + path }, respondWith, waitUntil: (/** @type {Promise<void>} */ work) => work.catch(() => {}) }),
   );
@@ -22,4 +27,16 @@ test("where the browser's store is broken or full, the network answers", async (
   for (const caches of [{ open: broken }, { open: async () => ({ match: broken, put: broken }) }]) {
     for (const path of ["/", "/v-0123456789ab/boot.js"]) assert.equal(await answerTo(caches, path), "from the network");
   }
+});
+
+test("a download that stalls is ended", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  let ended = false;
+  answerTo({ open: broken }, "/v-0123456789ab/page-own.wasm", async (_, options) => {
+    options?.signal.addEventListener("abort", () => (ended = true));
+    return new Response(new ReadableStream());
+  });
+  await turn();
+  t.mock.timers.tick(30_000);
+  assert.ok(ended);
 });
