@@ -10,6 +10,7 @@
 const scope = /** @type {any} */ (globalThis);
 const cacheName = "grapevine";
 const stallMillis = 30_000; // without a byte, before a download is given up; as in engine.js
+const silenceMillis = 5000; // without an answer, before a kept page or lesson is shown
 
 scope.addEventListener("install", () => scope.skipWaiting());
 scope.addEventListener("activate", (/** @type {any} */ event) => event.waitUntil(scope.clients.claim()));
@@ -29,6 +30,12 @@ scope.addEventListener("fetch", (/** @type {any} */ event) => {
 
 /** The version's folder that an address lies in, or that a page names; "" if there is none. @param {string} text */
 const folderOf = (text) => /\bv-[0-9a-f]{12}\//.exec(text)?.[0] ?? "";
+
+/** @param {Response} response */
+const isPage = (response) => response.headers.get("content-type")?.startsWith("text/html");
+
+/** A version's folder has no pages: one from there is a host's fallback or a proxy's. @param {string} url @param {Response} response */
+const isFile = (url, response) => response.ok && !(folderOf(url) && isPage(response));
 
 /** What is kept of an address. A store that is damaged, or on a full disk, has nothing. @param {string} url */
 const keptOf = (url) => caches.open(cacheName).then((cache) => cache.match(url)).catch(() => undefined);
@@ -58,13 +65,26 @@ async function fromVersion(event) {
   const kept = await keptOf(event.request.url);
   if (kept) return kept;
   const response = await download(event.request);
-  if (response.ok) event.waitUntil(put(event.request.url, response.clone()));
+  if (isFile(event.request.url, response)) event.waitUntil(put(event.request.url, response.clone()));
   return response;
 }
 
 /** @param {any} event */
 async function fromSite(event) {
   const [address] = event.request.url.split(/[?#]/); // language and theme make no other page
+  const answer = fromNetwork(event, address);
+  // A lesson that is asked for anew must be the latest: marks go by it.
+  const isLesson = address.endsWith(".md") && event.request.cache !== "no-cache";
+  if (!isLesson && !/(\/|\.html)$/.test(address)) return answer;
+  event.waitUntil(answer);
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => keptOf(address).then((kept) => kept && resolve(kept)), silenceMillis);
+    answer.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
+
+/** The network's answer; what is kept, if it fails. @param {any} event @param {string} address */
+async function fromNetwork(event, address) {
   try {
     const response = await fetch(event.request, { cache: "no-cache" });
     if (response.ok) event.waitUntil(putUnlessVersioned(address, response.clone()));
@@ -78,8 +98,7 @@ async function fromSite(event) {
 
 /** @param {string} address @param {Response} response */
 async function putUnlessVersioned(address, response) {
-  const isPage = response.headers.get("content-type")?.startsWith("text/html");
-  if (isPage && folderOf(await response.clone().text())) return; // it has yet to say that it runs
+  if (isPage(response) && folderOf(await response.clone().text())) return; // it has yet to say that it runs
   await put(address, response);
 }
 
@@ -114,6 +133,7 @@ async function keep([page, ...loaded]) {
 async function take(cache, url) {
   if (await cache.match(url)) return true;
   const response = await download(url, { cache: folderOf(url) ? "force-cache" : "no-cache" });
-  if (response.ok) await cache.put(url, response);
-  return response.ok;
+  if (!isFile(url, response)) return false;
+  await cache.put(url, response);
+  return true;
 }

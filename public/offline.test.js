@@ -40,3 +40,24 @@ test("a download that stalls is ended", async (t) => {
   t.mock.timers.tick(30_000);
   assert.ok(ended);
 });
+
+test("a page that comes in place of a program is not kept", async () => {
+  let kept = false;
+  const caches = { open: async () => ({ match() {}, put: () => (kept = true) }) };
+  await answerTo(caches, "/v-0123456789ab/page-own.wasm", async () => new Response("Log in", { headers: { "content-type": "text/html" } }));
+  await turn();
+  assert.ok(!kept);
+});
+
+test("on a silent network kept pages and lessons open, and all else waits", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const caches = { open: async () => ({ match: (/** @type {string} */ url) => (url.includes("new") ? undefined : new Response("kept")) }) };
+  const wanted = { "/?lang=zh": "kept", "/embed.html": "kept", "/lessons/en/rpc-call.md": "kept", "/new.html": "late", "/oembed?url=a": "late" };
+  for (const [path, text] of Object.entries(wanted)) {
+    const answer = answerTo(caches, path, () => new Promise((resolve) => setTimeout(() => resolve(new Response("late")), 10_000)));
+    t.mock.timers.tick(5000);
+    await turn();
+    t.mock.timers.tick(5000);
+    assert.equal(await answer, text, path);
+  }
+});
