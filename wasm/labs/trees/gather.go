@@ -21,8 +21,13 @@ type packet struct {
 func (g *group) newNode(now int64, id sim.NodeID, seed uint64) node {
 	c := g.config.views
 	c.Self, c.Seed = hyparview.ID(id), seed
-	c.FirstMicros = 1 + int64(seed%uint64(c.PeriodMicros))
+	c.FirstMicros = g.firstShuffle(seed)
 	return node{views: hyparview.New(now, c), tree: plumtree.New(g.config.tree)}
+}
+
+// firstShuffle is how long after its start a node with this seed shuffles.
+func (g *group) firstShuffle(seed uint64) int64 {
+	return 1 + int64(seed%uint64(g.config.views.PeriodMicros))
 }
 
 // gather has the nodes join one by one, each by a random earlier one, and then shuffle.
@@ -32,20 +37,28 @@ func (g *group) gather(seed uint64) {
 	period := g.config.views.PeriodMicros
 	now := -gatherPeriods * period
 	var packets []packet
+	seeds := make([]uint64, len(g.nodes))
 	for i := range g.nodes {
 		n := &g.nodes[i]
-		*n = g.newNode(now, sim.NodeID(i), luck.Uint64())
+		seeds[i] = luck.Uint64()
+		*n = g.newNode(now, sim.NodeID(i), seeds[i])
 		if i > 0 {
 			n.views.Join(hyparview.ID(luck.Intn(i)))
 			packets = g.relay(now, i, packets)
 		}
 	}
+	// Nobody is lost yet, so tries to reconnect do nothing, and there may be billions of them.
+	// The last one before an instant is enough to keep their beat.
+	lastTry := func(at int64) int64 { return at - (at+gatherPeriods*period)%max(g.config.views.ReconnectMicros, 1) }
 	for now < 0 {
 		now += period
 		for i := range g.nodes {
-			for v := g.nodes[i].views; v.Deadline() <= now; {
-				v.Tick(v.Deadline())
-				packets = g.relay(now, i, packets)
+			shuffles := now - period + g.firstShuffle(seeds[i])
+			for _, at := range [...]int64{lastTry(shuffles), shuffles, lastTry(now)} {
+				if v := g.nodes[i].views; v.Deadline() <= at {
+					v.Tick(at)
+					packets = g.relay(now, i, packets)
+				}
 			}
 		}
 	}
