@@ -81,6 +81,13 @@ func Plural(n int, one, many string) string {
 	return many
 }
 
+// Counted is a count with its English noun, as a value for Say: "1 message", "1,200 messages".
+// The Chinese is the number alone.
+func Counted(n int, noun string) Text {
+	digits := fmt.Sprint(Count(n))
+	return Text{digits + " " + noun + Plural(n, "", "s"), digits}
+}
+
 // IfOne is the text with other English words where the number that it tells is 1.
 //
 // Deprecated: choose the English words with Plural.

@@ -72,14 +72,14 @@ func (w *world) whoMissed(lost []int) lab.Text {
 	if w.plan.subscribers == 0 {
 		switch {
 		case !slices.ContainsFunc(lost, func(number int) bool { return !w.became[number].discarded }):
-			return lab.Say("the broker threw away %d of %d messages, which a consumer had refused: %s", "%[2]d 条消息有 %[1]d 条被消费者拒绝，代理就把它们丢掉了：%[3]s", lab.Count(n), lab.Count(sent), numbers)
+			return lab.Say("the broker threw away %d of %s, which a consumer had refused: %s", "%[2]s 条消息有 %[1]d 条被消费者拒绝，代理就把它们丢掉了：%[3]s", lab.Count(n), lab.Counted(sent, "message"), numbers)
 		case len(without(lost, w.given())) == 0:
 			return lab.Say("the broker gave %s to a consumer, and still waits for an answer", "代理把 %s 交给了消费者，至今没有等到确认", numbers)
 		}
-		return lab.Say("nobody ever finished %d of %d messages: %s", "%[2]d 条消息有 %[1]d 条始终没有处理完：%[3]s", lab.Count(n), lab.Count(sent), numbers)
+		return lab.Say("nobody ever finished %d of %s: %s", "%[2]s 条消息有 %[1]d 条始终没有处理完：%[3]s", lab.Count(n), lab.Counted(sent, "message"), numbers)
 	}
 	if !slices.ContainsFunc(lost, func(number int) bool { return !w.became[number].bad }) {
-		return lab.Say("%d of %d messages could not be worked on, and "+lab.Plural(n, "is", "are")+" not in the dead letter queue: %s", "%[2]d 条消息有 %[1]d 条无法处理，也不在死信队列里：%[3]s", lab.Count(n), lab.Count(sent), numbers)
+		return lab.Say("%d of %s could not be worked on, and "+lab.Plural(n, "is", "are")+" not in the dead letter queue: %s", "%[2]s 条消息有 %[1]d 条无法处理，也不在死信队列里：%[3]s", lab.Count(n), lab.Counted(sent, "message"), numbers)
 	}
 	var who []int
 	for i := range w.plan.subscribers {
@@ -88,9 +88,9 @@ func (w *world) whoMissed(lost []int) lab.Text {
 		}
 	}
 	if len(who) == 1 {
-		return lab.Say("subscriber/%d never finished %d of %d messages: %s", "%[3]d 条消息里，subscriber/%[1]d 有 %[2]d 条始终没有处理完：%[4]s", who[0], lab.Count(n), lab.Count(sent), numbers)
+		return lab.Say("subscriber/%d never finished %d of %s: %s", "%[3]s 条消息里，subscriber/%[1]d 有 %[2]d 条始终没有处理完：%[4]s", who[0], lab.Count(n), lab.Counted(sent, "message"), numbers)
 	}
-	return lab.Say("%d of %d messages "+lab.Plural(n, "was", "were")+" not finished by every subscriber: %s", "%[2]d 条消息有 %[1]d 条不是每个订阅者都处理完了：%[3]s", lab.Count(n), lab.Count(sent), numbers)
+	return lab.Say("%d of %s "+lab.Plural(n, "was", "were")+" not finished by every subscriber: %s", "%[2]s 条消息有 %[1]d 条不是每个订阅者都处理完了：%[3]s", lab.Count(n), lab.Counted(sent, "message"), numbers)
 }
 
 // given are the queue's messages that consumers have and have not acknowledged.
@@ -111,7 +111,7 @@ func (w *world) ended() lab.Text {
 	case len(w.All) == 0:
 		text = lab.Text{En: "no message was sent", Zh: "没有发出任何消息"}
 	case done < len(w.All):
-		text = lab.Say("%d of %d messages "+lab.Plural(done, "was", "were")+" worked on", "%[2]d 条消息处理了 %[1]d 条", lab.Count(done), lab.Count(len(w.All)))
+		text = lab.Say("%d of %s "+lab.Plural(done, "was", "were")+" worked on", "%[2]s 条消息处理了 %[1]d 条", lab.Count(done), lab.Counted(len(w.All), "message"))
 	case w.plan.subscribers > 0:
 		text = lab.Say(lab.Plural(done, "every subscriber got %d message", "every subscriber got all %d messages"),
 			"每个订阅者都收到全部 %d 条消息", lab.Count(done))
@@ -197,10 +197,10 @@ func (w *world) checkKnown() lab.Check {
 		Holds: func() bool { return len(unknown()) == 0 },
 		Detail: func() lab.Text {
 			if numbers := unknown(); len(numbers) > 0 {
-				return lab.Say("the broker refused %d of %d messages, and their producer cannot tell which: %s", "%[2]d 条消息有 %[1]d 条被代理拒绝，生产者却不知道是哪几条：%[3]s", lab.Count(len(numbers)), lab.Count(len(w.All)), lab.Numbers(numbers))
+				return lab.Say("the broker refused %d of %s, and their producer cannot tell which: %s", "%[2]s 条消息有 %[1]d 条被代理拒绝，生产者却不知道是哪几条：%[3]s", lab.Count(len(numbers)), lab.Counted(len(w.All), "message"), lab.Numbers(numbers))
 			}
 			if n := w.count(func(b *became) bool { return b.refused }); n > 0 {
-				return lab.Say("the broker refused %d of %d messages, and their producer knows which", "%[2]d 条消息有 %[1]d 条被代理拒绝，生产者知道是哪几条", lab.Count(n), lab.Count(len(w.All)))
+				return lab.Say("the broker refused %d of %s, and their producer knows which", "%[2]s 条消息有 %[1]d 条被代理拒绝，生产者知道是哪几条", lab.Count(n), lab.Counted(len(w.All), "message"))
 			}
 			return lab.Text{En: "the broker refused no message", Zh: "代理没有拒绝任何消息"}
 		}}

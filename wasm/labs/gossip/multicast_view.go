@@ -80,7 +80,7 @@ func (m *multicast) inspect(node int) []lab.Fact {
 	}
 	facts := []lab.Fact{
 		{Label: lab.Text{En: "heard", Zh: "已收到"},
-			Value: lab.Say("%d of %d messages", "%d 条，共 %d 条", m.messages-m.missed(node, m.messages), m.messages)},
+			Value: lab.Say("%d of %s", "%d 条，共 %s 条", m.messages-m.missed(node, m.messages), lab.Counted(m.messages, "message"))},
 		lab.NumberFact(lab.Text{En: "copies sent", Zh: "发出的份数"}, int(m.sent[node])),
 	}
 	if list := m.config.neighbours[node]; len(list) > 0 && len(list) <= 2*maxFanout {

@@ -25,7 +25,7 @@ func (w *cluster) checkKept() lab.Check {
 			s := w.survey()
 			if s.lost == 0 {
 				if s.held != nil {
-					return lab.Say("%d of %d records that count as sent "+lab.Plural(s.there, "is", "are")+" there", "%[2]d 条算作已发出的记录中，%[1]d 条都在", lab.Count(s.there), lab.Count(w.history.Acked))
+					return lab.Say("%d of %s that "+lab.Plural(w.history.Acked, "counts", "count")+" as sent "+lab.Plural(s.there, "is", "are")+" there", "%[2]s 条算作已发出的记录中，%[1]d 条都在", lab.Count(s.there), lab.Counted(w.history.Acked, "record"))
 				}
 				if s.replaced > 0 {
 					return lab.Say("%d acknowledged records are there; compaction replaced %d more by newer records with the same key", "%d 条已确认的记录都在，另有 %d 条让位给了同键的新记录", lab.Count(s.there), lab.Count(s.replaced))
@@ -36,7 +36,7 @@ func (w *cluster) checkKept() lab.Check {
 				return lab.Say("%d of %d acknowledged records "+lab.Plural(s.there, "is", "are")+" there", "%[2]d 条已确认的记录中，%[1]d 条都在", lab.Count(s.there), lab.Count(w.history.Acked))
 			}
 			if s.held != nil {
-				return lab.Say("%d of %d records that count as sent "+lab.Plural(s.lost, "is", "are")+" in no leader's log, the first is #%d", "%[2]d 条算作已发出的记录中，有 %[1]d 条不在主副本的日志里，第一条是 #%[3]d", lab.Count(s.lost), lab.Count(w.history.Acked), s.firstLost)
+				return lab.Say("%d of %s that "+lab.Plural(w.history.Acked, "counts", "count")+" as sent "+lab.Plural(s.lost, "is", "are")+" in no leader's log, the first is #%d", "%[2]s 条算作已发出的记录中，有 %[1]d 条不在主副本的日志里，第一条是 #%[3]d", lab.Count(s.lost), lab.Counted(w.history.Acked, "record"), s.firstLost)
 			}
 			if s.away == s.lost { // a broker that comes back may still have them
 				return lab.Say("%d of %d acknowledged records "+lab.Plural(s.lost, "is", "are")+" out of reach, the first is #%d: their partitions have no leader", "%[2]d 条已确认的记录中，有 %[1]d 条读不到，第一条是 #%[3]d：它们的分区没有主副本", lab.Count(s.lost), lab.Count(w.history.Acked), s.firstLost)
@@ -194,7 +194,7 @@ func (w *cluster) whenCutShort(c lab.Check) lab.Check {
 		for i := range w.plan.producers {
 			if s := w.producers.Member(i); s != nil && s.why != nil {
 				why := s.whyStopped()
-				stopped := lab.Say("%s has stopped after %d of %d records: ", "%[1]s 要发 %[3]d 条记录，发了 %[2]d 条就停了：", w.net.Name(w.producerID(i)), lab.Count(l.Made[i]-w.unplanned[i]), lab.Count(w.plan.records))
+				stopped := lab.Say("%s has stopped after %d of %s: ", "%[1]s 要发 %[3]s 条记录，发了 %[2]d 条就停了：", w.net.Name(w.producerID(i)), lab.Count(l.Made[i]-w.unplanned[i]), lab.Counted(w.plan.records, "record"))
 				return lab.Text{En: stopped.En + why.En, Zh: stopped.Zh + why.Zh}
 			}
 		}

@@ -146,11 +146,11 @@ func (w *world) notAsked(end sim.Time) lab.Text {
 	case w.net.Now() >= end && w.ends != nil:
 		return lab.Text{En: "not judged: the time was up while c/0 asked the nodes what they have", Zh: "无法判定：c/0 还在问各个节点有什么，时间就到了"}
 	case w.net.Now() >= end && w.plan.every*sim.Time(w.plan.clients)/2 >= w.plan.timeout: // no answer is as slow as a client's pause
-		return lab.Say("not judged: the time was up after %d of %d requests, while clients paused. Choose less time between them",
-			"无法判定：时间到了，客户端还在等待下一轮，%[2]d 个请求发了 %[1]d 个。请缩短请求间隔", len(w.ops), w.plan.ops)
+		return lab.Say("not judged: the time was up after %d of %s, while clients paused. Choose less time between them",
+			"无法判定：时间到了，客户端还在等待下一轮，%[2]s 个请求发了 %[1]d 个。请缩短请求间隔", len(w.ops), lab.Counted(w.plan.ops, "request"))
 	case w.net.Now() >= end:
-		return lab.Say("not judged: the time was up after %d of %d requests. Choose fewer, or more time between them",
-			"无法判定：时间到了，%[2]d 个请求只发了 %[1]d 个。请减少请求数，或加大请求间隔", lab.Count(len(w.ops)), lab.Count(w.plan.ops))
+		return lab.Say("not judged: the time was up after %d of %s. Choose fewer, or more time between them",
+			"无法判定：时间到了，%[2]s 个请求只发了 %[1]d 个。请减少请求数，或加大请求间隔", lab.Count(len(w.ops)), lab.Counted(w.plan.ops, "request"))
 	case w.clients.waited > 0:
 		return lab.Say("the nodes have yet to be asked: c/0 waits for a fault to end, for %v at most", "还没有问各个节点：c/0 在等故障结束，最多等 %v", patience)
 	}

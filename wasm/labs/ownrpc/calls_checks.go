@@ -13,16 +13,16 @@ func (w *calls) checkReturns() lab.Check {
 				return lab.Text{En: "no call has begun", Zh: "还没有发起过调用"}
 			}
 			if missing := w.which((*outcome).lacks); missing != "" {
-				said := lab.Say("%d of %d calls returned, but not %s", "%[2]d 次调用中有 %[1]d 次返回了结果，%[3]s 没有", lab.Count(w.tally.returned), lab.Count(w.tally.begun), missing)
+				said := lab.Say("%d of %s returned, but not %s", "%[2]s 次调用中有 %[1]d 次返回了结果，%[3]s 没有", lab.Count(w.tally.returned), lab.Counted(w.tally.begun, "call"), missing)
 				if w.tally.returned == 0 {
-					said = lab.Say("0 of %d calls returned; no result for %s", "%d 次调用都没有返回结果：%s", lab.Count(w.tally.begun), missing)
+					said = lab.Say("0 of %s returned; no result for %s", "%s 次调用都没有返回结果：%s", lab.Counted(w.tally.begun, "call"), missing)
 				}
 				if refused := w.which(func(o *outcome) bool { return o.lacks() && o.noRoom }); refused != "" {
 					return lab.Say("%s; refused by a full duplicate table: %s", "%s；因去重表已满而被拒绝过的：%s", said, refused)
 				}
 				return said
 			}
-			return lab.Say("%d of %d calls returned", "%[2]d 次调用中有 %[1]d 次返回了结果", lab.Count(w.tally.returned), lab.Count(w.tally.begun))
+			return lab.Say("%d of %s returned", "%[2]s 次调用中有 %[1]d 次返回了结果", lab.Count(w.tally.returned), lab.Counted(w.tally.begun, "call"))
 		},
 	}
 }

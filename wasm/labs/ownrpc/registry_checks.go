@@ -75,7 +75,7 @@ func (w *registryWorld) checkUsersStay() lab.Check {
 			if w.tally.movedOf == 0 {
 				return lab.Text{En: "nobody had to change", Zh: "没有人需要换"}
 			}
-			return lab.Say("%d of %d users changed servers when one of %d servers came or went", "%[3]d 台服务器中有一台上线或下线时，%[2]d 个用户中有 %[1]d 个换了服务器", cmp.Or(w.tally.movedBadly, w.tally.movedMost), w.plan.users, w.tally.movedOf)
+			return lab.Say("%d of %s changed servers when one of %d servers came or went", "%[3]d 台服务器中有一台上线或下线时，%[2]s 个用户中有 %[1]d 个换了服务器", cmp.Or(w.tally.movedBadly, w.tally.movedMost), lab.Counted(w.plan.users, "user"), w.tally.movedOf)
 		},
 	}
 }

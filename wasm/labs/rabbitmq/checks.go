@@ -46,19 +46,19 @@ func (w *world) checkKept() lab.Check {
 			case n == 0:
 				return w.ended()
 			case allDropped && unconfirmed:
-				return lab.Say("the broker had taken %s and then threw "+them+" away: %d of %d messages (#%d: %s)", "代理收下了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
-					list, lab.Count(n), lab.Count(len(w.All)), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
+				return lab.Say("the broker had taken %s and then threw "+them+" away: %d of %s (#%d: %s)", "代理收下了 %s，后来又把它们丢掉：%[3]s 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
+					list, lab.Count(n), lab.Counted(len(w.All), "message"), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
 			case allDropped && all(func(b *became) bool { return b.droppedFor == dropCodes[rabbitmq.TooMany] }):
-				return lab.Say("the broker had confirmed %s and then threw "+them+" away, as the queue was full: %d of %d messages", "代理确认了 %s，后来因为队列满了又把它们丢掉：%[3]d 条消息里有 %[2]d 条", list, lab.Count(n), lab.Count(len(w.All)))
+				return lab.Say("the broker had confirmed %s and then threw "+them+" away, as the queue was full: %d of %s", "代理确认了 %s，后来因为队列满了又把它们丢掉：%[3]s 条消息里有 %[2]d 条", list, lab.Count(n), lab.Counted(len(w.All), "message"))
 			case allDropped:
-				return lab.Say("the broker had confirmed %s and then threw "+them+" away: %d of %d messages (#%d: %s)", "代理确认了 %s，后来又把它们丢掉：%[3]d 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
-					list, lab.Count(n), lab.Count(len(w.All)), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
+				return lab.Say("the broker had confirmed %s and then threw "+them+" away: %d of %s (#%d: %s)", "代理确认了 %s，后来又把它们丢掉：%[3]s 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
+					list, lab.Count(n), lab.Counted(len(w.All), "message"), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
 			case !w.plan.confirms && all(func(b *became) bool { return b.left != 0 }):
-				return lab.Say("%d of %d messages "+were+" delivered without an acknowledgement and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条不等消费者确认就投递，结果丢了：%[3]s", lab.Count(n), lab.Count(len(w.All)), list)
+				return lab.Say("%d of %s "+were+" delivered without an acknowledgement and "+are+" gone: %s", "%[2]s 条消息有 %[1]d 条不等消费者确认就投递，结果丢了：%[3]s", lab.Count(n), lab.Counted(len(w.All), "message"), list)
 			case unconfirmed:
-				return lab.Say("%d of %d messages "+were+" published without a confirm and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条没等确认就发布，结果丢了：%[3]s", lab.Count(n), lab.Count(len(w.All)), list)
+				return lab.Say("%d of %s "+were+" published without a confirm and "+are+" gone: %s", "%[2]s 条消息有 %[1]d 条没等确认就发布，结果丢了：%[3]s", lab.Count(n), lab.Counted(len(w.All), "message"), list)
 			}
-			return lab.Say("%d of %d messages "+were+" confirmed and "+are+" gone: %s", "%[2]d 条消息有 %[1]d 条确认过却丢了：%[3]s", lab.Count(n), lab.Count(len(w.All)), list)
+			return lab.Say("%d of %s "+were+" confirmed and "+are+" gone: %s", "%[2]s 条消息有 %[1]d 条确认过却丢了：%[3]s", lab.Count(n), lab.Counted(len(w.All), "message"), list)
 		}}
 }
 
@@ -71,7 +71,7 @@ func (w *world) isPutAside(number int) bool {
 // ended says what became of the messages of a run that has lost none.
 func (w *world) ended() lab.Text {
 	done := w.count(workedOn)
-	text := lab.Say("%d of %d messages "+lab.Plural(done, "was", "were")+" worked on%s", "%[2]d 条消息处理了 %[1]d 条%[3]s", lab.Count(done), lab.Count(len(w.All)), w.fromEveryQueue(done))
+	text := lab.Say("%d of %s "+lab.Plural(done, "was", "were")+" worked on%s", "%[2]s 条消息处理了 %[1]d 条%[3]s", lab.Count(done), lab.Counted(len(w.All), "message"), w.fromEveryQueue(done))
 	failed := lab.Text{En: "refused", Zh: "被拒绝"}
 	for i := range w.plan.producers {
 		if lab.CrashedSince(w.net, w.first+sim.NodeID(i), 0) {

@@ -32,7 +32,7 @@ func (w *world) checks() []lab.Check {
 				case w.Acked == 0:
 					return lab.Text{En: "no socket took a message", Zh: "套接字没有收下任何消息"}
 				case w.Acked < len(w.All):
-					return lab.Say("sockets took %d of %d messages, and all of those were read", "%[2]d 条消息里，套接字收下了 %[1]d 条，这些都读到了", lab.Count(w.Acked), lab.Count(len(w.All)))
+					return lab.Say("sockets took %d of %s, and all of those were read", "%[2]s 条消息里，套接字收下了 %[1]d 条，这些都读到了", lab.Count(w.Acked), lab.Counted(len(w.All), "message"))
 				}
 				return lab.Say(lab.Plural(w.Acked, "%d message was read", "all %d messages were read"),
 					"%d 条消息全部读到", lab.Count(w.Acked))
