@@ -14,7 +14,7 @@ import (
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 16, SameSince: 5, // before that, the systems had unequal disks and packets
+	ID: "queue/compare", Version: 17, SameSince: 5, // before that, the systems had unequal disks and packets
 	Older: []lab.OldDefault{{Version: 14, Setting: rabbitmq.AnswerFirst}},
 	Corrections: []lab.Correction{
 		// ActiveMQ's clients waited for ever for a CONNECTED that was lost.
@@ -67,6 +67,7 @@ var Compare = lab.Lab{
 		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool {
 			return messages.MayOverrun(v, script, v.Int("messages"), v.Int("size"))
 		}},
+		{Version: 17, Touches: kafka.Overfills("messages")},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

@@ -272,6 +272,15 @@ func replacedAnswers(v lab.Values, script []lab.Action) bool {
 	return link.Loss > 0 || lab.Longest(link) > nearBrokers || lab.Mentions("broker")(v, faults) && !oneCrash
 }
 
+// Overfills is the Touches for runs in which a producer's buffer may have been full: further records
+// failed at once. The parameter count says how many records a producer sends.
+func Overfills(count string) func(lab.Values, []lab.Action) bool {
+	const overhead = 40 // of a record with its key, at most
+	return func(v lab.Values, script []lab.Action) bool {
+		return min(v.Int(count)+len(script), maxPending)*(v.Int("size")+overhead) > maxPendingBytes
+	}
+}
+
 // butForPresets asks touches about the script that queue/kafka-replicas plays, and spares three presets whose runs were right.
 func butForPresets(touches func(lab.Values, []lab.Action) bool) func(lab.Values, []lab.Action) bool {
 	return func(v lab.Values, script []lab.Action) bool {

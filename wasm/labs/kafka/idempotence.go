@@ -9,7 +9,7 @@ import (
 
 // Idempotence is the lab queue/idempotence.
 var Idempotence = lab.Lab{
-	ID: "queue/idempotence", Version: 7, SameSince: 1,
+	ID: "queue/idempotence", Version: 8, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -29,6 +29,7 @@ var Idempotence = lab.Lab{
 		{Version: 5, Touches: leavesAtOnce},
 		{Version: 6, Touches: Reordered},
 		{Version: 7, Touches: AnswersLate},
+		{Version: 8, Touches: Overfills("records")},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 
 	"grapevine/protocols/kafka/client"
 	"grapevine/protocols/kafka/wire"
@@ -41,6 +42,7 @@ func (s *producerNode) Start(h *sim.Host) {
 	s.client = client.New(to)
 	s.Process = s.w.clientProcess(h, s.client, s.settle)
 	config := s.w.plan.produce
+	config.BufferBytes = math.MaxInt32 // work waits for room by itself, where the client would refuse a record
 	if s.w.plan.txn > 0 {
 		config.TransactionalID = name
 	}

@@ -9,7 +9,7 @@ import (
 
 // PTP is the lab queue/ptp.
 var PTP = lab.Lab{
-	ID: "queue/ptp", Version: 9, SameSince: 1,
+	ID: "queue/ptp", Version: 10, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: longOrUncommitted}, {Version: 3, Touches: lateCommits}, {Version: 3, Touches: earlyJoins},
@@ -21,6 +21,7 @@ var PTP = lab.Lab{
 		{Version: 7, Touches: Recommitted},
 		{Version: 8, Touches: stalledByScript},
 		{Version: 9, Touches: AnswersLate},
+		{Version: 10, Touches: Overfills("records")},
 	},
 	Title: lab.Text{En: "Point to point: one taker for each message", Zh: "点对点（PTP）：每条消息只由一个消费者处理"},
 	Claim: lab.Text{
