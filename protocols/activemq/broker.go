@@ -29,7 +29,7 @@ type Broker struct {
 	used       int64 // bytes of messages
 	blocked    []*conn
 	parked     []*sending
-	sweep      int64 // when queues are searched for what is too old
+	sweep      int64 // when queues and backlogs are searched for what is too old
 	journal    journal
 	ready      int64 // when the disk has given all that was on it
 	dirtyConns []*conn
@@ -79,7 +79,7 @@ func (b *Broker) Deadline() int64 {
 	return next
 }
 
-// sweepMicros is how often queues are searched for messages that are too old;
+// sweepMicros is how often queues and subscribers' backlogs are searched for messages that are too old;
 // those whose turn comes are found without it.
 const sweepMicros = 30_000_000
 
@@ -105,6 +105,7 @@ func (b *Broker) Tick(now int64) {
 		for _, q := range b.inOrder {
 			b.sweepQueue(now, q)
 		}
+		b.sweepTopics(now)
 	}
 	b.journal.tick(now)
 	b.settle(now)

@@ -71,11 +71,14 @@ func (b *Broker) bury(now int64, e *entry, how step, cause string) (done int64) 
 	return done
 }
 
-// watch has a queue swept in time, if a message that begins to wait there can expire.
-func (b *Broker) watch(q *queue, e *entry) {
-	if e.expires > 0 {
-		q.expiring = true
-		b.sweep = min(b.sweep, b.now+sweepMicros)
+// watch has a sweep come in time, if an entry that waits can expire.
+func (b *Broker) watch(e *entry) {
+	if e.expires <= 0 {
+		return
+	}
+	b.sweep = min(b.sweep, b.now+sweepMicros)
+	if e.queue != nil {
+		e.queue.expiring = true
 	}
 }
 
@@ -89,22 +92,32 @@ func (b *Broker) sweepQueue(now int64, q *queue) {
 		b.markQueue(q) // there may be room on it afterwards for what a consumer wants
 	}
 	for _, list := range [...]*[]*entry{&q.again, &q.page, &q.rows[0], &q.rows[1]} {
-		b.sweepList(now, q, list)
-	}
-	if q.expiring {
-		b.sweep = min(b.sweep, now+sweepMicros)
+		b.sweepList(now, list)
 	}
 }
 
-// sweepList takes what has expired out of one of a queue's lists.
-func (b *Broker) sweepList(now int64, q *queue, list *[]*entry) {
+// sweepTopics looks for what has expired while it waited for a subscriber. Like ActiveMQ, it
+// passes over a durable one that is connected.
+func (b *Broker) sweepTopics(now int64) {
+	for _, s := range b.subs {
+		b.sweepList(now, &s.backlog)
+	}
+	for _, d := range b.durables {
+		if d.sub == nil {
+			b.sweepList(now, &d.backlog)
+		}
+	}
+}
+
+// sweepList takes what has expired out of a list of entries that wait.
+func (b *Broker) sweepList(now int64, list *[]*entry) {
 	kept := (*list)[:0]
 	for _, e := range *list {
 		if b.isExpired(now, e.message) {
 			b.bury(now, e, expire, causeExpired(e.message))
 			continue
 		}
-		q.expiring = q.expiring || e.expires > 0
+		b.watch(e)
 		kept = append(kept, e)
 	}
 	clear((*list)[len(kept):])

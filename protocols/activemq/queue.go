@@ -104,7 +104,7 @@ func (q *queue) add(b *Broker, e *entry) {
 		row = 0
 	}
 	q.rows[row] = append(q.rows[row], e)
-	b.watch(q, e)
+	b.watch(e)
 	b.tell(Event{Kind: Enqueued, Destination: q.is.String(), Message: e.id, Body: e.body})
 	b.markQueue(q)
 }

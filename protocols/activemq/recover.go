@@ -163,8 +163,7 @@ func (b *Broker) take(r *reading) {
 		j.live += m.size() + storedFrameBytes
 		for _, who := range m.left {
 			if d := byNumber[who]; d != nil {
-				b.hold(m)
-				d.backlog = append(d.backlog, &entry{message: m, home: d})
+				b.addToBacklog(&d.backlog, &entry{message: m, home: d})
 			} else if !m.to.topic {
 				q := b.queues[m.to]
 				if q == nil {

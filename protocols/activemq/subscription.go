@@ -198,6 +198,9 @@ func (b *Broker) unsubscribe(s *subscription) {
 	b.giveBack(s, taken)
 	if s.home != nil {
 		s.home.sub = nil
+		for _, e := range s.home.backlog {
+			b.watch(e)
+		}
 	}
 	for _, e := range s.backlog {
 		e.move(expire)
@@ -221,10 +224,11 @@ func (b *Broker) giveBack(s *subscription, all []*entry) {
 		case e.queue != nil && b.queues[e.queue.is] == e.queue:
 			e.queue.given--
 			e.queue.again = append(e.queue.again, e)
-			b.watch(e.queue, e)
+			b.watch(e)
 			b.markQueue(e.queue)
 		case e.home != nil && !e.home.removed:
 			first = append(first, e)
+			b.watch(e)
 		default:
 			e.move(expire)
 			b.release(e.message)
@@ -282,7 +286,7 @@ func (b *Broker) browse(now int64, s *subscription) {
 			continue
 		}
 		for i := range q.rows {
-			b.sweepList(now, q, &q.rows[i])
+			b.sweepList(now, &q.rows[i])
 		}
 		for _, e := range q.all() {
 			if s.matches(e.selectable()) {

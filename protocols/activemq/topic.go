@@ -33,8 +33,7 @@ func (d *durable) takes(m *message) bool {
 // publish hands a message to all subscribers of its topic.
 func (b *Broker) publish(p put) {
 	for _, d := range p.durables {
-		b.hold(p.message)
-		d.backlog = append(d.backlog, &entry{message: p.message, home: d})
+		b.addToBacklog(&d.backlog, &entry{message: p.message, home: d})
 		b.tell(Event{Kind: Enqueued, Destination: d.client + "/" + d.name, Message: p.id, Body: p.body})
 		if d.sub != nil {
 			b.markSubscription(d.sub)
@@ -42,11 +41,16 @@ func (b *Broker) publish(p put) {
 	}
 	for _, s := range b.subs {
 		if s.home == nil && s.wants(p.to) && s.matches(p.message) {
-			b.hold(p.message)
-			s.backlog = append(s.backlog, &entry{message: p.message})
+			b.addToBacklog(&s.backlog, &entry{message: p.message})
 			b.markSubscription(s)
 		}
 	}
+}
+
+func (b *Broker) addToBacklog(backlog *[]*entry, e *entry) {
+	b.hold(e.message)
+	*backlog = append(*backlog, e)
+	b.watch(e)
 }
 
 func (b *Broker) markSubscription(s *subscription) {
