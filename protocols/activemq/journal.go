@@ -273,7 +273,7 @@ func (b *Broker) rewrite(now int64) error {
 	}
 	j.old, j.oldAt = []string{j.file}, at
 	j.file, j.written, j.flushAt = file, int64(len(bytes)), 0
-	j.slack = max(j.slack, 2*(j.written-j.live)) // what live leaves out, such as long headers, is not history
+	j.slack = max(j.slack, 2*(j.written-j.live)) // what live leaves out, such as durable subscribers, is not history
 	j.number++
 	return nil
 }

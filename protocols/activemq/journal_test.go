@@ -88,3 +88,18 @@ func TestJournalOfLongHeaders(t *testing.T) {
 		t.Errorf("%d messages took %d files, expected 500 in 3 at most", len(j.messages), j.number)
 	}
 }
+
+// Long headers take up room too: their producer waits before the disk is full, where not even an ACK could be stored.
+func TestLongHeadersDoNotFillTheDisk(t *testing.T) {
+	for _, header := range []string{"trace", "correlation-id", "type", "reply-to", "JMSXGroupID"} {
+		v := &virtual{now: 1, disk: &prototest.Disk{MaxBytes: 200_000}, config: Config{MemoryBytes: 40_000}}
+		v.start()
+		v.Open("a")
+		v.Write("a", []byte("CONNECT\naccept-version:1.2\n\n\x00"+
+			strings.Repeat("SEND\ndestination:/queue/q\npersistent:true\n"+header+":"+strings.Repeat("x", 8000)+"\n\ntea\x00", 30)))
+		v.Do("wait 100")
+		if taken := len(v.broker.Queue("/queue/q")); taken != 5 || v.broker.Waiting() != 1 {
+			t.Errorf("%s: %d messages were taken and %d wait for room, expected 5 and 1", header, taken, v.broker.Waiting())
+		}
+	}
+}

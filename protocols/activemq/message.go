@@ -37,10 +37,16 @@ type message struct {
 	left    []uint64 // who still needs it there: see ending.who
 }
 
-// overheadBytes is what a message takes besides its body. ActiveMQ counts alike.
+// overheadBytes is what a message takes besides its body, unless its headers are longer. ActiveMQ counts about as much.
 const overheadBytes = 1024
 
-func (m *message) size() int64 { return int64(len(m.body) + overheadBytes) }
+func (m *message) size() int64 {
+	headers := len(m.correlation) + len(m.kind) + len(m.replyHeader) + len(m.group)
+	for _, h := range m.properties {
+		headers += len(h.Name) + len(h.Value)
+	}
+	return int64(len(m.body) + max(headers, overheadBytes))
+}
 
 // entry is a message on its way to one receiver: states.go.
 type entry struct {
