@@ -100,12 +100,14 @@ func (b *Broker) Receive(now int64, id Conn, bytes []byte) {
 //
 // While a SEND holds up its connection, ActiveMQ does not read that it has ended, and finds
 // out only by writing. So the messages of a producer that is sent neither heart-beats nor
-// messages are still taken when there is room.
+// messages are still taken when there is room. Its transactions end at once, unless their COMMIT has come.
 func (b *Broker) Closed(now int64, id Conn) {
 	switch c := b.conns[id]; {
 	case c == nil:
 	case c.held != nil && c.pulse.SendMicros == 0 && len(c.subs) == 0:
 		c.closed, c.out, c.answered = true, nil, 0
+		b.abortUnfinished(c)
+		b.settle(now)
 	default:
 		b.part(c)
 		c.over, c.owed, c.out = true, nil, nil
