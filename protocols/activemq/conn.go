@@ -79,6 +79,18 @@ func (b *Broker) Window(id Conn) int {
 	return window
 }
 
+// NarrowWindow is Window, but takes little behind a SEND that waits, if that would be lost when
+// the connection ends: see Closed. So the producer waits too, as with ActiveMQ, and does not
+// exit with up to MaxInputBytes unread.
+func (b *Broker) NarrowWindow(id Conn) int {
+	const behindBytes = 256 << 10
+	if c := b.conns[id]; c != nil && c.held != nil && !c.endsUnnoticed() && c.in.Waiting() >= behindBytes {
+		c.full = true
+		return 0
+	}
+	return b.Window(id)
+}
+
 // Receive takes bytes of a connection. They are the caller's again afterwards.
 func (b *Broker) Receive(now int64, id Conn, bytes []byte) {
 	c := b.conns[id]
@@ -104,7 +116,7 @@ func (b *Broker) Receive(now int64, id Conn, bytes []byte) {
 func (b *Broker) Closed(now int64, id Conn) {
 	switch c := b.conns[id]; {
 	case c == nil:
-	case c.held != nil && c.pulse.SendMicros == 0 && len(c.subs) == 0:
+	case c.held != nil && c.endsUnnoticed():
 		c.closed, c.out, c.answered = true, nil, 0
 		b.abortUnfinished(c)
 		b.settle(now)
@@ -115,6 +127,9 @@ func (b *Broker) Closed(now int64, id Conn) {
 		b.settle(now)
 	}
 }
+
+// endsUnnoticed says that neither heart-beats nor messages are written to a connection: see Closed.
+func (c *conn) endsUnnoticed() bool { return c.pulse.SendMicros == 0 && len(c.subs) == 0 }
 
 // Output is what is to be sent on a connection; Sent says how much of it the
 // transport took.
