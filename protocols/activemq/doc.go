@@ -66,6 +66,8 @@
 //     so can a topic or a large prefetch where a destination has a memoryLimit of its own.
 //   - A topic's message takes up room until it is acknowledged; for subscribers that are
 //     not durable, ActiveMQ counts it only until it is sent.
+//   - A transaction whose producer goes while it waits for room is aborted, unless its COMMIT
+//     has come. ActiveMQ stays full.
 //
 // A broker that starts serves before its new journal is synced. If it crashes in that
 // time, its next life may give out the same message IDs again. To rule that out, put the
