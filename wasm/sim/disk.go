@@ -110,6 +110,9 @@ func (s *Disks) AsFastAs(p DiskPhysics) {
 	s.physics.Seek, s.physics.BytesPerSecond, s.physics.SyncTime = p.Seek, p.BytesPerSecond, p.SyncTime
 }
 
+// Enlarge lets each disk hold at least so many bytes.
+func (s *Disks) Enlarge(bytes int64) { s.physics.CapacityBytes = max(s.physics.CapacityBytes, bytes) }
+
 // Disk is one node's durable bytes.
 type Disk struct {
 	net     *Network

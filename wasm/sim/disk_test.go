@@ -398,3 +398,16 @@ func TestDeviceIsInTheJournal(t *testing.T) {
 		t.Errorf("got\n%s\nexpected\n%s", strings.Join(told, "\n"), strings.Join(want, "\n"))
 	}
 }
+
+func TestDisksEnlarge(t *testing.T) {
+	n, d, do := oneDisk(t, 1, plain())
+	n.roles[0].disks.Enlarge(2 << 20)
+	n.roles[0].disks.Enlarge(1) // they never shrink
+	do(0, func(ctx *Ctx) {
+		for i, want := range []error{nil, nil, ErrDiskFull} {
+			if _, err := d.Append(ctx, "a", make([]byte, 1<<20)); !errors.Is(err, want) {
+				t.Errorf("MiB %d: %v, expected %v", i+1, err, want)
+			}
+		}
+	})
+}
