@@ -6,6 +6,7 @@ import "grapevine/wasm/sim"
 func (w *world) bridged([]string) {
 	w.outside = true
 	w.servers.Limits.Widen()
+	w.disks.Enlarge(outsideDisk)
 }
 
 // advise says something of this broker to whoever runs the bridge, if anybody does.

@@ -35,11 +35,15 @@ func (s *server) Start(h *sim.Host) {
 	b, err := activemq.New(int64(h.Now()), w.config(), disk)
 	if err != nil {
 		h.Note(noteBroken, 0)
+		s.advise(h, " cannot start ("+err.Error()+"): start the bridge again")
 		return
 	}
 	s.broker = b
 	accept := func(h *sim.Host, from *sim.Stream) activemq.Conn { return b.Accept(int64(h.Now()), from.From()) }
 	s.Process = driver.Process[activemq.Conn]{Machine: b, Settle: s.settle, Accept: accept, Window: b.Window, MarksOf: marksOf}
+	if w.outside {
+		s.Window = b.NarrowWindow
+	}
 	h.Listen(stompclient.Port)
 	s.settle(h)
 	s.begun = true
@@ -66,6 +70,9 @@ const (
 	laneMemory  = 64 << 20
 	// outsideMemory takes the place of either at the bridge, where programs expect a real broker's room.
 	outsideMemory = 400_000_000
+	// outsideDisk is far more than that: a COMMIT passes the limit by the copies for a virtual topic's
+	// queues, and a restart writes them all once more.
+	outsideDisk = 16 << 30
 	// outsideHandover makes up for the bridge, which may read a new connection before the end of an older one.
 	outsideHandover = 100 * sim.Millisecond
 )
