@@ -157,7 +157,11 @@ func (b *Broker) Tick(now int64) {
 			}
 			b.soon(m.node.Deadline())
 		})
+		isShort := b.config.Guests && b.isAlarmed()
 		for _, p := range slices.Clone(b.processes) {
+			if isShort && p.queue.isStream() {
+				p.trim(now, true)
+			}
 			if now >= p.deadline() {
 				p.tick(now)
 			}
@@ -195,7 +199,9 @@ func (b *Broker) settle(now int64) {
 				b.sayGathered()
 			}
 			if b.config.Guests {
-				b.tellAlarm()
+				if b.tellAlarm(); b.isAlarmed() {
+					b.soon(now + trimMicros)
+				}
 			}
 			b.keep(now)
 			return

@@ -19,6 +19,7 @@ type process struct {
 	ready    []fifo // by priority; one without priorities, two in a quorum queue: see comesBack
 	count    int    // of those in ready
 	bytes    int64  // of their bodies
+	headers  int64  // bytes of their properties
 	taken    fifo   // delivered, and not acknowledged yet
 	turns    uint64 // how many were delivered
 	leaving  fifo   // dead letters that have not arrived
@@ -231,6 +232,7 @@ func (p *process) add(e *entry) {
 	p.ready[e.priority].add(e)
 	p.count++
 	p.bytes += int64(len(e.msg.Body))
+	p.headers += int64(len(e.msg.Properties))
 }
 
 // find returns an entry that is ready; nil: it is not.
@@ -248,6 +250,7 @@ func (p *process) remove(e *entry) {
 	p.ready[e.priority].remove(e)
 	p.count--
 	p.bytes -= int64(len(e.msg.Body))
+	p.headers -= int64(len(e.msg.Properties))
 }
 
 // full says whether the queue has more than it may, with so much added.
@@ -434,7 +437,7 @@ func (p *process) leaveAll(now int64, which func(ref) bool) {
 func (p *process) close() {
 	all := p.entries()
 	clear(p.ready)
-	p.taken, p.leaving, p.count, p.bytes = fifo{}, fifo{}, 0, 0
+	p.taken, p.leaving, p.count, p.bytes, p.headers = fifo{}, fifo{}, 0, 0, 0
 	for _, e := range all {
 		p.end(e, Deleted)
 	}

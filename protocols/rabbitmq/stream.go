@@ -139,14 +139,21 @@ func (p *process) haveRead(c *command) {
 // retain throws the oldest messages away, if they are too old or too many. RabbitMQ looks
 // only when a segment of the stream is full.
 func (p *process) retain(now int64) {
-	s := &p.queue.settings
-	if p.segment < s.segmentBytes {
-		return
+	if p.segment >= p.queue.settings.segmentBytes {
+		p.segment = 0
+		p.trim(now, false)
 	}
-	p.segment = 0
+}
+
+// trimMicros is how often streams are trimmed during an alarm, in which no segment would ever fill.
+const trimMicros = 200_000
+
+// trim holds a stream to its limits. When memory is short, properties count as well as bodies.
+func (p *process) trim(now int64, isShort bool) {
+	s := &p.queue.settings
 	for e := p.head(); e != nil; e = p.head() {
 		switch {
-		case s.maxBytes >= 0 && p.bytes > s.maxBytes:
+		case s.maxBytes >= 0 && (p.bytes > s.maxBytes || isShort && p.bytes+p.headers > s.maxBytes):
 			p.drop(e, TooMany)
 		case s.ttl >= 0 && e.expires+s.ttl <= now:
 			p.drop(e, Expired)

@@ -121,3 +121,37 @@ func TestStreamFromTime(t *testing.T) {
 		t.Errorf("offsets %v came, expected 7 to 9", all)
 	}
 }
+
+// No segment fills while publishers are blocked, so retention must not wait for that.
+func TestFullStreamsKeepTheirLimits(t *testing.T) {
+	long := strings.Repeat("x", 1000)
+	age, length := amqp.Entry{Name: "x-max-age", Value: "2s"}, amqp.Entry{Name: "x-max-length-bytes", Value: int32(2500)}
+	for name, c := range map[string]struct {
+		limit        amqp.Entry
+		header, body string
+		left         []int64
+	}{
+		"age":     {age, "", long, []int64{5}},
+		"bodies":  {length, "", long, []int64{3, 4, 5}},
+		"headers": {length, long, "", []int64{3, 4, 5}},
+		"within":  {amqp.Entry{Name: "x-max-age", Value: "1h"}, "", long, []int64{0, 1, 2, 3, 4}},
+	} {
+		for _, nodes := range []int{1, 3} {
+			w := newWorld(t, Config{Guests: true, MemoryBytes: 5000}, nodes)
+			w.run(1_000_000)
+			writer, reader := w.client(0), w.client(nodes-1)
+			writer.ask(asStream(c.limit))
+			p := amqp.Properties{Headers: amqp.Table{{Name: "h", Value: c.header}}}
+			for range 6 {
+				writer.write(amqp.AppendMessage(nil, 1, &amqp.BasicPublish{RoutingKey: "s"}, &amqp.Message{Properties: p.Encode(), Body: []byte(c.body)}, 0))
+			}
+			w.run(3_000_000)
+			reader.ask(&amqp.BasicQos{PrefetchCount: 100})
+			reader.say(1, &amqp.BasicConsume{Queue: "s", Wanted: amqp.Table{{Name: streamOffset, Value: "first"}}})
+			w.run(100_000)
+			if got := reader.offsets(); !slices.Equal(got, c.left) {
+				t.Errorf("%s, %d nodes: the stream has %v, expected %v", name, nodes, got, c.left)
+			}
+		}
+	}
+}
