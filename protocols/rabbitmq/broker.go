@@ -98,6 +98,7 @@ func (b *Broker) size() int { return len(b.nodes) }
 
 // Err is why nothing can be written to the disk any more; nil: it can. With Config.Guests the
 // broker keeps trying, and goes on when there is room for what is still needed beside the old journal.
+// Confirms and durable changes wait for that, except the deletion of a queue.
 func (b *Broker) Err() error { return b.failed }
 
 // Poll returns the next event, until there is none.

@@ -35,3 +35,21 @@ func TestFullDiskIsTriedAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestDeclareWaitsForAFullDisk(t *testing.T) {
+	w := newWorld(t, Config{Guests: true}, 1)
+	disk, c := &w.nodes[0].disk, w.client(0)
+	c.ask(&amqp.QueueDeclare{Queue: "old", Durable: true})
+	disk.MaxBytes = 1
+	c.publish("old", "x")
+	if c.ask(&amqp.QueueDelete{Queue: "old"}) == nil {
+		t.Fatal("a client that makes room has to wait")
+	}
+	if c.ask(&amqp.QueueDeclare{Queue: "new", Durable: true}) != nil {
+		t.Fatal("a queue is declared that a crash would take away")
+	}
+	disk.MaxBytes = 0
+	if w.run(1_000_000); len(c.hear()) != 1 {
+		t.Error("no answer, though the disk has room again")
+	}
+}

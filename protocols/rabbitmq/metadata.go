@@ -108,8 +108,9 @@ func (b *Broker) change(now int64, c change, then func()) {
 
 // changeSafely is change for a client. With WaitForDisk it hears of a durable one when this node's disk has it.
 func (b *Broker) changeSafely(now int64, c change, then func()) {
-	_, isSecond := c.(*roundTrip) // the first client's change may be durable
-	if !b.waitsForDisk() || !isSecond && !c.durable(b) {
+	_, isSecond := c.(*roundTrip)  // the first client's change may be durable
+	_, makesRoom := c.(*queueGone) // the client may have to delete more before the disk works again
+	if !b.waitsForDisk() || !isSecond && !c.durable(b) || makesRoom && b.failed != nil {
 		b.change(now, c, then)
 		return
 	}
@@ -127,7 +128,7 @@ func (b *Broker) changesMayWait() bool { return b.config.Guests || b.diskFirst }
 
 // waitsForDisk says whether declares and joins are synced before anybody counts on them.
 func (b *Broker) waitsForDisk() bool {
-	return b.diskFirst && b.disk != nil && b.failed == nil
+	return b.diskFirst && b.disk != nil && (b.failed == nil || b.config.Guests) // then it is tried again
 }
 
 func (b *Broker) proposeTo(now int64, token uint64) {
