@@ -10,11 +10,12 @@ import (
 )
 
 // A large body that goes to many classic queues is written once, as in RabbitMQ's message store.
-// The large bodies of a journal's file count from 0. A record on sharedChannel has such a number
-// in place of its body.
+// In each file of the journal, the bodies on countedChannel count from 0. A record on sharedChannel
+// has such a number in place of its body. Neither may change its place among the others.
 const (
 	largeBodyBytes = 4096 // RabbitMQ's queue_index_embed_msgs_below
 	sharedChannel  = 1
+	countedChannel = 2
 )
 
 // writtenBodies are the large bodies of the file that is being written.
@@ -24,7 +25,7 @@ type writtenBodies struct {
 	latest  []byte
 }
 
-// share writes an entry down without its body if the file has that. Otherwise the caller must write it whole.
+// share writes a large entry down, without its body if the file has that. false: the caller must write it.
 func (j *journal) share(q *queue, e *entry) bool {
 	w, m := &j.bodies, e.msg
 	if !j.shares || len(m.Body) < largeBodyBytes {
@@ -33,7 +34,7 @@ func (j *journal) share(q *queue, e *entry) bool {
 	if bytes.Equal(m.Body, w.latest) { // another node sends it once for each queue
 		m.Body = w.latest
 	}
-	w.latest = m.Body
+	w.latest, j.stored = m.Body, stored(q, e)
 	number, has := w.numbers[&m.Body[0]]
 	if !has {
 		if w.numbers == nil {
@@ -41,9 +42,9 @@ func (j *journal) share(q *queue, e *entry) bool {
 		}
 		w.numbers[&m.Body[0]] = w.count
 		w.count++
-		return false
+		j.pending = j.encoder.AppendMessage(j.pending, countedChannel, &j.stored, &m.Message, 0)
+		return true
 	}
-	j.stored = stored(q, e)
 	short := amqp.Message{Properties: m.Properties, Body: binary.BigEndian.AppendUint64(nil, number)}
 	j.pending = j.encoder.AppendMessage(j.pending, sharedChannel, &j.stored, &short, 0)
 	return true
@@ -68,7 +69,7 @@ func (r *readBodies) resolve(channel uint16, m *amqp.Message) bool {
 			return false
 		}
 		m.Body = (*r)[binary.BigEndian.Uint64(m.Body)]
-	case len(m.Body) >= largeBodyBytes:
+	case channel == countedChannel:
 		*r = append(*r, m.Body)
 	}
 	return true

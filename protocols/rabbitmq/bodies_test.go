@@ -45,3 +45,32 @@ func TestQueuesShareABodyOnTheDisk(t *testing.T) {
 		c = w.client(0)
 	}
 }
+
+// What a failover writes is held back until the other nodes know of it, and later records overtake it.
+func TestBodiesOutlastAFailover(t *testing.T) {
+	w := farApart(t, Config{Guests: true, Policy: Policy{Mirrors: -1}}, 1000)
+	c := w.client(0)
+	w.client(2).ask(&amqp.QueueDeclare{Queue: "moves", Durable: true})
+	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	w.run(1_000_000)
+	w.end(2, true)
+	c.publish("moves", strings.Repeat("a", 5000))
+	w.run(1500)
+	if w.nodes[0].broker.unheard == nil {
+		t.Fatal("no failover is under way")
+	}
+	c.publish("q", strings.Repeat("b", 5000))
+	w.run(1_000_000)
+	c.publish("q", strings.Repeat("b", 5000))
+	b, err := New(w.agenda.Now, w.config, &w.nodes[0].disk)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []byte
+	for _, m := range append(b.Queue("/", "moves"), b.Queue("/", "q")...) {
+		got = append(got, m.Body[0])
+	}
+	if string(got) != "abb" {
+		t.Errorf("the disk has the bodies %q, expected abb", got)
+	}
+}

@@ -148,7 +148,7 @@ func stored(q *queue, e *entry) entryStored {
 }
 
 // store writes an entry down, and returns its record, which is valid until the next one.
-// It is nil if the record lacks the body.
+// It is nil if the body may be shared: such a record is for this file alone.
 func (j *journal) store(q *queue, e *entry) (record []byte) {
 	j.live += e.msg.size() + recordBytes
 	if j.share(q, e) {

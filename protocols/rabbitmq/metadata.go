@@ -213,16 +213,16 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 		b.heirOf = 0 // it takes nothing over any more: its briefing would depose its own heir
 	}
 	j := &b.journal
-	written, waiting := len(j.pending), len(j.waiting)
+	written, waiting, shares := len(j.pending), len(j.waiting), j.shares
 	if isGone {
-		b.unheard = o
+		b.unheard, j.shares = o, false // its records are written later, or never
 	}
 	if b.make(now, c, b.version+1); isGone {
 		// This node may be the one that is cut off. Then it must not remember that the
 		// others were gone: so the disk hears of it when they have heard of it.
 		o.takes = only(int(gone.Node))
 		o.kept, o.safely = slices.Clone(j.pending[written:]), slices.Clone(j.waiting[waiting:])
-		j.pending, j.waiting = j.pending[:written], j.waiting[:waiting]
+		j.pending, j.waiting, j.shares = j.pending[:written], j.waiting[:waiting], shares
 	}
 	m := apply{b.version, amqp.EncodeMethod(c)}
 	(b.running &^ only(b.self)).each(func(node int) {
