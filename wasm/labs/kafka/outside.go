@@ -29,6 +29,7 @@ func (w *cluster) bridged(addresses []string) {
 	if !w.plan.table { // queue/kafka-disk has the disk that its parameters say
 		w.disks.AsFastAs(sim.SolidState())
 	}
+	w.disks.Enlarge(w.plan.disk.CapacityBytes + spareBytes)
 	if w.plan.brokers > 1 {
 		messages.Widen(&w.brokers.Limits)
 		w.plan.settings.SpreadMicros = spreadDelays*int64(w.plan.link.Delay+w.plan.link.Jitter) + spreadDiskMicros
@@ -69,6 +70,10 @@ func (b *brokerNode) tellNotCreated(topic string, why error) {
 // reservedBytes of a disk are kept for indexes and for Kafka's own topics, whose names
 // begin with "__". Without room for metadata, no topic could be deleted to make room.
 const reservedBytes = 8 << 20
+
+// spareBytes come on top, as commits go on while records are refused. The coordinators' topics
+// are compacted only in segments of 100 MB, and compaction writes before it deletes.
+const spareBytes = 1 << 30
 
 // refusesWrite says whether records would take reserved bytes at the bridge, and then tells
 // whoever runs it: stock producers try again for minutes before they report an error.

@@ -72,3 +72,19 @@ func TestRaceEndsAtTheBridge(t *testing.T) {
 		t.Errorf("the log has %d records after 2 s, and %d after 3 s", was, inLog())
 	}
 }
+
+// Only records find a disk full: a topic can still be deleted.
+func TestRoomBesideRecords(t *testing.T) {
+	physics := sim.HardDisk()
+	physics.CapacityBytes = 1
+	w := join(sim.New(1), plan{brokers: 1, disk: physics})
+	w.tell = &lab.World{}
+	w.bridged([]string{"127.0.0.1:1"})
+	w.net.Advance(5*sim.Second, 1<<20)
+	if !w.unfenced[0] {
+		t.Fatal("the broker has no room for its metadata")
+	}
+	if !w.lives[0].refusesWrite("t-0/0.log", 1) {
+		t.Error("records are taken beyond the limit")
+	}
+}
