@@ -117,6 +117,7 @@ func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Messa
 		}
 	case *entryStored:
 		if q := b.mirrored(m.Queue, l); q != nil {
+			b.dropStale(q, m.Number, msg)
 			e := b.restore(now, m, msg)
 			if e != nil && e.kept {
 				b.journal.copy(l.record, q, e)
@@ -254,6 +255,20 @@ func (b *Broker) throwAway(now int64, q *queue, counts []uint64) {
 	}
 	if dropped > 0 {
 		b.tell(Event{Kind: Emptied, Queue: q.name, Node: b.self, Count: dropped})
+	}
+}
+
+// dropStale forgets an entry for whose id the master has another message. The mirror has then
+// missed a short-lived master in between, which gave the id out again.
+func (b *Broker) dropStale(q *queue, id uint64, m *amqp.Message) {
+	p := q.process
+	if !b.config.Guests || id > p.lastID {
+		return
+	}
+	if e := p.find(id); e != nil && (string(e.msg.Body) != string(m.Body) || string(e.msg.Properties) != string(m.Properties)) {
+		p.remove(e)
+		p.received.remove(e)
+		b.forget(q, e)
 	}
 }
 

@@ -166,3 +166,19 @@ func TestWhatNoMirrorGetsIsConfirmed(t *testing.T) {
 		t.Errorf("the publisher heard %v, expected a confirm", all)
 	}
 }
+
+// Two failovers in a row can leave a mirror with another message under one of its master's ids.
+func TestMirrorTakesItsMastersMessage(t *testing.T) {
+	w := farApart(t, Config{Guests: true, Policy: Policy{Mirrors: -1}}, 1000)
+	c := w.client(0)
+	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c.publish("q", "right")
+	w.run(100_000)
+	mirror := w.nodes[2].broker
+	mirror.vhosts["/"].queues["q"].process.head().msg.Body = []byte("stale")
+	w.end(0, true)
+	w.run(100_000)
+	if all := mirror.Queue("/", "q"); len(all) != 1 || string(all[0].Body) != "right" {
+		t.Errorf("the mirror has %+v", all)
+	}
+}
