@@ -2,6 +2,8 @@ package bridge
 
 import (
 	"io"
+	"net"
+	"strings"
 	"testing"
 
 	"grapevine/wasm/sim"
@@ -39,4 +41,24 @@ func TestEndedConnectionIsLetGo(t *testing.T) {
 			return true
 		})
 	})
+}
+
+// A program beyond the limit sees only a reset, so whoever runs the bridge is told.
+func TestOneConnectionTooMany(t *testing.T) {
+	b := start(t)
+	var out strings.Builder
+	b.Tell(&out)
+	b.live.alive.Add(maxConnections)
+	defer b.live.alive.Add(-maxConnections)
+	for range 2 {
+		if c, err := net.Dial("tcp", b.Nodes()[0].Addr); err == nil {
+			io.ReadAll(c)
+			c.Close()
+		}
+	}
+	b.live.mu.Lock()
+	defer b.live.mu.Unlock()
+	if strings.Count(out.String(), "4096 connections") != 1 {
+		t.Errorf("told %q, expected the limit once", out.String())
+	}
 }

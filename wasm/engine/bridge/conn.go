@@ -1,6 +1,7 @@
 package bridge
 
 import (
+	"fmt"
 	"io"
 	"net"
 	"sync"
@@ -145,7 +146,11 @@ func (c *conn) refuse() {
 // nobody is there to take it: a program that is refused turns to another node
 // at once.
 func (c *conn) open(h *sim.Host) {
-	if c.live.alive.Load() == maxConnections || !c.live.reaches(c.member) {
+	full := c.live.alive.Load() == maxConnections
+	if full {
+		c.live.advise(fmt.Sprintf("programs have %d connections open, the most that the bridge takes: further ones are reset until some are closed", maxConnections))
+	}
+	if full || !c.live.reaches(c.member) {
 		c.refuse()
 		return
 	}

@@ -132,6 +132,9 @@ func (l *live) accept(member int, listener net.Listener) {
 		case isClosed(err):
 			return
 		default:
+			l.mu.Lock()
+			l.advise("new connections have to wait: " + err.Error())
+			l.mu.Unlock()
 			time.Sleep(10 * time.Millisecond) // too many open files, say: some may close
 		}
 	}
