@@ -183,11 +183,15 @@ func (c *Conn) Poll() (dubbo.Event, bool) {
 		if e.Kind == dubbo.Called {
 			fromGSON(&e.Invocation)
 			if r, ok := demo(&e.Invocation); ok {
-				c.Programs.Reply(c.now, e.ID, r)
+				if !e.Oneway { // another call may have its ID
+					c.Programs.Reply(c.now, e.ID, r)
+				}
 				continue
 			}
 			if text := c.notFound(&e.Invocation); text != "" {
-				c.Programs.Refuse(c.now, e.ID, dubbo.ServiceNotFound, text)
+				if !e.Oneway {
+					c.Programs.Refuse(c.now, e.ID, dubbo.ServiceNotFound, text)
+				}
 				continue
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"grapevine/protocols/dubbo"
+	"grapevine/protocols/dubbo/hessian"
 )
 
 // Within the Window any number of lines is answered. One that is too long still ends the connection.
@@ -68,6 +69,19 @@ func outlasts(t *testing.T, c *Conn) {
 		c.Tick(c.Deadline())
 		if e, ok := c.Poll(); ok {
 			t.Fatalf("%v: %v", e.Kind, e.Err)
+		}
+	}
+}
+
+// A oneway call does not take the answer of another call with its ID.
+func TestAOnewayCallAnswersNoOther(t *testing.T) {
+	for _, method := range []string{"sayHello", "unknown"} {
+		c, client := called(t), dubbo.NewClient(dubbo.Config{})
+		client.Call(0, dubbo.Invocation{Service: "a.DemoService", Method: method, Types: "Ljava/lang/String;",
+			Arguments: []hessian.Value{hessian.Text("you")}}, dubbo.Options{Oneway: true})
+		c.Receive(0, client.Output())
+		if c.Poll(); len(c.Output()) > 0 {
+			t.Errorf("%s is answered: %q", method, c.Output())
 		}
 	}
 }
