@@ -11,6 +11,6 @@
 //	customer.go   the trades, with shop.go, queue.go and warehouse.go; queue_client.go: a connection to the queue
 //	order.go      what became of each order; detection.go: how soon customers hear of a crash
 //	why.go        how it came to that
-//	world.go      the network; ending.go: when a run is over
+//	world.go      the network; ending.go: when a run is over; outside.go: what differs at the bridge
 //	view.go       the lab.World; notes.go: the words; card.go, metrics.go and checks.go: the pictures, figures and verdicts
 package city

@@ -11,7 +11,10 @@ import (
 	"grapevine/wasm/sim"
 )
 
-const queueName = "/queue/orders"
+const (
+	brokerName = "queue"
+	queueName  = "/queue/orders"
+)
 
 // queue is the node of the broker: ActiveMQ, which keeps what it has on its disk.
 type queue struct {
@@ -22,13 +25,13 @@ type queue struct {
 }
 
 func (q *queue) Start(h *sim.Host) {
-	b, err := activemq.New(int64(h.Now()), activemq.Config{Name: "queue"}, driver.Disk{Disk: q.w.disks.Member(0), Host: h})
+	b, err := activemq.New(int64(h.Now()), q.config(), driver.Disk{Disk: q.w.disks.Member(0), Host: h})
 	if err != nil {
 		h.Note(noteBroken, 0)
 		return
 	}
 	q.broker = b
-	q.Process = driver.Process[activemq.Conn]{Machine: b, Settle: q.settle, Window: b.Window,
+	q.Process = driver.Process[activemq.Conn]{Machine: b, Settle: q.settle, Window: q.window,
 		Accept:  func(h *sim.Host, from *sim.Stream) activemq.Conn { return b.Accept(int64(h.Now()), from.From()) },
 		MarksOf: func(*sim.Stream) driver.Marks { return frameKinds }}
 	h.Listen(stompclient.Port)
@@ -59,6 +62,8 @@ func (q *queue) settle(h *sim.Host) {
 			h.Note(noteKeeps, about(q.w.written(e.Body), h.Self()))
 		case activemq.Returned:
 			h.Note(noteReturns, about(q.w.written(e.Body), h.Self()))
+		default:
+			q.advise(&e)
 		}
 	}
 	q.Arm(h)

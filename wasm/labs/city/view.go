@@ -54,7 +54,7 @@ func (w *world) world() *lab.World {
 		world.Listeners = append(world.Listeners, lab.Listener{Node: w.shop(i), Port: grpcPort, Name: "gRPC"})
 	}
 	world.Listeners = append(world.Listeners, lab.Listener{Node: w.queue(), Port: stompclient.Port, Name: "STOMP", Web: true})
-	w.tell, world.Outside = world, orders.Widens(&w.hosts[roleShop].Limits)
+	w.tell, world.Outside = world, w.bridged
 	return world
 }
 

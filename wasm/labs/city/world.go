@@ -53,7 +53,8 @@ type world struct {
 	doings lab.Doings
 	tally  tally
 	push   messages.Push
-	tell   *lab.World // this one, for the Tell that a bridge sets
+	tell   *lab.World     // this one, for the Tell that a bridge sets
+	date   *messages.Date // nil without a bridge
 }
 
 // role is one of the city's: it knows what may be ordered of its nodes.

@@ -1,0 +1,10 @@
+package city
+
+import "grapevine/protocols/activemq"
+
+// bridged is never called: no program comes from outside of a browser's tab.
+func (*world) bridged([]string) {}
+
+func (*queue) config() activemq.Config      { return activemq.Config{Name: brokerName} }
+func (q *queue) window(c activemq.Conn) int { return q.broker.Window(c) }
+func (*queue) advise(*activemq.Event)       {}
