@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"context"
 	"crypto/sha256"
 	"crypto/subtle"
 	"errors"
@@ -65,7 +66,8 @@ func play(w http.ResponseWriter, r *http.Request, limits headless.Limits) {
 	w.Header().Set("Content-Type", "application/x-ndjson")
 	w.Header().Set("X-Content-Type-Options", "nosniff")
 	w.Header().Set("Cache-Control", "no-store")
-	runs.Write(r.Context(), prompt{w, http.NewResponseController(w)}) // an error is the reader's, who has gone
+	// The request is also cancelled when a client closes its side and reads on, as netcat does.
+	runs.Write(context.WithoutCancel(r.Context()), prompt{w, http.NewResponseController(w)}) // an error is the reader's, who has gone
 }
 
 // prompt sends each line as soon as it is there.
@@ -76,6 +78,8 @@ type prompt struct {
 
 func (p prompt) Write(line []byte) (int, error) {
 	n, err := p.ResponseWriter.Write(line)
-	p.control.Flush()
+	if failed := p.control.Flush(); err == nil && !errors.Is(failed, http.ErrNotSupported) {
+		err = failed
+	}
 	return n, err
 }

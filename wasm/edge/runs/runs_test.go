@@ -1,8 +1,11 @@
 package runs
 
 import (
+	"context"
 	"encoding/json"
+	"io"
 	"maps"
+	"net/http"
 	"net/http/httptest"
 	"slices"
 	"strings"
@@ -101,4 +104,33 @@ func TestCatalogueHasTheAnswersAboutLinks(t *testing.T) {
 	if !slices.ContainsFunc(get("/oembed")["parameters"].([]object), func(p object) bool { return p["name"] == "format" }) {
 		t.Error("/oembed is described without its parameter format")
 	}
+}
+
+// Go's server cancels the request of a client that closes its side, though that may still read.
+func TestAHalfClosedClientGetsAllLines(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	w := httptest.NewRecorder()
+	New("word", 0).ServeHTTP(w, threeSeeds(ctx))
+	if n := strings.Count(w.Body.String(), `"digest"`); n != 3 {
+		t.Errorf("status %d with %d lines, expected 3", w.Code, n)
+	}
+}
+
+func TestRunsEndWhenTheClientHasGone(t *testing.T) {
+	w := gone{httptest.NewRecorder()}
+	New("word", 0).ServeHTTP(w, threeSeeds(t.Context()))
+	if n := strings.Count(w.Body.String(), `"digest"`); n != 1 {
+		t.Errorf("%d runs were played, expected 1", n)
+	}
+}
+
+type gone struct{ *httptest.ResponseRecorder }
+
+func (gone) FlushError() error { return io.ErrClosedPipe }
+
+func threeSeeds(ctx context.Context) *http.Request {
+	r := httptest.NewRequestWithContext(ctx, "POST", "/api/run?seeds=1..3&until=1ms", strings.NewReader("gossip/rumor"))
+	r.Header.Set("Authorization", "Bearer word")
+	return r
 }
