@@ -5,56 +5,79 @@ package main
 import (
 	"bytes"
 	"fmt"
+	"io"
+	"math"
 	"os"
 	"strings"
 	"sync"
+	"time"
 )
 
 // links are the short links in a file: one a line, the name and a space before it.
+// Another server may append to it too, as while one takes over from the other.
 type links struct {
 	mutex  sync.Mutex
 	file   *os.File
-	size   int64 // of the whole lines
+	size   int64 // of the whole lines that were read
 	byName map[string]string
 }
 
 func openLinks(name string) (*links, error) {
-	content, err := os.ReadFile(name)
-	if err != nil && !os.IsNotExist(err) {
+	file, err := os.OpenFile(name, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o600)
+	if err != nil {
 		return nil, err
 	}
-	// The machine may have stopped in the middle of the last line: the next one
-	// is written over it.
+	l := &links{file: file, byName: map[string]string{}}
+	if _, err := l.read(); err != nil {
+		file.Close()
+		return nil, err
+	}
+	return l, nil
+}
+
+// read takes in the lines that are new; torn: a part of one follows them.
+func (l *links) read() (torn bool, err error) {
+	content, err := io.ReadAll(io.NewSectionReader(l.file, l.size, math.MaxInt64-l.size))
+	if err != nil {
+		return false, err
+	}
 	whole := content[:bytes.LastIndexByte(content, '\n')+1]
-	l := &links{size: int64(len(whole)), byName: map[string]string{}}
 	for line := range strings.Lines(string(whole)) {
 		short, link, found := strings.Cut(strings.TrimSuffix(line, "\n"), " ")
 		if !found {
-			return nil, fmt.Errorf("%s is no store of short links: it has the line %q", name, line)
+			return false, fmt.Errorf("%s is no store of short links: it has the line %q", l.file.Name(), line)
 		}
 		l.byName[short] = link
 	}
-	l.file, err = os.OpenFile(name, os.O_WRONLY|os.O_CREATE, 0o600)
-	return l, err
+	l.size += int64(len(whole))
+	return len(whole) < len(content), nil
 }
 
-func (l *links) Get(name string) (string, error) {
+func (l *links) Get(name string) (link string, err error) {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
-	return l.byName[name], nil
+	if l.byName[name] == "" {
+		_, err = l.read()
+	}
+	return l.byName[name], err
 }
 
 func (l *links) Put(name, link string) error {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
-	line := name + " " + link + "\n"
-	if _, err := l.file.WriteAt([]byte(line), l.size); err != nil {
+	torn, err := l.read()
+	if torn { // another server may be writing it just now
+		time.Sleep(50 * time.Millisecond)
+		torn, err = l.read()
+	}
+	if torn { // the machine stopped in the middle of it, or the disk was full
+		err = os.Truncate(l.file.Name(), l.size)
+	}
+	if err != nil {
 		return err
 	}
-	if err := l.file.Sync(); err != nil {
+	if _, err := l.file.WriteString(name + " " + link + "\n"); err != nil {
 		return err
 	}
-	l.size += int64(len(line))
-	l.byName[name] = link
-	return nil
+	return l.file.Sync()
 }

@@ -89,3 +89,20 @@ func TestSite(t *testing.T) {
 		}
 	}
 }
+
+// While one server takes over from another, both have the file open.
+func TestTwoServersOnOneFile(t *testing.T) {
+	name := filepath.Join(t.TempDir(), "links")
+	old, _ := openLinks(name)
+	next, _ := openLinks(name)
+	old.Put("aaaa", "gossip/rumor?seed=1")
+	next.Put("bbbb", "gossip/rumor?seed=2")
+	later, _ := openLinks(name)
+	for i, l := range []*links{old, next, later} {
+		a, _ := l.Get("aaaa")
+		b, _ := l.Get("bbbb")
+		if a != "gossip/rumor?seed=1" || b != "gossip/rumor?seed=2" {
+			t.Errorf("server %d has %q and %q", i, a, b)
+		}
+	}
+}
