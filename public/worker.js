@@ -52,6 +52,8 @@ scope.grapevineHelp = (number, command) => {
 function startHelper() {
   const helper = new Worker(scope.location.href);
   helper.onmessage = ({ data }) => data instanceof ArrayBuffer && receive?.(new Uint8Array(data)); // commands for this engine
+  // An error would pass for this engine's own. There is one also when a helper is ended while it loads.
+  helper.onerror = (event) => event.preventDefault();
   helper.postMessage({ module: program });
   return helper;
 }
