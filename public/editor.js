@@ -262,6 +262,7 @@ export class Editor {
   }
 
   async run() {
+    if (this.isOpening() && labOf(location.hash.slice(1)) !== this.lab) return; // this code is not for the lab on its way
     this.mine = this.sent = true;
     this.runs = this.source;
     this.verdict = words.running;

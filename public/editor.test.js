@@ -35,3 +35,10 @@ test("when a link gives the nodes the code that stands here, the editor no longe
   editor.hear(frame);
   assert.equal(told, "All nodes run this code.");
 });
+
+test("Run gives no code to another lab that is on its way", async () => {
+  Object.assign(globalThis, { location: { hash: "#own/log" }, parent: window });
+  const editor = Object.assign(Object.create(Editor.prototype), { lab: "own/echo", isOpening: () => true, drafts: {}, view: { state: { doc: "typed" } }, tell() {} });
+  await editor.run();
+  assert.equal(location.hash, "#own/log");
+});
