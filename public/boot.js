@@ -22,7 +22,7 @@ import { untilOpen, whenOpened } from "./later.js";
 import { reloadAsMeant } from "./meant.js";
 import { beginChange, hideNotice, showFailure, showProgress, showStarting } from "./notice.js";
 import { programOf } from "./program.js";
-import { Recording } from "./recording.js";
+import { Recording, unlessLate } from "./recording.js";
 import { Switchboard } from "./switchboard.js";
 
 if (framed && reloadAsMeant()) await new Promise(() => {}); // the page reloads: nothing below may start
@@ -264,7 +264,7 @@ const inSight = (drawn) => Promise.race([drawn, new Promise((resolve) => setTime
 async function boot() {
   // To compile the program and to start it keeps the machine busy, so what is
   // there to be seen goes first: the recording, then the engine's picture.
-  const file = await (/** @type {any} */ (globalThis).recorded); // which index.html has asked for
+  const file = await unlessLate(/** @type {any} */ (globalThis).recorded); // which index.html has asked for
   // Nothing starts by itself for a visitor who asked for less motion.
   const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
   if (file && !still && recording.play(file)) await inSight(moving);

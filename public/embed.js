@@ -23,7 +23,7 @@ import { opening } from "./moments.js";
 import { beginWait, hideNotice, showFailure, showProgress, showStarting } from "./notice.js";
 import { Poster } from "./poster.js";
 import { labIn, programOf } from "./program.js";
-import { Recording, recordingOf } from "./recording.js";
+import { Recording, recordingOf, unlessLate } from "./recording.js";
 import { Rest } from "./rest.js";
 import { leadTo, offer } from "./wayout.js";
 import { Why } from "./why.js";
@@ -243,7 +243,7 @@ async function start(plays = !stands) {
   byId("poster").remove(); // or it takes the clicks that are for the stage
   show();
   beginWait();
-  const file = plays && (await recorded);
+  const file = plays && (await unlessLate(recorded));
   if (file) recording.play(file);
   engine = await startEngine({
     program: programOf(link),

@@ -23,6 +23,12 @@ export async function recordingOf(link) {
   }
 }
 
+/**
+ * A recording, or null if it is late: the engine waits for it, and can do without.
+ * @param {Promise<ArrayBuffer | null>} file @returns {Promise<ArrayBuffer | null>}
+ */
+export const unlessLate = (file) => Promise.race([file, new Promise((resolve) => setTimeout(resolve, 10_000, null))]);
+
 /** What a recording holds. */
 const onStage = ["scene", "cards", "picture"];
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeCommand } from "./draw/commands.js";
 import { decode } from "./draw/frames.js";
-import { Recording } from "./recording.js";
+import { Recording, unlessLate } from "./recording.js";
 
 /** @param {string} frame @param {number} now */
 const frame = (frame, now) => encodeCommand({ frame, now });
@@ -64,4 +64,11 @@ test("without a recording the stage is the engine's", () => {
   const scene = frame("scene", 0);
   assert.deepEqual(recording.pass(scene), [scene]);
   assert.ok(recording.over);
+});
+
+test("a recording that does not come is done without", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const waited = unlessLate(new Promise(() => {}));
+  t.mock.timers.tick(10_000);
+  assert.equal(await waited, null);
 });
