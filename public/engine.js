@@ -4,7 +4,7 @@
 
 /** @typedef {import("./draw/frames.js").Text} Text */
 
-const stallMillis = 30_000; // without a byte, before a download is given up; as in offline.js
+const stallMillis = 15_000; // twice without a byte, before a download is given up; as in offline.js
 
 const words = {
   file: {
@@ -140,7 +140,11 @@ export function compiled(program, onprogress = () => {}) {
  */
 export async function catalogue(what = "catalogue") {
   const response = await get(new URL(`${what}.cbor`, import.meta.url));
-  return new Uint8Array(await response.arrayBuffer());
+  try {
+    return new Uint8Array(await new Response(watched(response)).arrayBuffer());
+  } catch (e) {
+    throw new StartError("fetch", e);
+  }
 }
 
 /**
@@ -203,32 +207,39 @@ async function compile(url, onprogress) {
   const total = response.headers.get("content-encoding") ? 0 : Number(response.headers.get("content-length"));
   let loaded = 0;
   let whole = false;
-  let /** @type {ReturnType<typeof setTimeout> | undefined} */ timer;
-  const expectMore = (/** @type {TransformStreamDefaultController} */ out) => {
-    clearTimeout(timer);
-    timer = setTimeout(() => whole || out.error(new Error("stalled")), stallMillis);
-  };
-  const counted = /** @type {ReadableStream<Uint8Array>} */ (response.body).pipeThrough(
-    new TransformStream({
-      start: expectMore,
-      transform(chunk, out) {
-        expectMore(out);
-        loaded += chunk.byteLength;
-        onprogress(loaded, total);
-        out.enqueue(chunk);
-      },
-      flush() {
-        whole = true;
-      },
-    }),
-  );
+  const counted = watched(response, (bytes) => onprogress((loaded += bytes), total), () => (whole = true));
   const wrapped = new Response(counted, { headers: { "content-type": "application/wasm" } });
   try {
     if (WebAssembly.compileStreaming) return await WebAssembly.compileStreaming(wrapped);
     return await WebAssembly.compile(await wrapped.arrayBuffer());
   } catch (e) {
     throw new StartError(whole || e instanceof WebAssembly.CompileError ? "compile" : "fetch", e);
-  } finally {
-    clearTimeout(timer);
   }
+}
+
+/**
+ * A download's bytes, which end in an error if it stalls.
+ * @param {Response} response @param {(bytes: number) => void} [onchunk] @param {() => void} [onend]
+ */
+function watched(response, onchunk, onend) {
+  const reader = /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader();
+  return new ReadableStream({
+    async pull(out) {
+      const giveUp = () => {
+        out.error(new Error("stalled"));
+        reader.cancel();
+      };
+      // In two steps: when a frozen tab wakes, the first is overdue before any byte can come.
+      let timer = setTimeout(() => (timer = setTimeout(giveUp, stallMillis)), stallMillis);
+      const { value } = await reader.read().finally(() => clearTimeout(timer));
+      if (value) {
+        onchunk?.(value.byteLength);
+        out.enqueue(value);
+      } else {
+        out.close(); // throws if it was given up
+        onend?.();
+      }
+    },
+    cancel: () => reader.cancel(),
+  });
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { compiled } from "./engine.js";
+import { catalogue, compiled } from "./engine.js";
 
 const emptyProgram = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
 const turn = () => new Promise((resolve) => setImmediate(resolve));
@@ -23,15 +23,26 @@ test("a download that breaks off is blamed on the connection", async () => {
 test("a download that stalls is given up, and a slow one is not", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
   const stalled = await download("slow");
-  t.mock.timers.tick(30_000);
+  t.mock.timers.tick(15_000);
+  t.mock.timers.tick(15_000);
   assert.equal(await stalled.result, "fetch");
 
   const { line, result } = await download("slow");
   for (const byte of emptyProgram) {
-    t.mock.timers.tick(29_000);
+    t.mock.timers.tick(60_000); // in one leap, as for a frozen tab
     await line.write(Uint8Array.of(byte));
     await turn();
   }
   await line.close();
   assert.equal(await result, "compiled");
+});
+
+test("a catalogue that stalls is given up", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  globalThis.fetch = async () => new Response(new ReadableStream());
+  const result = catalogue();
+  await turn();
+  t.mock.timers.tick(15_000);
+  t.mock.timers.tick(15_000);
+  await assert.rejects(result, { what: "fetch" });
 });

@@ -9,7 +9,7 @@
 
 const scope = /** @type {any} */ (globalThis);
 const cacheName = "grapevine";
-const stallMillis = 30_000; // without a byte, before a download is given up; as in engine.js
+const stallMillis = 15_000; // twice without a byte, before a download is given up; as in engine.js
 const silenceMillis = 5000; // without an answer, before a kept page or lesson is shown
 
 scope.addEventListener("install", () => scope.skipWaiting());
@@ -34,8 +34,12 @@ const folderOf = (text) => /\bv-[0-9a-f]{12}\//.exec(text)?.[0] ?? "";
 /** @param {Response} response */
 const isPage = (response) => response.headers.get("content-type")?.startsWith("text/html");
 
-/** A version's folder has no pages: one from there is a host's fallback or a proxy's. @param {string} url @param {Response} response */
-const isFile = (url, response) => response.ok && !(folderOf(url) && isPage(response));
+/**
+ * A version's folder has no pages: one from there is a host's fallback or a proxy's.
+ * The type alone does not tell: some hosts give it to every file that they do not know.
+ * @param {string} url @param {Response} response
+ */
+const isFile = async (url, response) => response.ok && !(folderOf(url) && isPage(response) && /^\s*</.test(await response.clone().text()));
 
 /** What is kept of an address. A store that is damaged, or on a full disk, has nothing. @param {string} url */
 const keptOf = (url) => caches.open(cacheName).then((cache) => cache.match(url)).catch(() => undefined);
@@ -53,7 +57,7 @@ async function download(request, options) {
   const response = await fetch(request, { ...options, signal: stop.signal });
   const reader = response.clone().body?.getReader();
   const watch = () => {
-    const timer = setTimeout(() => stop.abort(), stallMillis);
+    let timer = setTimeout(() => (timer = setTimeout(() => stop.abort(), stallMillis)), stallMillis);
     reader?.read().finally(() => clearTimeout(timer)).then(({ done }) => done || watch(), () => {});
   };
   if (reader) watch();
@@ -65,7 +69,8 @@ async function fromVersion(event) {
   const kept = await keptOf(event.request.url);
   if (kept) return kept;
   const response = await download(event.request);
-  if (isFile(event.request.url, response)) event.waitUntil(put(event.request.url, response.clone()));
+  const copy = response.clone();
+  event.waitUntil(isFile(event.request.url, copy).then((is) => (is ? put(event.request.url, copy) : undefined)));
   return response;
 }
 
@@ -77,9 +82,10 @@ async function fromSite(event) {
   const isLesson = address.endsWith(".md") && event.request.cache !== "no-cache";
   if (!isLesson && !/(\/|\.html)$/.test(address)) return answer;
   event.waitUntil(answer);
+  const unlessDown = async (/** @type {Response} */ response) => (response.status >= 500 && (await keptOf(address))) || response;
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => keptOf(address).then((kept) => kept && resolve(kept)), silenceMillis);
-    answer.then(resolve, reject).finally(() => clearTimeout(timer));
+    answer.then(unlessDown).then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
 
@@ -133,7 +139,7 @@ async function keep([page, ...loaded]) {
 async function take(cache, url) {
   if (await cache.match(url)) return true;
   const response = await download(url, { cache: folderOf(url) ? "force-cache" : "no-cache" });
-  if (!isFile(url, response)) return false;
+  if (!(await isFile(url, response))) return false;
   await cache.put(url, response);
   return true;
 }

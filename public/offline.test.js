@@ -38,15 +38,19 @@ test("a download that stalls is ended", async (t) => {
   });
   await turn();
   t.mock.timers.tick(30_000);
+  assert.ok(!ended, "the browser may have been frozen");
+  t.mock.timers.tick(15_000);
   assert.ok(ended);
 });
 
-test("a page that comes in place of a program is not kept", async () => {
+test("a page that comes in place of a program is not kept, and a program with a page's type is", async () => {
   let kept = false;
   const caches = { open: async () => ({ match() {}, put: () => (kept = true) }) };
-  await answerTo(caches, "/v-0123456789ab/page-own.wasm", async () => new Response("Log in", { headers: { "content-type": "text/html" } }));
-  await turn();
-  assert.ok(!kept);
+  for (const body of ["\n<h1>Log in", "\0asm"]) {
+    await answerTo(caches, "/v-0123456789ab/page-own.wasm", async () => new Response(body, { headers: { "content-type": "text/html" } }));
+    await turn();
+    assert.equal(kept, body === "\0asm");
+  }
 });
 
 test("on a silent network kept pages and lessons open, and all else waits", async (t) => {
@@ -59,5 +63,12 @@ test("on a silent network kept pages and lessons open, and all else waits", asyn
     await turn();
     t.mock.timers.tick(5000);
     assert.equal(await answer, text, path);
+  }
+});
+
+test("a kept page opens while its host is down, but not when the host refuses it", async () => {
+  const caches = { open: async () => ({ match: () => new Response("kept") }) };
+  for (const status of [403, 404, 503]) {
+    assert.equal(await answerTo(caches, "/", async () => new Response("error", { status })), status === 503 ? "kept" : "error");
   }
 });
