@@ -1,5 +1,7 @@
 // Reads the attributes of <grapevine-lab> as they were meant.
 
+import { runIn } from "./meant.js";
+
 /** What is shown, and the least height that it needs, in pixels. */
 export const heights = new Map([["stage", 240], ["playback", 360], ["all", 640]]);
 
@@ -33,7 +35,7 @@ export const turnsOn = (text) => text !== null && !["false", "0"].includes(plain
  */
 export function linkOf(attribute) {
   // People also paste a link to a run, or write the name as that of the lab's lesson, gossip-rumor.
-  const [name, given = ""] = (attribute("lab") ?? "").replace(/^[^]*#/, "").split("?");
+  const [name, given = ""] = runIn(attribute("lab") ?? "").split("?");
   const spelt = plain(name).replace(/\s*\/\s*/, "/");
   const lab = spelt.includes("/") ? spelt : spelt.replace("-", "/");
   if (!/^[a-z0-9-]+\/[a-z0-9-]+$/.test(lab)) return { wrong: "lab", detail: `lab="${attribute("lab") ?? ""}"` };

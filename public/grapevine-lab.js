@@ -74,7 +74,7 @@ class GrapevineLab extends Base {
     this.pending = false;
     /** @type {HTMLIFrameElement | null} */
     this.frame = null;
-    this.outbox = new Outbox();
+    this.outbox = new Outbox(() => this.render());
     this.attachShadow({ mode: "open" });
     // What was set before this script came hides the properties below.
     for (const name of GrapevineLab.observedAttributes.filter((name) => Object.hasOwn(this, name))) {
@@ -103,24 +103,18 @@ class GrapevineLab extends Base {
   }
 
   /** The link of the run, with all that was done in it. @returns {Promise<string>} */
-  async link() {
-    this.#tell({ action: "link" });
-    return (await this.#next("link")).link;
+  link() {
+    return new Promise((resolve) => this.#tell({ action: "link" }, resolve));
   }
 
-  /** @param {import("./outbox.js").Message} message */
-  #tell(message) {
+  /** @param {import("./outbox.js").Message} message @param {(link: string) => void} [answer] */
+  #tell(message, answer) {
     // What was changed just before is meant, too: the frame that there is now is about to go.
     if (!this.wanted || this.pending) {
       this.wanted = true;
       this.render();
     }
-    this.outbox.send(message);
-  }
-
-  /** @param {string} event @returns {Promise<any>} */
-  #next(event) {
-    return new Promise((resolve) => this.addEventListener(event, (e) => resolve(/** @type {CustomEvent} */ (e).detail), { once: true }));
+    this.outbox.send(message, answer);
   }
 
   /** @param {Event} event */
@@ -132,7 +126,7 @@ class GrapevineLab extends Base {
   /** What the lab tells becomes an event here. @param {MessageEvent} message */
   #hear({ source, data }) {
     if (!source || source !== this.frame?.contentWindow || data?.context !== "grapevine") return;
-    this.outbox.heard(data.event, data.about);
+    if (!this.outbox.heard(data)) return;
     this.dispatchEvent(new CustomEvent(String(data.event), { detail: data }));
     // Slides listen for keys, some by their old numbers.
     const keyCode = data.event === "key" && pageKeys.get(data.key);
@@ -144,6 +138,7 @@ class GrapevineLab extends Base {
     const origin = this.frame && new URL(this.frame.src).origin;
     if (!origin || !this.shadowRoot || effectiveDirective !== "frame-src" || !blockedURI.startsWith(origin)) return;
     this.frame = null;
+    this.outbox.close();
     const inside = document.createElement("slot");
     inside.textContent = words.blocked[this.#language()] + origin;
     this.shadowRoot.replaceChildren(inside);
@@ -267,7 +262,7 @@ class GrapevineLab extends Base {
     }
     frame.src = `${src}?${query}#${run.link}`;
     this.frame = frame;
-    frame.addEventListener("load", () => this.outbox.open((message) => frame.contentWindow?.postMessage({ context: "grapevine", ...message }, "*")), { once: true });
+    frame.addEventListener("load", () => this.outbox.open((message) => frame.contentWindow?.postMessage({ context: "grapevine", ...message }, "*")));
     shadow.replaceChildren(frame, ...rest);
   }
 }

@@ -51,6 +51,8 @@ test("numbers as the page writes them", () => {
 test("a link to a run is as good as a lab's name, and what stands beside it wins", () => {
   const lab = "https://example.org/grapevine/?lang=en#gossip/exchange?n=20&seed=7&do=2s%20crash%20gossiper%2F3;5s%20heal";
   assert.deepEqual(link({ lab }), { link: lab.split("#")[1] });
+  const topic = "queue/rabbitmq?do=1s+send+consumer/0+bind+drink.#";
+  for (const site of ["", "https://example.org/#"]) assert.deepEqual(link({ lab: site + topic }), { link: topic });
   assert.deepEqual(link({ lab, params: "n=50" }), { link: "gossip/exchange?seed=7&do=2s%20crash%20gossiper%2F3;5s%20heal&n=50" });
 });
 
@@ -82,6 +84,7 @@ test("a script that was copied into a page finds the site by the link to the run
     const page = {
       URL,
       URLSearchParams,
+      clearTimeout,
       window: { CSSStyleSheet: class { replaceSync() {} } },
       CSS: { supports: () => false },
       location: { origin: "https://course.example" },
@@ -117,23 +120,24 @@ async function inPage() {
   }
   /** @type {any} */
   let lab;
+  const /** @type {Set<() => void>} */ timers = new Set();
   runInNewContext(bundled.outputFiles[0].text, {
     URL,
     URLSearchParams,
     queueMicrotask,
+    setTimeout: (/** @type {() => void} */ due) => (timers.add(due), due),
+    clearTimeout: timers.delete.bind(timers),
     CustomEvent,
     window: view,
     CSS: { supports: () => false },
     location: {},
     document: { baseURI: "https://course.example/", documentElement: {}, createElement },
-    HTMLElement: class {
+    HTMLElement: class extends EventTarget {
       isConnected = true;
       ownerDocument = { defaultView: view, addEventListener: nothing };
       shadowRoot = { replaceChildren: nothing };
       attachShadow = nothing;
-      addEventListener = nothing;
       querySelector = nothing;
-      dispatchEvent = nothing;
       getAttribute = (/** @type {string} */ name) => (name === "lab" ? "gossip/rumor" : null);
     },
     customElements: { get: nothing, define: (/** @type {string} */ _, /** @type {any} */ Lab) => (lab = new Lab()) },
@@ -145,7 +149,10 @@ async function inPage() {
     await new Promise(setImmediate);
     return frames.at(-1).told;
   }
-  return { lab, frames, load };
+  /** The latest frame tells of a run. @param {string} event @param {string} [link] */
+  const tell = (event, link) => lab.handleEvent({ type: "message", source: frames.at(-1).contentWindow, data: { context: "grapevine", event, link } });
+  const timeOut = () => [...timers].forEach((due) => timers.delete(due) && due());
+  return { lab, frames, load, tell, timeOut };
 }
 
 test("what is said before the element is put into the page is heard", async () => {
@@ -190,4 +197,34 @@ test("the classic script defines the element where there is no current script", 
   const defined = new Map();
   runInNewContext(outputFiles[0].text, { document: { currentScript: null }, customElements: { get: () => undefined, define: defined.set.bind(defined) } });
   assert.ok(defined.has("grapevine-lab"));
+});
+
+test("link() before and after run() gives each run's own", async () => {
+  const { lab, load, tell } = await inPage();
+  const before = lab.link();
+  lab.run("second");
+  const after = lab.link();
+  await load();
+  for (const link of ["first", "second"]) for (const event of ["ready", "link"]) tell(event, link);
+  assert.deepEqual([await before, await after], ["first", "second"]);
+});
+
+test("a frame that has loaded an error page is replaced, and a slow one is not", async () => {
+  for (const answers of [false, true]) {
+    const { lab, frames, load, tell, timeOut } = await inPage();
+    let links = 0;
+    lab.addEventListener("link", () => links++);
+    lab.run("queue/kafka");
+    await load();
+    tell("ready");
+    await load();
+    timeOut();
+    if (answers) tell("link");
+    timeOut();
+    assert.deepEqual([frames.length, links], [answers ? 1 : 2, 0]);
+    if (answers) continue;
+    const told = await load();
+    tell("ready");
+    assert.deepEqual(told, ["run"]);
+  }
 });

@@ -2,6 +2,7 @@
 // what that page wishes comes in. docs/embedding.md has the list.
 
 import { fill, say } from "./draw/language.js";
+import { runIn } from "./meant.js";
 import { isLab } from "./program.js";
 
 /** Whether there is a page around this one. */
@@ -84,7 +85,7 @@ function obey(controls, { action, time, link, theme }) {
     if (typeof time !== "number" || !(time >= 0 && time < 1e9)) return [words.time, time];
     controls.seek(Math.round(time * 1e6));
   } else if (action === "run") {
-    const run = String(link).replace(/^[^]*#/, ""); // a whole address will do
+    const run = runIn(String(link)); // a whole address will do
     if (!isLab(run.split("?")[0])) return [words.run, link];
     controls.run(run);
   } else if (action === "theme") {

@@ -19,11 +19,11 @@ export function meantBy(href) {
 }
 
 /**
- * The run in a fragment, also behind a whole address. A "#" that no lab's name follows
+ * The run in a fragment or alone, also behind a whole address. A "#" that no lab's name follows
  * is part of the run, as in the binding key "drink.#".
  * @param {string} hash
  */
-export const runIn = (hash) => hash.replace(/^[^]*#(?=[\w-]+\/)|^[^]*#/, "");
+export const runIn = (hash) => hash.replace(/^[^]*#(?=[\w-]+\/)|^(?![\w-]+\/[\w-]+\?)[^]*#/, "");
 
 /** Loads this page anew if its address is not as it was meant, and says whether it does. */
 export function reloadAsMeant() {
