@@ -68,6 +68,7 @@ var Compare = lab.Lab{
 			return messages.MayOverrun(v, script, v.Int("messages"), v.Int("size"))
 		}},
 		{Version: 17, Touches: kafka.Overfills("messages")},
+		{Version: 17, Touches: func(v lab.Values, _ []lab.Action) bool { return kafka.Outlasts(v, v.Int("messages")) }},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

@@ -281,6 +281,16 @@ func Overfills(count string) func(lab.Values, []lab.Action) bool {
 	}
 }
 
+// Outlasts reports whether so many records may have been under way for longer than a client, or the run, waited.
+func Outlasts(v lab.Values, records int) bool {
+	return atWorst(lab.Physics(v), logBytes(records, v.Int("size"))) > 0
+}
+
+// outlasting is Outlasts for the records of all producers.
+func outlasting(v lab.Values, _ []lab.Action) bool {
+	return Outlasts(v, v.Int("producers")*v.Int("records"))
+}
+
 // butForPresets asks touches about the script that queue/kafka-replicas plays, and spares three presets whose runs were right.
 func butForPresets(touches func(lab.Values, []lab.Action) bool) func(lab.Values, []lab.Action) bool {
 	return func(v lab.Values, script []lab.Action) bool {

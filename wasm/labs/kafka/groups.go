@@ -41,6 +41,7 @@ var Groups = lab.Lab{
 		{Version: 10, Touches: stalledByScript},
 		{Version: 11, Touches: AnswersLate},
 		{Version: 12, Touches: Overfills("records")},
+		{Version: 12, Touches: outlasting},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{

@@ -30,6 +30,7 @@ var Idempotence = lab.Lab{
 		{Version: 6, Touches: Reordered},
 		{Version: 7, Touches: AnswersLate},
 		{Version: 8, Touches: Overfills("records")},
+		{Version: 8, Touches: outlasting},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

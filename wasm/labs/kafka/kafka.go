@@ -46,6 +46,7 @@ var Kafka = lab.Lab{
 		{Version: 10, Touches: Recommitted},
 		{Version: 11, Touches: replacedAnswers},
 		{Version: 12, Touches: Overfills("records")},
+		{Version: 12, Touches: outlasting},
 	},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{

@@ -22,6 +22,7 @@ var PTP = lab.Lab{
 		{Version: 8, Touches: stalledByScript},
 		{Version: 9, Touches: AnswersLate},
 		{Version: 10, Touches: Overfills("records")},
+		{Version: 10, Touches: outlasting},
 	},
 	Title: lab.Text{En: "Point to point: one taker for each message", Zh: "点对点（PTP）：每条消息只由一个消费者处理"},
 	Claim: lab.Text{

@@ -31,6 +31,7 @@ var PubSub = lab.Lab{
 		{Version: 8, Touches: stalledByScript},
 		{Version: 9, Touches: AnswersLate},
 		{Version: 10, Touches: Overfills("records")},
+		{Version: 10, Touches: outlasting},
 	},
 	Title: lab.Text{En: "Publish and subscribe: a copy for everyone", Zh: "发布/订阅（Pub-Sub）：人手一份"},
 	Claim: lab.Text{

@@ -50,6 +50,7 @@ var Replicas = lab.Lab{
 		{Version: 13, Touches: readsInstead},
 		{Version: 13, Touches: butForPresets(replacedAnswers)},
 		{Version: 14, Touches: Overfills("records")},
+		{Version: 14, Touches: outlasting},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{

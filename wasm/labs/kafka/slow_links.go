@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"cmp"
+
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
@@ -64,10 +66,25 @@ func (p *plan) lengthenTimeouts() {
 	}
 	const inFlight = 5 // a producer's requests
 	p.produceSlack, p.fetchSlack = carrying(p.link, int64(min(inFlight, p.records)*p.size)), fetching(p.link, p.producers*p.records, p.size, int(p.settings.Partitions))
+	// Where that is too little at worst, it grows further. A request has a batch for each partition.
+	spare := cmp.Or(p.patience, quickPatience+12*more) - 4*messages.OneWay(p.link)
+	parts, own, all := int64(p.settings.Partitions), logBytes(p.records, p.size), logBytes(p.producers*p.records, p.size)
+	batch := max(int64(cmp.Or(p.produce.BatchBytes, 16<<10)), logBytes(1, p.size))
+	p.produceSlack = max(p.produceSlack, atWorst(p.link, min(own, inFlight*parts*batch))-spare)
+	p.fetchSlack = max(p.fetchSlack, atWorst(p.link, min(all, parts<<20))-spare)
 	if p.idle > 0 {
 		p.idle += 40*more + p.fetchSlack
 	}
-	p.end += 200*more + 10*p.fetchSlack
+	p.end += 200*more + 10*p.fetchSlack + 2*atWorst(p.link, all)
+}
+
+// logBytes is how much room so many records take if each is a batch of its own, up to 16 GiB.
+func logBytes(records, size int) int64 { return min(int64(records)*int64(size+80), 16<<30) }
+
+// atWorst is carrying for a stream that moves half a window in a round trip: a writer is woken when
+// half its buffer is free, and an acknowledgement may be delayed or held back. No more segments are lost.
+func atWorst(link sim.Link, bytes int64) sim.Time {
+	return carrying(sim.Link{Delay: lab.Longest(link) + sim.DefaultLimits().AckDelay/2, Loss: link.Loss / 2}, 2*bytes)
 }
 
 // carrying is how long a link takes for so many bytes of one connection: a round trip for each

@@ -62,6 +62,35 @@ func TestLargeRecordsAreRead(t *testing.T) {
 	}
 }
 
+// Without a fault no request is given up, and the run has time for all its bytes.
+func TestBacklogsAreReadOnce(t *testing.T) {
+	for name, run := range map[string]lab.Run{
+		"a full answer":          {Lab: &Groups, Version: 11, Settings: lab.Settings("records", "100", "size", "10000", "partitions", "1", "work", "0s", "session", "10s")},
+		"a batch of each in one": {Lab: &Idempotence, Version: 7, Settings: lab.Settings("records", "10", "size", "100000", "partitions", "2", "idempotent", "false", "loss", "0")},
+	} {
+		run.Seed, run.Once, run.Scripted = 1, true, true
+		run.Settings = append(run.Settings, lab.Settings("every", "0s", "delay", "200ms")...)
+		p, _, err := lab.Open(run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		if sent, read, copies := measure(p, "sent").Value, measure(p, "read").Value, measure(p, "copies").Value; read != sent || copies > 0 {
+			t.Errorf("%s: of %v records %v are read, with %v copies", name, sent, read, copies)
+		}
+		if run.Repeats() {
+			t.Errorf("%s: older links get no notice", name)
+		}
+	}
+	p, _, err := lab.Open(lab.Run{Lab: &PubSub, Settings: lab.Settings("records", "60000", "size", "7000", "every", "0s", "work", "0s", "slow", "0s")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if takes := 1500 * sim.Second; p.World.End < takes { // a tenth of them takes 150 s
+		t.Errorf("the time is up at %v, expected %v at least", p.World.End, takes)
+	}
+}
+
 // A subscriber that its group has forgotten joins anew, while a commit under its old ID is on its way.
 func TestSubscriberOutlivesItsOldCommit(t *testing.T) {
 	run := lab.Run{Lab: &PubSub, Version: 5, Seed: 4, Settings: lab.Settings("delay", "500ms", "jitter", "100ms", "reorder", "20%")}
