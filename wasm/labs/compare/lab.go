@@ -9,6 +9,7 @@ import (
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/labs/rabbitmq"
 	"grapevine/wasm/labs/stompclient"
+	"grapevine/wasm/labs/zeromq"
 	"grapevine/wasm/sim"
 )
 
@@ -69,6 +70,11 @@ var Compare = lab.Lab{
 		}},
 		{Version: 17, Touches: kafka.Overfills("messages")},
 		{Version: 17, Touches: func(v lab.Values, _ []lab.Action) bool { return kafka.Outlasts(v, v.Int("messages")) }},
+		// ZeroMQ gave a peer up whose large message was still arriving.
+		{Version: 17, Touches: func(v lab.Values, _ []lab.Action) bool {
+			link := lab.Physics(v)
+			return v.Choice("settings") == "safe" && zeromq.Patience(link, v.Int("messages"), v.Int("size")) > messages.Heartbeat(link)
+		}},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

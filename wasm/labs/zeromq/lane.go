@@ -16,6 +16,7 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 	}
 	if l.Safe {
 		p.options.Immediate, p.options.HeartbeatMicros = true, int64(messages.Heartbeat(l.Link))
+		p.options.HeartbeatTimeoutMicros = int64(Patience(l.Link, l.Messages, l.Size))
 	}
 	first := sim.RoleID(net.Roles())
 	w := join(net, p)
@@ -24,6 +25,17 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 	return &messages.Lane{History: &w.History, World: world, Roles: []sim.RoleID{first, first + 1}, Over: w.over, Holds: w.waitAt, Works: w.worksOn,
 		TooFar: messages.TooFar(l.Link, 4, greetsWithin, lab.Text{En: "ZeroMQ's sockets", Zh: "ZeroMQ 的套接字"}),
 		Sent:   func() (packets, bytes int) { return messages.Sum(w.senders.Sent, w.receivers.Sent) }}
+}
+
+// Patience is how long a lane's socket waits for a frame after its PING. Where messages can fill a
+// stream, the next one may need a round trip for each half window.
+func Patience(link sim.Link, count, size int) sim.Time {
+	limits, beat := sim.DefaultLimits(), messages.Heartbeat(link)
+	half := limits.SendBytes / 2
+	if count*size < half {
+		return beat
+	}
+	return max(beat, sim.Time(size/half+2)*(2*lab.Longest(link)+limits.AckDelay))
 }
 
 var laneKinds = [...]uint8{kindMessage: messages.LaneMessage, kindControl: messages.LaneControl, kindTransport: messages.LaneTransport}
