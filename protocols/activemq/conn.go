@@ -32,6 +32,7 @@ type conn struct {
 	full     bool     // more came than is read; Room is owed
 	over     bool     // Hangup was told
 	closed   bool     // by the client, whose last frames are still to be read
+	draining bool     // the client writes no more: see Drain
 	dirty    bool     // among Broker.dirtyConns
 
 	handover handover
@@ -79,18 +80,6 @@ func (b *Broker) Window(id Conn) int {
 	return window
 }
 
-// NarrowWindow is Window, but takes little behind a SEND that waits, if that would be lost when
-// the connection ends: see Closed. So the producer waits too, as with ActiveMQ, and does not
-// exit with up to MaxInputBytes unread.
-func (b *Broker) NarrowWindow(id Conn) int {
-	const behindBytes = 256 << 10
-	if c := b.conns[id]; c != nil && c.held != nil && !c.endsUnnoticed() && c.in.Waiting() >= behindBytes {
-		c.full = true
-		return 0
-	}
-	return b.Window(id)
-}
-
 // Receive takes bytes of a connection. They are the caller's again afterwards.
 func (b *Broker) Receive(now int64, id Conn, bytes []byte) {
 	c := b.conns[id]
@@ -112,14 +101,12 @@ func (b *Broker) Receive(now int64, id Conn, bytes []byte) {
 //
 // While a SEND holds up its connection, ActiveMQ does not read that it has ended, and finds
 // out only by writing. So the messages of a producer that is sent neither heart-beats nor
-// messages are still taken when there is room. Its transactions end at once, unless their COMMIT has come.
+// messages are still taken when there is room.
 func (b *Broker) Closed(now int64, id Conn) {
 	switch c := b.conns[id]; {
 	case c == nil:
 	case c.held != nil && c.endsUnnoticed():
 		c.closed, c.out, c.answered = true, nil, 0
-		b.abortUnfinished(c)
-		b.settle(now)
 	default:
 		b.part(c)
 		c.over, c.owed, c.out = true, nil, nil
@@ -176,7 +163,7 @@ func (b *Broker) serve(now int64, c *conn) {
 		c.writeAnswer(now, &c.owed[n].frame)
 	}
 	c.owed = slices.Delete(c.owed, 0, n)
-	for len(c.outbox) > 0 && len(c.out) < b.config.Limits.MaxOutputBytes {
+	for len(c.outbox) > 0 && !c.draining && len(c.out) < b.config.Limits.MaxOutputBytes {
 		if e := c.outbox[0]; e.from == c.id && e.synced > now && len(c.owed) > 0 {
 			break // who gets its own message hears first that it was taken
 		}
@@ -242,7 +229,7 @@ func (c *conn) owes() int64 {
 // read takes the next frame, unless the connection is held up. Who does not read
 // its messages may go on sending; who does not read its answers may not.
 func (b *Broker) read(now int64, c *conn) {
-	if b.stillAwaits(now, c) || c.phase == leaving || c.held != nil || now < b.ready || c.answered >= b.config.Limits.MaxOutputBytes {
+	if b.stillAwaits(now, c) || c.phase == leaving || c.held != nil || now < b.ready || c.answered >= b.config.Limits.MaxOutputBytes && !c.draining {
 		return
 	}
 	f, ok, err := c.in.Next()
@@ -254,7 +241,7 @@ func (b *Broker) read(now int64, c *conn) {
 		b.handle(now, c, &f)
 		b.markReady(c)
 	}
-	if c.closed && (!ok || len(c.subs) > 0) {
+	if !ok && (c.closed || c.draining) || c.closed && !c.draining && len(c.subs) > 0 {
 		b.part(c)
 	}
 	if c.full && c.in.Waiting() < b.config.Limits.MaxInputBytes {

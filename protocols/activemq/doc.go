@@ -48,6 +48,7 @@
 //	broker.go, config.go, event.go, look.go   what the caller sees
 //	conn.go, subscription.go, transaction.go  what a client has
 //	handover.go                               a CONNECT that waits for its client-id
+//	drain.go                                  the last frames of a client that writes no more
 //	message.go, jms.go, destination.go        headers and names; unheeded.go those without effect
 //	selector.go, selector_parse.go            which messages a consumer wants
 //	recover.go                                reading the journal after a restart
@@ -66,8 +67,6 @@
 //     so can a topic or a large prefetch where a destination has a memoryLimit of its own.
 //   - A topic's message takes up room until it is acknowledged; for subscribers that are
 //     not durable, ActiveMQ counts it only until it is sent.
-//   - A transaction whose producer goes while it waits for room is aborted, unless its COMMIT
-//     has come. ActiveMQ stays full.
 //
 // A broker that starts serves before its new journal is synced. If it crashes in that
 // time, its next life may give out the same message IDs again. To rule that out, put the

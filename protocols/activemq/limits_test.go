@@ -147,18 +147,3 @@ func TestUnreadReceiptsCountAfterTheDisk(t *testing.T) {
 		t.Errorf("%d bytes of answers wait for a client that does not read", n)
 	}
 }
-
-// A transaction has filled the broker, and its producer ends. Unless its COMMIT has come, others go on.
-func TestTransactionEndsWhileItWaits(t *testing.T) {
-	const send = "SEND\ndestination:/queue/a\ntransaction:t\n\ntea\x00"
-	for behind, want := range map[string]int64{"": 0, send: 0, "COMMIT\ntransaction:u\n\n\x00": 0, send + "COMMIT\ntransaction:t\n\n\x00": 3 + overheadBytes} {
-		v := &virtual{now: 1, config: Config{MemoryBytes: 1}}
-		v.start()
-		v.Open("p")
-		v.Write("p", []byte("CONNECT\n\n\x00BEGIN\ntransaction:t\n\n\x00"+send+send+behind))
-		v.Close("p")
-		if used, _ := v.broker.Memory(); used != want {
-			t.Errorf("with %q behind, %d bytes stay, expected %d", behind, used, want)
-		}
-	}
-}

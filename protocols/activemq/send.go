@@ -62,7 +62,7 @@ func (b *Broker) onSend(now int64, c *conn, f *stomp.Frame) (int64, error) {
 	b.tellUnheeded(c, f, false)
 	c.sent++
 	s.id = c.unique(-1, 1, c.sent)
-	if !b.full() {
+	if !b.full() || c.passesLimit() {
 		return b.accept(now, s)
 	}
 	b.tell(Event{Kind: Waits, Conn: c.id, Destination: s.to[0].String(), Message: s.id, Body: s.body})
@@ -102,6 +102,11 @@ func (b *Broker) resume(now int64) {
 	} else {
 		s = shift(&b.parked)
 	}
+	b.goOn(now, s)
+}
+
+// goOn takes a message that has waited.
+func (b *Broker) goOn(now int64, s *sending) {
 	b.tell(Event{Kind: GoesOn, Conn: s.conn.id, Destination: s.to[0].String(), Message: s.id, Body: s.body})
 	if done, err := b.accept(now, s); err != nil {
 		b.refuse(now, s.conn, s.frame, err)

@@ -32,7 +32,7 @@ type subscription struct {
 	dirty   bool
 }
 
-func (s *subscription) hasRoom() bool { return s.given < s.prefetch }
+func (s *subscription) hasRoom() bool { return s.given < s.prefetch && !s.conn.draining }
 
 // count has an entry count for its consumer's prefetch, or no more.
 func (e *entry) count(counts bool) {

@@ -1,7 +1,6 @@
 package activemq
 
 import (
-	"maps"
 	"slices"
 
 	"grapevine/protocols/stomp"
@@ -110,24 +109,6 @@ func (b *Broker) onAbort(now int64, c *conn, f *stomp.Frame) (int64, error) {
 		b.abort(c, tx)
 	}
 	return now, err
-}
-
-// abortUnfinished ends the transactions of a closed connection that have no COMMIT among its
-// unread frames: they may hold the very room that it waits for.
-func (b *Broker) abortUnfinished(c *conn) {
-	unfinished := maps.Clone(c.txs)
-	for ahead := c.in; len(unfinished) > 0; { // a copy: the frames stay unread
-		f, ok, _ := ahead.Next()
-		if !ok {
-			break
-		}
-		if f.Command == "COMMIT" {
-			delete(unfinished, f.Get("transaction"))
-		}
-	}
-	for _, name := range slices.Sorted(maps.Keys(unfinished)) {
-		b.abort(c, unfinished[name])
-	}
 }
 
 // abort takes back what was promised. The messages stay with their consumer, which

@@ -21,6 +21,9 @@ type Process[ID comparable] struct {
 	// again the app calls Resume. The driver then sets no limit on the output. nil: it takes any,
 	// and the driver stops reading from a peer that leaves maxUnsentBytes unread.
 	Window func(conn ID) int
+	// Ending is told, maybe more than once, that nothing more comes of a connection, before the
+	// machine's Closed. true: one that is half closed stays until Hangup. nil: it ends at once.
+	Ending func(now int64, conn ID) bool
 	// MarksOf says what a connection's packets look like; nil: all are of kind 0.
 	MarksOf func(s *sim.Stream) Marks
 
@@ -65,6 +68,7 @@ func (p *Process[ID]) Writable(h *sim.Host, s *sim.Stream) {
 // Closed tells the machine that a connection is over.
 func (p *Process[ID]) Closed(h *sim.Host, s *sim.Stream) {
 	if c, ok := s.User.(*processConn[ID]); ok {
+		p.ending(h, c)
 		p.ended(h, c)
 	}
 	p.Settle(h)
@@ -127,7 +131,7 @@ func (p *Process[ID]) read(h *sim.Host, c *processConn[ID]) {
 			break
 		}
 	}
-	if c.Stream.EOF() {
+	if c.Stream.EOF() && !p.ending(h, c) {
 		p.ended(h, c)
 		c.Stream.CloseWrite()
 	}
@@ -136,6 +140,10 @@ func (p *Process[ID]) read(h *sim.Host, c *processConn[ID]) {
 // maxUnsentBytes is how much may wait for room in a stream before nothing more
 // is read from it, for a machine without a Window.
 const maxUnsentBytes = 1 << 20
+
+func (p *Process[ID]) ending(h *sim.Host, c *processConn[ID]) (stays bool) {
+	return p.Ending != nil && p.has(c) && p.Ending(int64(h.Now()), c.id)
+}
 
 // ended tells the machine that a connection is over, once.
 func (p *Process[ID]) ended(h *sim.Host, c *processConn[ID]) {

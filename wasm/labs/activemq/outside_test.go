@@ -52,22 +52,3 @@ func TestMessageIDsAtTheBridge(t *testing.T) {
 		t.Errorf("two lives give out the ID %q", id)
 	}
 }
-
-// A full broker holds up a producer whose unread messages would be lost at its exit, until there is room.
-func TestProducerWaitsAtTheBridge(t *testing.T) {
-	for greeting, waits := range map[string]bool{"heart-beat:0,1000\n\n\x00": true, "\n\x00SUBSCRIBE\ndestination:/queue/r\n\n\x00": true, "\n\x00": false} {
-		w := build(1, plan{producers: 1, consumers: 1, messages: 1, memory: 1})
-		w.world().Outside(nil)
-		w.net.Advance(1, 1<<20)
-		s, now := w.servers.Member(0), int64(w.net.Now())
-		p, c := s.broker.Accept(now, "producer"), s.broker.Accept(now, "consumer")
-		s.broker.Receive(now, p, []byte("CONNECT\n"+greeting+strings.Repeat("SEND\ndestination:/queue/q\n\n"+strings.Repeat(".", 100_000)+"\x00", 5)))
-		if window := s.Window(p); (window == 0) != waits {
-			t.Errorf("%q: the window has %d bytes; expected to wait: %v", greeting, window, waits)
-		}
-		s.broker.Receive(now, c, []byte("CONNECT\n\n\x00SUBSCRIBE\ndestination:/queue/q\n\n\x00"))
-		if s.Window(p) == 0 {
-			t.Errorf("%q: the window stays shut", greeting)
-		}
-	}
-}

@@ -42,7 +42,7 @@ func (s *server) Start(h *sim.Host) {
 	accept := func(h *sim.Host, from *sim.Stream) activemq.Conn { return b.Accept(int64(h.Now()), from.From()) }
 	s.Process = driver.Process[activemq.Conn]{Machine: b, Settle: s.settle, Accept: accept, Window: b.Window, MarksOf: marksOf}
 	if w.outside {
-		s.Window = b.NarrowWindow
+		s.Ending = b.Drain
 	}
 	h.Listen(stompclient.Port)
 	s.settle(h)

@@ -1,0 +1,31 @@
+package activemq
+
+import "slices"
+
+// Drain says that a client writes no more, and has the frames that came from it carried out.
+// It is given no further messages. true: the broker is not done, and will hang up. Otherwise, or
+// if the connection cannot be written to, call Closed.
+//
+// It is for a caller who reads as far ahead as Window allows. That is much further than ActiveMQ
+// does, so a program may exit here that would still wait there, and Closed alone would lose its work.
+func (b *Broker) Drain(now int64, id Conn) bool {
+	c := b.conns[id]
+	if c == nil {
+		return false
+	}
+	c.draining = true
+	if s := c.held; s != nil && c.passesLimit() {
+		c.held = nil
+		b.blocked = slices.DeleteFunc(b.blocked, func(other *conn) bool { return other == c })
+		b.goOn(now, s)
+	}
+	b.markReady(c)
+	b.settle(now)
+	return b.conns[id] != nil && c.held == nil
+}
+
+// passesLimit says that a connection's SENDs are taken without room, as they cannot wait: Closed
+// would drop them, or its transactions and temporary queues may hold the very room that they wait for.
+func (c *conn) passesLimit() bool {
+	return c.draining && (!c.endsUnnoticed() || len(c.txs) > 0 || len(c.temps) > 0)
+}
