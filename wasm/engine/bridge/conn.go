@@ -6,6 +6,7 @@ import (
 	"net"
 	"sync"
 	"syscall"
+	"time"
 
 	"grapevine/wasm/sim"
 )
@@ -15,6 +16,9 @@ const (
 	chunkBytes = 128 << 10 // that are read at once
 	maxOut     = 256 << 10
 )
+
+// longestStall is how long the last bytes of a program that has gone wait for a node that writes and does not read.
+var longestStall = 5 * time.Second
 
 // conn is a TCP connection from outside and the stream that it has become.
 type conn struct {
@@ -31,6 +35,10 @@ type conn struct {
 	gone   bool   // the stream is over
 	wasted int    // bytes that the program was no longer there for, since ended
 	dirty  bool   // to be flushed
+
+	given   int       // bytes that the stream has taken
+	reached int       // of them, those that the node had at the latest write in vain
+	stalled time.Time // of the first such write that found so many
 
 	// Shared with the writer.
 	mu     sync.Mutex
@@ -182,12 +190,18 @@ func (c *conn) take(chunk []byte, err error) {
 
 // waste throws away n bytes for a program that has gone. Its socket stays open, as
 // that may still hold what the program wrote last. When all of this is read, a node
-// that goes on writing is reset.
+// that goes on writing is reset. So is one that does not read: it would never find the end.
 func (c *conn) waste(n int) {
-	if c.gone || !c.ended {
+	if c.gone {
 		return
 	}
-	if c.wasted += n; c.wasted > maxOut {
+	if c.ended {
+		c.wasted += n
+	}
+	if left := c.stream.Unacknowledged(); left == 0 || c.given-left != c.reached || c.stalled.IsZero() {
+		c.reached, c.stalled = c.given-left, time.Now()
+	}
+	if c.wasted > maxOut || time.Since(c.stalled) > longestStall {
 		c.stream.Abort()
 		c.end(reset)
 	}
@@ -199,7 +213,8 @@ func (c *conn) fill() {
 		return
 	}
 	if len(c.chunk) > 0 {
-		c.chunk = c.chunk[c.stream.Write(0, c.chunk):]
+		n := c.stream.Write(0, c.chunk)
+		c.chunk, c.given = c.chunk[n:], c.given+n
 		if len(c.chunk) > 0 {
 			return
 		}

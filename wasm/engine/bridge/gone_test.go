@@ -36,7 +36,17 @@ func (k *talker) Wake(h *sim.Host, _ sim.Timer) {
 // What a program wrote before it went reaches the node, also if the node wrote to it in
 // vain meanwhile; a node that never stops doing so is reset. Other systems than Linux
 // may throw away what a socket holds when RST comes.
-func TestLastWords(t *testing.T) {
+func TestLastWords(t *testing.T) { lastWords(t, true) }
+
+// A full broker does not read, and finds out by its heart-beats that a program has gone.
+func TestGoneWhileNotRead(t *testing.T) {
+	usual := longestStall
+	t.Cleanup(func() { longestStall = usual })
+	longestStall = 50 * time.Millisecond
+	lastWords(t, false)
+}
+
+func lastWords(t *testing.T, reads bool) {
 	k := &talker{}
 	talking := echoLab
 	talking.Build = func(_ lab.Values, seed uint64) (*lab.World, error) {
@@ -67,6 +77,10 @@ func TestLastWords(t *testing.T) {
 	until(func() bool { return b.live.received > streamBytes+4<<10 })
 	c.Write(pattern(last))
 	c.Close()
+	if !reads {
+		until(func() bool { return k.closed })
+		return
+	}
 
 	var said int
 	until(func() bool { said = k.said; return true })
