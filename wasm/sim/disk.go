@@ -113,6 +113,9 @@ func (s *Disks) AsFastAs(p DiskPhysics) {
 // Enlarge lets each disk hold at least so many bytes.
 func (s *Disks) Enlarge(bytes int64) { s.physics.CapacityBytes = max(s.physics.CapacityBytes, bytes) }
 
+// AllowFiles lets each disk hold at least so many files.
+func (s *Disks) AllowFiles(n int) { s.physics.Files = max(s.physics.Files, n) }
+
 // Disk is one node's durable bytes.
 type Disk struct {
 	net     *Network

@@ -5,6 +5,7 @@ package kafka
 import (
 	"errors"
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 
@@ -30,6 +31,7 @@ func (w *cluster) bridged(addresses []string) {
 		w.disks.AsFastAs(sim.SolidState())
 	}
 	w.disks.Enlarge(w.plan.disk.CapacityBytes + spareBytes)
+	w.disks.AllowFiles(math.MaxInt32) // five for each segment; their bytes bound them
 	if w.plan.brokers > 1 {
 		messages.Widen(&w.brokers.Limits)
 		w.plan.settings.SpreadMicros = spreadDelays*int64(w.plan.link.Delay+w.plan.link.Jitter) + spreadDiskMicros

@@ -76,7 +76,7 @@ func TestRaceEndsAtTheBridge(t *testing.T) {
 // Only records find a disk full: a topic can still be deleted.
 func TestRoomBesideRecords(t *testing.T) {
 	physics := sim.HardDisk()
-	physics.CapacityBytes = 1
+	physics.CapacityBytes, physics.Files = 1, 1
 	w := join(sim.New(1), plan{brokers: 1, disk: physics})
 	w.tell = &lab.World{}
 	w.bridged([]string{"127.0.0.1:1"})
