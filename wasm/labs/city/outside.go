@@ -36,12 +36,9 @@ func (q *queue) config() activemq.Config {
 	return activemq.Config{Name: brokerName + "-" + start, MemoryBytes: outsideMemory, Wall: date.Wall}
 }
 
-// window is how many bytes the broker takes of a connection now.
-func (q *queue) window(c activemq.Conn) int {
-	if q.w.date == nil {
-		return q.broker.Window(c)
-	}
-	return q.broker.NarrowWindow(c)
+// ending has the last frames of a program outside carried out: see driver.Process.Ending.
+func (q *queue) ending(now int64, c activemq.Conn) bool {
+	return q.w.date != nil && q.broker.Drain(now, c)
 }
 
 // advise tells whoever runs the bridge what a program does not hear.

@@ -5,6 +5,6 @@ import "grapevine/protocols/activemq"
 // bridged is never called: no program comes from outside of a browser's tab.
 func (*world) bridged([]string) {}
 
-func (*queue) config() activemq.Config      { return activemq.Config{Name: brokerName} }
-func (q *queue) window(c activemq.Conn) int { return q.broker.Window(c) }
-func (*queue) advise(*activemq.Event)       {}
+func (*queue) config() activemq.Config          { return activemq.Config{Name: brokerName} }
+func (*queue) ending(int64, activemq.Conn) bool { return false }
+func (*queue) advise(*activemq.Event)           {}

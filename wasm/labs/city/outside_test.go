@@ -33,7 +33,7 @@ func TestMessagesExpireAtTheBridge(t *testing.T) {
 	}
 }
 
-// A full queue holds up a producer that would lose its messages at its exit, and the bridge says so.
+// The bridge says that the queue is full, and a producer that exits loses nothing.
 func TestAFullQueueAtTheBridge(t *testing.T) {
 	told := ""
 	q, now := bridgedQueue(func(text string) { told += text })
@@ -44,11 +44,15 @@ func TestAFullQueueAtTheBridge(t *testing.T) {
 	config.MemoryBytes = 1
 	q.broker, _ = activemq.New(now, config, nil)
 	c := q.broker.Accept(now, "program")
-	q.broker.Receive(now, c, []byte("CONNECT\nheart-beat:0,1000\n\n\x00"+strings.Repeat("SEND\ndestination:/queue/q\n\n"+strings.Repeat(".", 100_000)+"\x00", 5)))
+	q.broker.Receive(now, c, []byte("CONNECT\nheart-beat:0,1000\n\n\x00"+strings.Repeat("SEND\ndestination:/queue/q\n\n\x00", 5)))
 	for e, ok := q.broker.Poll(); ok; e, ok = q.broker.Poll() {
 		q.advise(&e)
 	}
-	if n := q.window(c); n != 0 || !strings.Contains(told, "takes no more messages") {
-		t.Errorf("%d more bytes are taken, and the bridge says %q", n, told)
+	q.Ending(now, c)
+	q.broker.Closed(now, c)
+	c = q.broker.Accept(now, "consumer")
+	q.broker.Receive(now, c, []byte("CONNECT\n\n\x00SUBSCRIBE\ndestination:/queue/q\n\n\x00"))
+	if n := strings.Count(string(q.broker.Output(c)), "MESSAGE"); n != 5 || !strings.Contains(told, "takes no more messages") {
+		t.Errorf("%d of 5 messages are taken, and the bridge says %q", n, told)
 	}
 }

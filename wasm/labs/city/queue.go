@@ -31,7 +31,7 @@ func (q *queue) Start(h *sim.Host) {
 		return
 	}
 	q.broker = b
-	q.Process = driver.Process[activemq.Conn]{Machine: b, Settle: q.settle, Window: q.window,
+	q.Process = driver.Process[activemq.Conn]{Machine: b, Settle: q.settle, Window: b.Window, Ending: q.ending,
 		Accept:  func(h *sim.Host, from *sim.Stream) activemq.Conn { return b.Accept(int64(h.Now()), from.From()) },
 		MarksOf: func(*sim.Stream) driver.Marks { return frameKinds }}
 	h.Listen(stompclient.Port)
