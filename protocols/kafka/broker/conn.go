@@ -48,6 +48,7 @@ type conn struct {
 	dirty      bool   // among Broker.dirtyConns
 	full       bool   // more came than fits; Room is owed
 	ending     bool   // what came is no request: it ends when all is answered
+	draining   bool   // no more comes: it ends when all that came is answered
 	why        error  // for the Hangup: what is wrong with what came, or ErrTooEarly
 	closed     bool
 }
@@ -282,7 +283,7 @@ func (b *Broker) flush(now int64, c *conn) {
 		b.weigh(now, c)
 	}
 	b.offer(c)
-	if c.ending && len(c.calls) == 0 {
+	if len(c.calls) == 0 && (c.ending || c.draining && len(c.out) < b.config.Limits.MaxOutputBytes) {
 		b.hangup(now, c)
 	}
 }
@@ -340,6 +341,19 @@ func (b *Broker) Closed(now int64, conn Conn) {
 		delete(b.conns, conn)
 		b.settle(now)
 	}
+}
+
+// Drain says that a client writes no more. Its requests are still carried out and answered, as
+// Kafka finds the end only behind them. true: a Hangup follows. Otherwise call Closed.
+func (b *Broker) Drain(now int64, conn Conn) bool {
+	c := b.conns[conn]
+	if c == nil || c.link != nil {
+		return false
+	}
+	c.draining = true
+	b.markReady(c)
+	b.settle(now)
+	return true
 }
 
 // end closes a connection when all that was begun is answered.

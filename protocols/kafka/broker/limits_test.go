@@ -1,6 +1,7 @@
 package broker_test
 
 import (
+	"encoding/binary"
 	"math"
 	"testing"
 
@@ -93,4 +94,30 @@ func TestHeldBytes(t *testing.T) {
 		t.Error("nobody was hung up on")
 	}
 	served(k)
+}
+
+// A client that writes no more gets all its answers, also those that wait for room, and then the end.
+func TestDrain(t *testing.T) {
+	k := newAlone(t, broker.Limits{MaxOutputBytes: 1})
+	conn := k.Accept(k.now, 0)
+	for _, r := range []kmsg.Request{fetchFrom("t", 0, 0, 100), produceTo("t", 0, -1, records("a")), fetchFrom("t", 0, 0, 100)} {
+		k.Receive(k.now, conn, wire.AppendRequest(nil, 1, "", at(r, 9)))
+	}
+	if !k.Drain(k.now, conn) {
+		t.Fatal("the connection does not stay")
+	}
+	answers, hungUp := 0, false
+	for range 50 {
+		k.now += 10_000
+		k.Tick(k.now)
+		for e, ok := k.Poll(); ok; e, ok = k.Poll() {
+			hungUp = hungUp || e.Kind == broker.Hangup && e.Conn == conn
+		}
+		for out := k.Output(conn); len(out) > 0; out = out[4+binary.BigEndian.Uint32(out):] {
+			answers++
+		}
+	}
+	if answers != 3 || !hungUp {
+		t.Errorf("%d of 3 answers, hung up: %v", answers, hungUp)
+	}
 }

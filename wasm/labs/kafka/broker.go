@@ -50,6 +50,7 @@ func (b *brokerNode) Start(h *sim.Host) {
 		return
 	}
 	b.Process = driver.Process[wire.Conn]{Machine: machine.FromKafka(b.broker), Accept: b.accept, Window: b.broker.Window, Settle: b.settle, MarksOf: b.w.marksOf(h.Self())}
+	b.allowHalfClose()
 	h.Listen(insidePort)
 	h.Listen(outsidePort)
 	b.settle(h)

@@ -88,3 +88,10 @@ func (b *brokerNode) refusesWrite(file string, size int) bool {
 	b.w.tell.Advise(fmt.Sprintf("the disk of %s is full (%d MB), and takes no more records: delete a topic, or start the bridge again", w.net.Name(w.brokerID(b.member)), w.plan.disk.CapacityBytes>>20))
 	return true
 }
+
+// allowHalfClose has programs outside get their answers after they have closed their side.
+func (b *brokerNode) allowHalfClose() {
+	b.Ending = func(now int64, conn wire.Conn) bool {
+		return len(b.w.outside) > 0 && b.Stream(conn).LocalPort() == outsidePort && b.broker.Drain(now, conn)
+	}
+}

@@ -4,6 +4,8 @@ package kafka
 
 func (*cluster) bridged([]string) {}
 
+func (*brokerNode) allowHalfClose() {}
+
 func (*brokerNode) advise(error) {}
 
 func (*brokerNode) tellNotCreated(string, error) {}
