@@ -37,7 +37,6 @@ type Config struct {
 	//   - A queue whose node is down is unavailable, to publishers too, and does not seem empty.
 	//   - A queue that is about to be deleted counts as gone.
 	//   - All messages of a promoted mirror count as redelivered, not only those that had gone out.
-	//   - A mirror replaces a message for which its new master has another.
 	//   - A consumer moves to a new master without a second answer to its basic.consume.
 	//   - A change that all nodes agree to is answered at once, not with the next heartbeat.
 	//   - A node answers a durable change when its disk has it.

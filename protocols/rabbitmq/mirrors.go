@@ -262,7 +262,7 @@ func (b *Broker) throwAway(now int64, q *queue, counts []uint64) {
 // missed a short-lived master in between, which gave the id out again.
 func (b *Broker) dropStale(q *queue, id uint64, m *amqp.Message) {
 	p := q.process
-	if !b.config.Guests || id > p.lastID {
+	if id > p.lastID {
 		return
 	}
 	if e := p.find(id); e != nil && (string(e.msg.Body) != string(m.Body) || string(e.msg.Properties) != string(m.Properties)) {

@@ -169,7 +169,7 @@ func TestWhatNoMirrorGetsIsConfirmed(t *testing.T) {
 
 // Two failovers in a row can leave a mirror with another message under one of its master's ids.
 func TestMirrorTakesItsMastersMessage(t *testing.T) {
-	w := farApart(t, Config{Guests: true, Policy: Policy{Mirrors: -1}}, 1000)
+	w := farApart(t, Config{Policy: Policy{Mirrors: -1}}, 1000)
 	c := w.client(0)
 	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
 	c.publish("q", "right")

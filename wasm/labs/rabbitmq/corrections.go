@@ -105,6 +105,13 @@ func missesChanges(v lab.Values, script []lab.Action) bool {
 	return v.Int("brokers") > 2 && briefsAgain(v, script)
 }
 
+// missesMaster says whether a mirrored queue may change its master twice while a mirror stays.
+func missesMaster(v lab.Values, script []lab.Action) bool {
+	mirrored := v.Choice("queue") == "mirrored" || lab.Mentions("ha-mode")(v, script)
+	oneCrash := slices.Equal(orOwn(script), masterCrashes) && !mayNeverBegin(v, script)
+	return mirrored && !oneCrash && missesChanges(v, script) && !lab.IsRun(v, script, twoHalves, splits)
+}
+
 // compactsLog says whether a quorum queue may make a snapshot, which it does from 4,096 entries on.
 // A message makes three, and two more whenever it comes back.
 func compactsLog(v lab.Values, script []lab.Action) bool {

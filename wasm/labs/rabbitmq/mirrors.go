@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 25, SameSince: 4, Older: []lab.OldDefault{neverRecovered, {Version: 23, Setting: AnswerFirst}},
+	ID: "queue/rabbitmq-mirrors", Version: 26, SameSince: 4, Older: []lab.OldDefault{neverRecovered, {Version: 23, Setting: AnswerFirst}},
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -131,6 +131,8 @@ var Mirrors = lab.Lab{
 		{Version: 25, Touches: func(v lab.Values, script []lab.Action) bool {
 			return MayCrowd(v.Int("producers")*v.Int("messages")+len(script), v.Int("size"))
 		}},
+		// A mirror that had missed a short-lived master kept a stale message in place of a confirmed one.
+		{Version: 26, Touches: missesMaster},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -221,3 +221,22 @@ func TestOverrunWindowGetsANotice(t *testing.T) {
 		t.Error("older links get no notice")
 	}
 }
+
+// Only broker/3 hears the first master's last message, and it hears nothing from the second master.
+func TestMirrorMissesAMaster(t *testing.T) {
+	p := opened(t, &Mirrors, "brokers=4 producers=4 from=20s messages=12", "2016ms cut broker/0 to broker/1-2; 2355ms crash broker/0; 2355ms heal; "+
+		"3859ms cut broker/1 to broker/3; 4545ms crash broker/1; 4545ms heal; 12s crash broker/2")
+	playTo(p, sim.Forever)
+	if got, want := p.Checks()[0].Detail.En, "48 of 48 messages were worked on"; got != want {
+		t.Errorf("%q, expected %q", got, want)
+	}
+	actions, _ := p.Script()
+	if (lab.Run{Lab: &Mirrors, Version: 25, Settings: p.Values.Settings(false), Script: actions}).Repeats() {
+		t.Error("a link of version 25 gets no notice")
+	}
+	for _, p := range Mirrors.Presets {
+		if !(lab.Run{Lab: &Mirrors, Version: 25, Settings: p.Settings, Script: p.Script}).Repeats() {
+			t.Errorf("a link of version 25 to the preset %s gets a notice", p.ID)
+		}
+	}
+}
