@@ -15,6 +15,11 @@ func (b *Broker) isAlarmed() bool { return b.used > b.config.MemoryBytes || b.al
 // waitsForMemory says whether an alarm holds the connection up. A guest that has only published
 // before the alarm is still read from, as at RabbitMQ: its acknowledgements may end the alarm.
 func (c *conn) waitsForMemory() bool {
+	// RabbitMQ would read an ended connection after the alarm. Here it does not wait, as its
+	// exclusive queues and unacknowledged messages may hold the very room that it waits for.
+	if c.ended && c.broker.excess < c.broker.config.MemoryBytes/4 {
+		return false
+	}
 	return c.broker.isAlarmed() && (c.overfills || c.publishes && !c.broker.config.Guests)
 }
 

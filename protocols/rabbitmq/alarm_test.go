@@ -76,3 +76,26 @@ func TestAlarmHoldsTheFirstMessage(t *testing.T) {
 		}
 	}
 }
+
+// Programs publish during an alarm and exit. Their messages stay, but do not fill the memory without end.
+func TestAlarmKeepsLastMessages(t *testing.T) {
+	for node := range 2 {
+		w := farApart(t, Config{Guests: true, MemoryBytes: 16_000}, 1000)
+		c := w.client(0)
+		c.ask(&amqp.QueueDeclare{Queue: "q"})
+		for round := range 2 {
+			c.publish("q", strings.Repeat("x", 17_000))
+			w.run(100_000)
+			for range 5 {
+				brief := w.client(node)
+				brief.publish("q", strings.Repeat("a", 1000))
+				brief.publish("q", strings.Repeat("b", 1000))
+				brief.life.Closed(w.agenda.Now, brief.conn)
+			}
+			w.run(100_000)
+			if m, _ := c.ask(&amqp.QueuePurge{Queue: "q"}).(*amqp.QueuePurgeOk); m == nil || m.Messages != 1+4 {
+				t.Errorf("node %d, round %d: the purge says %+v, expected 5 messages", node, round, m)
+			}
+		}
+	}
+}

@@ -37,6 +37,7 @@ type Broker struct {
 	sent      uint64 // letters that are to be confirmed
 	posted    uint64 // the number of the latest message in an outbox
 	alarms    int    // links whose nodes are short of memory
+	excess    int64  // bytes taken from ended connections during the present alarm
 	behind    int    // links that have too much to send
 	gathers   bool   // some link has something gathered
 
@@ -202,6 +203,8 @@ func (b *Broker) settle(now int64) {
 			if b.config.Guests {
 				if b.tellAlarm(); b.isAlarmed() {
 					b.soon(now + trimMicros)
+				} else {
+					b.excess = 0
 				}
 			}
 			b.keep(now)

@@ -52,6 +52,7 @@ type Config struct {
 	//   - A large body is written to the disk once for all classic queues (not with GOOS=js).
 	//   - A node that is short of memory has the other nodes block their publishers too.
 	//   - A connection is blocked only when it begins a message while memory is short.
+	//   - What a blocked connection has sent is taken when it ends, up to a quarter of MemoryBytes for each alarm.
 	//   - While memory is short, a stream's limits hold without waiting for a full segment.
 	//   - A declare that takes longer than its queue's x-expires is answered.
 	//   - A stream confirms nothing without a majority of its copies.

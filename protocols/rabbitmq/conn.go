@@ -42,6 +42,7 @@ type conn struct {
 	recent    *channel          // the last one that was spoken on
 	publishes bool              // it has published something
 	overfills bool              // it has begun a message during the present alarm
+	ended     bool              // while it was blocked: its last frames are being read
 	blocked   bool              // it was told that it is blocked
 	waiting   int               // channels that wait for an answer
 	deliverer amqp.BasicDeliver // these two are used again and again
@@ -141,6 +142,11 @@ func (b *Broker) Closed(now int64, id Conn) {
 		return
 	}
 	if c := b.conns[id]; c != nil {
+		if c.overfills {
+			c.ended = true
+			c.ready()
+			b.settle(now)
+		}
 		c.part(now)
 		c.out = line[byte]{}
 		delete(b.conns, id)

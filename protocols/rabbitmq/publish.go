@@ -74,6 +74,9 @@ func (ch *channel) pass(now int64, p publication) {
 		return
 	}
 	for _, q := range p.queues {
+		if ch.conn.ended {
+			b.excess += msg.size()
+		}
 		ch.send(now, q, &command{op: publish, msg: msg, seq: seq})
 	}
 }
