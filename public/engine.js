@@ -2,9 +2,9 @@
 // telling how far it is, and runs it in a worker. The page and the embed both
 // begin here.
 
-/** @typedef {import("./draw/frames.js").Text} Text */
+import { unlessStalled } from "./stall.js";
 
-const stallMillis = 15_000; // twice without a byte, before a download is given up; as in offline.js
+/** @typedef {import("./draw/frames.js").Text} Text */
 
 const words = {
   file: {
@@ -225,18 +225,15 @@ function watched(response, onchunk, onend) {
   const reader = /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader();
   return new ReadableStream({
     async pull(out) {
-      const giveUp = () => {
-        out.error(new Error("stalled"));
-        reader.cancel();
-      };
-      // In two steps: when a frozen tab wakes, the first is overdue before any byte can come.
-      let timer = setTimeout(() => (timer = setTimeout(giveUp, stallMillis)), stallMillis);
-      const { value } = await reader.read().finally(() => clearTimeout(timer));
+      const { value } = await unlessStalled(reader.read()).catch((error) => {
+        reader.cancel().catch(() => {});
+        throw error;
+      });
       if (value) {
         onchunk?.(value.byteLength);
         out.enqueue(value);
       } else {
-        out.close(); // throws if it was given up
+        out.close();
         onend?.();
       }
     },

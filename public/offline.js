@@ -7,9 +7,10 @@
 // A page is kept when it has said that it runs, and only together with all that it
 // runs. Until then the version before stays whole, and is what opens offline.
 
+import { unlessStalled } from "./stall.js";
+
 const scope = /** @type {any} */ (globalThis);
 const cacheName = "grapevine";
-const stallMillis = 15_000; // twice without a byte, before a download is given up; as in engine.js
 const silenceMillis = 5000; // without an answer, before a kept page or lesson is shown
 
 scope.addEventListener("install", () => scope.skipWaiting());
@@ -56,11 +57,10 @@ async function download(request, options) {
   const stop = new AbortController();
   const response = await fetch(request, { ...options, signal: stop.signal });
   const reader = response.clone().body?.getReader();
-  const watch = () => {
-    let timer = setTimeout(() => (timer = setTimeout(() => stop.abort(), stallMillis)), stallMillis);
-    reader?.read().finally(() => clearTimeout(timer)).then(({ done }) => done || watch(), () => {});
+  const watch = async () => {
+    while (reader && !(await unlessStalled(reader.read())).done);
   };
-  if (reader) watch();
+  watch().catch(() => stop.abort());
   return response;
 }
 

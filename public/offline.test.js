@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 import { runInNewContext } from "node:vm";
+import { unlessStalled } from "./stall.js";
 
 const origin = "https://example.org";
 const broken = () => Promise.reject(new Error("the disk is full"));
@@ -15,8 +16,8 @@ const turn = () => new Promise((resolve) => setImmediate(resolve));
 async function answerTo(caches, path, fetch = working) {
   const /** @type {Record<string, (event: object) => void>} */ listeners = {};
   const addEventListener = (/** @type {string} */ name, /** @type {(event: object) => void} */ listener) => (listeners[name] = listener);
-  const scope = { addEventListener, caches, fetch, URL, AbortController, setTimeout, clearTimeout, location: { origin } };
-  runInNewContext(readFileSync(new URL("offline.js", import.meta.url), "utf8"), scope);
+  const scope = { addEventListener, caches, fetch, URL, AbortController, setTimeout, clearTimeout, unlessStalled, location: { origin } };
+  runInNewContext(readFileSync(new URL("offline.js", import.meta.url), "utf8").replace(/^import .*/m, ""), scope);
   const response = await new Promise((respondWith) =>
     listeners.fetch({ request: { method: "GET", url: origin + path }, respondWith, waitUntil: (/** @type {Promise<void>} */ work) => work.catch(() => {}) }),
   );
@@ -38,8 +39,10 @@ test("a download that stalls is ended", async (t) => {
   });
   await turn();
   t.mock.timers.tick(30_000);
+  await turn();
   assert.ok(!ended, "the browser may have been frozen");
   t.mock.timers.tick(15_000);
+  await turn();
   assert.ok(ended);
 });
 

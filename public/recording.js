@@ -3,6 +3,7 @@
 // not happen in that run, and the engine goes on where the visitor has got to.
 
 import { decode, frameName } from "./draw/frames.js";
+import { unlessStalled } from "./stall.js";
 
 /**
  * The recording of the run that a link names, null if the site has none.
@@ -27,7 +28,7 @@ export async function recordingOf(link) {
  * A recording, or null if it is late: the engine waits for it, and can do without.
  * @param {Promise<ArrayBuffer | null>} file @returns {Promise<ArrayBuffer | null>}
  */
-export const unlessLate = (file) => Promise.race([file, new Promise((resolve) => setTimeout(resolve, 10_000, null))]);
+export const unlessLate = (file) => unlessStalled(file, 10_000).catch(() => null);
 
 /** What a recording holds. */
 const onStage = ["scene", "cards", "picture"];

@@ -69,6 +69,7 @@ test("without a recording the stage is the engine's", () => {
 test("a recording that does not come is done without", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
   const waited = unlessLate(new Promise(() => {}));
-  t.mock.timers.tick(10_000);
+  t.mock.timers.tick(5000);
+  t.mock.timers.tick(5000);
   assert.equal(await waited, null);
 });
