@@ -7,6 +7,7 @@
 // A page that closes has no time to read what other devices have sent. So it sends an answer
 // that counts under another key, "late 3", which is read only where there is no "3".
 
+import { unlessStalled } from "./stall.js";
 import { readStanding, withAnswer, writeStanding } from "./standing.js";
 
 const late = "late ";
@@ -34,7 +35,7 @@ export async function openRecords(query) {
   const [endpoint, tokens, agent, registration, activity] = wanted.map((name) => query.get(name));
   if (!endpoint || !tokens || !agent || !registration || !activity) return null;
 
-  const token = await (await fetch(tokens, { method: "POST" })).json();
+  const token = await (await unlessStalled(fetch(tokens, { method: "POST" }))).json();
   if (!token["auth-token"]) throw new Error(`cmi5: no token: ${token["error-text"]}`);
   const headers = {
     Authorization: `Basic ${token["auth-token"]}`,
@@ -45,7 +46,7 @@ export async function openRecords(query) {
   const ask = (resource, parameters = {}, init) =>
     // What is sent while the page closes arrives all the same. Every visit asks for the same
     // addresses, and a browser would answer with what the last one got.
-    fetch(`${endpoint.replace(/\/$/, "")}/${resource}?${new URLSearchParams(parameters)}`, { headers, keepalive: true, cache: "no-store", ...init });
+    unlessStalled(fetch(`${endpoint.replace(/\/$/, "")}/${resource}?${new URLSearchParams(parameters)}`, { headers, keepalive: true, cache: "no-store", ...init }));
   /** @param {string} stateId */
   const state = (stateId) => ({ activityId: activity, agent, registration, stateId });
 

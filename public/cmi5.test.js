@@ -27,3 +27,16 @@ test("a run that ends while the learner leaves does not hold the learner back", 
   const [left] = await Promise.all([attempt.leave(), attempt.finish()]);
   assert.deepEqual([left, store.verbs()], [true, "initialized answered terminated"]);
 });
+
+test("a store that is silent is given up, so that the lesson opens", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const query = new URLSearchParams({ endpoint: "xapi", fetch: "token", actor: "{}", registration: "r", activityId: "a" });
+  for (const silent of ["token", "xapi"]) {
+    globalThis.fetch = async (address) => (String(address).startsWith(silent) ? new Promise(() => {}) : Response.json({ "auth-token": "t" }));
+    const opened = openRecords(query);
+    await new Promise((resolve) => setImmediate(resolve));
+    t.mock.timers.tick(15_000);
+    t.mock.timers.tick(15_000);
+    await assert.rejects(opened, /stalled/);
+  }
+});
