@@ -38,6 +38,8 @@ export interface Run {
   script?: string[];
   /** Actions that would have come after the run's end. */
   undone?: string[];
+  /** The run's time was up before all was done. */
+  cut_off?: true;
 }
 
 /**

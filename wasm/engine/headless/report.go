@@ -26,6 +26,8 @@ type report struct {
 	// Undone are the actions of the script that did not happen, because the run
 	// ended or was stopped before them.
 	Undone []string `json:"undone,omitempty"`
+	// CutOff says that the run's time was up before all was done.
+	CutOff bool `json:"cut_off,omitempty"`
 }
 
 type check struct {
@@ -82,7 +84,7 @@ func headOf(p *lab.Play) head {
 func reportOf(p *lab.Play) report {
 	rep := report{
 		head: headOf(p), Digest: p.World.Net.Journal.Digest(), TimeUS: int64(p.Now()), Events: p.World.Net.Journal.Total(),
-		Metrics: session.Metrics(p.World), Checks: []check{},
+		Metrics: session.Metrics(p.World), Checks: []check{}, CutOff: p.CutOff(),
 	}
 	script, scripted := p.Script()
 	if scripted {

@@ -75,7 +75,7 @@ func (s *sweep) take(file *os.File) (k known, whole int64, err error) {
 	// What a line does not say (-until, the program's version) shows when its
 	// run is played again. If another -until changes any run, it changes the longest.
 	again, err := s.play(longest.Seed)
-	if err == nil && !bytes.Equal(again.line, longest.line) {
+	if err == nil && !again.confirms(longest) {
 		err = fmt.Errorf("seed %d goes otherwise now: with another -until or -script, or another version of Grapevine; the file stays as it is, name another", longest.Seed)
 	}
 	return k, whole, err

@@ -107,3 +107,22 @@ func TestProgressCountsTheLastSeed(t *testing.T) {
 		t.Errorf("%d of 3 seeds are counted", s.progress.done)
 	}
 }
+
+// A line says that its run's time was up. An older program's does not, and its sweep goes on all the same.
+func TestCutOffInJSON(t *testing.T) {
+	const line = "queue/ptp loss=100% -json"
+	_, first, _ := run(t, line+" -seed 1")
+	older := strings.Replace(first, `,"cut_off":true`, "", 1)
+	if older == first {
+		t.Fatalf("expected cut_off in %s", first)
+	}
+	file := filepath.Join(t.TempDir(), "lines")
+	for _, has := range []string{first, older} {
+		if err := os.WriteFile(file, []byte(has), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if status, _, problems := run(t, line+" -seeds 1..2 -out "+file); status == wrongUsage {
+			t.Error(problems)
+		}
+	}
+}

@@ -36,6 +36,13 @@ type played struct {
 	line []byte // with its end
 }
 
+// confirms reports whether a line that was read tells of the same run as p, which was played here.
+func (p *played) confirms(read *played) bool {
+	older := p.report
+	older.CutOff = false // older programs do not write it
+	return bytes.Equal(p.line, read.line) || bytes.Equal(older.line(), read.line)
+}
+
 // player plays the seeds of a sweep and hands on their runs in order. After an
 // error nothing comes.
 type player func(*sweep) iter.Seq2[*played, error]
@@ -138,7 +145,7 @@ func (s *sweep) play(seed uint64) (*played, error) {
 // compare plays a run here that another machine has played.
 func (s *sweep) compare(there *played) error {
 	here, err := s.play(there.Seed)
-	if err != nil || bytes.Equal(here.line, there.line) {
+	if err != nil || here.confirms(there) {
 		return err
 	}
 	at := 0
