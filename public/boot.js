@@ -96,8 +96,10 @@ const engines = new Switchboard({
     if (error === undefined) return;
     console.warn(error);
     tellProblem(error);
-    // The run that goes on takes the address back.
-    if (status) onframe?.(status);
+    // The run that goes on takes the address back, and the editor waits for no other.
+    if (!status) return;
+    onframe?.(status);
+    editor?.hear(status);
   },
 });
 

@@ -33,8 +33,8 @@ export class Editor {
     /** @type {(() => void) | null} */
     this.due = null; // what waits until no other run is on its way
     this.status = status;
-    this.lab = labOf(location.hash.slice(1));
-    this.link = location.hash; // of the run; the address may follow later
+    this.link = isOpening() && status ? decode(status).link : location.hash.slice(1); // of the run; the address may be ahead, or follow later
+    this.lab = labOf(this.link);
     this.runs = ""; // the code that the nodes have
     this.wanted = false; // the engine was asked for it
     /** @type {ReturnType<typeof setTimeout> | undefined} */

@@ -42,3 +42,19 @@ func TestSaveAfterEndlessCode(t *testing.T) {
 	tab.ClickOn(`[...document.querySelectorAll("#panel button")].find((button) => button.textContent.includes("CSV"))`)
 	tab.Wait(`globalThis.saved === true`)
 }
+
+// TestEditorOpensDuringAChangeThatFails: it is the editor of the lab that stays, and keeps its drafts under that name.
+func TestEditorOpensDuringAChangeThatFails(t *testing.T) {
+	t.Parallel()
+	tab := chromium(t).Open(browser.Serve(t) + "?lang=en#own/echo?t=1ms")
+	opened(tab, "own/echo")
+	tab.Expect("could not be loaded")
+	tab.Script(`globalThis.line = Promise.withResolvers(), fetch = () => line.promise, location.hash = "rpc/call"`)
+	tab.Wait(`grapevine.isOpening`)
+	tab.Click("#tab-code")
+	tab.Wait(`document.querySelector("#editor .code")`)
+	tab.Script(`line.reject(new TypeError()), true`)
+	tab.Wait(`document.querySelector("#editor .code").shadowRoot.textContent.includes("echo")`)
+	paste(tab, "// mine")
+	tab.Wait(`localStorage["grapevine-code-own/echo"]?.includes("// mine")`)
+}
