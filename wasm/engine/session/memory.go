@@ -17,8 +17,12 @@ func (s *Session) keepWithin() {
 	}
 	if s.scout.busy() {
 		s.scout.giveUp()
+		s.touch()
 	}
 	debug.FreeOSMemory() // collects garbage, and does not count it any more
+	if !s.playing && !s.seeking {
+		return
+	}
 	used := UsedBytes()
 	for used > s.allowed/16*15 && s.play.Spare() {
 		debug.FreeOSMemory()

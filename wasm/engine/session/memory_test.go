@@ -40,3 +40,20 @@ func TestRunWaitsForMemory(t *testing.T) {
 		t.Error("the visitor wants it to go on, and it does not")
 	}
 }
+
+// The scout plays on while the run is paused, and has no more memory then.
+func TestScoutOfAPausedRunKeepsWithin(t *testing.T) {
+	defer debug.SetGCPercent(debug.SetGCPercent(usualGCPercent))
+	p := newPage(t)
+	p.tick = 4000
+	p.session.config.MaxBytes = 1
+	p.order(api.Command{Verb: api.Open, Run: &api.Run{Lab: ring.ID, Seed: 1, Params: []api.Setting{{Name: "tokens", Value: "1000"}}}})
+	if p.session.Slice(); p.session.scout.busy() {
+		t.Error("the scout goes on")
+	}
+	for _, f := range p.drain() {
+		if problem, ok := f.(api.Problem); ok {
+			t.Errorf("the visitor has played nothing, and is told %q", problem.Text.En)
+		}
+	}
+}

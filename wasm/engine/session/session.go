@@ -136,7 +136,7 @@ func (s *Session) Slice() int64 {
 	if s.play == nil {
 		return Idle
 	}
-	if s.playing || s.seeking {
+	if s.playing || s.seeking || s.scout.busy() {
 		s.keepWithin()
 	}
 	begin := s.config.Clock()
