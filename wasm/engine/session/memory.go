@@ -31,7 +31,7 @@ func (s *Session) keepWithin() {
 	if used <= s.allowed/16*15 { // with less room it would collect garbage all the time
 		return
 	}
-	s.allowed = s.allowed / 2 * 3
+	s.allowed = max(s.allowed, used) / 2 * 3
 	s.seeking = false
 	s.Command(api.Command{Verb: api.Pause})
 	s.send(api.Problem{Frame: "problem", Text: api.Text{

@@ -57,3 +57,17 @@ func TestScoutOfAPausedRunKeepsWithin(t *testing.T) {
 		}
 	}
 }
+
+// A few steps can take many times what is allowed. One Play is enough then, too.
+func TestPlayGoesOnFarAboveTheLimit(t *testing.T) {
+	defer debug.SetGCPercent(debug.SetGCPercent(usualGCPercent))
+	p := newPage(t)
+	p.session.config.MaxBytes = 1000
+	p.order(api.Command{Verb: api.Open, Run: &api.Run{Lab: ring.ID, Seed: 1}})
+	for _, want := range []bool{false, true} {
+		p.session.Command(api.Command{Verb: api.Play})
+		if p.session.keepWithin(); p.session.playing != want {
+			t.Fatalf("playing: %v, expected %v", p.session.playing, want)
+		}
+	}
+}
