@@ -213,6 +213,18 @@ func (c *Client) Deadline() int64 {
 	return at
 }
 
+// Extend gives each request that Tick would now give up the deadline that until names for its
+// connection, if that is later. It is for callers who see that the bytes are still moving.
+func (c *Client) Extend(now int64, until func(Conn) int64) {
+	for _, l := range c.links {
+		for _, k := range l.flying {
+			if k.by <= now {
+				k.by = max(k.by, until(l.conn))
+			}
+		}
+	}
+}
+
 // Tick does what is due.
 func (c *Client) Tick(now int64) {
 	c.enter(now)

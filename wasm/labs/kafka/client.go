@@ -7,12 +7,48 @@ import (
 	"grapevine/protocols/kafka/wire"
 	"grapevine/protocols/machine"
 	"grapevine/wasm/driver"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
-// clientProcess joins a client's machine to its node.
-func (w *cluster) clientProcess(h *sim.Host, c *client.Client, settle func(*sim.Host)) driver.Process[wire.Conn] {
-	return driver.Process[wire.Conn]{Machine: machine.FromKafkaClient(c), Dialled: c.Opened, Settle: settle, MarksOf: w.marksOf(h.Self())}
+// clientProcess joins a client's machine to its node. It keeps a request from timing out while
+// it, or its answer, is still moving: the next try would take just as long.
+type clientProcess struct {
+	driver.Process[wire.Conn]
+	w      *cluster
+	client *client.Client
+	moved  map[uint32]sim.Time // by stream: when it last carried a part of something large
+}
+
+func (w *cluster) clientProcess(h *sim.Host, c *client.Client, settle func(*sim.Host)) clientProcess {
+	return clientProcess{w: w, client: c, moved: map[uint32]sim.Time{},
+		Process: driver.Process[wire.Conn]{Machine: machine.FromKafkaClient(c), Dialled: c.Opened, Settle: settle, MarksOf: w.marksOf(h.Self())}}
+}
+
+func (p *clientProcess) Data(h *sim.Host, s *sim.Stream) {
+	if p.w.plan.lull > 0 && s.Unread() >= sim.DefaultLimits().SegmentBytes {
+		p.moved[s.ID()], p.w.fetched = h.Now(), h.Now()
+	}
+	p.Process.Data(h, s)
+}
+
+func (p *clientProcess) Writable(h *sim.Host, s *sim.Stream) {
+	if p.w.plan.lull > 0 && !p.w.plan.produce.Idempotent { // with idempotence, a request that was given up does no harm
+		p.moved[s.ID()] = h.Now()
+	}
+	p.Process.Writable(h, s)
+}
+
+func (p *clientProcess) Tick(h *sim.Host) {
+	p.client.Extend(int64(h.Now()), func(conn wire.Conn) int64 {
+		if s := p.Stream(conn); s != nil {
+			if at, ok := p.moved[s.ID()]; ok && !lab.Severed(p.w.net, h.Self(), s.Peer(), at, h.Now()) {
+				return int64(at + p.w.plan.lull)
+			}
+		}
+		return 0
+	})
+	p.Process.Tick(h)
 }
 
 // drain does what a client asks for.

@@ -39,6 +39,8 @@ type cluster struct {
 	lives    []*brokerNode // of each broker, the last one that has begun
 	surveyed *survey       // the last one
 
+	fetched sim.Time // when a full segment last came to a client, if the plan has a lull
+
 	race *race // of queue/kafka-disk; a field, because snapshots do not reach what only closures hold
 
 	asked  bool  // the run is played to answer "why?"

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"grapevine/protocols/kafka/client"
-	"grapevine/protocols/kafka/wire"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
@@ -14,7 +13,7 @@ import (
 // consumerNode is a node with a consumer: a program that takes records and works on
 // them, one after the other.
 type consumerNode struct {
-	driver.Process[wire.Conn]
+	clientProcess
 	w        *cluster
 	member   int
 	group    int // in the history
@@ -43,7 +42,7 @@ const (
 
 func (r *consumerNode) Start(h *sim.Host) {
 	r.client = client.New(r.w.clientConfig(clientID(r.member), h, r.w.plan.fetchSlack))
-	r.Process = r.w.clientProcess(h, r.client, r.settle)
+	r.clientProcess = r.w.clientProcess(h, r.client, r.settle)
 	if joins := r.w.plan.joins; joins != nil && joins(r.member) > h.Now() {
 		h.After(joins(r.member)-h.Now(), timerJoin)
 		return

@@ -30,6 +30,9 @@ func (w *cluster) over() bool {
 	if p.idle == 0 || max(w.history.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() || w.awaitsJoin() || w.awaitsTimeout() {
 		return false
 	}
+	if w.fetched > 0 && w.fetched+p.lull > w.net.Now() && w.unread() { // an answer is still arriving
+		return false
+	}
 	if p.losses && disturbed+p.idle > w.net.Now() && w.parted() { // a leader may yet be deposed
 		return false
 	}

@@ -28,6 +28,7 @@ type plan struct {
 	window   int      // how many records a producer has under way at most; 0: maxPending
 
 	produceSlack, fetchSlack sim.Time // how much longer producers and consumers wait, for large requests and answers
+	lull                     sim.Time // how long these may rest and still count as moving; 0: the link has little to carry
 
 	group      func(consumer int) string          // "": it reads alone
 	reads      func(consumer int) []string        // the topics it reads; nil: all

@@ -7,7 +7,6 @@ import (
 	"math"
 
 	"grapevine/protocols/kafka/client"
-	"grapevine/protocols/kafka/wire"
 	"grapevine/wasm/driver"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
@@ -16,7 +15,7 @@ import (
 
 // producerNode is a node with a producer: a program that writes records.
 type producerNode struct {
-	driver.Process[wire.Conn]
+	clientProcess
 	w        *cluster
 	member   int
 	client   *client.Client
@@ -40,7 +39,7 @@ func (s *producerNode) Start(h *sim.Host) {
 		to.Bootstrap = []client.Address{{Host: tableHost, Port: insidePort}}
 	}
 	s.client = client.New(to)
-	s.Process = s.w.clientProcess(h, s.client, s.settle)
+	s.clientProcess = s.w.clientProcess(h, s.client, s.settle)
 	config := s.w.plan.produce
 	config.BufferBytes = math.MaxInt32 // work waits for room by itself, where the client would refuse a record
 	if s.w.plan.txn > 0 {

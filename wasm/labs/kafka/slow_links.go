@@ -1,8 +1,6 @@
 package kafka
 
 import (
-	"cmp"
-
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
@@ -66,16 +64,15 @@ func (p *plan) lengthenTimeouts() {
 	}
 	const inFlight = 5 // a producer's requests
 	p.produceSlack, p.fetchSlack = carrying(p.link, int64(min(inFlight, p.records)*p.size)), fetching(p.link, p.producers*p.records, p.size, int(p.settings.Partitions))
-	// Where that is too little at worst, it grows further. A request has a batch for each partition.
-	spare := cmp.Or(p.patience, quickPatience+12*more) - 4*messages.OneWay(p.link)
-	parts, own, all := int64(p.settings.Partitions), logBytes(p.records, p.size), logBytes(p.producers*p.records, p.size)
-	batch := max(int64(cmp.Or(p.produce.BatchBytes, 16<<10)), logBytes(1, p.size))
-	p.produceSlack = max(p.produceSlack, atWorst(p.link, min(own, inFlight*parts*batch))-spare)
-	p.fetchSlack = max(p.fetchSlack, atWorst(p.link, min(all, parts<<20))-spare)
 	if p.idle > 0 {
 		p.idle += 40*more + p.fetchSlack
 	}
-	p.end += 200*more + 10*p.fetchSlack + 2*atWorst(p.link, all)
+	// That can be too little. But a timeout is part of a run's digest, so clientProcess extends it only when it is due.
+	all := atWorst(p.link, logBytes(p.producers*p.records, p.size))
+	if all > 0 {
+		p.lull = sim.Second + 8*lab.Longest(p.link)
+	}
+	p.end = max(p.end+200*more+10*p.fetchSlack, 2*all)
 }
 
 // logBytes is how much room so many records take if each is a batch of its own, up to 16 GiB.

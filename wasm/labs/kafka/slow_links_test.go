@@ -144,3 +144,16 @@ func TestTooFarToConnect(t *testing.T) {
 		}
 	}
 }
+
+// A backlog that was always read in time keeps its released run.
+func TestRightBacklogKeepsItsDigest(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &PTP, Seed: 1, Once: true, Scripted: true,
+		Settings: lab.Settings("size", "100000", "records", "10", "every", "10ms", "partitions", "1", "delay", "500ms", "work", "0s")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	if got, released := p.World.Net.Journal.Digest(), "2e5d7159c3d4eaa3"; got != released {
+		t.Errorf("the digest is %s, expected %s", got, released)
+	}
+}
