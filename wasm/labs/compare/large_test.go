@@ -24,3 +24,16 @@ func TestLargeMessagesOnLongLinksAreKept(t *testing.T) {
 		t.Error("older links get no notice")
 	}
 }
+
+// A heartbeat that times out and loses nothing keeps its released run.
+func TestHarmlessTimeoutKeepsItsDigest(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Compare, Seed: 1, Once: true, Scripted: true,
+		Settings: lab.Settings("messages", "10", "size", "10000", "delay", "500ms")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	if got, released := p.World.Net.Journal.Digest(), "85b5ecd6e52a7498"; got != released {
+		t.Errorf("the digest is %s, expected %s", got, released)
+	}
+}

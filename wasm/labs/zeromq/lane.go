@@ -16,7 +16,9 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 	}
 	if l.Safe {
 		p.options.Immediate, p.options.HeartbeatMicros = true, int64(messages.Heartbeat(l.Link))
-		p.options.HeartbeatTimeoutMicros = int64(Patience(l.Link, l.Messages, l.Size))
+		if lull := Patience(l.Link, l.Messages, l.Size); lull > messages.Heartbeat(l.Link) {
+			p.lull = lull
+		}
 	}
 	first := sim.RoleID(net.Roles())
 	w := join(net, p)
@@ -27,7 +29,7 @@ func Join(net *sim.Network, l *messages.Load) *messages.Lane {
 		Sent:   func() (packets, bytes int) { return messages.Sum(w.senders.Sent, w.receivers.Sent) }}
 }
 
-// Patience is how long a lane's socket waits for a frame after its PING. Where messages can fill a
+// Patience is how long a lane's socket may wait for a frame after its PING. Where messages can fill a
 // stream, the next one may need a round trip for each half window.
 func Patience(link sim.Link, count, size int) sim.Time {
 	limits, beat := sim.DefaultLimits(), messages.Heartbeat(link)
@@ -36,6 +38,30 @@ func Patience(link sim.Link, count, size int) sim.Time {
 		return beat
 	}
 	return max(beat, sim.Time(size/half+2)*(2*lab.Longest(link)+limits.AckDelay))
+}
+
+// excuse keeps a socket from giving up a peer that is silent only because messages fill the stream.
+// A longer timeout would also find a dead peer later.
+func (n *node) excuse(h *sim.Host, e *end) {
+	const pingsBytes = 64 // more than the PINGs and PONGs of a round trip
+	w, now := n.w, h.Now()
+	beat := sim.Time(w.plan.options.HeartbeatMicros)
+	for _, pipe := range e.socket.Look() {
+		s := e.Stream(pipe.ID)
+		if s == nil {
+			continue
+		}
+		heard := n.heard[s.ID()]
+		if now-heard < beat || now-heard >= beat+w.plan.lull || lab.Severed(w.net, h.Self(), s.Peer(), heard, now) {
+			continue
+		}
+		// A PUSH would lose what its stream has yet to take, a PULL what is on its way.
+		if len(e.socket.Output(pipe.ID)) > 0 || lab.UnderWay(w.net, w.first, w.senders.Host(0), func(out *sim.Stream) bool {
+			return out.Peer() == h.Self() && out.Unacknowledged() > pingsBytes
+		}) {
+			e.socket.Receive(int64(now), pipe.ID, nil) // counts as a sign of life
+		}
+	}
 }
 
 var laneKinds = [...]uint8{kindMessage: messages.LaneMessage, kindControl: messages.LaneControl, kindTransport: messages.LaneTransport}

@@ -28,6 +28,8 @@ type node struct {
 	member int
 	ends   []*end // one; a proxy has two
 
+	heard map[uint32]sim.Time // by stream: when bytes last came; nil if the plan has no lull
+
 	// A sender's.
 	number  int    // the message at hand
 	blocked bool   // it waits for room in the socket
@@ -80,6 +82,9 @@ func (n *node) open(h *sim.Host, t zeromq.Type, o zeromq.Options, port uint16, t
 	for i := range to {
 		e.socket.Connect(int64(h.Now()), i)
 	}
+	if n.w.plan.lull > 0 {
+		n.heard = map[uint32]sim.Time{}
+	}
 	n.ends = append(n.ends, e)
 	return e
 }
@@ -101,6 +106,9 @@ func (n *node) Opened(h *sim.Host, s *sim.Stream) {
 }
 
 func (n *node) Data(h *sim.Host, s *sim.Stream) {
+	if n.heard != nil {
+		n.heard[s.ID()] = h.Now()
+	}
 	n.of(s).Data(h, s)
 	if n.place == receiver && s.Unread() > 0 && n.w.filled[n.member] == 0 {
 		n.w.filled[n.member] = h.Now()
@@ -164,6 +172,9 @@ func (n *node) Wake(h *sim.Host, t sim.Timer) {
 	switch t {
 	case driver.TimerMachine:
 		for _, e := range n.ends {
+			if n.heard != nil {
+				n.excuse(h, e)
+			}
 			e.Tick(h)
 		}
 	case timerSend:

@@ -222,9 +222,9 @@ func (w *world) whyUnarrived(past *lab.Past, sent *sim.Event, number int) lab.Ca
 	if born := messages.Started(past, sent.Peer, now); causes == nil && born > 0 && came != nil { // by a connection of its former life
 		causes = past.Stopped(sent.Peer, born-1, born-1)
 	}
-	// A socket with room reads what comes, unless it has given the connection up; its peer learns that within a heartbeat and its timeout.
+	// A socket with room reads what comes, unless it has given the connection up; its peer learns that within two heartbeats.
 	if beat := sim.Time(w.plan.options.HeartbeatMicros); causes == nil && beat > 0 && came != nil && len(w.waitAt(sent.Peer)) < w.plan.hwm/2 {
-		causes = past.Between(sent.Node, sent.Peer, sent.At-beat-sim.Time(w.plan.options.HeartbeatTimeoutMicros), sent.At)
+		causes = past.Between(sent.Node, sent.Peer, sent.At-2*beat, sent.At)
 	}
 	switch {
 	case causes != nil:

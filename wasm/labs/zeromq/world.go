@@ -50,9 +50,10 @@ type plan struct {
 	absent, strays              int
 	options                     zeromq.Options
 	link                        sim.Link
-	slow                        int     // how many times as long the first receiver works; 0: as long
-	lane                        string  // begins the names of the roles, where others share the network
-	kinds                       []uint8 // and what kinds of packets are called there
+	slow                        int      // how many times as long the first receiver works; 0: as long
+	lane                        string   // begins the names of the roles, where others share the network
+	kinds                       []uint8  // and what kinds of packets are called there
+	lull                        sim.Time // how long a full stream excuses a silent peer; 0: not at all
 }
 
 // world is the programs, and what somebody knows who sees them all.
