@@ -17,7 +17,7 @@ const (
 	maxOut     = 256 << 10
 )
 
-// longestStall is how long the last bytes of a program that has gone wait for a node that writes and does not read.
+// longestStall is how long the last bytes of a program that has gone wait for a broker that writes and does not read.
 var longestStall = 5 * time.Second
 
 // conn is a TCP connection from outside and the stream that it has become.
@@ -190,7 +190,7 @@ func (c *conn) take(chunk []byte, err error) {
 
 // waste throws away n bytes for a program that has gone. Its socket stays open, as
 // that may still hold what the program wrote last. When all of this is read, a node
-// that goes on writing is reset. So is one that does not read: it would never find the end.
+// that goes on writing is reset. So is a full broker, which does not read: it would never find the end.
 func (c *conn) waste(n int) {
 	if c.gone {
 		return
@@ -201,10 +201,17 @@ func (c *conn) waste(n int) {
 	if left := c.stream.Unacknowledged(); left == 0 || c.given-left != c.reached || c.stalled.IsZero() {
 		c.reached, c.stalled = c.given-left, time.Now()
 	}
-	if c.wasted > maxOut || time.Since(c.stalled) > longestStall {
+	if c.wasted > maxOut || c.mayBlock() && time.Since(c.stalled) > longestStall {
 		c.stream.Abort()
 		c.end(reset)
 	}
+}
+
+// mayBlock says that the node is a broker that stops reading for as long as it is full. Other nodes
+// read on once they have worked off what they have, however long that takes.
+func (c *conn) mayBlock() bool {
+	speaks := c.live.targets[c.member].Name
+	return speaks == "STOMP" || speaks == "AMQP"
 }
 
 // fill gives the stream what was read, as far as it takes it.

@@ -36,17 +36,19 @@ func (k *talker) Wake(h *sim.Host, _ sim.Timer) {
 // What a program wrote before it went reaches the node, also if the node wrote to it in
 // vain meanwhile; a node that never stops doing so is reset. Other systems than Linux
 // may throw away what a socket holds when RST comes.
-func TestLastWords(t *testing.T) { lastWords(t, true) }
+func TestLastWords(t *testing.T) { lastWords(t, "ZeroMQ REP", true) }
 
 // A full broker does not read, and finds out by its heart-beats that a program has gone.
 func TestGoneWhileNotRead(t *testing.T) {
-	usual := longestStall
-	t.Cleanup(func() { longestStall = usual })
-	longestStall = 50 * time.Millisecond
-	lastWords(t, false)
+	for _, speaks := range []string{"STOMP", "AMQP"} {
+		t.Run(speaks, func(t *testing.T) { lastWords(t, speaks, false) })
+	}
 }
 
-func lastWords(t *testing.T, reads bool) {
+func lastWords(t *testing.T, speaks string, reads bool) {
+	usual := longestStall
+	t.Cleanup(func() { longestStall = usual })
+	longestStall = 10 * time.Millisecond
 	k := &talker{}
 	talking := echoLab
 	talking.Build = func(_ lab.Values, seed uint64) (*lab.World, error) {
@@ -54,7 +56,7 @@ func lastWords(t *testing.T, reads bool) {
 		h := sim.NewHosts(1, func(int) *talker { return k })
 		h.Limits.ReceiveBytes = 4 << 10
 		n.AddRole("server", 1, h)
-		return &lab.World{Net: n, End: sim.Second, Listeners: []lab.Listener{{Node: 0, Port: 7, Name: "talk"}}}, nil
+		return &lab.World{Net: n, End: sim.Second, Listeners: []lab.Listener{{Node: 0, Port: 7, Name: speaks}}}, nil
 	}
 	b := bridge(t, &talking)
 	until := func(is func() bool) {
@@ -84,7 +86,7 @@ func lastWords(t *testing.T, reads bool) {
 
 	var said int
 	until(func() bool { said = k.said; return true })
-	until(func() bool { return k.said > said+20_000 })
+	until(func() bool { return k.said > said+100_000 || k.closed })
 	until(func() bool { k.reads = true; return k.closed })
 	if k.heard != first+last {
 		t.Errorf("the node heard %d bytes, want %d", k.heard, first+last)
