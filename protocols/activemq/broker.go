@@ -29,6 +29,7 @@ type Broker struct {
 	used       int64 // bytes of messages
 	blocked    []*conn
 	parked     []*sending
+	keepParked bool  // see KeepParked
 	sweep      int64 // when queues and backlogs are searched for what is too old
 	journal    journal
 	ready      int64 // when the disk has given all that was on it

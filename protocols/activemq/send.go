@@ -108,19 +108,25 @@ func (b *Broker) resume(now int64) {
 // goOn takes a message that has waited.
 func (b *Broker) goOn(now int64, s *sending) {
 	b.tell(Event{Kind: GoesOn, Conn: s.conn.id, Destination: s.to[0].String(), Message: s.id, Body: s.body})
-	if done, err := b.accept(now, s); err != nil {
+	switch done, err := b.accept(now, s); {
+	case s.conn.phase == leaving: // nobody is there for an answer
+	case err != nil:
 		b.refuse(now, s.conn, s.frame, err)
-	} else {
+	default:
 		s.conn.receipt(now, done, s.frame)
 	}
 	b.markReady(s.conn)
 }
 
+// KeepParked has the SENDs that a full broker without a disk has put aside outlast their
+// connection, as in ActiveMQ. Without it they are dropped: no receipt has promised them.
+func (b *Broker) KeepParked() { b.keepParked = true }
+
 // forgetWaiting drops what a connection that has gone was waiting with.
 func (b *Broker) forgetWaiting(c *conn) {
 	c.held = nil
 	b.blocked = slices.DeleteFunc(b.blocked, func(other *conn) bool { return other == c })
-	b.parked = slices.DeleteFunc(b.parked, func(s *sending) bool { return s.conn == c })
+	b.parked = slices.DeleteFunc(b.parked, func(s *sending) bool { return s.conn == c && (s.tx != nil || !b.keepParked) })
 }
 
 // route says where a message goes: to each destination it was sent to, and to the

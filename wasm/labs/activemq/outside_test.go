@@ -52,3 +52,22 @@ func TestMessageIDsAtTheBridge(t *testing.T) {
 		t.Errorf("two lives give out the ID %q", id)
 	}
 }
+
+// As with ActiveMQ 5.17.2, what a full broker without a disk has put aside outlasts its connection.
+func TestParkedSendsAtTheBridge(t *testing.T) {
+	const send = "SEND\ndestination:/queue/q\nreceipt:r\n\ntea\x00"
+	for _, last := range []string{"", "DISCONNECT\n\n\x00", "BEGIN\ntransaction:t\n\n\x00" + strings.Replace(send, "\n", "\ntransaction:t\n", 1)} {
+		w := build(1, plan{producers: 1, consumers: 1, messages: 1, memory: 1})
+		w.world().Outside(nil)
+		w.net.Advance(1, 1<<20)
+		b, now := w.servers.Member(0).broker, int64(w.net.Now())
+		p, c := b.Accept(now, "producer"), b.Accept(now, "consumer")
+		b.Receive(now, p, []byte("CONNECT\n\n\x00"+strings.Repeat(send, 3)+last))
+		b.Closed(now, p)
+		b.Receive(now, c, []byte("CONNECT\n\n\x00SUBSCRIBE\ndestination:/queue/q\n\n\x00"))
+		used, _ := b.Memory()
+		if n := strings.Count(string(b.Output(c)), "tea"); n != 3 || used != 0 {
+			t.Errorf("with %q last, %d messages come and %d bytes stay, expected 3 and 0", last, n, used)
+		}
+	}
+}

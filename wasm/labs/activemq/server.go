@@ -43,6 +43,7 @@ func (s *server) Start(h *sim.Host) {
 	s.Process = driver.Process[activemq.Conn]{Machine: b, Settle: s.settle, Accept: accept, Window: b.Window, MarksOf: marksOf}
 	if w.outside {
 		s.Ending = b.Drain
+		b.KeepParked()
 	}
 	h.Listen(stompclient.Port)
 	s.settle(h)
