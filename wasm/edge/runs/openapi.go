@@ -46,8 +46,9 @@ func describe(all []*lab.Lab) object {
 				"metrics": object{"type": "object", "additionalProperties": object{"type": []string{"number", "null"}}},
 				"checks": object{"type": "array", "items": object{"type": "object", "properties": object{
 					"name": object{"type": "string"}, "ok": object{"type": "boolean"}, "detail": object{"type": "string"}}}},
-				"script": object{"type": "array", "items": object{"type": "string"}},
-				"undone": object{"type": "array", "items": object{"type": "string"}},
+				"script":  object{"type": "array", "items": object{"type": "string"}},
+				"undone":  object{"type": "array", "items": object{"type": "string"}},
+				"cut_off": object{"type": "boolean", "description": "The time was up before all was done."},
 			},
 		},
 	}
