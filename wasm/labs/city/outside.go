@@ -36,11 +36,6 @@ func (q *queue) config() activemq.Config {
 	return activemq.Config{Name: brokerName + "-" + start, MemoryBytes: outsideMemory, Wall: date.Wall}
 }
 
-// ending has the last frames of a program outside carried out: see driver.Process.Ending.
-func (q *queue) ending(now int64, c activemq.Conn) bool {
-	return q.w.date != nil && q.broker.Drain(now, c)
-}
-
 // advise tells whoever runs the bridge what a program does not hear.
 func (q *queue) advise(e *activemq.Event) {
 	switch w := q.w; e.Kind {

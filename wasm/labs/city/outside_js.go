@@ -5,6 +5,5 @@ import "grapevine/protocols/activemq"
 // bridged is never called: no program comes from outside of a browser's tab.
 func (*world) bridged([]string) {}
 
-func (*queue) config() activemq.Config          { return activemq.Config{Name: brokerName} }
-func (*queue) ending(int64, activemq.Conn) bool { return false }
-func (*queue) advise(*activemq.Event)           {}
+func (*queue) config() activemq.Config { return activemq.Config{Name: brokerName} }
+func (*queue) advise(*activemq.Event)  {}

@@ -42,7 +42,8 @@ func TestAFullQueueAtTheBridge(t *testing.T) {
 		t.Errorf("the queue holds %d bytes, and docs/commands.md says 400 MB", config.MemoryBytes)
 	}
 	config.MemoryBytes = 1
-	q.broker, _ = activemq.New(now, config, nil)
+	small, _ := activemq.New(now, config, nil)
+	*q.broker = *small
 	c := q.broker.Accept(now, "program")
 	q.broker.Receive(now, c, []byte("CONNECT\nheart-beat:0,1000\n\n\x00"+strings.Repeat("SEND\ndestination:/queue/q\n\n\x00", 5)))
 	for e, ok := q.broker.Poll(); ok; e, ok = q.broker.Poll() {

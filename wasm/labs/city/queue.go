@@ -31,9 +31,12 @@ func (q *queue) Start(h *sim.Host) {
 		return
 	}
 	q.broker = b
-	q.Process = driver.Process[activemq.Conn]{Machine: b, Settle: q.settle, Window: b.Window, Ending: q.ending,
+	q.Process = driver.Process[activemq.Conn]{Machine: b, Settle: q.settle, Window: b.Window,
 		Accept:  func(h *sim.Host, from *sim.Stream) activemq.Conn { return b.Accept(int64(h.Now()), from.From()) },
 		MarksOf: func(*sim.Stream) driver.Marks { return frameKinds }}
+	if q.w.date != nil {
+		q.Ending = b.Drain
+	}
 	h.Listen(stompclient.Port)
 	q.settle(h)
 	q.begun = true
