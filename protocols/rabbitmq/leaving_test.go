@@ -109,3 +109,23 @@ func TestDeclareWhileTheSeniorNodeLeaves(t *testing.T) {
 		}
 	}
 }
+
+// A declare is lost with the senior node, and its own node shuts down during the failover. That node
+// proposes it again behind its leaving: nobody would ever delete the queue.
+func TestNoExclusiveQueueForANodeThatHasLeft(t *testing.T) {
+	for step := range int64(8) {
+		w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
+		w.run(1_000_000)
+		declare := &amqp.QueueDeclare{Queue: "x", Exclusive: true}
+		w.client(2).say(1, declare)
+		w.end(0, true)
+		w.run(step * delayMicros / 2)
+		w.nodes[2].broker.Shutdown(w.agenda.Now)
+		w.drain(w.nodes[2])
+		w.run(10_000_000)
+		c := w.client(1)
+		c.say(1, declare)
+		w.run(1_000_000)
+		c.expect("queue.declare-ok")
+	}
+}

@@ -192,7 +192,8 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 		if !m.Exclusive && !b.running.has(int(m.Leader)) {
 			numbered.Leader = uint8(b.self) // the node that was chosen is gone since
 		}
-		if c = &numbered; !b.canForm(&numbered) {
+		ownerless := m.Exclusive && !b.present.has(int(m.OwnerNode)) // proposed again by a node that has left since
+		if c = &numbered; ownerless || !b.canForm(&numbered) {
 			b.reply(o) // who has asked finds no queue, and why
 			return
 		}
