@@ -9,10 +9,15 @@ import (
 // When a run may end. TCP doubles its pauses, so after a cut or a few lost packets it may be
 // silent for long, with messages still to deliver.
 
+// FaultsOfPair are the faults of two nodes, and of both ways between them, at any instant from one until another.
+func FaultsOfPair(net *sim.Network, a, b sim.NodeID, from, until sim.Time) []sim.Action {
+	return slices.Concat(net.FaultsOf(a, from, until), net.FaultsOf(b, from, until), net.FaultsBetween(a, b, from, until), net.FaultsBetween(b, a, from, until))
+}
+
 // Severed says whether a crash, a pause or a cut has parted two nodes at any instant from one until
 // another: losses and delays do not count, since a stream gets through them.
 func Severed(net *sim.Network, a, b sim.NodeID, from, until sim.Time) bool {
-	faults := slices.Concat(net.FaultsOf(a, from, until), net.FaultsOf(b, from, until), net.FaultsBetween(a, b, from, until), net.FaultsBetween(b, a, from, until))
+	faults := FaultsOfPair(net, a, b, from, until)
 	return slices.ContainsFunc(faults, func(f sim.Action) bool { return f.Verb() == "crash" || f.Verb() == "pause" || f.Verb() == "cut" })
 }
 

@@ -12,39 +12,54 @@ import (
 )
 
 // clientProcess joins a client's machine to its node. It keeps a request from timing out while
-// it, or its answer, is still moving: the next try would take just as long.
+// it, or its answer, is still moving: the next try would take just as long. Where a fault has
+// held up its stream, the timeout is that fault's doing, and stands.
 type clientProcess struct {
 	driver.Process[wire.Conn]
 	w      *cluster
 	client *client.Client
-	moved  map[uint32]sim.Time // by stream: when it last carried a part of something large
+	moved  map[uint32]movement // by stream
 }
 
+// movement is when a stream first and last carried a part of something large.
+type movement struct{ first, last sim.Time }
+
 func (w *cluster) clientProcess(h *sim.Host, c *client.Client, settle func(*sim.Host)) clientProcess {
-	return clientProcess{w: w, client: c, moved: map[uint32]sim.Time{},
+	return clientProcess{w: w, client: c, moved: map[uint32]movement{},
 		Process: driver.Process[wire.Conn]{Machine: machine.FromKafkaClient(c), Dialled: c.Opened, Settle: settle, MarksOf: w.marksOf(h.Self())}}
+}
+
+func (p *clientProcess) moves(s *sim.Stream, now sim.Time) {
+	p.moved[s.ID()] = movement{cmp.Or(p.moved[s.ID()].first, now), now}
+}
+
+// movesFreely says that a stream has carried something large, and met no fault since it began to.
+func (p *clientProcess) movesFreely(h *sim.Host, s *sim.Stream) bool {
+	m, ok := p.moved[s.ID()]
+	return ok && len(lab.FaultsOfPair(p.w.net, h.Self(), s.Peer(), m.first, h.Now())) == 0
 }
 
 func (p *clientProcess) Data(h *sim.Host, s *sim.Stream) {
 	if p.w.plan.lull > 0 && s.Unread() >= sim.DefaultLimits().SegmentBytes {
-		p.moved[s.ID()], p.w.fetched = h.Now(), h.Now()
+		p.moves(s, h.Now())
+		if p.movesFreely(h, s) {
+			p.w.fetched = h.Now()
+		}
 	}
 	p.Process.Data(h, s)
 }
 
 func (p *clientProcess) Writable(h *sim.Host, s *sim.Stream) {
 	if p.w.plan.lull > 0 && !p.w.plan.produce.Idempotent { // with idempotence, a request that was given up does no harm
-		p.moved[s.ID()] = h.Now()
+		p.moves(s, h.Now())
 	}
 	p.Process.Writable(h, s)
 }
 
 func (p *clientProcess) Tick(h *sim.Host) {
 	p.client.Extend(int64(h.Now()), func(conn wire.Conn) int64 {
-		if s := p.Stream(conn); s != nil {
-			if at, ok := p.moved[s.ID()]; ok && !lab.Severed(p.w.net, h.Self(), s.Peer(), at, h.Now()) {
-				return int64(at + p.w.plan.lull)
-			}
+		if s := p.Stream(conn); s != nil && p.movesFreely(h, s) {
+			return int64(p.moved[s.ID()].last + p.w.plan.lull)
 		}
 		return 0
 	})

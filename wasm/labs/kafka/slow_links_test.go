@@ -157,3 +157,17 @@ func TestRightBacklogKeepsItsDigest(t *testing.T) {
 		t.Errorf("the digest is %s, expected %s", got, released)
 	}
 }
+
+// A Fetch that a fault holds up times out, as in the released run.
+func TestSlowedBacklogKeepsItsDigest(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &PTP, Seed: 1, Once: true, Scripted: true,
+		Script:   []lab.Action{{At: 10 * sim.Second, Do: "slow broker/0 700ms"}, {At: 18 * sim.Second, Do: "heal broker/0"}},
+		Settings: lab.Settings("size", "5000", "records", "40", "every", "0s", "delay", "250ms", "work", "0s")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	if got, released := p.World.Net.Journal.Digest(), "d84566f127066615"; got != released {
+		t.Errorf("the digest is %s, expected %s", got, released)
+	}
+}
