@@ -274,9 +274,7 @@ func (w *world) excused(o *op) bool {
 	if o.left || o.life < 0 || o.life != w.lifeOf(o.node) {
 		return true
 	}
-	client, node := sim.NodeID(o.client), w.nodeID(o.node)
-	faults := slices.Concat(w.net.FaultsOf(client, o.began, o.ended), w.net.FaultsOf(node, o.began, o.ended),
-		w.net.FaultsBetween(client, node, o.began, o.ended), w.net.FaultsBetween(node, client, o.began, o.ended))
+	faults := lab.FaultsOfPair(w.net, sim.NodeID(o.client), w.nodeID(o.node), o.began, o.ended)
 	return slices.ContainsFunc(faults, func(a sim.Action) bool { return slices.Contains([]string{"pause", "cut", "lose", "slow"}, a.Verb()) })
 }
 
