@@ -189,28 +189,14 @@ func TestNoticeWhereBrokersAreBriefedAgain(t *testing.T) {
 func TestLeaderThatJoinedLateServesBothSides(t *testing.T) {
 	p := opened(t, &Mirrors, "queue=quorum producers=3 every=2s diskfirst=false",
 		"1s crash broker/0; 2s cut broker/1; 5s restart broker/0; 12s heal; 15s crash broker/0; 16s restart broker/0; 20s crash broker/2")
-	playTo(p, sim.Forever)
-	if got, want := p.Checks()[0].Detail.En, "48 of 48 messages were worked on"; got != want {
-		t.Errorf("%q, expected %q", got, want)
-	}
-	actions, _ := p.Script()
-	if (lab.Run{Lab: &Mirrors, Version: 21, Settings: p.Values.Settings(false), Script: actions}).Repeats() {
-		t.Error("a link of version 21 gets no notice")
-	}
+	expectCorrected(t, p, 21, "48 of 48 messages were worked on")
 }
 
 // Only a briefing tells broker/3 that the master has left. Its producer must not wait for ever.
 func TestMasterLeavesUnheard(t *testing.T) {
 	p := opened(t, &Mirrors, "queue=single brokers=4 producers=4 diskfirst=false",
 		"2s cut broker/0 broker/1; 2s cut broker/0 broker/3; 2500ms send broker/0 stop; 3s crash broker/0-1; 8s heal; 9s restart broker/0-1")
-	playTo(p, sim.Forever)
-	if got, want := p.Checks()[0].Detail.En, "64 of 64 messages were worked on"; got != want {
-		t.Errorf("%q, expected %q", got, want)
-	}
-	actions, _ := p.Script()
-	if (lab.Run{Lab: &Mirrors, Version: 21, Settings: p.Values.Settings(false), Script: actions}).Repeats() {
-		t.Error("a link of version 21 gets no notice")
-	}
+	expectCorrected(t, p, 21, "64 of 64 messages were worked on")
 }
 
 // In this run a producer overruns the window of a broker that holds it up.
@@ -226,17 +212,23 @@ func TestOverrunWindowGetsANotice(t *testing.T) {
 func TestMirrorMissesAMaster(t *testing.T) {
 	p := opened(t, &Mirrors, "brokers=4 producers=4 from=20s messages=12", "2016ms cut broker/0 to broker/1-2; 2355ms crash broker/0; 2355ms heal; "+
 		"3859ms cut broker/1 to broker/3; 4545ms crash broker/1; 4545ms heal; 12s crash broker/2")
-	playTo(p, sim.Forever)
-	if got, want := p.Checks()[0].Detail.En, "48 of 48 messages were worked on"; got != want {
-		t.Errorf("%q, expected %q", got, want)
-	}
-	actions, _ := p.Script()
-	if (lab.Run{Lab: &Mirrors, Version: 25, Settings: p.Values.Settings(false), Script: actions}).Repeats() {
-		t.Error("a link of version 25 gets no notice")
-	}
+	expectCorrected(t, p, 25, "48 of 48 messages were worked on")
 	for _, p := range Mirrors.Presets {
 		if !(lab.Run{Lab: &Mirrors, Version: 25, Settings: p.Settings, Script: p.Script}).Repeats() {
 			t.Errorf("a link of version 25 to the preset %s gets a notice", p.ID)
 		}
+	}
+}
+
+// expectCorrected plays a run of Mirrors to its first check's verdict. A link of the older version must get a notice.
+func expectCorrected(t *testing.T, p *lab.Play, older int, verdict string) {
+	t.Helper()
+	playTo(p, sim.Forever)
+	if got := p.Checks()[0].Detail.En; got != verdict {
+		t.Errorf("%q, expected %q", got, verdict)
+	}
+	actions, _ := p.Script()
+	if (lab.Run{Lab: &Mirrors, Version: older, Settings: p.Values.Settings(false), Script: actions}).Repeats() {
+		t.Errorf("a link of version %d gets no notice", older)
 	}
 }
