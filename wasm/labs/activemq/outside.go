@@ -1,12 +1,15 @@
 package activemq
 
-import "grapevine/wasm/sim"
+import (
+	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/sim"
+)
 
 // bridged is told that programs outside come.
 func (w *world) bridged([]string) {
 	w.outside = true
 	w.servers.Limits.Widen()
-	w.disks.Enlarge(outsideDisk)
+	w.disks.Enlarge(messages.OutsideDisk)
 }
 
 // advise says something of this broker to whoever runs the bridge, if anybody does.

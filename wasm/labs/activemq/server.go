@@ -53,7 +53,7 @@ func (s *server) Start(h *sim.Host) {
 func (w *world) config() activemq.Config {
 	memory := w.plan.memory
 	if w.outside && (memory == usualMemory || memory == laneMemory) {
-		memory = outsideMemory
+		memory = messages.OutsideMemory
 	}
 	config := activemq.Config{Name: "mq", MemoryBytes: memory, Wall: w.date.Wall}
 	if w.outside {
@@ -69,11 +69,6 @@ const (
 	// queue/compare, which have no parameter for it.
 	usualMemory = 1 << 20
 	laneMemory  = 64 << 20
-	// outsideMemory takes the place of either at the bridge, where programs expect a real broker's room.
-	outsideMemory = 400_000_000
-	// outsideDisk is far more than that: a COMMIT passes the limit by the copies for a virtual topic's
-	// queues, and a restart writes them all once more.
-	outsideDisk = 16 << 30
 	// outsideHandover makes up for the bridge, which may read a new connection before the end of an older one.
 	outsideHandover = 100 * sim.Millisecond
 )

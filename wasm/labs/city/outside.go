@@ -9,18 +9,12 @@ import (
 	"grapevine/wasm/labs/messages"
 )
 
-// At the bridge the queue has as much room as the broker of queue/activemq, in bytes.
-const (
-	outsideMemory = 400_000_000
-	outsideDisk   = 16 << 30
-)
-
 // bridged is told that programs outside come.
 func (w *world) bridged([]string) {
 	for _, role := range []int{roleShop, roleQueue, roleWarehouse} {
 		w.hosts[role].Limits.Widen()
 	}
-	w.disks.Enlarge(outsideDisk)
+	w.disks.Enlarge(messages.OutsideDisk)
 	w.date = new(messages.Date)
 	w.net.OnSet = w.date.Set
 }
@@ -33,7 +27,7 @@ func (q *queue) config() activemq.Config {
 		return activemq.Config{Name: brokerName}
 	}
 	start := strconv.FormatInt(date.Wall(int64(q.w.net.Now())), 10)
-	return activemq.Config{Name: brokerName + "-" + start, MemoryBytes: outsideMemory, Wall: date.Wall}
+	return activemq.Config{Name: brokerName + "-" + start, MemoryBytes: messages.OutsideMemory, Wall: date.Wall}
 }
 
 // advise tells whoever runs the bridge what a program does not hear.

@@ -5,6 +5,14 @@ import (
 	"grapevine/wasm/sim"
 )
 
+// ActiveMQ's room at the bridge, in bytes: programs expect a real broker's.
+const (
+	OutsideMemory = 400_000_000
+	// OutsideDisk is far more: a COMMIT passes the limit by the copies for a virtual topic's
+	// queues, and a restart writes them all once more.
+	OutsideDisk = 16 << 30
+)
+
 // Widen lets the brokers of a cluster copy what programs outside write, which is more than
 // a lab's own. By a host's usual window a link of 60 ms carries half a megabyte a second, and
 // what takes longer than a follower waits is never copied. 4 MiB are Linux's. Segments grow
