@@ -14,11 +14,14 @@ import (
 // complain says what somebody should know who does not read the report: what
 // was cut off, and how to repeat a run whose check failed.
 func (r *request) complain(problems io.Writer, rep *report, run api.Run, finished bool) {
-	if word := r.cutOff(rep, finished); word != r.said {
+	if word := r.beyondEnd(rep, finished); word != r.said {
 		// Once for all seeds that it is true of.
 		if r.said = word; word != "" {
 			fmt.Fprintf(problems, "run: %s\n", word)
 		}
+	}
+	if r.csv && rep.CutOff { // not in a column: programs count them, the checks from the end
+		fmt.Fprintf(problems, "run: with -seed %d the run's time was up before all was done\n", rep.Seed)
 	}
 	if rep.held() {
 		return
@@ -32,8 +35,8 @@ func (r *request) complain(problems io.Writer, rep *report, run api.Run, finishe
 	fmt.Fprintf(problems, "run: a check failed; this line repeats the run: %s run -link '%s'%s\n", cmdline.Program, link, r.untilFlag())
 }
 
-// cutOff says what was asked for and lies behind the run's end, "" if nothing does.
-func (r *request) cutOff(rep *report, finished bool) string {
+// beyondEnd says what was asked for and lies behind the run's end, "" if nothing does.
+func (r *request) beyondEnd(rep *report, finished bool) string {
 	now := sim.Time(rep.TimeUS)
 	switch {
 	case len(rep.Undone) > 0 && finished:

@@ -328,3 +328,12 @@ func TestTableLeavesOpenChecksEmpty(t *testing.T) {
 		}
 	}
 }
+
+func TestCutOffBesideCSV(t *testing.T) {
+	for line, want := range map[string]int{"queue/ptp loss=100%": 2, "queue/ptp loss=100% -until 1s": 0, quick: 0} {
+		_, _, problems := run(t, line+" -csv -seeds 1..2")
+		if strings.Count(problems, "time was up") != want {
+			t.Errorf("%s: expected %d runs whose time was up, got %q", line, want, problems)
+		}
+	}
+}
