@@ -46,8 +46,9 @@ type Cluster struct {
 	providers []Provider
 	down      []string // providers without a connection
 	ring      *balance.Ring
-	calls     []*call // those that wait for an outcome
-	failed    []*call // those that Failback asks again, the next due first
+	calls     map[uint64][]*call // those that wait for an outcome, by id, which the caller may give again
+	active    map[string]int     // tries under way, by provider
+	failed    []*call            // those that Failback asks again, the next due first
 	turn      uint64
 	luck      uint64
 	events    []Event
@@ -103,8 +104,11 @@ func (c *Cluster) Connected(provider string, yes bool) {
 // Invoke begins a call. id is the caller's own number for it; key is what
 // ConsistentHash goes by, in Dubbo the first argument.
 func (c *Cluster) Invoke(now int64, id uint64, method, key string) {
+	if c.calls == nil {
+		c.calls, c.active = map[uint64][]*call{}, map[string]int{}
+	}
 	one := &call{id: id, method: method, key: key}
-	c.calls = append(c.calls, one)
+	c.calls[id] = append(c.calls[id], one)
 	able := c.able(method)
 	switch {
 	case len(able) == 0:
@@ -124,7 +128,7 @@ func (c *Cluster) Invoke(now int64, id uint64, method, key string) {
 	default:
 		c.ask(one, c.choose(one))
 	}
-	c.settle()
+	c.settle(id)
 }
 
 // able are the providers that rules leave for a method.
@@ -194,19 +198,11 @@ func without(list []Provider, ids []string) []Provider {
 func (c *Cluster) random() uint64 { return splitmix.Next(&c.luck) }
 
 // Active returns how many calls to a provider wait for their outcome.
-func (c *Cluster) Active(provider string) (n int) {
-	for _, one := range c.calls {
-		for _, t := range one.tries {
-			if t.provider == provider {
-				n++
-			}
-		}
-	}
-	return n
-}
+func (c *Cluster) Active(provider string) int { return c.active[provider] }
 
 func (c *Cluster) ask(one *call, provider string) {
 	one.tries = append(one.tries, try{one.attempts, provider})
+	c.active[provider]++
 	one.asked = append(one.asked, provider)
 	c.events = append(c.events, Event{Kind: Try, Call: one.id, Attempt: one.attempts, Provider: provider, Err: one.failure})
 	one.attempts++
@@ -214,16 +210,16 @@ func (c *Cluster) ask(one *call, provider string) {
 
 // Outcome says how a Try ended: with an answer if err is nil.
 func (c *Cluster) Outcome(now int64, id uint64, attempt int, err error) {
-	for _, one := range c.calls {
-		if one.id != id {
-			continue
-		}
+	for _, one := range c.calls[id] {
 		i := slices.IndexFunc(one.tries, func(t try) bool { return t.attempt == attempt })
 		if i < 0 {
 			continue
 		}
 		provider := one.tries[i].provider
 		one.tries = slices.Delete(one.tries, i, i+1)
+		if c.active[provider]--; c.active[provider] == 0 {
+			delete(c.active, provider)
+		}
 		if err == nil {
 			c.answered(one, provider)
 		} else {
@@ -232,7 +228,7 @@ func (c *Cluster) Outcome(now int64, id uint64, attempt int, err error) {
 		}
 		break
 	}
-	c.settle()
+	c.settle(id)
 }
 
 func (c *Cluster) answered(one *call, provider string) {
@@ -294,9 +290,12 @@ func (c *Cluster) done(one *call, e Event) {
 	}
 }
 
-// settle forgets the calls of which no outcome is to come.
-func (c *Cluster) settle() {
-	c.calls = slices.DeleteFunc(c.calls, func(one *call) bool { return len(one.tries) == 0 })
+// settle forgets the calls with an id of which no outcome is to come.
+func (c *Cluster) settle(id uint64) {
+	c.calls[id] = slices.DeleteFunc(c.calls[id], func(one *call) bool { return len(one.tries) == 0 })
+	if len(c.calls[id]) == 0 {
+		delete(c.calls, id)
+	}
 }
 
 // Tick asks again for what Failback has waiting.
@@ -309,7 +308,7 @@ func (c *Cluster) Tick(now int64) {
 			c.fail(now, one)
 			continue
 		}
-		c.calls = append(c.calls, one)
+		c.calls[one.id] = append(c.calls[one.id], one)
 		c.ask(one, c.choose(one))
 	}
 }

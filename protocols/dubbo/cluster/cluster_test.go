@@ -75,7 +75,7 @@ func TestStrategies(t *testing.T) {
 		if got := play(c, test.fails); got != test.want {
 			t.Errorf("%+v, %q fail: got %s, expected %s", test.config, test.fails, got, test.want)
 		}
-		if len(c.calls)+len(c.failed) > 0 {
+		if len(c.calls)+len(c.active)+len(c.failed) > 0 {
 			t.Errorf("%s: %d calls are left", test.config.Strategy, len(c.calls))
 		}
 	}

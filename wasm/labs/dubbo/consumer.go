@@ -298,7 +298,8 @@ func (c *consumer) answers(h *sim.Host, provider int, l *link) {
 			continue
 		}
 		o := c.open[i]
-		c.open = slices.Delete(c.open, i, i+1)
+		copy(c.open[1:], c.open[:i]) // the older calls are moved: they are usually fewer
+		c.open = c.open[1:]
 		var err error
 		if l.failed = e.Status != dubbo.OK; l.failed {
 			err = &failure{e.Status}
