@@ -86,18 +86,32 @@ func TestProgramsThatAreHungUpOn(t *testing.T) {
 	}
 }
 
+// Frames on a bare stream have no status in which the program could hear of their limit.
+func TestAFrameTooLongForOurRPC(t *testing.T) {
+	if got := toldOf(t, "rpc/transport", "transport", "stream", "\x00\x01\x00\x01"); !strings.Contains(got, "a frame's length is 65537") {
+		t.Errorf("told %q", got)
+	}
+}
+
 // Dubbo 3 takes either protocol for the other one, and then waits in vain.
 func TestDubboToTriple(t *testing.T) {
-	b, err := New(labs.Find("rpc/dubbo"), &cmdline.Request{Run: api.Run{Params: []api.Setting{{Name: "protocol", Value: "tri"}}}})
+	const call = "\xda\xbb\xc2\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00"
+	if got := toldOf(t, "rpc/dubbo", "protocol", "tri", call); !strings.Contains(got, "a program speaks dubbo:// to provider/0") {
+		t.Errorf("told %q", got)
+	}
+}
+
+// toldOf returns what the bridge of a lab with one setting tells of a visit to its first node.
+func toldOf(t *testing.T, lab, name, value, words string) string {
+	t.Helper()
+	b, err := New(labs.Find(lab), &cmdline.Request{Run: api.Run{Params: []api.Setting{{Name: name, Value: value}}}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	var out bytes.Buffer
 	run(t, b).Tell(&out)
-	visit(t, b.Nodes()[0].Addr, "\xda\xbb\xc2\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00")
+	visit(t, b.Nodes()[0].Addr, words)
 	b.live.mu.Lock()
 	defer b.live.mu.Unlock()
-	if got := out.String(); !strings.Contains(got, "a program speaks dubbo:// to provider/0") {
-		t.Errorf("told %q", got)
-	}
+	return out.String()
 }

@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"grapevine/protocols/rpc"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -95,6 +96,9 @@ func (c *callee) serve(h *sim.Host, p *outsideConn) {
 		} else if p.Flush(h); !p.Resume(h) {
 			break
 		}
+	}
+	if c.w.plan.transport == rpc.OverStream { // HTTP tells the program itself
+		orders.TellEnd(c.w.tell, c.w.net.Name(h.Self()), p.Err())
 	}
 	if p.Err() != nil || p.Stream.EOF() && p.unanswered == 0 && !p.stalled() {
 		p.Close()

@@ -14,6 +14,7 @@ const rpcPort = 530 // "rpc" of the service names that IANA keeps
 type calls struct {
 	plan plan
 	net  *sim.Network
+	tell *lab.World // its Advise reaches whoever runs the bridge
 	// The roles; callers are the first nodes, callees the last.
 	callers *sim.Hosts[*caller]
 	callees *sim.Hosts[*callee]
@@ -181,6 +182,7 @@ func (w *calls) build(seed uint64, end sim.Time) *lab.World {
 	w.net.Connect(client, server, p.link)
 	w.net.Connect(server, client, p.link)
 	world := w.world(end)
+	w.tell = world
 	if p.transport != rpc.OverDatagram {
 		for i := range p.callees {
 			world.Listeners = append(world.Listeners, lab.Listener{Node: w.server(i), Port: rpcPort, Name: "RPC over " + p.transport.String()})
