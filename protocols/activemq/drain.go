@@ -8,24 +8,21 @@ import "slices"
 //
 // It is for a caller who reads as far ahead as Window allows. That is much further than ActiveMQ
 // does, so a program may exit here that would still wait there, and Closed alone would lose its work.
+//
+// The client's SENDs are taken even without room. They are in memory already, and if they waited, the
+// connection would keep what others need to make room: its messages, transactions and place among MaxConns.
 func (b *Broker) Drain(now int64, id Conn) bool {
 	c := b.conns[id]
 	if c == nil {
 		return false
 	}
 	c.draining = true
-	if s := c.held; s != nil && c.passesLimit() {
+	if s := c.held; s != nil {
 		c.held = nil
 		b.blocked = slices.DeleteFunc(b.blocked, func(other *conn) bool { return other == c })
 		b.goOn(now, s)
 	}
 	b.markReady(c)
 	b.settle(now)
-	return b.conns[id] != nil && c.held == nil
-}
-
-// passesLimit says that a connection's SENDs are taken without room, as they cannot wait: Closed
-// would drop them, or its transactions and temporary queues may hold the very room that they wait for.
-func (c *conn) passesLimit() bool {
-	return c.draining && (!c.endsUnnoticed() || len(c.txs) > 0 || len(c.temps) > 0)
+	return b.conns[id] != nil
 }

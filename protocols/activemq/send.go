@@ -62,7 +62,7 @@ func (b *Broker) onSend(now int64, c *conn, f *stomp.Frame) (int64, error) {
 	b.tellUnheeded(c, f, false)
 	c.sent++
 	s.id = c.unique(-1, 1, c.sent)
-	if !b.full() || c.passesLimit() {
+	if !b.full() || c.draining {
 		return b.accept(now, s)
 	}
 	b.tell(Event{Kind: Waits, Conn: c.id, Destination: s.to[0].String(), Message: s.id, Body: s.body})

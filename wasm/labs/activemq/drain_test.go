@@ -50,7 +50,7 @@ func TestProgramLeavesAtTheBridge(t *testing.T) {
 		queued, receipts int
 	}{
 		{"receipts", connect + send(1, "persistent:true\nreceipt:r\n") + "DISCONNECT\nreceipt:r\n\n\x00", 1, 2},
-		{"its messages can wait", connect + send(6, ""), 1, 0},
+		{"a producer", connect + send(6, ""), 6, 0},
 		{"heart-beats", "CONNECT\nheart-beat:0,1000\n\n\x00" + send(6, ""), 6, 0},
 		{"a worker", connect + "SUBSCRIBE\nack:client\ndestination:/queue/q\n\n\x00" + send(6, ""), 6, 0},
 		{"it would consume without ACKs", connect + inTx + "SUBSCRIBE\ndestination:/queue/q\n\n\x00COMMIT\ntransaction:t\n\n\x00", 6, 0},
