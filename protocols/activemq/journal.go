@@ -74,7 +74,8 @@ const (
 	filePrefix       = "journal-"
 	flushMicros      = 5_000_000
 	slackBytes       = 1 << 20
-	storedFrameBytes = 300 // of headers, about
+	maxSpareBytes    = 2 << 20 // of a buffer that is kept for the next write
+	storedFrameBytes = 300     // of headers, about
 )
 
 func (j *journal) next() uint64 {
@@ -122,9 +123,25 @@ func number(name string, n uint64) stomp.Header {
 	return stomp.Header{Name: name, Value: strconv.FormatUint(n, 10)}
 }
 
+// keeps says whether a message is to outlast the broker.
+func (j *journal) keeps(p put) bool {
+	return j.disk != nil && p.persistent && !p.to.temporary && (!p.to.topic || len(p.durables) > 0)
+}
+
+// reserve makes room for all of a COMMIT at once. Growing bit by bit would allocate five times as much.
+func (j *journal) reserve(puts []put) {
+	size := 0
+	for _, p := range puts {
+		if j.keeps(p) {
+			size += int(p.size()) + storedFrameBytes
+		}
+	}
+	j.pending = slices.Grow(j.pending, size)
+}
+
 // put notes a message, if it is to outlast the broker.
 func (j *journal) put(p put) {
-	if j.disk == nil || !p.persistent || p.to.temporary || p.to.topic && len(p.durables) == 0 {
+	if !j.keeps(p) {
 		return
 	}
 	p.message.number, p.message.left = j.next(), []uint64{0}
@@ -202,6 +219,9 @@ func (b *Broker) keep(now int64, sync bool) (done int64, err error) {
 	}
 	wrote := j.frames > 0
 	j.pending, j.frames, j.puts, j.ends = j.pending[:0], 0, nil, nil
+	if cap(j.pending) > maxSpareBytes {
+		j.pending = nil
+	}
 	switch {
 	case err != nil:
 		b.tell(Event{Kind: Failed, Err: err})
@@ -246,7 +266,7 @@ func (j *journal) settle() {
 // rewrite begins a new file with all that is needed.
 func (b *Broker) rewrite(now int64) error {
 	j := &b.journal
-	bytes := []byte(begin)
+	bytes := append(make([]byte, 0, j.live), begin...)
 	add := func(f *stomp.Frame) { bytes = stomp.Append(bytes, stomp.V12, f) }
 	add(&stomp.Frame{Command: "BROKER", Headers: []stomp.Header{number("life", j.life), number("last", j.last)}})
 	for _, d := range b.durables {

@@ -1,6 +1,7 @@
 package activemq
 
 import (
+	"runtime"
 	"strings"
 	"testing"
 
@@ -102,4 +103,29 @@ func TestLongHeadersDoNotFillTheDisk(t *testing.T) {
 			t.Errorf("%s: %d messages were taken and %d wait for room, expected 5 and 1", header, taken, v.broker.Waiting())
 		}
 	}
+}
+
+// A large COMMIT and a new journal are each encoded into one buffer, which is not kept.
+func TestJournalBuffers(t *testing.T) {
+	const messages, bodyBytes = 100, 30_000
+	b, _ := New(1, Config{}, discarding{&prototest.Disk{}})
+	c := b.Accept(1, "producer")
+	b.Receive(1, c, []byte("CONNECT\n\n\x00BEGIN\ntransaction:t\n\n\x00"+
+		strings.Repeat("SEND\ndestination:/queue/q\npersistent:true\ntransaction:t\n\n"+strings.Repeat("x", bodyBytes)+"\x00", messages)))
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	b.Receive(1, c, []byte("COMMIT\ntransaction:t\n\n\x00"))
+	b.rewrite(1)
+	runtime.ReadMemStats(&after)
+	copies := (after.TotalAlloc - before.TotalAlloc) / (messages * bodyBytes)
+	if kept := cap(b.journal.pending); copies < 2 || copies > 3 || kept > 0 { // 3 with the race detector
+		t.Errorf("%d copies are allocated and %d bytes kept, expected 2 and 0", copies, kept)
+	}
+}
+
+// discarding is a disk whose files stay empty.
+type discarding struct{ Disk }
+
+func (d discarding) Append(now int64, file string, _ []byte) (int64, error) {
+	return d.Disk.Append(now, file, nil)
 }

@@ -185,6 +185,7 @@ func (b *Broker) commit(now int64, puts []put, gone []*entry, sync bool) (done i
 		}
 	}
 	b.keep(now, false)
+	b.journal.reserve(puts)
 	for _, p := range puts {
 		b.journal.put(p)
 	}
