@@ -35,7 +35,7 @@ export async function openRecords(query) {
   const [endpoint, tokens, agent, registration, activity] = wanted.map((name) => query.get(name));
   if (!endpoint || !tokens || !agent || !registration || !activity) return null;
 
-  const token = await (await unlessStalled(fetch(tokens, { method: "POST" }))).json();
+  const token = await unlessStalled(fetch(tokens, { method: "POST" }).then((response) => response.json()));
   if (!token["auth-token"]) throw new Error(`cmi5: no token: ${token["error-text"]}`);
   const headers = {
     Authorization: `Basic ${token["auth-token"]}`,
@@ -52,15 +52,15 @@ export async function openRecords(query) {
 
   const launched = await ask("activities/state", state("LMS.LaunchData"));
   if (!launched.ok) throw new Error(`cmi5: no launch data: ${launched.status}`);
-  const data = await launched.json();
+  const data = await unlessStalled(launched.json());
   const preferences = await ask("agents/profile", { agent, profileId: "cmi5LearnerPreferences" });
-  const { languagePreference = "" } = preferences.ok ? await preferences.json().catch(() => ({})) : {};
+  const { languagePreference = "" } = preferences.ok ? await unlessStalled(preferences.json()).catch(() => ({})) : {};
 
   /** A document of the state, "" if there is none. @param {string} stateId */
   async function read(stateId) {
     const response = await ask("activities/state", state(stateId));
     if (response.status >= 500 || response.status === 429) throw new Error(`cmi5: the earlier answers cannot be read: ${response.status}`);
-    return response.ok ? response.text() : "";
+    return response.ok ? unlessStalled(response.text()) : "";
   }
   const latest = async () => standingOf(JSON.parse((await read("answers")) || "{}") ?? {});
   let sent = await latest();
@@ -79,7 +79,7 @@ export async function openRecords(query) {
   /** Whether the store has heard this of the lesson. Some let no lesson read statements. @param {string} name of a verb */
   const hasHeard = async (name) => {
     const verb = `http://adlnet.gov/expapi/verbs/${name}`;
-    const found = ask("statements", { agent, activity, registration, verb, limit: "1" }).then((response) => response.json());
+    const found = ask("statements", { agent, activity, registration, verb, limit: "1" }).then((response) => unlessStalled(response.json()));
     // A store that ignores a filter must not cost anybody the mark.
     const fits = (/** @type {any} */ said) => said.verb.id === verb && said.object.id === activity && said.context.registration === registration;
     return found.then(({ statements }) => statements.some(fits)).catch(() => false);

@@ -40,3 +40,16 @@ test("a store that is silent is given up, so that the lesson opens", async (t) =
     await assert.rejects(opened, /stalled/);
   }
 });
+
+test("so is one that stalls in the middle of an answer", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const query = new URLSearchParams({ endpoint: "xapi", fetch: "token", actor: "{}", registration: "r", activityId: "a" });
+  for (const stalls of ["token", "LaunchData", "answers"]) {
+    globalThis.fetch = async (address) => (String(address).endsWith(stalls) ? new Response(new ReadableStream()) : Response.json({ "auth-token": "t" }));
+    const opened = openRecords(query);
+    await new Promise((resolve) => setImmediate(resolve));
+    t.mock.timers.tick(15_000);
+    t.mock.timers.tick(15_000);
+    await assert.rejects(opened, /stalled/);
+  }
+});
