@@ -36,11 +36,14 @@ const folderOf = (text) => /\bv-[0-9a-f]{12}\//.exec(text)?.[0] ?? "";
 const isPage = (response) => response.headers.get("content-type")?.startsWith("text/html");
 
 /**
- * A version's folder has no pages: one from there is a host's fallback or a proxy's.
+ * A page that comes for a lesson, a script or a version's file is a host's fallback or a proxy's.
  * The type alone does not tell: some hosts give it to every file that they do not know.
  * @param {string} url @param {Response} response
  */
-const isFile = async (url, response) => response.ok && !(folderOf(url) && isPage(response) && /^\s*</.test(await response.clone().text()));
+async function isFile(url, response) {
+  const wantsNoPage = folderOf(url) || /\.(md|js)$/.test(url);
+  return response.ok && !(wantsNoPage && isPage(response) && /^\s*</.test(await response.clone().text()));
+}
 
 /** What is kept of an address. A store that is damaged, or on a full disk, has nothing. @param {string} url */
 const keptOf = (url) => caches.open(cacheName).then((cache) => cache.match(url)).catch(() => undefined);
@@ -104,8 +107,12 @@ async function fromNetwork(event, address) {
 
 /** @param {string} address @param {Response} response */
 async function putUnlessVersioned(address, response) {
-  if (isPage(response) && folderOf(await response.clone().text())) return; // it has yet to say that it runs
-  await put(address, response);
+  if (isPage(response)) {
+    if (folderOf(await response.clone().text())) return; // it has yet to say that it runs
+    const kept = await keptOf(address);
+    if (kept && folderOf(await kept.text())) return; // a login page, say, in the place of one that has run
+  }
+  if (await isFile(address, response)) await put(address, response);
 }
 
 /**

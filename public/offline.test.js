@@ -75,3 +75,14 @@ test("a kept page opens while its host is down, but not when the host refuses it
     assert.equal(await answerTo(caches, "/", async () => new Response("error", { status })), status === 503 ? "kept" : "error");
   }
 });
+
+test("a login page replaces no kept page of the site, lesson or script", async () => {
+  const kept = { "/": '<script src="v-0123456789ab/boot.js">', "/lessons/en/rpc-call.md": "# A call", "/grapevine-element.js": "0", "/course.html": "<h1>Week 9" };
+  const /** @type {string[]} */ replaced = [];
+  for (const [path, text] of Object.entries(kept)) {
+    const caches = { open: async () => ({ match: () => new Response(text), put: () => replaced.push(path) }) };
+    assert.equal(await answerTo(caches, path, async () => new Response("<h1>Log in", { headers: { "content-type": "text/html" } })), "<h1>Log in");
+    await turn();
+  }
+  assert.deepEqual(replaced, ["/course.html"]); // nothing tells a login page from its next edition
+});
