@@ -26,6 +26,9 @@ func (s *Session) doTry(c api.Command) error {
 // runErrands plays on for the time of a slice, and answers with the Command that the
 // other engine takes.
 func (s *Session) runErrands() {
+	if exceeds(s.config.MaxBytes) {
+		s.errands = nil // the other engine plays what is not answered
+	}
 	for until := s.config.Clock() + sliceMicros; len(s.errands) > 0 && s.config.Clock() < until; {
 		e := &s.errands[0]
 		if over, failed := e.advance(); over {

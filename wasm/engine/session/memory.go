@@ -6,6 +6,7 @@ import (
 	"runtime/debug"
 
 	"grapevine/wasm/api"
+	"grapevine/wasm/lab"
 )
 
 // keepWithin pauses a run that needs more memory than is allowed. Before that it gives up
@@ -38,6 +39,38 @@ func (s *Session) keepWithin() {
 		En: fmt.Sprintf("This run has grown to %d MB and waits here: a browser may end a tab that takes much more. Press Play to go on all the same.", used/1e6),
 		Zh: fmt.Sprintf("这次运行已占用 %d MB 内存，先停在这里：再多的话，浏览器可能会关闭本页。按“播放”可以继续。", used/1e6),
 	}})
+}
+
+// searchRuns is how many runs a search holds at once: the visitor's, and two to compare or to explain a finding.
+const searchRuns = 3
+
+// keepSearchesWithin ends all that plays the run again, if that needs more memory than is allowed.
+// When the visitor asks again, it may have half as much again.
+func (s *Session) keepSearchesWithin() {
+	if s.inquiry == nil && s.odds == nil && s.hunt == nil && s.comparison == nil || !exceeds(searchRuns*s.allowed) {
+		return
+	}
+	used := UsedBytes()
+	s.allowed = used / searchRuns / 2 * 3
+	// At a Problem, the page takes back only those that have no result.
+	if s.odds != nil {
+		s.send(api.Odds{Frame: "odds"})
+	}
+	if s.hunt != nil {
+		s.send(api.Hunt{Frame: "hunt", Check: s.hunt.question.(*hunt).name})
+	}
+	s.inquiry, s.odds, s.hunt, s.comparison = nil, nil, nil, nil
+	s.problem(lab.Say("Looking for the answer took %d MB and was stopped: a browser may end a tab that takes much more. Choose a smaller run, or ask again to allow more.",
+		"寻找答案已占用 %d MB 内存，因此停止：再多的话，浏览器可能会关闭本页。请缩小运行规模，或者再试一次，允许占用更多内存。", used/1e6))
+}
+
+// exceeds reports whether the program is above a limit, and still near it without its garbage. 0 is no limit.
+func exceeds(limit int64) bool {
+	if limit == 0 || UsedBytes() <= limit {
+		return false
+	}
+	debug.FreeOSMemory()
+	return UsedBytes() > limit/16*15
 }
 
 // UsedBytes is how many bytes the program uses, with its garbage.

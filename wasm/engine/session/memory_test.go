@@ -2,6 +2,7 @@ package session
 
 import (
 	"runtime/debug"
+	"slices"
 	"testing"
 
 	"grapevine/wasm/api"
@@ -69,5 +70,41 @@ func TestPlayGoesOnFarAboveTheLimit(t *testing.T) {
 		if p.session.keepWithin(); p.session.playing != want {
 			t.Fatalf("playing: %v, expected %v", p.session.playing, want)
 		}
+	}
+}
+
+// What plays the run again stops above the limit, says so, and has room when it is asked for again.
+func TestSearchesKeepWithin(t *testing.T) {
+	run := &api.Run{Lab: ring.ID, Seed: 1, Params: []api.Setting{{Name: "loss", Value: "50%"}}}
+	for _, ask := range []api.Command{
+		{Verb: api.AskHunt, Do: "alive"},
+		{Verb: api.AskOdds, Play: true},
+		{Verb: api.Why, Question: &api.Question{About: api.AboutCheck}},
+		{Verb: api.Compare, Run: run},
+	} {
+		p := newPage(t)
+		p.order(api.Command{Verb: api.Open, Run: run, Play: true})
+		p.order(api.Command{Verb: api.Speed})
+		p.settle()
+		p.drain()
+		p.session.allowed = 1
+		for _, stops := range []bool{true, false} {
+			p.session.Command(ask)
+			more := p.session.search()
+			told := slices.ContainsFunc(p.drain(), func(f any) bool { _, is := f.(api.Problem); return is })
+			if told != stops || stops && more {
+				t.Errorf("%v: told: %v, goes on: %v; expected to stop: %v", ask.Verb, told, more, stops)
+			}
+		}
+	}
+}
+
+func TestHelperDropsWhatIsTooLarge(t *testing.T) {
+	p := newPage(t)
+	p.session.config.MaxBytes = 1
+	p.session.config.Send = func([]byte) { t.Error("the helper has played the trial") }
+	p.session.Command(api.Command{Verb: api.Try, Run: &api.Run{Lab: ring.ID, Seed: 1}, Trial: &api.Trial{}})
+	for len(p.session.errands) > 0 {
+		p.session.runErrands()
 	}
 }

@@ -124,6 +124,7 @@ func (q *search) rate(now int64) int { return int(q.judged * 1_000_000 / max(now
 // search goes on with what the visitor wants to be found out. It
 // reports whether there is more to do.
 func (s *Session) search() bool {
+	s.keepSearchesWithin()
 	if s.inquiry != nil {
 		if s.inquiry.slice(s.play, s.config.Clock) {
 			s.send(s.inquiry.answer)
