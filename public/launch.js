@@ -93,6 +93,8 @@ async function launch() {
   if (response.status === 404) return notify(run === root.dataset.run && !named ? "withheld" : "none"); // a package has its own lesson
   if (!response.ok) throw new Error(`the lesson of ${lab}: ${response.status}`);
   const text = await unlessStalled(response.text());
+  // A login page would count as a lesson without questions, which is completed by watching.
+  if (response.headers.get("content-type")?.includes("html") && /^\s*</.test(text)) throw new Error(`the lesson of ${lab}: a page has come in its place`);
   places = questionsAsked(text).map(({ place }) => place);
   const pass = records?.masteryScore ?? parseFloat(root.dataset.pass || "") / 100;
   // Another lesson has answers of its own.

@@ -114,3 +114,15 @@ func TestLessonComesLate(t *testing.T) {
 	browser.Eval[any](tab, again+`.click()`)
 	tab.Wait(`document.querySelector(".standing")?.textContent.includes("0 of 2 answered")`)
 }
+
+// TestLoginPageIsNoLesson: it has no questions, so watching the run would complete it.
+func TestLoginPageIsNoLesson(t *testing.T) {
+	t.Parallel()
+	const login = `globalThis.fetch = async () => new Response("<h1>Log in", { headers: { "content-type": "text/html" } })`
+	tab := chromium(t).OpenView(browser.Serve(t)+"launch.html?lang=en#gossip/rumor", browser.View{Before: login})
+	tab.Expect("in its place")
+	tab.Wait(`frames.length || document.getElementById("notice")?.textContent.includes("could not be fetched")`)
+	if browser.Eval[bool](tab, `frames.length > 0`) {
+		t.Error("the lesson has begun")
+	}
+}
