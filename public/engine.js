@@ -2,7 +2,7 @@
 // telling how far it is, and runs it in a worker. The page and the embed both
 // begin here.
 
-import { unlessStalled } from "./stall.js";
+import { watched } from "./stall.js";
 
 /** @typedef {import("./draw/frames.js").Text} Text */
 
@@ -215,28 +215,4 @@ async function compile(url, onprogress) {
   } catch (e) {
     throw new StartError(whole || e instanceof WebAssembly.CompileError ? "compile" : "fetch", e);
   }
-}
-
-/**
- * A download's bytes, which end in an error if it stalls.
- * @param {Response} response @param {(bytes: number) => void} [onchunk] @param {() => void} [onend]
- */
-function watched(response, onchunk, onend) {
-  const reader = /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader();
-  return new ReadableStream({
-    async pull(out) {
-      const { value } = await unlessStalled(reader.read()).catch((error) => {
-        reader.cancel().catch(() => {});
-        throw error;
-      });
-      if (value) {
-        onchunk?.(value.byteLength);
-        out.enqueue(value);
-      } else {
-        out.close();
-        onend?.();
-      }
-    },
-    cancel: () => reader.cancel(),
-  });
 }

@@ -6,18 +6,20 @@ import { language, say } from "./draw/language.js";
 import { button, download, keepDrawn, make, write } from "./element.js";
 import { programOf } from "./program.js";
 import { query } from "./query.js";
+import { unlessStalled, watched } from "./stall.js";
 import { zip } from "./zip.js";
 
 const words = {
   save: { en: "Save the package", zh: "保存课件包" },
   packing: { en: "Packing …", zh: "正在打包…" },
-  failed: { en: "The files for it could not be fetched. Check the connection, then try again.", zh: "未能下载所需的文件，请检查网络连接后重试。" },
+  failed: { en: "The files for it could not be fetched. Check the connection, then reload.", zh: "未能下载所需的文件，请检查网络连接，然后重新载入。" },
   otherLesson: { en: "In the package the lab's own lesson gives the mark, not the one that is open here.", zh: "课件包里用来计分的是实验自带的讲解，不是现在打开的这篇。" },
 };
 
 /** What each lab needs of the version's folder; TestPackedHere holds this list to wasm/engine/scorm. */
 const always = ["beside.js", "board.js", "boot.js", "editor.js", "launch.js", "pictures.js", "sequence.js", "style.css", "titles.cbor", "wasm_exec.js", "worker.js"];
 
+const folder = document.documentElement.dataset.files ?? "";
 const trouble = make("p", "");
 trouble.setAttribute("role", "status");
 const saver = button("", save);
@@ -50,16 +52,22 @@ async function save() {
   draw();
 }
 
+/** @param {Uint8Array} bytes */
+const textOf = (bytes) => new TextDecoder().decode(bytes);
+
 /** @param {string} address */
 async function get(address) {
-  const response = await fetch(address);
+  const response = await unlessStalled(fetch(address));
   if (!response.ok) throw new Error(`${response.status} ${address}`);
-  return new Uint8Array(await response.arrayBuffer());
+  const bytes = new Uint8Array(await new Response(watched(response)).arrayBuffer());
+  // A login page may come in its place, or a page of a newer version, which names other files.
+  const fits = address.endsWith(".html") ? textOf(bytes).includes(folder) : !/^\s*</.test(textOf(bytes.subarray(0, 1000)));
+  if (!fits) throw new Error(`another page has come for ${address}`);
+  return bytes;
 }
 
 /** The files of the package, by their path in it. @param {string} link @param {string} lab its lesson's name @returns {Promise<[string, Uint8Array][]>} */
 async function collect(link, lab) {
-  const folder = document.documentElement.dataset.files ?? "";
   // It comes out of the browser's cache, in the form in which the page has got it.
   const program = `${folder}page-${programOf(link)}.wasm`;
   const isPacked = performance.getEntriesByType("resource").some(({ name }) => name.endsWith(`${program}.gz`));
@@ -67,7 +75,7 @@ async function collect(link, lab) {
   const files = await Promise.all(names.map(async (name) => /** @type {[string, Uint8Array]} */ ([name, await get(name)])));
   files.push([`${program}.gz`, await packed(await get(isPacked ? `${program}.gz` : program))]);
   const title = escape(document.getElementById("lab-title")?.textContent ?? "");
-  const page = new TextDecoder().decode(await get("launch.html"));
+  const page = textOf(await get("launch.html"));
   const filled = page
     .replace('<html lang="en"', `<html lang="${language()}"`)
     .replace('data-run=""', `data-run="${escape(link)}"`)

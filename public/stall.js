@@ -12,3 +12,27 @@ export function unlessStalled(awaited, millis = 30_000) {
   });
   return Promise.race([awaited, stalled]).finally(() => clearTimeout(timer));
 }
+
+/**
+ * A download's bytes, which end in an error if it stalls.
+ * @param {Response} response @param {(bytes: number) => void} [onchunk] @param {() => void} [onend]
+ */
+export function watched(response, onchunk, onend) {
+  const reader = /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader();
+  return new ReadableStream({
+    async pull(out) {
+      const { value } = await unlessStalled(reader.read()).catch((error) => {
+        reader.cancel().catch(() => {});
+        throw error;
+      });
+      if (value) {
+        onchunk?.(value.byteLength);
+        out.enqueue(value);
+      } else {
+        out.close();
+        onend?.();
+      }
+    },
+    cancel: () => reader.cancel(),
+  });
+}

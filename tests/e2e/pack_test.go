@@ -64,6 +64,24 @@ func TestPackedHere(t *testing.T) {
 	}
 }
 
+// TestNoOtherPageIsPacked: neither a login page, nor a page that names the files of a newer version.
+func TestNoOtherPageIsPacked(t *testing.T) {
+	t.Parallel()
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#gossip/rumor", browser.View{Before: caught + `; globalThis.get = fetch`})
+	tab.Expect("another page")
+	opened(tab, "gossip/rumor")
+	tab.Click("#tab-share")
+	tab.Wait(`document.querySelector("#share-marks ~ button ~ button")`)
+	for _, name := range []string{"index.html", ".md"} {
+		browser.Eval[any](tab, `void (fetch = async (url) => String(url).endsWith("`+name+`") ? new Response('<html data-files="v-0123456789ab/">') : get(url))`)
+		tab.Click("#share-marks ~ button ~ button")
+		tab.Wait(`globalThis.saved || document.getElementById("panel").textContent.includes("could not be fetched")`)
+		if browser.Eval[bool](tab, `!!globalThis.saved`) {
+			t.Fatalf("a package is saved with another page for %s", name)
+		}
+	}
+}
+
 // TestTableIsSaved: a file that the engine makes comes among the downloads.
 func TestTableIsSaved(t *testing.T) {
 	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#gossip/rumor", browser.View{Before: caught})
