@@ -34,7 +34,8 @@ func (m *exchangeMade) Arguments(see func(string, any)) {
 func (m *exchangeMade) durable(*Broker) bool { return m.Durable }
 func (m *exchangeMade) apply(b *Broker, now int64) {
 	if v := b.vhosts[m.VHost]; v != nil && v.exchanges[m.Exchange] == nil {
-		v.exchanges[m.Exchange] = &exchange{name: m.Exchange, kind: exchangeKinds[m.Type], durable: m.Durable, autoDelete: m.AutoDelete, internal: m.Internal, declared: m.Declared}
+		v.exchanges[m.Exchange] = &exchange{name: m.Exchange, kind: exchangeKinds[m.Type], durable: m.Durable, autoDelete: m.AutoDelete, internal: m.Internal, declared: m.Declared,
+			safeFrom: b.syncFor(m)}
 	}
 }
 
@@ -95,7 +96,7 @@ func (m *queueMade) apply(b *Broker, now int64) {
 	isNew := q == nil
 	if isNew {
 		q = &queue{number: m.Number, vhost: v, name: m.Queue, durable: m.Durable, autoDelete: m.AutoDelete, exclusive: m.Exclusive,
-			owner: ref{node: int(m.OwnerNode), conn: Conn(m.Owner)}, declared: m.Declared}
+			owner: ref{node: int(m.OwnerNode), conn: Conn(m.Owner)}, declared: m.Declared, safeFrom: b.syncFor(m)}
 		b.govern(q)
 		if b.standing == running && (b.running != only(b.self) || b.waitsForDisk() && m.durable(b)) {
 			q.unsureUntil = now + 2*b.config.TickMicros // who has not heard of it by then was given up, and knows that

@@ -114,6 +114,10 @@ func (ch *channel) declareExchange(now int64, m *amqp.ExchangeDeclare) *amqp.Err
 		}
 	}
 	asked := *m
+	if b := ch.conn.broker; b.journal.syncs < x.safeFrom { // another client was first, and waits for the disk
+		ch.change(now, &roundTrip{}, func() *amqp.Error { return ch.declareExchange(b.now, &asked) })
+		return nil
+	}
 	done := func(*notice) *amqp.Error {
 		if !asked.NoWait {
 			ch.conn.say(ch.number, &amqp.ExchangeDeclareOk{})
@@ -306,7 +310,7 @@ func (ch *channel) declareAs(now int64, name string, m *amqp.QueueDeclare) *amqp
 			return err
 		}
 	}
-	if now < q.unsureUntil { // another client was first, and may still wait for its answer
+	if now < q.unsureUntil || ch.conn.broker.journal.syncs < q.safeFrom { // another client was first, and may still wait for its answer
 		ch.declareAfter(now, &roundTrip{}, name, m)
 		return nil
 	}

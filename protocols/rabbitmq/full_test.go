@@ -53,3 +53,31 @@ func TestDeclareWaitsForAFullDisk(t *testing.T) {
 		t.Error("no answer, though the disk has room again")
 	}
 }
+
+// A client gives up waiting, and declares again. What the disk has is still answered: its consumers may make room.
+func TestRepeatedDeclareWaitsForAFullDisk(t *testing.T) {
+	for _, declare := range []func(name string) amqp.Method{
+		func(name string) amqp.Method { return &amqp.QueueDeclare{Queue: name, Durable: true} },
+		func(name string) amqp.Method {
+			return &amqp.ExchangeDeclare{Exchange: name, Type: "direct", Durable: true}
+		},
+	} {
+		w := newWorld(t, Config{Guests: true, TickMicros: 1_000_000}, 1)
+		w.client(0).ask(declare("old"))
+		w.nodes[0].disk.MaxBytes = 1
+		w.client(0).ask(declare("new"))
+		w.run(3_000_000)
+		c := w.client(0)
+		if c.ask(declare("old")) == nil {
+			t.Errorf("%T: no answer for what the disk has", declare(""))
+		}
+		if got := c.ask(declare("new")); got != nil {
+			t.Errorf("%T for what a crash would take away", got)
+			continue
+		}
+		w.nodes[0].disk.MaxBytes = 0
+		if w.run(1_000_000); len(c.hear()) != 1 {
+			t.Errorf("%T: no answer, though the disk has room again", declare(""))
+		}
+	}
+}

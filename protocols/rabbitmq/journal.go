@@ -56,6 +56,7 @@ type journal struct {
 	syncing []confirmation
 	at      int64  // when that sync is done; 0: there is none
 	syncOf  uint64 // the number of its file
+	syncs   uint64 // how many are done
 	lazyAt  int64  // when the next one begins though nobody waits; 0: all is synced
 	old     []string
 	last    bool // the broker stops, and then nothing may be missing
@@ -178,6 +179,17 @@ func (j *journal) await(now int64, c confirmation) {
 	j.waiting, j.lazyAt = append(j.waiting, c), cmp.Or(j.lazyAt, now)
 }
 
+// syncFor is how many syncs are done when the disk has a change that is made now; 0 if no guest waits for that.
+func (b *Broker) syncFor(c change) uint64 {
+	switch {
+	case !b.config.Guests || b.standing != running || !b.waitsForDisk() || !c.durable(b):
+		return 0
+	case b.journal.at != 0: // the one under way began before it
+		return b.journal.syncs + 2
+	}
+	return b.journal.syncs + 1
+}
+
 // discount has the sync that is under way confirm nothing of a queue whose mirror is promoted. It
 // does not cover the promotion: after a crash the old master would begin, and may lack these entries.
 func (j *journal) discount(q *queue) {
@@ -261,6 +273,7 @@ func (b *Broker) synced(now int64) {
 		return
 	}
 	j.at = 0
+	j.syncs++
 	if j.syncOf == j.number { // a briefing may have begun another file meanwhile
 		for _, file := range j.old {
 			j.disk.Delete(now, file)

@@ -25,6 +25,7 @@ type queue struct {
 	kept                *raft.Saved    // what the disk has of it, until it begins
 	across              *link          // by which a leader that is apart has told of itself: see apart.go
 	unsureUntil         int64          // so long other nodes, or the disk, may not know of it; 0: they do
+	safeFrom            uint64         // see syncFor
 	unled               bool           // a new quorum queue, of whose first leader this node has not heard
 	held                []func()       // commands that wait for that leader
 	outbox              line[outgoing] // what was published here, and is not confirmed: see outbox.go

@@ -34,6 +34,7 @@ type exchange struct {
 	declared                      amqp.Table
 	bindings                      []*binding            // from here, in the order in which they were made
 	chosen                        map[string][]*binding // by routing key, as found before; nil after a change
+	safeFrom                      uint64                // see syncFor
 }
 
 var kindNames = [...]string{direct: "direct", fanout: "fanout", topic: "topic", headers: "headers"}
