@@ -28,7 +28,12 @@ func (b *Broker) learn(now int64, l *link, m *teaching) {
 // isOutdated says whether a change or a briefing comes late from a senior node that has left:
 // another has told all up to that version since.
 func (b *Broker) isOutdated(l *link, version uint64) bool {
-	return b.standing == running && !b.present.has(l.node) && version <= b.briefed
+	return l.deposed || b.standing == running && !b.present.has(l.node) && version <= b.briefed
+}
+
+// hasLeft says whether a node shuts down, and is gone for this one. It may not have heard that yet.
+func (b *Broker) hasLeft(node int) bool {
+	return b.standing == running && !b.present.has(node) && standing(b.nodes[node].says.Standing) == stopped
 }
 
 // learned applies a briefing that is whole. Exchanges and bindings are made anew; queues

@@ -424,6 +424,11 @@ func (b *Broker) lost(now int64, node int) {
 func (b *Broker) takeOver(now int64) {
 	b.heirOf, b.orphaned = 0, false
 	b.heardByAll()
+	for _, number := range sorted(b.queues) { // while two nodes gave orders, a queue may have come behind its owner's leaving
+		if q := b.queues[number]; b.config.Guests && q != nil && q.exclusive && !b.present.has(q.owner.node) {
+			(&queueGone{number}).apply(b, now)
+		}
+	}
 	(b.running &^ only(b.self)).each(func(other int) {
 		b.teach(b.wayTo(other))
 	})

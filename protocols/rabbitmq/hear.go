@@ -31,7 +31,7 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 	case *join:
 		b.admit(now, l, !b.waitsForDisk())
 	case *teaching:
-		if !b.isOutdated(l, m.Version) {
+		if l.deposed = b.config.Guests && b.hasLeft(l.node); !b.isOutdated(l, m.Version) {
 			b.learn(now, l, m)
 		}
 	case *taught:

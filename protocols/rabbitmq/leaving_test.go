@@ -129,3 +129,42 @@ func TestNoExclusiveQueueForANodeThatHasLeft(t *testing.T) {
 		c.expect("queue.declare-ok")
 	}
 }
+
+// The senior node crashes before the next one has heard that its own leaving is agreed. That one takes
+// over with what it knew then, which must not undo what the last node has confirmed since.
+func TestNodeThatHasLeftUndoesNothing(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
+	w.further[[2]int{1, 2}] = 100 * delayMicros
+	w.run(2_000_000)
+	c := w.client(2)
+	c.ask(&amqp.ConfirmSelect{})
+	w.nodes[1].broker.Shutdown(w.agenda.Now)
+	w.drain(w.nodes[1])
+	w.run(2 * delayMicros)
+	w.end(0, true)
+	c.say(1, &amqp.QueueDeclare{Queue: "q", Durable: true})
+	c.publish("q", "a")
+	w.run(1_000_000)
+	c.expect("queue.declare-ok", "basic.ack")
+	if _, ok := c.ask(&amqp.BasicGet{Queue: "q"}).(*amqp.BasicGetOk); !ok {
+		t.Error("the confirmed message is lost")
+	}
+}
+
+// Two nodes shut down together, and the second makes an exclusive queue when the first has already let it go.
+func TestExclusiveQueueGoesWithTheSecondToLeave(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
+	w.run(1_000_000)
+	declare := &amqp.QueueDeclare{Queue: "x", Exclusive: true}
+	w.client(1).say(1, declare)
+	for _, n := range w.nodes[:2] {
+		n.broker.Shutdown(w.agenda.Now)
+		w.drain(n)
+	}
+	w.run(2 * delayMicros)
+	w.end(1, true)
+	w.run(10_000_000)
+	c := w.client(2)
+	c.say(1, declare)
+	c.expect("queue.declare-ok")
+}

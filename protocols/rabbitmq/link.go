@@ -28,6 +28,7 @@ type link struct {
 	used      bool    // it has said more than that
 	expected  bool    // its node has asked to join, and waits for this one's disk
 	joined    bool    // its node was taken in by it
+	deposed   bool    // its node took over after it had left: none of its orders count
 	apart     bool    // it leads to the other side of a partition: see apart.go
 	weighed   bool    // it has carried this side's figures for Autoheal
 	alarmed   bool    // its node is short of memory
