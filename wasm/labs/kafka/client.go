@@ -2,6 +2,9 @@ package kafka
 
 import (
 	"cmp"
+	"slices"
+	"strconv"
+	"strings"
 
 	"grapevine/protocols/kafka/client"
 	"grapevine/protocols/kafka/wire"
@@ -33,10 +36,30 @@ func (p *clientProcess) moves(s *sim.Stream, now sim.Time) {
 	p.moved[s.ID()] = movement{cmp.Or(p.moved[s.ID()].first, now), now}
 }
 
-// movesFreely says that a stream has carried something large, and met no fault since it began to.
+// movesFreely says that a stream has carried something large, and no fault has held it up since it began to.
 func (p *clientProcess) movesFreely(h *sim.Host, s *sim.Stream) bool {
 	m, ok := p.moved[s.ID()]
-	return ok && len(lab.FaultsOfPair(p.w.net, h.Self(), s.Peer(), m.first, h.Now())) == 0
+	return ok && !slices.ContainsFunc(lab.FaultsOfPair(p.w.net, h.Self(), s.Peer(), m.first, h.Now()), p.holdsUp)
+}
+
+// holdsUp says whether a fault makes a large request take about half as long again, or more.
+// A slighter one does not explain a timeout.
+func (p *clientProcess) holdsUp(fault sim.Action) bool {
+	amount := fault.Args()[len(fault.Args())-1]
+	switch fault.Verb() {
+	case "slow":
+		more, _ := sim.ParseTime(amount)
+		return 2*more >= p.w.plan.link.Delay
+	case "lose", "reorder": // a window has some 45 segments
+		share, _ := sim.ParsePPM(amount)
+		return share >= sim.Certain/100
+	case "slow disk":
+		times, _ := strconv.Atoi(strings.TrimSuffix(amount, "x"))
+		return times >= 100
+	case "crash", "pause", "cut":
+		return true
+	}
+	return false
 }
 
 func (p *clientProcess) Data(h *sim.Host, s *sim.Stream) {

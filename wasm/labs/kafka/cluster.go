@@ -39,7 +39,7 @@ type cluster struct {
 	lives    []*brokerNode // of each broker, the last one that has begun
 	surveyed *survey       // the last one
 
-	fetched sim.Time // when a full segment last came to a client past no fault, if the plan has a lull
+	fetched sim.Time // when a full segment last came to a client that no fault held up, if the plan has a lull
 
 	race *race // of queue/kafka-disk; a field, because snapshots do not reach what only closures hold
 

@@ -171,3 +171,18 @@ func TestSlowedBacklogKeepsItsDigest(t *testing.T) {
 		t.Errorf("the digest is %s, expected %s", got, released)
 	}
 }
+
+// Faults that hardly touch a stream do not keep a consumer from reading its backlog.
+func TestSlightFaultsTimeNoFetchOut(t *testing.T) {
+	p, faults, err := lab.Open(lab.Run{Lab: &Groups, Seed: 1, Once: true, Scripted: true,
+		Script: []lab.Action{{Do: "slow broker/0 1ms"}, {Do: "slow disk broker/0 2x"}, {Do: "lose broker/0 0.01%"},
+			{Do: "duplicate broker/0 1%"}, {Do: "cut udp broker consumer"}},
+		Settings: lab.Settings("records", "100", "size", "10000", "partitions", "1", "work", "0s", "session", "10s", "every", "0s", "delay", "200ms")})
+	if err != nil || len(faults) > 0 {
+		t.Fatal(err, faults)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	if sent, read := measure(p, "sent").Value, measure(p, "read").Value; read != sent {
+		t.Errorf("of %v records %v are read", sent, read)
+	}
+}
