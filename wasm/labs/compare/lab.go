@@ -15,7 +15,7 @@ import (
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 17, SameSince: 5, // before that, the systems had unequal disks and packets
+	ID: "queue/compare", Version: 18, SameSince: 5, // before that, the systems had unequal disks and packets
 	Older: []lab.OldDefault{{Version: 14, Setting: rabbitmq.AnswerFirst}},
 	Corrections: []lab.Correction{
 		// ActiveMQ's clients waited for ever for a CONNECTED that was lost.
@@ -74,6 +74,9 @@ var Compare = lab.Lab{
 		{Version: 17, Touches: func(v lab.Values, _ []lab.Action) bool {
 			link := lab.Physics(v)
 			return v.Choice("settings") == "safe" && zeromq.Patience(link, v.Int("messages"), v.Int("size")) > messages.Heartbeat(link)
+		}},
+		{Version: 18, Touches: func(v lab.Values, script []lab.Action) bool {
+			return kafka.Outlasts(v, v.Int("messages")) && kafka.MayBeSlight(script)
 		}},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},

@@ -315,3 +315,15 @@ func lostForGood(script []lab.Action, from sim.Time, verbs ...string) bool {
 
 // undoes is the action that ends a fault.
 var undoes = map[string]string{"crash": "restart", "pause": "resume", "cut": "heal", "slow": "heal", "lose": "heal"}
+
+// MayBeSlight says whether a script has a fault that may be too slight to explain a timeout.
+func MayBeSlight(script []lab.Action) bool {
+	return slices.ContainsFunc([]string{"slow ", "lose ", "reorder ", "duplicate ", "cut udp "}, func(verb string) bool {
+		return slices.ContainsFunc(script, func(a lab.Action) bool { return strings.HasPrefix(a.Do, verb) })
+	})
+}
+
+// blamedSlightFault: under any fault a large request timed out while it was still moving.
+func blamedSlightFault(v lab.Values, script []lab.Action) bool {
+	return outlasting(v, script) && MayBeSlight(script)
+}

@@ -9,7 +9,7 @@ import (
 
 // Idempotence is the lab queue/idempotence.
 var Idempotence = lab.Lab{
-	ID: "queue/idempotence", Version: 8, SameSince: 1,
+	ID: "queue/idempotence", Version: 9, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -31,6 +31,7 @@ var Idempotence = lab.Lab{
 		{Version: 7, Touches: AnswersLate},
 		{Version: 8, Touches: Overfills("records")},
 		{Version: 8, Touches: outlasting},
+		{Version: 9, Touches: blamedSlightFault},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

@@ -11,7 +11,7 @@ import (
 
 // Replicas is the lab queue/kafka-replicas.
 var Replicas = lab.Lab{
-	ID: "queue/kafka-replicas", Version: 14, SameSince: 1, Older: oneOwnReplica,
+	ID: "queue/kafka-replicas", Version: 15, SameSince: 1, Older: oneOwnReplica,
 	Corrections: []lab.Correction{
 		{Version: 3, Touches: correctedCluster},
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -51,6 +51,9 @@ var Replicas = lab.Lab{
 		{Version: 13, Touches: butForPresets(replacedAnswers)},
 		{Version: 14, Touches: Overfills("records")},
 		{Version: 14, Touches: outlasting},
+		{Version: 15, Touches: func(v lab.Values, script []lab.Action) bool {
+			return outlasting(v, script) && (len(script) == 0 || MayBeSlight(script))
+		}},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
