@@ -50,8 +50,8 @@ func newTeller(p *lab.Play) *teller {
 	return &teller{play: p}
 }
 
-func (t *teller) advance() {
-	t.over = t.play.Advance(sim.Forever, trialSteps) == sim.Finished
+func (t *teller) advance(s *Session) {
+	t.over = s.playChunk(t.play, sim.Forever, trialSteps) == sim.Finished
 	t.play.World.Net.Journal.WalkOn(t.seen, func(e *sim.Event) {
 		t.seen = e.ID
 		switch e.Kind {
@@ -64,16 +64,17 @@ func (t *teller) advance() {
 var errLongRuns = lab.Text{En: "runs are compared if both end within a million steps: choose shorter ones", Zh: "两次运行都在一百万步之内结束才能比较：请缩短运行"}
 
 // slice plays on for a few milliseconds.
-func (c *comparison) slice(clock func() int64) error {
+func (c *comparison) slice(s *Session) error {
+	clock := s.config.Clock
 	for until := clock() + trialMicros; !c.out.Over && clock() < until; {
 		if max(c.here.play.World.Net.Steps(), c.there.play.World.Net.Steps()) >= maxTrialSteps {
 			return errLongRuns
 		}
 		// Who is behind goes on: the other's events wait.
 		if one := c.here; !one.over && (c.there.over || one.play.Now() <= c.there.play.Now()) {
-			one.advance()
+			one.advance(s)
 		} else if !c.there.over {
-			c.there.advance()
+			c.there.advance(s)
 		}
 		c.compare()
 		if c.here.over && c.there.over {

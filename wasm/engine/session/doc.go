@@ -20,7 +20,7 @@
 //	files.go       the files that a visitor brings or saves
 //	open.go        opens a run; run.go writes it back as an api.Run
 //	notices.go     what a visitor is told when something cannot be done
-//	memory.go      pauses a run that needs too much memory
+//	memory.go      pauses a run, or ends a search, that needs too much memory
 //	garbage.go     says when garbage is collected
 //	scene.go       each frame is made in a file of its name: this one, picture.go, status.go,
 //	               series.go, cards.go with board.go, inspect.go, sequence.go, moments.go, catalogue.go

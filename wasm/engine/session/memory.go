@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"runtime"
 	"runtime/debug"
+	"weak"
 
 	"grapevine/wasm/api"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
 )
 
 // keepWithin pauses a run that needs more memory than is allowed. Before that it gives up
@@ -33,12 +35,35 @@ func (s *Session) keepWithin() {
 		return
 	}
 	s.allowed = max(s.allowed, used) / 2 * 3
-	s.seeking = false
-	s.Command(api.Command{Verb: api.Pause})
+	s.playing, s.seeking = false, false // a Pause would play to the end of the microsecond
+	s.touch()
+	s.report()
 	s.send(api.Problem{Frame: "problem", Text: api.Text{
 		En: fmt.Sprintf("This run has grown to %d MB and waits here: a browser may end a tab that takes much more. Press Play to go on all the same.", used/1e6),
 		Zh: fmt.Sprintf("这次运行已占用 %d MB 内存，先停在这里：再多的话，浏览器可能会关闭本页。按“播放”可以继续。", used/1e6),
 	}})
+}
+
+// watchedSteps is how many of a run's first steps are watched one by one. That is when producers
+// fill their windows: each in one step, which may take hundreds of megabytes.
+const watchedSteps = 2_000
+
+// playChunk is p.Advance, but ends early if a watched step leaves the program above its limit.
+// Measuring costs as much as a step, so it waits for a collection, which any heavy step causes.
+func (s *Session) playChunk(p *lab.Play, until sim.Time, steps int) sim.Halt {
+	if s.allowed == 0 || p.World.Net.Steps() >= watchedSteps {
+		return p.Advance(until, steps)
+	}
+	var garbage weak.Pointer[string] // nil after a collection
+	for range steps {
+		if garbage.Value() == nil {
+			garbage = weak.Make(new(string))
+		}
+		if halt := p.Advance(until, 1); halt != sim.Budget || garbage.Value() == nil && UsedBytes() > s.allowed {
+			return halt
+		}
+	}
+	return sim.Budget
 }
 
 // searchRuns is how many runs a search holds at once: the visitor's, and two to compare or to explain a finding.

@@ -1,11 +1,14 @@
 package session
 
 import (
+	"runtime"
 	"runtime/debug"
 	"slices"
 	"testing"
 
 	"grapevine/wasm/api"
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
 )
 
 // A run that needs more memory than it may take waits, says so, and goes on
@@ -106,5 +109,36 @@ func TestHelperDropsWhatIsTooLarge(t *testing.T) {
 	p.session.Command(api.Command{Verb: api.Try, Run: &api.Run{Lab: ring.ID, Seed: 1}, Trial: &api.Trial{}})
 	for len(p.session.errands) > 0 {
 		p.session.runErrands()
+	}
+}
+
+// Above the limit, one heavy step is enough. Below it, a chunk is played whole.
+func TestStopsAfterAHeavyStep(t *testing.T) {
+	p := newPage(t)
+	s, run := p.session, &api.Run{Lab: ring.ID, Seed: 1, Params: []api.Setting{{Name: "tokens", Value: "1000"}}}
+	p.order(api.Command{Verb: api.Open, Run: run})
+	p.order(api.Command{Verb: api.Compare, Run: run})
+	s.scout.play = openAgain(s.run())
+	plays := map[string]*lab.Play{"run": s.play, "scout": s.scout.play, "comparison": s.comparison.here.play}
+	for _, play := range plays {
+		play.World.Net.AfterEvent = func() {
+			if play.World.Net.Steps() <= 2 {
+				runtime.GC()
+			}
+		}
+	}
+	p.tick, s.allowed, s.playing = sliceMicros, 1, true
+	s.comparison.here.advance(s)
+	s.scout.advance(s)
+	s.advance(sim.Forever, p.now)
+	s.keepWithin()
+	for name, play := range plays {
+		if steps := play.World.Net.Steps(); steps != 1 {
+			t.Errorf("the %s made %d steps, expected 1", name, steps)
+		}
+	}
+	s.allowed = 1 << 40
+	if s.advance(sim.Forever, p.now); s.play.World.Net.Steps() != 1+chunkSteps {
+		t.Errorf("below the limit a chunk ended at step %d", s.play.World.Net.Steps())
 	}
 }

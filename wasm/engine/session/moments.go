@@ -21,8 +21,8 @@ func (s *Session) opening() sim.Time {
 	if len(s.play.Lab.Moments) == 0 {
 		return 0
 	}
-	for steps := 0; steps < openingSteps && len(c.ahead) == 0 && c.busy(); steps += scoutSteps {
-		c.advance()
+	for steps := 0; steps < openingSteps && len(c.ahead) == 0 && c.busy() && !exceeds(s.allowed); steps += scoutSteps {
+		c.advance(s)
 	}
 	if len(c.ahead) == 0 {
 		return 0

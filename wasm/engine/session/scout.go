@@ -42,13 +42,13 @@ func (c *scout) busy() bool { return c.steps > 0 }
 
 // slice lets the scout go on for a little while. It reports whether it has just
 // come to the end, or given up.
-func (c *scout) slice(clock func() int64) bool {
+func (c *scout) slice(s *Session) bool {
 	if !c.busy() {
 		return false
 	}
-	until := clock() + scoutMicros
-	for c.advance(); c.busy() && clock() < until; {
-		c.advance()
+	until := s.config.Clock() + scoutMicros
+	for c.advance(s); c.busy() && s.config.Clock() < until; {
+		c.advance(s)
 	}
 	return !c.busy()
 }
@@ -68,7 +68,7 @@ func (c *scout) dismiss(own *lab.Play) bool {
 }
 
 // advance makes some steps.
-func (c *scout) advance() {
+func (c *scout) advance(s *Session) {
 	if c.play == nil {
 		p, _, err := lab.Open(c.run)
 		if err != nil {
@@ -77,7 +77,7 @@ func (c *scout) advance() {
 		}
 		c.play = p
 	}
-	halt := c.play.Advance(sim.Forever, scoutSteps)
+	halt := s.playChunk(c.play, sim.Forever, scoutSteps)
 	c.steps -= min(c.steps, scoutSteps)
 	c.ahead = c.play.Moments()
 	if halt == sim.Finished {

@@ -149,7 +149,7 @@ func (s *Session) search() bool {
 	}
 	s.helpers.end()
 	if c := s.comparison; c != nil {
-		if err := c.slice(s.config.Clock); err != nil {
+		if err := c.slice(s); err != nil {
 			s.problem(err)
 			s.comparison = nil
 			return false

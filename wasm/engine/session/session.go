@@ -163,7 +163,7 @@ func (s *Session) Slice() int64 {
 	}
 	// At full speed, no scout is ahead of the visitor's own play for long.
 	atFullSpeed := s.playing && s.speed == 0
-	if s.scout.dismiss(s.play) || !atFullSpeed && s.scout.slice(s.config.Clock) {
+	if s.scout.dismiss(s.play) || !atFullSpeed && s.scout.slice(s) {
 		s.sentSamples = 0 // the chart's scale has changed
 		s.touch()
 		s.report()
@@ -226,7 +226,7 @@ func (s *Session) slicePlay(begin int64) int64 {
 // advance plays to the target, for the time of a slice at most.
 func (s *Session) advance(target sim.Time, begin int64) sim.Halt {
 	for {
-		halt := s.play.Advance(target, chunkSteps)
+		halt := s.playChunk(s.play, target, chunkSteps)
 		s.behind = halt == sim.Budget
 		if !s.behind || s.config.Clock()-begin >= sliceMicros {
 			return halt
