@@ -36,3 +36,29 @@ func TestDrainFreesTheConnection(t *testing.T) {
 		t.Errorf("the consumer gets %d messages, expected 5", n)
 	}
 }
+
+// Producers that come and go may keep a broker above its limit for ever. One that stays still has its turns.
+func TestDrainOvertakesNobody(t *testing.T) {
+	b, _ := New(1, Config{MemoryBytes: 1}, nil)
+	producer := func(bodies ...string) Conn {
+		c := b.Accept(1, "producer")
+		b.Receive(1, c, []byte("CONNECT\n\n\x00"))
+		for _, body := range bodies {
+			b.Receive(1, c, []byte("SEND\ndestination:/queue/q\n\n"+body+"\x00"))
+		}
+		return c
+	}
+	producer("a", "b", "c", "d")
+	b.Drain(1, producer("1", "2"))
+	b.Drain(1, producer("3"))
+	b.Drain(1, producer()) // with nothing to send, it lets nobody pass
+	got := ""
+	for e, ok := b.Poll(); ok; e, ok = b.Poll() {
+		if e.Kind == GoesOn {
+			got += string(e.Body)
+		}
+	}
+	if got != "b1c3" || b.Waiting() != 1 {
+		t.Errorf("%q went on after waiting and %d wait, expected \"b1c3\" and 1", got, b.Waiting())
+	}
+}
