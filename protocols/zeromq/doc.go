@@ -30,7 +30,7 @@
 //     do the latter; what a lost connection has brought is then forgotten, too.
 //   - What was encoded when a connection is lost, up to 8 KiB, is lost with it, and
 //     nobody is told. What waits in a pipe that dialled goes over its next connection;
-//     with one that was accepted it is dropped.
+//     with one that was accepted it is dropped. A SUB or XSUB drops it too, and subscribes anew.
 //   - A REQ says an empty part before its question, and a REP gives all up to that
 //     part back. A REQ that has lost its answer waits for ever. ReqRelaxed lets it ask
 //     again, and then it may take the answer to the older question, unless
@@ -69,4 +69,8 @@
 //
 // Left out: STREAM and the draft types, CURVE, options that no lesson needs, and one
 // oddity: a part behind one that is no subscription is never taken for one here.
+//
+// A pipe whose peer has gone is removed as soon as it is empty; libzmq keeps it until the
+// program tries to read from it. So the turns among the other pipes may differ from then on, a
+// PAIR takes a new peer sooner, and a REQ whose peer has gone takes another's answer sooner.
 package zeromq

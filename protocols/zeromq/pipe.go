@@ -325,7 +325,7 @@ func (s *Socket) retry(p *pipe) {
 			return
 		}
 	}
-	if s.kind.subscribes() && p.joined {
+	if s.kind.subscribes() && p.joined && p.state != Dialling {
 		p.out.clear()
 		s.resubscribe(p) // the next peer may be another one
 	}
