@@ -137,3 +137,14 @@ func TestDisabledJump(t *testing.T) {
 		}
 	}
 }
+
+// One large index makes a list of billions of holes. Writing them out would fill the memory.
+func TestHugeListIsNotWritten(t *testing.T) {
+	for _, sends := range []string{`send("n0", { seen })`, `rpc("n0", { seen })`, `return { seen }`} {
+		n, h := begin(t, `const seen = [{ toJSON: () => log("written") }]; seen[6e6] = true; on("x", () => { `+sends+` })`)
+		n.Receive("c1", []byte(`{"type":"x","msg_id":7}`))
+		if got := strings.Join(h.said, "|"); strings.Contains(got, "written") || strings.Contains(got, "seen") || !strings.Contains(got, ErrTooMuch.Text) {
+			t.Errorf("%s: %.300s; expected it to be stopped before it writes", sends, got)
+		}
+	}
+}

@@ -85,8 +85,13 @@ func (r *Realm) appendValue(text []byte, name string, v goja.Value, depth int) [
 }
 
 func (r *Realm) appendList(text []byte, list *goja.Object, depth int) []byte {
+	length := list.Get("length").ToInteger()
+	if length > maxSize {
+		r.spent.work += maxWork // so post stops the code, and sends nothing
+		length = 0
+	}
 	text = append(text, '[')
-	for i := range list.Get("length").ToInteger() {
+	for i := range length {
 		if i > 0 {
 			text = append(text, ',')
 		}
