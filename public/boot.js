@@ -23,6 +23,7 @@ import { reloadAsMeant } from "./meant.js";
 import { beginChange, hideNotice, showFailure, showProgress, showStarting } from "./notice.js";
 import { programOf } from "./program.js";
 import { Recording, unlessLate } from "./recording.js";
+import { fetchFile, fetchScript } from "./stall.js";
 import { Switchboard } from "./switchboard.js";
 
 if (framed && reloadAsMeant()) await new Promise(() => {}); // the page reloads: nothing below may start
@@ -63,8 +64,8 @@ const stage = new Stage(byId("stage"), {
 let chart; // made when something moves on the stage
 /** @type {import("./draw/sequence.js").SequenceView | undefined} */
 let sequence;
-/** The sequence view, fetched when its panel first opens. @type {Promise<void> | undefined} */
-let fetchingSequence;
+/** @type {Uint8Array | null} the latest frame for it, until it is fetched */
+let earlySequence = null;
 
 const recording = new Recording({
   now: () => stage.picture?.now ?? 0,
@@ -126,7 +127,7 @@ const guest = new Guest({ post, show: (frame) => onframe?.(frame), running });
 let given;
 const isGiven = /[?&]lesson=[^&]/.test(location.search);
 async function fetchGiven() {
-  const it = await import(new URL("given.js", import.meta.url).href);
+  const it = await fetchScript("given.js");
   if (!given) guest.kept.forEach(it.hear);
   return (given = it);
 }
@@ -135,7 +136,7 @@ if (isGiven) fetchGiven().catch(console.error);
 /** @type {import("./editor.js").Editor | undefined} */
 let editor;
 whenOpened("code", async () => {
-  const { Editor } = await import(new URL("editor.js", import.meta.url).href);
+  const { Editor } = await fetchScript("editor.js");
   await untilOpen("code"); // the visitor may have gone on to a lab without code
   editor = new Editor(byId("editor"), post, status, () => engines.isOpening);
 }, tellProblem);
@@ -159,16 +160,14 @@ const grapevine = {
   /** @param {string} name of a lab's, with its language */
   async fetchLesson(name) {
     if (isGiven) return (await fetchGiven()).read();
-    const response = await fetch(`lessons/${name}.md`);
-    if (!response.ok) throw new Error(name);
-    return response.text();
+    return (await fetchFile(`lessons/${name}.md`)).text();
   },
   /** @param {string} name @param {Uint8Array<ArrayBuffer>} bytes */
   saveFile: (name, bytes) => download(name, new Blob([bytes])),
   /** @param {string} kind @param {string} title */
   async savePicture(kind, title) {
     /** @type {typeof import("./pictures.js")} */
-    const { savePicture } = await import(new URL("pictures.js", import.meta.url).href);
+    const { savePicture } = await fetchScript("pictures.js");
     return savePicture(stage, kind, title, sequence);
   },
   get onframe() {
@@ -188,14 +187,16 @@ Object.assign(globalThis, { grapevine });
 function openScene(scene) {
   stage.setScene(scene);
   sequence?.setScene(scene);
+  earlySequence = null;
   chart?.clear();
 }
 
-async function openSequence() {
-  const { SequenceView } = await import(new URL("sequence.js", import.meta.url).href);
+whenOpened("sequence", async () => {
+  const { SequenceView } = await fetchScript("sequence.js");
   sequence = new SequenceView(byId("sequence"), { onpick, say: (/** @type {string} */ text) => stage.say(text) });
   if (stage.scene) sequence?.setScene(stage.scene);
-}
+  if (earlySequence) route(earlySequence);
+}, tellProblem);
 
 /** @param {Uint8Array} bytes */
 function route(bytes) {
@@ -207,12 +208,10 @@ function route(bytes) {
     case "cards":
       stage.setCards(/** @type {import("./draw/cards.js").CardsFrame} */ (decodeBulk(bytes)));
       break;
-    case "sequence": {
-      const data = /** @type {import("./draw/sequence.js").Frame} */ (decodeBulk(bytes));
-      fetchingSequence ??= openSequence();
-      fetchingSequence.then(() => sequence?.setData(data), () => (fetchingSequence = undefined)); // the next frame tries again
+    case "sequence":
+      earlySequence = sequence ? null : bytes;
+      sequence?.setData(/** @type {import("./draw/sequence.js").Frame} */ (decodeBulk(bytes)));
       break;
-    }
     case "picture": {
       const picture = /** @type {import("./draw/frames.js").Picture} */ (decodeBulk(bytes));
       stage.setPicture(picture);
@@ -251,7 +250,7 @@ function fail(error) {
 
 /** Go in its page role, which is the same in every program. */
 async function runPage() {
-  const support = import(new URL("wasm_exec.js", import.meta.url).href); // Go's own
+  const support = fetchScript("wasm_exec.js"); // Go's own
   const [module] = await Promise.all([compiled(programOf(link)), support]);
   const scope = /** @type {any} */ (globalThis);
   scope.grapevineRole = "page";
@@ -281,7 +280,7 @@ async function boot() {
 const earlyClick = keepEarlyClick();
 running.then(() => {
   // Packages for learning platforms have no other lessons.
-  if (!document.documentElement.dataset.marks) import(new URL("steps.js", import.meta.url).href).catch(() => {});
+  if (!document.documentElement.dataset.marks) fetchScript("steps.js").catch(() => {});
   (earlyClick() ?? firstTab())?.click();
 });
 

@@ -3,6 +3,7 @@
 
 import { startEngine } from "./engine.js";
 import { programOf } from "./program.js";
+import { fetchScript } from "./stall.js";
 
 export class Both {
   /**
@@ -27,7 +28,7 @@ export class Both {
       this.onpick("both", 0);
     };
     try {
-      this.fetching ??= import(new URL("beside.js", import.meta.url).href);
+      this.fetching ??= fetchScript("beside.js");
       const { Beside } = await this.fetching;
       this.beside ??= new Beside({ stage: this.stage, startEngine, onpick: this.onpick, onfail: fail });
       await this.beside?.show(programOf(link), link, ...words);

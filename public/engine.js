@@ -2,7 +2,7 @@
 // telling how far it is, and runs it in a worker. The page and the embed both
 // begin here.
 
-import { watched } from "./stall.js";
+import { blindMillis, fetchFile, request, unlessStalled, watched } from "./stall.js";
 
 /** @typedef {import("./draw/frames.js").Text} Text */
 
@@ -82,6 +82,7 @@ export async function startEngine({ program, link, ready, onprogress, onframe, o
   } catch (e) {
     throw new StartError("worker", e);
   }
+  const compiling = compiled(program, onprogress);
   // Until the worker has its scripts there is no engine that could stop.
   const loaded = new Promise((resolve, reject) => {
     worker.onmessage = resolve;
@@ -89,13 +90,15 @@ export async function startEngine({ program, link, ready, onprogress, onframe, o
       e.preventDefault();
       reject(new StartError("fetch", e.message));
     };
+    // They may stand behind the program on the line, so their time begins after it.
+    compiling.then(() => unlessStalled(loaded, blindMillis).catch((e) => reject(new StartError("fetch", e))), reject);
   });
   const end = () => {
     worker.onmessage = worker.onerror = null;
     worker.terminate();
   };
   try {
-    const [module] = await Promise.all([compiled(program, onprogress), ready, loaded]);
+    const [module] = await Promise.all([compiling, ready, loaded]);
     worker.postMessage({ module, link });
   } catch (e) {
     end();
@@ -139,9 +142,9 @@ export function compiled(program, onprogress = () => {}) {
  * @returns {Promise<Uint8Array>}
  */
 export async function catalogue(what = "catalogue") {
-  const response = await get(new URL(`${what}.cbor`, import.meta.url));
   try {
-    return new Uint8Array(await new Response(watched(response)).arrayBuffer());
+    const file = await fetchFile(new URL(`${what}.cbor`, import.meta.url));
+    return new Uint8Array(await file.arrayBuffer());
   } catch (e) {
     throw new StartError("fetch", e);
   }
@@ -181,14 +184,14 @@ async function getPacked(url) {
   const response = await get(url);
   // A host may call it compressed: then the browser has unpacked it.
   if (response.headers.get("content-encoding")) return response;
-  return new Response(/** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (response.body).pipeThrough(new DecompressionStream("gzip")));
+  return new Response(/** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (watched(response).body).pipeThrough(new DecompressionStream("gzip")));
 }
 
 /** @param {URL} url */
 async function get(url) {
   let response;
   try {
-    response = await fetch(url);
+    response = await request(url);
   } catch (e) {
     throw new StartError("fetch", e);
   }
@@ -208,7 +211,7 @@ async function compile(url, onprogress) {
   let loaded = 0;
   let whole = false;
   const counted = watched(response, (bytes) => onprogress((loaded += bytes), total), () => (whole = true));
-  const wrapped = new Response(counted, { headers: { "content-type": "application/wasm" } });
+  const wrapped = new Response(counted.body, { headers: { "content-type": "application/wasm" } });
   try {
     if (WebAssembly.compileStreaming) return await WebAssembly.compileStreaming(wrapped);
     return await WebAssembly.compile(await wrapped.arrayBuffer());

@@ -46,3 +46,29 @@ test("a catalogue that stalls is given up", async (t) => {
   t.mock.timers.tick(15_000);
   await assert.rejects(result, { what: "fetch" });
 });
+
+test("a request that gets no answer is ended, but may wait for its turn", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  let ended = false;
+  globalThis.fetch = (_, options) => new Promise(() => options?.signal?.addEventListener("abort", () => (ended = true)));
+  const result = catalogue().catch((error) => error.what);
+  for (let seconds = 15; seconds <= 120; seconds += 15) {
+    t.mock.timers.tick(15_000);
+    await turn();
+    assert.equal(ended, seconds === 120);
+  }
+  assert.equal(await result, "fetch");
+});
+
+test("a login page is no catalogue, and a catalogue with a page's type is one", async () => {
+  for (const [chunks, wanted] of [[["\n", "<h1>Log in"], "fetch"], [["a", "<"], 2]]) {
+    const body = new ReadableStream({
+      start(out) {
+        for (const chunk of /** @type {string[]} */ (chunks)) out.enqueue(new TextEncoder().encode(chunk));
+        out.close();
+      },
+    });
+    globalThis.fetch = async () => new Response(body, { headers: { "content-type": "text/html" } });
+    assert.equal(await catalogue().then(({ length }) => length, ({ what }) => what), wanted);
+  }
+});

@@ -9,6 +9,7 @@ import { addStyle, scrollPanelTo } from "./element.js";
 import { isOurs, mistakeIn, mistakesBetween, paths, placeOf, reached, readPath, stepsDone, stepsOf, writeMarked, writePath } from "./path.js";
 import { isLab } from "./program.js";
 import { query } from "./query.js";
+import { request, watched } from "./stall.js";
 import { store, stored } from "./storage.js";
 
 const maxBytes = 100_000;
@@ -89,10 +90,10 @@ const fetchOther = () => (name.includes("{lang}") ? fetchText(placeOf(name, lang
 /** Throws the key in words that says what has failed. @param {string} address */
 async function fetchText(address) {
   const url = new URL(address, document.baseURI);
-  const response = /^https?:$/.test(url.protocol) && (await fetch(url, { cache: "no-cache" }));
+  const response = /^https?:$/.test(url.protocol) && (await request(url, { cache: "no-cache" }));
   if (!response || !response.ok || !response.body) throw "fetch";
-  if (/html|image|video|audio/.test(response.headers.get("content-type") ?? "")) throw "kind";
-  const reader = response.body.getReader();
+  if (!isOurPath && /html|image|video|audio/.test(response.headers.get("content-type") ?? "")) throw "kind";
+  const reader = /** @type {ReadableStream<Uint8Array>} */ (watched(response).body).getReader();
   const decoder = new TextDecoder("utf-8", { fatal: true });
   let text = "";
   for (let bytes = 0; ; ) {

@@ -1,6 +1,7 @@
 // What the page fetches only when somebody is about to need it.
 
 import { catalogue } from "./engine.js";
+import { fetchScript } from "./stall.js";
 
 /**
  * Fetches what a panel needs when it opens, by its tab or by a lesson's link. What fails is tried again the next time.
@@ -26,7 +27,7 @@ export async function untilOpen(panel) {
 }
 
 // The Share panel works without these, so a failure is not told.
-for (const name of ["shortlink.js", "pack.js"]) whenOpened("share", () => import(new URL(name, import.meta.url).href), () => {});
+for (const name of ["shortlink.js", "pack.js"]) whenOpened("share", () => fetchScript(name), () => {});
 
 let searched = false;
 
@@ -38,5 +39,5 @@ addEventListener("focusin", ({ target }) => {
     catalogue().then(/** @type {any} */ (globalThis).grapevine.onframe).catch(() => (searched = false));
   }
   // and has moving pictures beside it, where there is room.
-  if (innerWidth > 1050) import(new URL("preview.js", import.meta.url).href).catch(() => {});
+  if (innerWidth > 1050) fetchScript("preview.js").catch(() => {});
 });

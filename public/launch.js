@@ -15,7 +15,7 @@ import { placeOf } from "./path.js";
 import { labIn } from "./program.js";
 import { query } from "./query.js";
 import { findPlatform } from "./scorm.js";
-import { unlessStalled } from "./stall.js";
+import { request, watched } from "./stall.js";
 import { rightChoices } from "./standing.js";
 import { stored } from "./storage.js";
 
@@ -89,12 +89,10 @@ async function launch() {
   const lab = labIn(run) || run; // an empty name would fetch this page as the lesson
   const named = query.get("lesson");
   // Fetched as the frame does (given.js), or a lesson that was corrected would be marked by its old text.
-  const response = await unlessStalled(fetch(placeOf(named || lab.replace("/", "-"), root.lang), { cache: named ? "no-cache" : "default" }));
+  const response = await request(placeOf(named || lab.replace("/", "-"), root.lang), { cache: named ? "no-cache" : "default" });
   if (response.status === 404) return notify(run === root.dataset.run && !named ? "withheld" : "none"); // a package has its own lesson
   if (!response.ok) throw new Error(`the lesson of ${lab}: ${response.status}`);
-  const text = await unlessStalled(response.text());
-  // A login page would count as a lesson without questions, which is completed by watching.
-  if (response.headers.get("content-type")?.includes("html") && /^\s*</.test(text)) throw new Error(`the lesson of ${lab}: a page has come in its place`);
+  const text = await watched(response).text(); // a login page would count as a lesson without questions, which is completed by watching
   places = questionsAsked(text).map(({ place }) => place);
   const pass = records?.masteryScore ?? parseFloat(root.dataset.pass || "") / 100;
   // Another lesson has answers of its own.

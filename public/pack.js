@@ -6,7 +6,7 @@ import { language, say } from "./draw/language.js";
 import { button, download, keepDrawn, make, write } from "./element.js";
 import { programOf } from "./program.js";
 import { query } from "./query.js";
-import { unlessStalled, watched } from "./stall.js";
+import { request, watched } from "./stall.js";
 import { zip } from "./zip.js";
 
 const words = {
@@ -57,11 +57,12 @@ const textOf = (bytes) => new TextDecoder().decode(bytes);
 
 /** @param {string} address */
 async function get(address) {
-  const response = await unlessStalled(fetch(address));
+  const response = await request(address);
   if (!response.ok) throw new Error(`${response.status} ${address}`);
-  const bytes = new Uint8Array(await new Response(watched(response)).arrayBuffer());
+  const isPage = address.endsWith(".html"); // by its type it would be taken for a login page
+  const bytes = new Uint8Array(await watched(isPage ? new Response(response.body) : response).arrayBuffer());
   // A login page may come in its place, or a page of a newer version, which names other files.
-  const fits = address.endsWith(".html") ? textOf(bytes).includes(folder) : !/^\s*</.test(textOf(bytes.subarray(0, 1000)));
+  const fits = isPage ? textOf(bytes).includes(folder) : !/^\s*</.test(textOf(bytes.subarray(0, 1000)));
   if (!fits) throw new Error(`another page has come for ${address}`);
   return bytes;
 }

@@ -3,7 +3,7 @@
 // not happen in that run, and the engine goes on where the visitor has got to.
 
 import { decode, frameName } from "./draw/frames.js";
-import { unlessStalled } from "./stall.js";
+import { fetchFile, unlessStalled } from "./stall.js";
 
 /**
  * The recording of the run that a link names, null if the site has none.
@@ -17,8 +17,8 @@ export async function recordingOf(link) {
   // As in index.html; a seed without a version means the first.
   if (!runs.some((recorded) => recorded === run || recorded === `${run}&v=1` || (run === lab && recorded.startsWith(`${lab}?`)))) return null;
   try {
-    const response = await fetch(new URL(`recording-${lab.replace("/", "-")}.cbor`, import.meta.url));
-    return response.ok ? await response.arrayBuffer() : null;
+    const file = await fetchFile(new URL(`recording-${lab.replace("/", "-")}.cbor`, import.meta.url));
+    return await file.arrayBuffer();
   } catch {
     return null;
   }

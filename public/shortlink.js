@@ -5,6 +5,7 @@
 
 import { say } from "./draw/language.js";
 import { button, keepDrawn, make, write } from "./element.js";
+import { request, watched } from "./stall.js";
 
 const words = {
   name: { en: "Short link", zh: "短链接" },
@@ -67,8 +68,8 @@ async function click() {
 /** @param {string} run */
 async function shorten(run) {
   try {
-    const response = await fetch(maker, { method: "PUT", body: run });
-    return { run, link: response.ok ? String((await response.json()).link ?? "") : "", tooLong: response.status === 413 };
+    const response = await request(maker, { method: "PUT", body: run });
+    return { run, link: response.ok ? String((await watched(response).json()).link ?? "") : "", tooLong: response.status === 413 };
   } catch {
     return { run, link: "" };
   }
@@ -86,5 +87,5 @@ async function copy() {
   setTimeout(() => ((copied = false), draw()), 2500);
 }
 
-const maker = (await fetch("", { method: "HEAD" })).headers.get("Grapevine-Links") ?? "";
+const maker = (await request("", { method: "HEAD" })).headers.get("Grapevine-Links") ?? "";
 if (maker) keepDrawn("panel", draw);

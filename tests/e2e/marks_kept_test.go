@@ -120,7 +120,7 @@ func TestLoginPageIsNoLesson(t *testing.T) {
 	t.Parallel()
 	const login = `globalThis.fetch = async () => new Response("<h1>Log in", { headers: { "content-type": "text/html" } })`
 	tab := chromium(t).OpenView(browser.Serve(t)+"launch.html?lang=en#gossip/rumor", browser.View{Before: login})
-	tab.Expect("in its place")
+	tab.Expect("Failed to fetch") // what Chromium calls every error of a body
 	tab.Wait(`frames.length || document.getElementById("notice")?.textContent.includes("could not be fetched")`)
 	if browser.Eval[bool](tab, `frames.length > 0`) {
 		t.Error("the lesson has begun")
