@@ -7,7 +7,7 @@
 // A page that closes has no time to read what other devices have sent. So it sends an answer
 // that counts under another key, "late 3", which is read only where there is no "3".
 
-import { unlessStalled } from "./stall.js";
+import { unlessStalled, watched } from "./stall.js";
 import { readStanding, withAnswer, writeStanding } from "./standing.js";
 
 const late = "late ";
@@ -47,6 +47,12 @@ export async function openRecords(query) {
     // What is sent while the page closes arrives all the same. Every visit asks for the same
     // addresses, and a browser would answer with what the last one got.
     unlessStalled(fetch(`${endpoint.replace(/\/$/, "")}/${resource}?${new URLSearchParams(parameters)}`, { headers, keepalive: true, cache: "no-store", ...init }));
+  /** @param {string} resource @param {Record<string, string>} parameters @param {object} content */
+  async function handIn(resource, parameters, content) {
+    const response = await ask(resource, parameters, { method: "POST", body: JSON.stringify(content) });
+    if (response.ok) await watched(response).text(); // a login page is no receipt
+    return response;
+  }
   /** @param {string} stateId */
   const state = (stateId) => ({ activityId: activity, agent, registration, stateId });
 
@@ -71,7 +77,7 @@ export async function openRecords(query) {
     const had = new Map(entriesOf(sent));
     const news = entriesOf(standing).filter(([key, value]) => had.get(key) !== value).map(([key, value]) => [prefix + key, value]);
     if (news.length === 0) return true;
-    const { ok } = await ask("activities/state", state("answers"), { method: "POST", body: JSON.stringify(Object.fromEntries(news)) });
+    const { ok } = await handIn("activities/state", state("answers"), Object.fromEntries(news));
     if (ok) sent = standing;
     return ok;
   }
@@ -88,7 +94,7 @@ export async function openRecords(query) {
   /** Returns those that the store has not taken. @param {object[]} statements @returns {Promise<object[]>} */
   async function post(statements) {
     if (statements.length === 0) return [];
-    const response = await ask("statements", {}, { method: "POST", body: JSON.stringify(statements) }).catch(() => null);
+    const response = await handIn("statements", {}, statements).catch(() => null);
     if (!response || !refusals.includes(response.status)) return response?.ok ? [] : statements;
     if (statements.length === 1) return response.status === 409 ? [] : statements; // it has that one, whose receipt was lost
     // It refuses all for the sake of one, which must not hold up the mark.

@@ -53,3 +53,13 @@ test("so is one that stalls in the middle of an answer", async (t) => {
     await assert.rejects(opened, /stalled/);
   }
 });
+
+test("a login page is no receipt", async () => {
+  const store = course();
+  const records = await launch();
+  const working = fetch;
+  globalThis.fetch = async () => new Response("<h1>Log in", { headers: { "content-type": "text/html" } });
+  assert.deepEqual([await records?.save("21"), await records?.send({ id: "a", verb: { display: { en: "passed" } } })], [false, false]);
+  globalThis.fetch = working;
+  assert.deepEqual([await records?.save("21"), await records?.send(), await records?.latest(), store.verbs()], [true, true, "21", "passed"]);
+});
