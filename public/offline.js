@@ -7,7 +7,7 @@
 // A page is kept when it has said that it runs, and only together with all that it
 // runs. Until then the version before stays whole, and is what opens offline.
 
-import { unlessStalled } from "./stall.js";
+import { request, unlessStalled } from "./stall.js";
 
 const scope = /** @type {any} */ (globalThis);
 const cacheName = "grapevine";
@@ -35,6 +35,9 @@ const folderOf = (text) => /\bv-[0-9a-f]{12}\//.exec(text)?.[0] ?? "";
 /** @param {Response} response */
 const isPage = (response) => response.headers.get("content-type")?.startsWith("text/html");
 
+/** @param {Response} response */
+const isDown = (response) => response.status >= 500;
+
 /**
  * A page that comes for a lesson, a script or a version's file is a host's fallback or a proxy's.
  * The type alone does not tell: some hosts give it to every file that they do not know.
@@ -54,11 +57,11 @@ const put = async (url, response) => (await caches.open(cacheName)).put(url, res
 /**
  * Fetches a file, and ends the download if it stalls. This worker outlives a reload, and
  * Chromium has every new request for the file wait for the download that is under way.
- * @param {Request | string} request @param {RequestInit} [options]
+ * @param {Request | string} address @param {RequestInit} [options]
  */
-async function download(request, options) {
+async function download(address, options) {
   const stop = new AbortController();
-  const response = await fetch(request, { ...options, signal: stop.signal });
+  const response = await request(address, options, stop);
   const reader = response.clone().body?.getReader();
   const watch = async () => {
     while (reader && !(await unlessStalled(reader.read())).done);
@@ -85,7 +88,7 @@ async function fromSite(event) {
   const isLesson = address.endsWith(".md") && event.request.cache !== "no-cache";
   if (!isLesson && !/(\/|\.html)$/.test(address)) return answer;
   event.waitUntil(answer);
-  const unlessDown = async (/** @type {Response} */ response) => (response.status >= 500 && (await keptOf(address))) || response;
+  const unlessDown = async (/** @type {Response} */ response) => (isDown(response) && (await keptOf(address))) || response;
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => keptOf(address).then((kept) => kept && resolve(kept)), silenceMillis);
     answer.then(unlessDown).then(resolve, reject).finally(() => clearTimeout(timer));
@@ -95,7 +98,8 @@ async function fromSite(event) {
 /** The network's answer; what is kept, if it fails. @param {any} event @param {string} address */
 async function fromNetwork(event, address) {
   try {
-    const response = await fetch(event.request, { cache: "no-cache" });
+    const get = address.endsWith(".md") ? download : fetch; // other answers may take their time: a run at the edge, say
+    const response = await get(event.request, { cache: "no-cache" });
     if (response.ok) event.waitUntil(putUnlessVersioned(address, response.clone()));
     return response;
   } catch (error) {
@@ -130,13 +134,14 @@ async function keep([page, ...loaded]) {
 
   // Another version than the one that is kept. What was kept of that, this one shall
   // have too: whoever opened the labs of two programs can open both.
-  const kept = (await cache.keys()).map((request) => request.url);
+  const kept = (await cache.keys()).map(({ url }) => url);
   const files = kept.filter((url) => /\.(js|css|wasm|gz|cbor)$/.test(url) && !url.includes(folder));
   const base = mine.slice(0, mine.indexOf(folder) + folder.length);
   const renewed = await Promise.all(files.map((url) => take(cache, base + url.split("/").pop())));
 
   const pages = [...new Set([page, ...kept.filter((url) => /(\/|\.html)$/.test(url))])];
-  const fresh = await Promise.all(pages.map((url) => fetch(url, { cache: "no-cache" })));
+  const fresh = await Promise.all(pages.map((url) => download(url, { cache: "no-cache" })));
+  if (fresh.some(isDown)) return;
   if (folderOf(await fresh[0].clone().text()) !== folder) return; // the site has moved on: so will the next visit
   await Promise.all(pages.map((url, i) => (fresh[i].ok ? cache.put(url, fresh[i]) : cache.delete(url))));
   await Promise.all(files.map((url, i) => (renewed[i] || folderOf(url)) && cache.delete(url)));
@@ -146,6 +151,7 @@ async function keep([page, ...loaded]) {
 async function take(cache, url) {
   if (await cache.match(url)) return true;
   const response = await download(url, { cache: folderOf(url) ? "force-cache" : "no-cache" });
+  if (isDown(response) && folderOf(url)) throw new Error(url); // it may well exist: the version before stays
   if (!(await isFile(url, response))) return false;
   await cache.put(url, response);
   return true;

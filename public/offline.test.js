@@ -2,22 +2,29 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 import { runInNewContext } from "node:vm";
-import { unlessStalled } from "./stall.js";
+import { request, unlessStalled } from "./stall.js";
 
 const origin = "https://example.org";
 const broken = () => Promise.reject(new Error("the disk is full"));
 const working = async () => new Response("from the network");
 const turn = () => new Promise((resolve) => setImmediate(resolve));
 
+/** Starts the service worker, and returns its listeners. @param {object} caches @param {(request: any, options: any) => Promise<Response>} fetch */
+function start(caches, fetch) {
+  globalThis.fetch = fetch;
+  const /** @type {Record<string, (event: object) => void>} */ listeners = {};
+  const addEventListener = (/** @type {string} */ name, /** @type {(event: object) => void} */ listener) => (listeners[name] = listener);
+  const scope = { addEventListener, caches, fetch, URL, AbortController, setTimeout, clearTimeout, request, unlessStalled, location: { origin } };
+  runInNewContext(readFileSync(new URL("offline.js", import.meta.url), "utf8").replace(/^import .*/m, ""), scope);
+  return listeners;
+}
+
 /**
  * What the service worker answers for an address.
  * @param {object} caches @param {string} path @param {(request: any, options: any) => Promise<Response>} fetch
  */
 async function answerTo(caches, path, fetch = working) {
-  const /** @type {Record<string, (event: object) => void>} */ listeners = {};
-  const addEventListener = (/** @type {string} */ name, /** @type {(event: object) => void} */ listener) => (listeners[name] = listener);
-  const scope = { addEventListener, caches, fetch, URL, AbortController, setTimeout, clearTimeout, unlessStalled, location: { origin } };
-  runInNewContext(readFileSync(new URL("offline.js", import.meta.url), "utf8").replace(/^import .*/m, ""), scope);
+  const listeners = start(caches, fetch);
   const response = await new Promise((respondWith) =>
     listeners.fetch({ request: { method: "GET", url: origin + path }, respondWith, waitUntil: (/** @type {Promise<void>} */ work) => work.catch(() => {}) }),
   );
@@ -85,4 +92,15 @@ test("a login page replaces no kept page of the site, lesson or script", async (
     await turn();
   }
   assert.deepEqual(replaced, ["/course.html"]); // nothing tells a login page from its next edition
+});
+
+test("the version before stays whole if the host fails while the next is being kept", async () => {
+  const [old, next] = ["v-0123456789ab/", "v-ba9876543210/"];
+  for (const failing of ["page-own.wasm", "embed.html", "nothing"]) {
+    const /** @type {string[]} */ deleted = [];
+    const cache = { match() {}, put() {}, keys: () => [{ url: `/${old}page-own.wasm` }, { url: "/embed.html" }], delete: (/** @type {string} */ url) => deleted.push(url) };
+    const { message } = start({ open: async () => cache }, async (url) => new Response(next, { status: url.endsWith(failing) ? 503 : 200 }));
+    await new Promise((waitUntil) => message({ data: ["/", `/${next}boot.js`], waitUntil }));
+    assert.deepEqual(deleted, failing === "nothing" ? [`/${old}page-own.wasm`] : [], failing);
+  }
 });
