@@ -36,7 +36,7 @@ const leastPad = 4;
 const title = 24;
 const beforeName = 17; // the node's shape
 
-/** Fetched when the first board comes: few labs have any. null: it could not be fetched. @type {typeof import("./board.js") | null | undefined} */
+/** Fetched when the first board comes: few labs have any. null: it has failed, or is late. @type {typeof import("./board.js") | null | undefined} */
 let boardScript;
 
 export class Cards {
@@ -74,12 +74,17 @@ export class Cards {
 
   async #fetchBoards() {
     this.fetching = true;
+    const goOn = () => {
+      this.fetching = false;
+      this.onboards();
+    };
+    const timer = setTimeout(() => ((boardScript ??= null), goOn()), 10_000); // better a jump than an empty stage
     boardScript = await import("./board.js").catch((e) => {
       console.error(e);
       return null; // the cards' rows do without
     });
-    this.fetching = false;
-    this.onboards();
+    clearTimeout(timer);
+    goOn();
   }
 
   /** Language, theme or size of letters have changed. */
