@@ -30,3 +30,12 @@ func TestTimelineFoldsAQuietRest(t *testing.T) {
 	}
 	b.lacks("mark fold")
 }
+
+func TestManyMomentsHideNoActionAndNoFailure(t *testing.T) {
+	b := newBrowser(t)
+	b.act(3_000_000, "crash gossiper/3")
+	b.m.Status.Checks = []api.Check{{Name: "all", State: "failed"}}
+	b.send(api.Moments{Moments: make([]api.Moment, 200)})
+	b.shows("mark action")
+	b.shows("mark failed")
+}

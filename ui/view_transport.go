@@ -57,23 +57,21 @@ func viewTimeline(m *Model) *Node {
 				return nil
 			}),
 			on("change", ScrubEnd{})))
-	marks := 0
 	mark := func(class, key string, at int64, title string) {
-		const maxMarks = 200 // more would be a wall
-		if marks == maxMarks || at > end {
+		if at > end {
 			return
 		}
-		marks++
 		line.add(el("i.mark."+class, attr("key", key),
 			attr("style", "left:"+fixed(100*float64(t.place(at))/float64(end), 2)+"%"), attr("title", title)))
 	}
 	if t.fold > 0 {
 		mark("fold", "fold", t.fold, m.say(wFolded, formatMicros(t.fold)))
 	}
-	for i, a := range m.Moments {
+	const maxMarks = 200 // of a kind: more would be a wall
+	for i, a := range m.Moments[:min(len(m.Moments), maxMarks)] {
 		mark("moment", "m"+strconv.Itoa(i), a.At, formatMicros(a.At)+" "+m.say(a.Text))
 	}
-	for i, a := range m.Status.Script {
+	for i, a := range m.Status.Script[:min(len(m.Status.Script), maxMarks)] {
 		mark("action", "a"+strconv.Itoa(i), a.At, formatMicros(a.At)+" "+m.doing(a))
 	}
 	for _, c := range m.Status.Checks {
