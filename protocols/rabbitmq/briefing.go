@@ -62,8 +62,7 @@ func (b *Broker) learned(now int64, from *link) {
 	for _, number := range sorted(b.queues) {
 		if !known[number] {
 			b.setAside(b.queues[number], told)
-			b.refusePending(b.queues[number])
-			(&queueGone{number}).apply(b, now)
+			b.discard(now, b.queues[number])
 		} else if q := b.queues[number]; b.running.has(q.leader) || !b.present.has(q.leader) || !told.running.has(q.leader) {
 			leaders[q] = q.leader
 		} else {
@@ -148,9 +147,9 @@ func (b *Broker) missMasters(now int64, nodes nodeSet) {
 	}
 }
 
-// refusePending refuses the unconfirmed messages of a queue that a briefing lacks. A queue's end counts
-// as a confirm, but this one may never have been deleted: the new senior node may not have heard of it.
-func (b *Broker) refusePending(q *queue) {
+// discard takes away a queue that the senior node lacks, and refuses its unconfirmed messages. A queue's end
+// counts as a confirm, but this one may never have been deleted: that node may not have heard of it.
+func (b *Broker) discard(now int64, q *queue) {
 	for _, id := range sorted(b.conns) {
 		c := b.conns[id]
 		for _, number := range sorted(c.channels) {
@@ -160,6 +159,7 @@ func (b *Broker) refusePending(q *queue) {
 			}
 		}
 	}
+	(&queueGone{q.number}).apply(b, now)
 }
 
 // setAside keeps, in memory, the member of a quorum queue of which a new senior node has never heard.

@@ -95,6 +95,9 @@ func (m *queueMade) apply(b *Broker, now int64) {
 	q := v.queues[m.Queue]
 	isNew := q == nil
 	if isNew {
+		if old := b.queues[m.Number]; b.hasGuests() && old != nil { // the senior node has never heard of it
+			b.discard(now, old)
+		}
 		q = &queue{number: m.Number, vhost: v, name: m.Queue, durable: m.Durable, autoDelete: m.AutoDelete, exclusive: m.Exclusive,
 			owner: ref{node: int(m.OwnerNode), conn: Conn(m.Owner)}, declared: m.Declared, safeFrom: b.syncFor(m)}
 		b.govern(q)

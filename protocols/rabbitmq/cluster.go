@@ -413,10 +413,14 @@ func (b *Broker) lost(now int64, node int) {
 	}
 	if wasSenior {
 		b.takeOver(now)
-		// Those that were missed before it: it may not have lived to say that they are gone.
-		(b.present &^ b.running &^ only(node)).each(func(other int) { b.change(now, &nodeGone{Node: uint8(other)}, nil) })
+		b.dismiss(now, b.present&^b.running&^only(node)) // it may not have lived to say that they are gone
 	}
-	b.change(now, &nodeGone{Node: uint8(node)}, nil)
+	b.dismiss(now, only(node))
+}
+
+// dismiss has nodes count as gone for all.
+func (b *Broker) dismiss(now int64, nodes nodeSet) {
+	nodes.each(func(node int) { b.change(now, &nodeGone{Node: uint8(node)}, nil) })
 }
 
 // takeOver is what a node does that is the senior one now: some may have heard of the

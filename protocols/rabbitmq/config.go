@@ -1,6 +1,9 @@
 package rabbitmq
 
-import "cmp"
+import (
+	"cmp"
+	"runtime"
+)
 
 // Config says what a broker is like. Fields left zero get RabbitMQ's defaults.
 type Config struct {
@@ -58,10 +61,14 @@ type Config struct {
 	//   - A stream confirms nothing without a majority of its copies.
 	//   - A silent client is given up after three heartbeat intervals, not two.
 	//
-	// Besides, a node joins only when the senior node's disk knows of it. Broker.WaitForDisk
+	// Besides, a node joins only when the senior node's disk knows of it, and a senior node
+	// that shuts down orders no change after it has handed over. Broker.WaitForDisk
 	// turns on only the two waits for the disk and the rule for x-expires.
 	Guests bool
 }
+
+// hasGuests is Config.Guests, for code that a page, which has none, is spared.
+func (b *Broker) hasGuests() bool { return runtime.GOOS != "js" && b.config.Guests }
 
 // Limits bound what clients can make a broker keep, besides messages.
 type Limits struct {

@@ -31,6 +31,7 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 	case *join:
 		b.admit(now, l, !b.waitsForDisk())
 	case *teaching:
+		b.obeyChanges(now, l, true)
 		if l.deposed = b.config.Guests && b.hasLeft(l.node); !b.isOutdated(l, m.Version) {
 			b.learn(now, l, m)
 		}
@@ -41,10 +42,8 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 			b.order(now, l.node, m.Token, c)
 		}
 	case *apply:
-		if c, _ := amqp.DecodeMethod(m.Change, records).(change); c != nil && !b.isOutdated(l, m.Version) {
-			b.obeyChange(now, l, m, c)
-		}
-		l.say(&applied{m.Version})
+		l.changes = append(l.changes, *m)
+		b.obeyChanges(now, l, false)
 	case *applied:
 		if o := b.orders[m.Version]; o != nil {
 			o.waits &^= only(l.node)

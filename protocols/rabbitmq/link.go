@@ -19,6 +19,7 @@ type link struct {
 	out       line[byte]
 	encoder   amqp.Encoder
 	gathered  gathered
+	changes   []apply     // ordered by its node, and not made yet: see obeyChanges
 	publish   wirePublish // these are used again and again
 	deliver   wireDeliver
 	told      bool // that there is Output

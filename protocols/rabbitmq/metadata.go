@@ -181,13 +181,11 @@ func (b *Broker) make(now int64, c change, version uint64) {
 // order makes a change here, and has the others make it.
 func (b *Broker) order(now int64, from int, token uint64, c change) {
 	o := &ordered{from: from, token: token}
+	if _, isQueue := c.(*queueMade); b.handedOver && (isQueue || b.hasGuests()) {
+		b.decline(from, token, c)
+		return
+	}
 	if m, ok := c.(*queueMade); ok {
-		if b.handedOver { // its heir gives out the same numbers. Its own clients are about to be left
-			if l := b.linkTo(from); l != nil {
-				l.say(&declined{token})
-			}
-			return
-		}
 		numbered := *m // the proposal stays without a number: with one, a second time would move the queue
 		if !m.Exclusive && !b.running.has(int(m.Leader)) {
 			numbered.Leader = uint8(b.self) // the node that was chosen is gone since
@@ -212,6 +210,9 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 	}
 	if isGone && gone.Orderly && int(gone.Node) == b.self {
 		b.heirOf = 0 // it takes nothing over any more: its briefing would depose its own heir
+		if b.hasGuests() {
+			b.dismiss(now, b.present&^b.running) // afterwards it cannot
+		}
 	}
 	j := &b.journal
 	written, waiting, shares := len(j.pending), len(j.waiting), j.shares
@@ -232,6 +233,17 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 	})
 	b.orders[m.Version] = o
 	b.checkOrder(now, m.Version)
+}
+
+// decline orders nothing after the handover: the heir gives out the same versions and queue numbers.
+// This node's own clients are about to be left, but their auto-delete queues still have to go.
+func (b *Broker) decline(from int, token uint64, c change) {
+	_, deletes := c.(*queueGone)
+	if l := b.linkTo(from); l != nil {
+		l.say(&declined{token})
+	} else if others := b.running &^ only(b.self); b.hasGuests() && deletes && from == b.self && others != 0 {
+		b.wayTo(others.first()).say(&propose{token, amqp.EncodeMethod(c)})
+	}
 }
 
 // isNewsTo says whether a node has yet to hear that another has joined: it speaks of a former life.
@@ -288,6 +300,23 @@ func (b *Broker) known(o *ordered) {
 	}
 }
 
+// obeyChanges makes the changes that a node has ordered. With Guests, an heir's that have overtaken
+// earlier ones wait until it is the senior node here too, or sends a briefing.
+func (b *Broker) obeyChanges(now int64, l *link, anyway bool) {
+	for len(l.changes) > 0 {
+		m := l.changes[0]
+		isHeir := b.standing == running && b.senior != l.node && b.senior != b.self && b.running.has(l.node)
+		if b.hasGuests() && isHeir && !anyway && m.Version > b.version+2 { // the handover itself may be missing: the heir repeats it
+			return
+		}
+		l.changes = l.changes[1:]
+		if c, _ := amqp.DecodeMethod(m.Change, records).(change); c != nil && !b.isOutdated(l, m.Version) {
+			b.obeyChange(now, l, &m, c)
+		}
+		l.say(&applied{m.Version})
+	}
+}
+
 // obeyChange makes a change that the senior node has ordered.
 //
 // If that is its own leaving, nobody may know of it but these two. Were this node to
@@ -303,7 +332,9 @@ func (b *Broker) obeyChange(now int64, l *link, m *apply, c change) {
 		b.heardByAll()
 	case b.senior == b.self:
 		b.present |= only(l.node)
-		b.order(now, b.self, 0, gone)
+		if b.order(now, b.self, 0, gone); b.hasGuests() {
+			b.dismiss(now, b.present&^b.running)
+		}
 	default:
 		b.unheard = &ordered{from: nobody}
 	}
