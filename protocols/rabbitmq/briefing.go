@@ -44,7 +44,9 @@ func (b *Broker) learned(now int64, from *link) {
 		return // another teacher has begun since, and is not done
 	}
 	b.briefing = nil
+	var before []map[string]*exchange
 	for _, name := range sorted(b.vhosts) {
+		before = append(before, b.vhosts[name].exchanges)
 		b.vhosts[name].exchanges, b.vhosts[name].policies = newVhost(name).exchanges, nil
 	}
 	for _, number := range sorted(b.queues) {
@@ -75,6 +77,13 @@ func (b *Broker) learned(now int64, from *link) {
 			continue
 		}
 		c.apply(b, now)
+	}
+	if b.hasGuests() {
+		for i, vhost := range sorted(b.vhosts) {
+			for _, name := range sorted(b.vhosts[vhost].exchanges) {
+				b.vhosts[vhost].exchanges[name].keepSafe(before[i][name])
+			}
+		}
 	}
 	b.version, b.briefed = told.version, told.version
 	b.heardByAll()

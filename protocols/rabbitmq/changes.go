@@ -58,6 +58,7 @@ func (m *exchangeGone) durable(b *Broker) bool {
 }
 func (m *exchangeGone) apply(b *Broker, now int64) {
 	if x := m.find(b); x != nil {
+		b.noteRemoval(m)
 		b.removeExchange(b.vhosts[m.VHost], x)
 	}
 }
@@ -141,7 +142,9 @@ func (m *queueMade) apply(b *Broker, now int64) {
 }
 
 // roundTrip changes nothing. When all have made it, they know all that its proposer knew.
-type roundTrip struct{}
+type roundTrip struct {
+	safeFrom uint64 // the sync that its proposer waits for; it is not sent
+}
 
 func (*roundTrip) ID() amqp.ID                 { return ownClass | 11 }
 func (*roundTrip) Arguments(func(string, any)) {}
@@ -162,6 +165,9 @@ func (m *queueGone) apply(b *Broker, now int64) {
 	q := b.queues[m.Number]
 	if q == nil {
 		return
+	}
+	if b.failed == nil { // otherwise nobody waits for it
+		b.noteRemoval(m)
 	}
 	delete(b.queues, q.number)
 	delete(q.vhost.queues, q.name)
@@ -230,8 +236,10 @@ func (m *bindingMade) apply(b *Broker, now int64) {
 	switch {
 	case n == nil:
 	case !m.Gone:
+		n.safeFrom = b.syncFor(m)
 		n.bind()
 	case n.unbind():
+		b.noteRemoval(m)
 		b.tidy(b.vhosts[m.VHost], n.from)
 	}
 }

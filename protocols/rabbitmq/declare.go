@@ -8,7 +8,7 @@ import (
 	"grapevine/protocols/amqp"
 )
 
-// Exchanges, queues and bindings are made and taken away.
+// Exchanges and queues are made and taken away.
 
 // queue finds a queue that the connection may use; "" is the one that was declared
 // last on the channel.
@@ -115,7 +115,7 @@ func (ch *channel) declareExchange(now int64, m *amqp.ExchangeDeclare) *amqp.Err
 	}
 	asked := *m
 	if b := ch.conn.broker; b.journal.syncs < x.safeFrom { // another client was first, and waits for the disk
-		ch.change(now, &roundTrip{}, func() *amqp.Error { return ch.declareExchange(b.now, &asked) })
+		ch.change(now, &roundTrip{x.safeFrom}, func() *amqp.Error { return ch.declareExchange(b.now, &asked) })
 		return nil
 	}
 	done := func(*notice) *amqp.Error {
@@ -151,12 +151,16 @@ func (ch *channel) deleteExchange(now int64, m *amqp.ExchangeDelete) *amqp.Error
 	case x != nil && m.IfUnused && len(x.bindings) > 0:
 		return amqp.Errorf(amqp.PreconditionFailed, "exchange '%s' in vhost '%s' in use: it has bindings", x.name, v.name)
 	}
-	ch.change(now, &exchangeGone{v.name, name}, func() *amqp.Error {
+	done := func() *amqp.Error {
 		if !m.NoWait {
 			ch.conn.say(ch.number, &amqp.ExchangeDeleteOk{})
 		}
 		return nil
-	})
+	}
+	if x == nil && ch.conn.broker.isRemoving() {
+		return ch.afterRemovals(now, done)
+	}
+	ch.change(now, &exchangeGone{v.name, name}, done)
 	return nil
 }
 
@@ -220,65 +224,6 @@ func (c *conn) abandon(made change) {
 	}
 }
 
-// bind binds or unbinds, and answers. To unbind what is not bound is fine, be its
-// ends missing.
-func (ch *channel) bind(now int64, c *bindingMade, noWait bool, answer amqp.Method) *amqp.Error {
-	v, b := ch.conn.vhost, ch.conn.broker
-	c.VHost, c.From, c.To = v.name, oneLine(c.From), oneLine(c.To)
-	if c.From == "" || c.ToExchange && c.To == "" {
-		return amqp.Errorf(amqp.AccessRefused, "operation not permitted on the default exchange: it is bound to every queue by its name, and to nothing else")
-	}
-	done := func() *amqp.Error {
-		if !noWait {
-			ch.conn.say(ch.number, answer)
-		}
-		return nil
-	}
-	n := c.find(b)
-	if c.Gone && (n == nil || n.find() < 0) {
-		return done()
-	}
-	x := v.exchanges[c.From]
-	if x == nil {
-		return noExchange(v, c.From)
-	}
-	if n == nil && c.ToExchange {
-		return noExchange(v, c.To)
-	}
-	if !c.ToExchange {
-		if _, err := ch.queue(c.To); err != nil {
-			return err
-		}
-	}
-	if x.kind == headers && !c.Gone && c.Match.Has("x-match") {
-		if text, _ := c.Match.Get("x-match").(string); !slices.Contains([]string{"all", "any", "all-with-x", "any-with-x"}, text) {
-			return amqp.Errorf(amqp.PreconditionFailed, "x-match is neither all nor any")
-		}
-	}
-	if !c.Gone && len(x.bindings) >= b.config.Limits.MaxBindings {
-		return amqp.Errorf(amqp.PreconditionFailed, "exchange '%s' in vhost '%s' has %d bindings, and no more are allowed", x.name, v.name, len(x.bindings))
-	}
-	ch.change(now, c, done)
-	return nil
-}
-
-func (ch *channel) bindExchange(now int64, m *amqp.ExchangeBind, gone bool, answer amqp.Method) *amqp.Error {
-	return ch.bind(now, &bindingMade{From: m.Source, To: m.Destination, ToExchange: true, Gone: gone, Key: m.RoutingKey, Match: m.Match}, m.NoWait, answer)
-}
-
-func (ch *channel) bindQueue(now int64, m *amqp.QueueBind, gone bool, answer amqp.Method) *amqp.Error {
-	name, key := m.Queue, m.RoutingKey
-	if name == "" {
-		if ch.lastQueue == "" {
-			return noneDeclared()
-		}
-		if name = ch.lastQueue; key == "" {
-			key = name
-		}
-	}
-	return ch.bind(now, &bindingMade{From: m.Exchange, To: name, Gone: gone, Key: key, Match: m.Match}, m.NoWait, answer)
-}
-
 func (ch *channel) declareQueue(now int64, m *amqp.QueueDeclare) *amqp.Error {
 	m.Queue = oneLine(m.Queue)
 	if isReplyTo(m.Queue) {
@@ -311,7 +256,7 @@ func (ch *channel) declareAs(now int64, name string, m *amqp.QueueDeclare) *amqp
 		}
 	}
 	if now < q.unsureUntil || ch.conn.broker.journal.syncs < q.safeFrom { // another client was first, and may still wait for its answer
-		ch.declareAfter(now, &roundTrip{}, name, m)
+		ch.declareAfter(now, &roundTrip{q.safeFrom}, name, m)
 		return nil
 	}
 	if m.NoWait {
@@ -431,10 +376,17 @@ func (ch *channel) purge(now int64, m *amqp.QueuePurge) *amqp.Error {
 }
 
 func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
-	done := func(messages int) {
+	done := func(messages int) *amqp.Error {
 		if !m.NoWait {
 			ch.conn.say(ch.number, &amqp.QueueDeleteOk{QueuePurgeOk: amqp.QueuePurgeOk{Messages: uint32(messages)}})
 		}
+		return nil
+	}
+	gone := func() *amqp.Error {
+		if b := ch.conn.broker; b.isRemoving() && b.failed == nil { // on a full disk the client may have more to delete
+			return ch.afterRemovals(b.now, func() *amqp.Error { return done(0) })
+		}
+		return done(0)
 	}
 	if m.Queue == "" && ch.lastQueue == "" {
 		return noneDeclared()
@@ -443,8 +395,7 @@ func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
 	switch {
 	case err == nil:
 	case q == nil && err.Code == amqp.NotFound:
-		done(0)
-		return nil
+		return gone()
 	default:
 		return err
 	}
@@ -454,8 +405,7 @@ func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
 	ch.ask(now, q, command{op: look, deletes: true}, func(n *notice) *amqp.Error {
 		switch b := ch.conn.broker; {
 		case b.config.Guests && b.queues[q.number] != q: // it has gone meanwhile
-			done(0)
-			return nil
+			return gone()
 		case q.isStream(): // which heeds neither, and counts nothing
 			n.messages = 0
 		case m.IfUnused && n.consumers > 0:
@@ -464,10 +414,7 @@ func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
 			return amqp.Errorf(amqp.PreconditionFailed, "queue '%s' in vhost '%s' not empty", q.name, q.vhost.name)
 		}
 		messages := n.messages
-		ch.change(now, &queueGone{q.number}, func() *amqp.Error {
-			done(messages)
-			return nil
-		})
+		ch.change(now, &queueGone{q.number}, func() *amqp.Error { return done(messages) })
 		return nil
 	})
 	return nil

@@ -48,7 +48,7 @@
 // is refused, too old or too much becomes a dead letter (dead.go). states.go has the picture
 // of all this.
 //
-// What is declared is the same at all nodes: declare.go proposes changes, changes.go makes
+// What is declared is the same at all nodes: declare.go and bind.go propose changes, changes.go makes
 // them, metadata.go puts them in order, and cluster.go knows who belongs to the cluster.
 // placement.go says where queues are, and policies.go what else they have. The members
 // of a quorum queue agree by Raft on what it has (quorum.go, raft) and what it gives out
@@ -62,7 +62,7 @@
 //	clients              handshake.go, message.go, transaction.go, reply.go (direct reply-to),
 //	                     late.go (deliveries that find their channel full)
 //	the disk             store.go (when a message is safe), recover.go (reading the journal),
-//	                     bodies.go (one body for many queues)
+//	                     bodies.go (one body for many queues), repeated.go (who repeats a change waits too)
 //	between nodes        records.go (all that they say), hear.go (where it arrives), forward.go (commands
 //	                     and notices), unlinked.go (before a link stands), briefing.go (joining),
 //	                     alarm.go (memory is short)

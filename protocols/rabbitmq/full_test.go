@@ -81,3 +81,75 @@ func TestRepeatedDeclareWaitsForAFullDisk(t *testing.T) {
 		}
 	}
 }
+
+// boundWorld has the durable queue q bound to the durable exchange x, and a client at its last node.
+func boundWorld(t *testing.T, config Config, nodes int) (*world, *client) {
+	w := newWorld(t, config, nodes)
+	w.run(1_000_000)
+	c := w.client(nodes - 1)
+	c.ask(&amqp.ExchangeDeclare{Exchange: "x", Type: "direct", Durable: true})
+	c.ask(&amqp.QueueDeclare{Queue: "q", Durable: true})
+	c.ask(&amqp.QueueBind{Queue: "q", Exchange: "x"})
+	return w, c
+}
+
+func TestRepeatedChangeWaitsForTheDisk(t *testing.T) {
+	for _, m := range []amqp.Method{
+		&amqp.QueueBind{Queue: "q", Exchange: "x", RoutingKey: "new"}, &amqp.QueueUnbind{Queue: "q", Exchange: "x"},
+		&amqp.ExchangeDelete{Exchange: "x"}, &amqp.QueueDelete{Queue: "q"},
+	} {
+		for _, full := range []bool{false, true} {
+			w, first := boundWorld(t, Config{Guests: true}, 1)
+			disk, second := &w.nodes[0].disk, w.client(0)
+			if disk.SyncMicros = 1_000_000; full {
+				disk.MaxBytes = 1
+			}
+			first.say(1, m)
+			second.say(1, m)
+			w.run(500_000)
+			_, makesRoom := m.(*amqp.QueueDelete)
+			early := len(second.hear())
+			if early > 0 != (makesRoom && full) {
+				t.Errorf("%T, full: %v: %d answers before the disk has it", m, full, early)
+			}
+			disk.MaxBytes = 0
+			if w.run(3_000_000); early+len(second.hear()) != 1 || len(first.hear()) != 1 {
+				t.Errorf("%T, full: %v: no answer", m, full)
+			}
+		}
+	}
+}
+
+// A consumer declares and binds before it can make room. A briefing in between makes nothing new.
+func TestFullDiskHoldsUpNothingOld(t *testing.T) {
+	for _, briefed := range []bool{false, true} {
+		w, c := boundWorld(t, Config{Guests: true}, 3)
+		c.node.disk.MaxBytes = 1
+		fresh := &amqp.QueueBind{Queue: "q", Exchange: "x", RoutingKey: "new"}
+		if c.ask(fresh); briefed {
+			w.end(0, true)
+			w.run(100_000)
+		}
+		for _, m := range []amqp.Method{
+			&amqp.ExchangeDeclare{Exchange: "x", Type: "direct", Durable: true}, &amqp.QueueDeclare{Queue: "q", Durable: true},
+			&amqp.QueueBind{Queue: "q", Exchange: "x"}, &amqp.QueueUnbind{Queue: "q", Exchange: "x", RoutingKey: "never"}, fresh,
+		} {
+			if got := w.client(2).ask(m); (got == nil) != (m == fresh) {
+				t.Errorf("briefed: %v: %T%+v is answered by %T", briefed, m, m, got)
+			}
+		}
+		c.node.disk.MaxBytes = 0
+		w.run(1_000_000)
+		w.client(1).ask(&amqp.QueueDeclare{Queue: "far", Durable: true})
+		c.node.disk.MaxBytes = 1
+		if c.publish("q", "m"); w.client(2).ask(&amqp.QueueDeclare{Queue: "far", Durable: true}) == nil {
+			t.Errorf("briefed: %v: no answer for a queue that was declared at another node", briefed)
+		}
+	}
+}
+
+func TestBindAgainAtTheLimit(t *testing.T) {
+	_, c := boundWorld(t, Config{Guests: true, Limits: Limits{MaxBindings: 1}}, 1)
+	c.say(1, &amqp.QueueBind{Queue: "q", Exchange: "x"})
+	c.expect("queue.bind-ok")
+}

@@ -61,7 +61,8 @@ type journal struct {
 	old     []string
 	last    bool // the broker stops, and then nothing may be missing
 
-	triedWith int64 // bytes of messages when the disk failed, or last refused a new file
+	removedFrom uint64 // the sync that covers the latest removal: see repeated.go
+	triedWith   int64  // bytes of messages when the disk failed, or last refused a new file
 
 	members, membersSynced nodeSet // who belongs to the cluster: by the latest record, and as of the latest sync
 }
@@ -177,17 +178,6 @@ func (j *journal) append(b []byte, q *queue, e *entry) []byte {
 // await has somebody hear when all is safe that was written, even if it is already.
 func (j *journal) await(now int64, c confirmation) {
 	j.waiting, j.lazyAt = append(j.waiting, c), cmp.Or(j.lazyAt, now)
-}
-
-// syncFor is how many syncs are done when the disk has a change that is made now; 0 if no guest waits for that.
-func (b *Broker) syncFor(c change) uint64 {
-	switch {
-	case !b.config.Guests || b.standing != running || !b.waitsForDisk() || !c.durable(b):
-		return 0
-	case b.journal.at != 0: // the one under way began before it
-		return b.journal.syncs + 2
-	}
-	return b.journal.syncs + 1
 }
 
 // discount has the sync that is under way confirm nothing of a queue whose mirror is promoted. It

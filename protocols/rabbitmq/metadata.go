@@ -114,7 +114,13 @@ func (b *Broker) changeSafely(now int64, c change, then func()) {
 		b.change(now, c, then)
 		return
 	}
-	b.change(now, c, func() { b.journal.await(b.now, confirmation{then: then}) })
+	b.change(now, c, func() {
+		if b.hasGuests() && b.isSafe(c) {
+			then()
+		} else {
+			b.journal.await(b.now, confirmation{then: then})
+		}
+	})
 }
 
 // WaitForDisk sets whether the node answers a durable change, and admits another node, only when

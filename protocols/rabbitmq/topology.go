@@ -46,6 +46,8 @@ type binding struct {
 	to    *exchange
 	key   string
 	match amqp.Table
+
+	safeFrom uint64 // see syncFor
 }
 
 // predeclared are the exchanges that each virtual host has.
