@@ -113,7 +113,7 @@ func (b *Broker) hello(l *link) *hello {
 		with = b.before
 	}
 	as := b.standing
-	if b.leaving {
+	if b.leaving && !(b.hasGuests() && as == paused) {
 		as = stopped // nobody is to join it any more
 	}
 	l.with, l.clients = with, uint32(len(b.conns))
@@ -223,10 +223,13 @@ func (b *Broker) hasLeftOut(node int) bool {
 }
 
 // checkKnown begins anew if the senior node was lost before the next one had heard that this one had joined.
+// A node that shuts down ends then, and with Guests also if the senior one pauses.
 func (b *Broker) checkKnown() {
 	says := &b.nodes[b.senior].says
 	if b.orphaned && standing(says.Standing) == running && int(says.Senior) == b.senior && !nodeSet(says.Running).has(b.self) {
 		b.restart()
+	} else if b.hasGuests() && b.leaving && standing(says.Standing) == paused {
+		b.end(b.now)
 	}
 }
 

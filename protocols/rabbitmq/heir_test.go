@@ -96,3 +96,20 @@ func TestAutoDeleteQueueGoesAfterTheHandover(t *testing.T) {
 		t.Error("the queue has outlived its consumer")
 	}
 }
+
+// The senior node crashes, and those that could agree to a shutdown pause.
+func TestShutdownEndsInAMinority(t *testing.T) {
+	for nodes := 2; nodes <= 3; nodes++ {
+		w := newWorld(t, Config{Guests: true, Partitions: PauseMinority}, nodes)
+		w.run(1_000_000)
+		n := w.nodes[nodes-1]
+		n.broker.Shutdown(w.agenda.Now)
+		if w.drain(n); nodes == 3 {
+			w.run(2 * delayMicros) // node 1 hears of it
+		}
+		w.end(0, true)
+		if w.runShutdowns(); n.broker != nil {
+			t.Errorf("the last of %d has not stopped", nodes)
+		}
+	}
+}

@@ -29,6 +29,9 @@ func (b *Broker) pause(now int64) {
 	b.stop(now, paused)
 	b.tell(Event{Kind: Paused, Node: b.self})
 	b.announce()
+	if b.hasGuests() && b.leaving { // nobody may be left to agree
+		b.end(now)
+	}
 }
 
 // isOtherSide says whether a node that runs has gone on without this one.
