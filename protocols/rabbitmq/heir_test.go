@@ -113,3 +113,16 @@ func TestShutdownEndsInAMinority(t *testing.T) {
 		}
 	}
 }
+
+// A declare comes to the heir before the handover does, and nobody ends the node that has stopped.
+func TestHeirTakesOverFromANodeThatLingers(t *testing.T) {
+	w := newWorld(t, Config{Guests: true}, 3)
+	w.further[[2]int{0, 1}] = 10 * delayMicros
+	w.run(1_000_000)
+	c := w.client(2)
+	w.nodes[0].broker.Shutdown(w.agenda.Now)
+	w.drain(w.nodes[0])
+	c.say(1, &amqp.QueueDeclare{Queue: "q"})
+	w.run(100_000)
+	c.expect("queue.declare-ok")
+}

@@ -226,6 +226,7 @@ func (b *Broker) keep(now int64) {
 	if j.last && (j.at == 0 || b.failed != nil) {
 		j.last = false
 		b.tell(Event{Kind: Stopped, Node: b.self})
+		b.leaveLinks(now)
 	}
 	if b.disk == nil || b.failed != nil || j.at != 0 || b.unheard != nil {
 		return

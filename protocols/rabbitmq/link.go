@@ -30,6 +30,7 @@ type link struct {
 	expected  bool    // its node has asked to join, and waits for this one's disk
 	joined    bool    // its node was taken in by it
 	deposed   bool    // its node took over after it had left: none of its orders count
+	left      bool    // this node has stopped: it ends when all is sent
 	apart     bool    // it leads to the other side of a partition: see apart.go
 	weighed   bool    // it has carried this side's figures for Autoheal
 	alarmed   bool    // its node is short of memory
@@ -227,7 +228,7 @@ func (b *Broker) checkLinks(now int64) {
 		if l == nil {
 			continue
 		}
-		if l.pulse.Lost(now) {
+		if l.pulse.Lost(now) || b.hasGuests() && l.left && l.out.len() == 0 {
 			l.end(now)
 			continue
 		}

@@ -26,6 +26,16 @@ func (b *Broker) end(now int64) {
 	b.journal.last = true
 }
 
+// leaveLinks hangs up on the other nodes, in case the caller keeps a broker that has stopped.
+// Only then does its heir brief them, and do they propose again what was lost in the handover.
+func (b *Broker) leaveLinks(now int64) {
+	if b.hasGuests() {
+		for _, id := range sorted(b.links) {
+			b.links[id].left, b.wake = true, min(b.wake, now+1)
+		}
+	}
+}
+
 // stop leaves all clients.
 func (b *Broker) stop(now int64, how standing) {
 	b.standing = how
