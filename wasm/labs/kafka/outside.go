@@ -27,7 +27,9 @@ func (w *cluster) bridged(addresses []string) {
 	}
 	// Programs write to hundreds of partitions at once. A hard disk needs longer for that than the
 	// labs' brokers wait for one another, so leaders would change without a fault.
-	if !w.plan.table { // queue/kafka-disk has the disk that its parameters say
+	if w.plan.table { // queue/kafka-disk has the disk that its parameters say, and waits longer instead
+		w.plan.settings.SessionMicros = max(w.plan.settings.SessionMicros, kafkaSessionMicros)
+	} else {
 		w.disks.AsFastAs(sim.SolidState())
 	}
 	w.disks.Enlarge(w.plan.disk.CapacityBytes + spareBytes)
@@ -44,6 +46,9 @@ func (w *cluster) bridged(addresses []string) {
 		s.RetentionMicros, s.SegmentBytes = 0, 0
 	}
 }
+
+// kafkaSessionMicros is Kafka's default of broker.session.timeout.ms.
+const kafkaSessionMicros = 9_000_000
 
 // What the controller has decided is known to all brokers when a fetch that was under way has
 // been answered, the next one too, and their disks have it.

@@ -88,3 +88,22 @@ func TestRoomBesideRecords(t *testing.T) {
 		t.Error("records are taken beyond the limit")
 	}
 }
+
+// Programs that create topics keep the race's disks busy for longer than its own producers do.
+func TestRaceBrokersOutlastAStallAtTheBridge(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Disk, Seed: 1, Once: true, Settings: lab.Settings("brokers", "3", "batch", "1"),
+		Script: []lab.Action{{At: 3 * sim.Second, Do: "pause broker/0"}, {At: 4 * sim.Second, Do: "resume broker/0"},
+			{At: 5 * sim.Second, Do: "pause broker/1"}, {At: 6 * sim.Second, Do: "resume broker/1"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := p.World
+	w.Outside([]string{"127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3"})
+	w.Net.Finished = nil
+	w.Net.Journal.OnEvent = func(e *sim.Event) {
+		if e.Kind == sim.KindNote && e.Code == noteFenced && e.At > sim.Second { // each begins fenced
+			t.Errorf("a broker is fenced at %v", e.At)
+		}
+	}
+	w.Net.Advance(7*sim.Second, 1<<30)
+}
