@@ -6,6 +6,7 @@ import (
 	"crypto/subtle"
 	"errors"
 	"net/http"
+	"net/url"
 	"strings"
 
 	"grapevine/wasm/edge/handler"
@@ -47,7 +48,12 @@ func play(w http.ResponseWriter, r *http.Request, limits headless.Limits) {
 	if !ok {
 		return
 	}
-	query := r.URL.Query()
+	// URL.Query would drop what it cannot read, such as an until behind the "&amp;" of an address copied from HTML.
+	query, err := url.ParseQuery(strings.NewReplacer("&amp;", "&", ";", "&").Replace(r.URL.RawQuery))
+	if err != nil {
+		handler.Refuse(w, http.StatusBadRequest, "the query cannot be read: %v; expected one such as seeds=1..50&until=2.5s", err)
+		return
+	}
 	for name := range query {
 		if name != "seeds" && name != "until" {
 			handler.Refuse(w, http.StatusBadRequest, "there is no parameter %q, expected seeds=1..50 or until=2.5s; those of the lab stand in the link", name)

@@ -134,3 +134,19 @@ func threeSeeds(ctx context.Context) *http.Request {
 	r.Header.Set("Authorization", "Bearer word")
 	return r
 }
+
+// Without its until, a run stops at the link's instant, where wrong code has not failed yet.
+func TestNoPartOfAQueryIsDropped(t *testing.T) {
+	ask := func(query string) string {
+		r, w := threeSeeds(t.Context()), httptest.NewRecorder()
+		r.URL.RawQuery = query
+		New("word", 0).ServeHTTP(w, r)
+		return w.Body.String()
+	}
+	right := ask("seeds=1..2&until=1ms")
+	for query, want := range map[string]string{"seeds=1..2&amp;until=1ms": right, "seeds=1..2;until=1ms;": right, "until=1ms%": "the query cannot be read"} {
+		if got := ask(query); !strings.Contains(got, want) {
+			t.Errorf("%s: %s, expected %s", query, got, want)
+		}
+	}
+}
