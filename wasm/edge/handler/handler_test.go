@@ -54,7 +54,7 @@ func TestShortLinks(t *testing.T) {
 	}
 
 	r := httptest.NewRequest("PUT", "/api/links", strings.NewReader("gossip/rumor?seed=5"))
-	r.Header.Set("X-Forwarded-Proto", "https")
+	r.Header.Set("X-Forwarded-Proto", "https, http") // two proxies
 	w := httptest.NewRecorder()
 	if h.ServeHTTP(w, r); !strings.Contains(w.Body.String(), `"https://example.com/r/`) {
 		t.Errorf("behind a proxy with https: %s", w.Body)

@@ -120,8 +120,8 @@ func (e *edge) linkOf(name string) (string, error) {
 func origin(r *http.Request) string {
 	scheme := r.URL.Scheme // Workers are given the whole address
 	if scheme == "" {
-		// Natively others come through a proxy, which says how.
-		scheme = cmp.Or(r.Header.Get("X-Forwarded-Proto"), "http")
+		// Natively others come through a proxy, which says how. Of several, the first has met the visitor.
+		scheme, _, _ = strings.Cut(cmp.Or(r.Header.Get("X-Forwarded-Proto"), "http"), ",")
 	}
 	return scheme + "://" + r.Host
 }
