@@ -54,10 +54,7 @@ func serve(dir string, port int, file string) error {
 
 // edge puts together what worker.mjs and the platform do on Cloudflare.
 func edge(key string, links handler.Store, dir string) http.Handler {
-	mux, files := http.NewServeMux(), http.NotFoundHandler()
-	if root, err := os.OpenRoot(dir); err == nil {
-		files = site.Handler(root.FS())
-	}
+	mux := http.NewServeMux()
 	played := runs.New(key, 0)
 	others := handler.New(handler.Config{Runs: key != "", Links: links, Allow: new(rate).allows, Site: func(name string) ([]byte, error) { return fs.ReadFile(os.DirFS(dir), name) }})
 	for _, path := range []string{"/api/run", "/api/labs"} {
@@ -70,7 +67,13 @@ func edge(key string, links handler.Store, dir string) http.Handler {
 		if links != nil {
 			w.Header().Set("Grapevine-Links", "/api/links") // so the page offers short links
 		}
-		files.ServeHTTP(w, r)
+		root, err := os.OpenRoot(dir) // each time: an update may replace the folder, or its _headers
+		if err != nil {
+			http.NotFound(w, r)
+			return
+		}
+		defer root.Close()
+		site.Handler(root.FS()).ServeHTTP(w, r)
 	})
 	return mux
 }

@@ -106,3 +106,15 @@ func TestTwoServersOnOneFile(t *testing.T) {
 		}
 	}
 }
+
+// An update may put another folder in the site's place.
+func TestSiteIsReplaced(t *testing.T) {
+	dir := t.TempDir()
+	h, w := edge("", nil, dir), httptest.NewRecorder()
+	os.Remove(dir)
+	os.Mkdir(dir, 0o700)
+	os.WriteFile(filepath.Join(dir, "index.html"), []byte("new"), 0o600)
+	if h.ServeHTTP(w, httptest.NewRequest("GET", "/", nil)); w.Body.String() != "new" {
+		t.Errorf("%d %q, expected the new page", w.Code, w.Body)
+	}
+}
