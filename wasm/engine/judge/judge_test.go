@@ -401,3 +401,24 @@ func TestWarnOfLoad(t *testing.T) {
 		}
 	}
 }
+
+// Clients wait while a program starts anew, and the script does not.
+func TestFaultDuringARestart(t *testing.T) {
+	t.Parallel()
+	var request cmdline.Request
+	if err := request.Parse([]string{"own/echo", "-script", "0s crash n/0; 1ms crash n/0; 1ms restart n/0; 1ms pause n/0"}); err != nil {
+		t.Fatal(err)
+	}
+	var problems bytes.Buffer
+	r, err := open(&request, nil, []string{os.Args[0], "node", "mute"}, &shared{to: &problems})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.patience = 50 * time.Millisecond
+	if err := r.play(t.Context()); err == nil || !strings.Contains(err.Error(), "the script has paused it") {
+		t.Errorf("%v, expected the script to be blamed", err)
+	}
+	if strings.Count(problems.String(), "clients still wait for n0") != 1 {
+		t.Errorf("expected one warning:\n%s", &problems)
+	}
+}

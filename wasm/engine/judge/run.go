@@ -66,7 +66,9 @@ func (r *run) play(ctx context.Context) error {
 			fmt.Fprintf(r.errs, "judge: waiting for %s to answer %s\n", r.outside.Name(late), r.outside.Greeting(late))
 		} else if waited > r.patience*time.Duration(r.slow) {
 			greeting, hint := r.outside.Greeting(late), "does the program end each line, and flush its standard output?"
-			if greeting != "init" {
+			if r.lab.World.Net.Paused(r.outside.Node(late)) {
+				hint = "the script has paused it while it started; pause it later"
+			} else if greeting != "init" {
 				hint = "Maelstrom waits for that, too, before clients begin"
 			}
 			return fmt.Errorf("%s did not answer %[2]s with %[2]s_ok: %s", r.outside.Name(late), greeting, hint)
@@ -100,10 +102,15 @@ func (r *run) play(ctx context.Context) error {
 // and tells of it.
 func (r *run) follow() {
 	net := r.lab.World.Net
+	afterStart := false // the last action follows the one that started a program
 	for script := net.Script(); r.acted < len(script) && script[r.acted].At <= net.Now(); r.acted++ {
 		if text := script[r.acted].Text; !strings.HasPrefix(text, "send ") { // code from the page
 			fmt.Fprintf(r.errs, "judge: at %v the script does \"%s\"\n", script[r.acted].At, text)
+			afterStart = script[r.acted].At > 0 && !strings.HasPrefix(text, "restart ")
 		}
+	}
+	if late := r.outside.Starting(); late >= 0 && afterStart {
+		fmt.Fprintf(r.errs, "judge: clients still wait for %s to start, so a fault may pass without a request; leave more time after a restart\n", r.outside.Name(late))
 	}
 	for _, p := range r.nodes {
 		if paused := net.Paused(r.outside.Node(p.node)); paused != p.paused {
