@@ -5,7 +5,7 @@
 //
 // Go's linker writes the data as up to 100,000 pieces, to leave out the zeros between them.
 // Each piece says where it goes, which costs more than zeros once all is compressed.
-// And each function has tables of its lines, arguments and inlined calls, which only a stack trace reads.
+// And each function has tables of its lines, arguments and inlined calls, which only a stack trace reads (traces.mjs).
 
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
@@ -13,15 +13,11 @@ import { fileURLToPath } from "node:url";
 import { number, Reader } from "./numbers.mjs";
 import { straightened } from "./jumps.mjs";
 import { folded } from "./offsets.mjs";
+import { dropTraces } from "./traces.mjs";
 
 const codeSection = 10;
 const dataSection = 11;
 const maxZeros = 1024; // between two pieces that become one
-
-/** Where the fields of Go's record of a function are, in bytes. */
-const field = { stackPointer: 16, files: 20, lines: 24, npcdata: 28, firstLine: 36, funcID: 40, nfuncdata: 43, pcdata: 44 };
-const unusedPcdata = [0, 2, 3]; // UnsafePoint (for signals, which WebAssembly has not), InlTreeIndex, ArgLiveIndex
-const unusedFuncdata = [3, 5, 6]; // InlTree, ArgInfo, ArgLiveInfo
 
 /** A piece of memory with its content. @typedef {{at: number, bytes: Uint8Array}} Piece */
 
@@ -32,7 +28,7 @@ const unusedFuncdata = [3, 5, 6]; // InlTree, ArgInfo, ArgLiveInfo
  */
 export function slimOf(file) {
   const program = readFileSync(file);
-  const scripts = ["slim", "jumps", "offsets", "edits", "instructions", "numbers"].map((name) => readFileSync(new URL(`${name}.mjs`, import.meta.url)));
+  const scripts = ["slim", "traces", "jumps", "offsets", "edits", "instructions", "numbers"].map((name) => readFileSync(new URL(`${name}.mjs`, import.meta.url)));
   const digest = createHash("sha256").update(Buffer.concat(scripts)).update(program).digest();
   const keptIn = `${file}.slim`;
   const kept = existsSync(keptIn) ? readFileSync(keptIn) : Buffer.alloc(0);
@@ -106,54 +102,6 @@ function signed(value) {
   const bytes = number(value);
   const last = bytes.length - 1;
   return bytes[last] < 64 ? bytes : [...bytes.slice(0, last), bytes[last] | 128, 0];
-}
-
-/**
- * Fills the tables that only stack traces read with zeros. They are as runtime/symtab.go has them
- * (pcHeader), runtime/runtime2.go (_func) and internal/abi/symtab.go; a Go with others keeps its own.
- * @param {Buffer} memory
- */
-function dropTraces(memory) {
-  const header = Buffer.from([0xf1, 0xff, 0xff, 0xff, 0, 0, 1, 8]); // since Go 1.20, for WebAssembly
-  let start = memory.indexOf(header);
-  while (start % 8 !== 0 && start >= 0) start = memory.indexOf(header, start + 1);
-  if (start < 0) return;
-  const word = (/** @type {number} */ i) => Number(memory.readBigUInt64LE(start + 8 * i));
-  const functions = word(1);
-  const tables = start + word(7);
-  const index = start + word(8);
-
-  /** The tables share what is equal, so some of this may be others', too. */
-  const kept = new Uint8Array(index - tables);
-  for (let i = 0; i < functions; i++) {
-    const at = index + memory.readUInt32LE(index + 8 * i + 4);
-    memory.writeUInt32LE(0, at + field.files); // there is no such table
-    memory.writeUInt32LE(0, at + field.lines);
-    memory.writeUInt32LE(0, at + field.firstLine);
-    const pcdata = Array.from({ length: memory.readUInt32LE(at + field.npcdata) }, (_, n) => at + field.pcdata + 4 * n);
-    const funcdata = Array.from({ length: memory[at + field.nfuncdata] }, (_, n) => at + field.pcdata + 4 * (pcdata.length + n));
-    // Wrappers and the runtime's special functions stay whole: recover counts the calls inlined in them.
-    if (memory[at + field.funcID] === 0) {
-      pcdata.forEach((entry, n) => unusedPcdata.includes(n) && memory.writeUInt32LE(0, entry));
-      funcdata.forEach((entry, n) => unusedFuncdata.includes(n) && memory.writeInt32LE(-1, entry));
-    }
-    for (const entry of [at + field.stackPointer, ...pcdata]) keep(memory.readUInt32LE(entry));
-  }
-  memory.fill(0, start + word(5), tables); // the files' names
-  kept.forEach((keeps, i) => {
-    if (!keeps) memory[tables + i] = 0;
-  });
-
-  /** Keeps a table: pairs of numbers, and a 0. @param {number} from 0: there is none */
-  function keep(from) {
-    if (from === 0 || kept[from]) return;
-    const table = new Reader(memory, tables + from);
-    do {
-      table.number();
-      table.number();
-    } while (memory[table.at] !== 0);
-    kept.fill(1, from, table.at - tables);
-  }
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

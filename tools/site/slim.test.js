@@ -27,7 +27,9 @@ test("a program is smaller, and does the same but for the lines in its traces", 
   assert.match(run(whole), /^10000\n-1\ntrue\nrecovered: as planned\nmain\.main\.func1 .*main\.go \d+\n$/);
   assert.equal(run(slimmed), "10000\n-1\ntrue\nrecovered: as planned\nmain.main.func1 ? 0\n");
   const smaller = compressedSize(readFileSync(slimmed)) / compressedSize(bytes);
-  assert.ok(smaller < 0.77, `${smaller} of its size`);
+  assert.ok(smaller < 0.72, `${smaller} of its size`);
+  const names = ["main.deep", "runtime.lockOSThread", "fmt.Println"]; // a function; inlined in one that stays whole; inlined elsewhere
+  assert.deepEqual(names.map((name) => readFileSync(slimmed).includes(name)), [true, true, false]);
   assert.deepEqual(slim(readFileSync(slimmed)), readFileSync(slimmed), "what is slim stays as it is");
 });
 
