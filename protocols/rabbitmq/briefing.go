@@ -78,7 +78,7 @@ func (b *Broker) learned(now int64, from *link) {
 		}
 		c.apply(b, now)
 	}
-	if b.hasGuests() {
+	if b.config.Guests {
 		for i, vhost := range sorted(b.vhosts) {
 			for _, name := range sorted(b.vhosts[vhost].exchanges) {
 				b.vhosts[vhost].exchanges[name].keepSafe(before[i][name])

@@ -179,7 +179,7 @@ func (b *Broker) settle(now int64) {
 	b.now = now
 	for {
 		switch {
-		case b.hasGuests() && b.linkTo(b.senior) != nil && len(b.linkTo(b.senior).changes) > 0:
+		case b.linkTo(b.senior) != nil && len(b.linkTo(b.senior).changes) > 0:
 			b.obeyChanges(now, b.linkTo(b.senior), false)
 		case b.letters.len() > 0 && b.marked.len() > 0:
 			b.noteMarks(now, b.marked.next()) // a crash may lose a dead letter, rather than have it twice

@@ -113,7 +113,7 @@ func (b *Broker) hello(l *link) *hello {
 		with = b.before
 	}
 	as := b.standing
-	if b.leaving && !(b.hasGuests() && as == paused) {
+	if b.leaving && !(b.config.Guests && as == paused) {
 		as = stopped // nobody is to join it any more
 	}
 	l.with, l.clients = with, uint32(len(b.conns))
@@ -228,7 +228,7 @@ func (b *Broker) checkKnown() {
 	says := &b.nodes[b.senior].says
 	if b.orphaned && standing(says.Standing) == running && int(says.Senior) == b.senior && !nodeSet(says.Running).has(b.self) {
 		b.restart()
-	} else if b.hasGuests() && b.leaving && standing(says.Standing) == paused {
+	} else if b.config.Guests && b.leaving && standing(says.Standing) == paused {
 		b.end(b.now)
 	}
 }

@@ -1,9 +1,6 @@
 package rabbitmq
 
-import (
-	"cmp"
-	"runtime"
-)
+import "cmp"
 
 // Config says what a broker is like. Fields left zero get RabbitMQ's defaults.
 type Config struct {
@@ -66,9 +63,6 @@ type Config struct {
 	// turns on only the two waits for the disk and the rule for x-expires.
 	Guests bool
 }
-
-// hasGuests is Config.Guests, for code that a page, which has none, is spared.
-func (b *Broker) hasGuests() bool { return runtime.GOOS != "js" && b.config.Guests }
 
 // Limits bound what clients can make a broker keep, besides messages.
 type Limits struct {

@@ -228,7 +228,7 @@ func (b *Broker) checkLinks(now int64) {
 		if l == nil {
 			continue
 		}
-		if l.pulse.Lost(now) || b.hasGuests() && l.left && l.out.len() == 0 {
+		if l.pulse.Lost(now) || l.left && l.out.len() == 0 {
 			l.end(now)
 			continue
 		}

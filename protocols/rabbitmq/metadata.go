@@ -115,7 +115,7 @@ func (b *Broker) changeSafely(now int64, c change, then func()) {
 		return
 	}
 	b.change(now, c, func() {
-		if b.hasGuests() && b.isSafe(c) {
+		if b.config.Guests && b.isSafe(c) {
 			then()
 		} else {
 			b.journal.await(b.now, confirmation{then: then})
@@ -187,7 +187,7 @@ func (b *Broker) make(now int64, c change, version uint64) {
 // order makes a change here, and has the others make it.
 func (b *Broker) order(now int64, from int, token uint64, c change) {
 	o := &ordered{from: from, token: token}
-	if _, isQueue := c.(*queueMade); b.handedOver && (isQueue || b.hasGuests()) {
+	if _, isQueue := c.(*queueMade); b.handedOver && (isQueue || b.config.Guests) {
 		b.decline(from, token, c)
 		return
 	}
@@ -216,7 +216,7 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 	}
 	if isGone && gone.Orderly && int(gone.Node) == b.self {
 		b.heirOf = 0 // it takes nothing over any more: its briefing would depose its own heir
-		if b.hasGuests() {
+		if b.config.Guests {
 			b.dismiss(now, b.present&^b.running) // afterwards it cannot
 		}
 	}
@@ -247,7 +247,7 @@ func (b *Broker) decline(from int, token uint64, c change) {
 	_, deletes := c.(*queueGone)
 	if l := b.linkTo(from); l != nil {
 		l.say(&declined{token})
-	} else if others := b.running &^ only(b.self); b.hasGuests() && deletes && from == b.self && others != 0 {
+	} else if others := b.running &^ only(b.self); deletes && from == b.self && others != 0 {
 		b.wayTo(others.first()).say(&propose{token, amqp.EncodeMethod(c)})
 	}
 }
@@ -312,7 +312,7 @@ func (b *Broker) obeyChanges(now int64, l *link, anyway bool) {
 	for len(l.changes) > 0 {
 		m := l.changes[0]
 		isHeir := b.standing == running && b.senior != l.node && b.senior != b.self && b.running.has(l.node)
-		if b.hasGuests() && isHeir && !anyway && m.Version > b.version+2 { // the handover itself may be missing: the heir repeats it
+		if b.config.Guests && isHeir && !anyway && m.Version > b.version+2 { // the handover itself may be missing: the heir repeats it
 			return
 		}
 		l.changes = l.changes[1:]
@@ -338,7 +338,7 @@ func (b *Broker) obeyChange(now int64, l *link, m *apply, c change) {
 		b.heardByAll()
 	case b.senior == b.self:
 		b.present |= only(l.node)
-		if b.order(now, b.self, 0, gone); b.hasGuests() {
+		if b.order(now, b.self, 0, gone); b.config.Guests {
 			b.dismiss(now, b.present&^b.running)
 		}
 	default:

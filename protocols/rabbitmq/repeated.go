@@ -13,7 +13,7 @@ import (
 // syncFor is how many syncs are done when the disk has a change that is made now; 0 if no guest waits for that.
 func (b *Broker) syncFor(c change) uint64 {
 	switch {
-	case !b.hasGuests() || b.standing != running || !b.waitsForDisk() || !c.durable(b):
+	case !b.config.Guests || b.standing != running || !b.waitsForDisk() || !c.durable(b):
 		return 0
 	case b.journal.at != 0: // the one under way began before it
 		return b.journal.syncs + 2
@@ -23,13 +23,11 @@ func (b *Broker) syncFor(c change) uint64 {
 
 // noteRemoval is called before a change takes something away.
 func (b *Broker) noteRemoval(c change) {
-	if b.hasGuests() {
-		b.journal.removedFrom = max(b.journal.removedFrom, b.syncFor(c))
-	}
+	b.journal.removedFrom = max(b.journal.removedFrom, b.syncFor(c))
 }
 
 // isRemoving says whether a crash would bring back something that is gone.
-func (b *Broker) isRemoving() bool { return b.hasGuests() && b.journal.syncs < b.journal.removedFrom }
+func (b *Broker) isRemoving() bool { return b.journal.syncs < b.journal.removedFrom }
 
 // afterRemovals answers a client that removes what is not there.
 func (ch *channel) afterRemovals(now int64, answer func() *amqp.Error) *amqp.Error {

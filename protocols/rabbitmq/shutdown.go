@@ -29,7 +29,7 @@ func (b *Broker) end(now int64) {
 // leaveLinks hangs up on the other nodes, in case the caller keeps a broker that has stopped.
 // Only then does its heir brief them, and do they propose again what was lost in the handover.
 func (b *Broker) leaveLinks(now int64) {
-	if b.hasGuests() {
+	if b.config.Guests {
 		for _, id := range sorted(b.links) {
 			b.links[id].left, b.wake = true, min(b.wake, now+1)
 		}
