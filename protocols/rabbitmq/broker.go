@@ -66,7 +66,7 @@ func New(now int64, config Config, disk Disk) (*Broker, error) {
 		logReader: amqp.Reader{MaxFrame: 1 << 40}, logRecords: amqp.Assembler{Other: records},
 		cluster: cluster{
 			self: config.Node, life: uint64(now), nodes: make([]peer, max(len(config.Nodes), 1)), links: map[Conn]*link{}, redialAt: machine.Never,
-			proposals: map[uint64]proposal{}, orders: map[uint64]*ordered{}, diskFirst: config.Guests,
+			proposals: map[uint64]proposal{}, orders: map[uint64]*ordered{}, diskFirst: config.Guests, safeHandover: config.Guests,
 		},
 	}
 	if config.Partitions != PauseMinority { // there it begins only with a majority, so the rest cannot be running

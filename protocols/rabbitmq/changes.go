@@ -96,7 +96,7 @@ func (m *queueMade) apply(b *Broker, now int64) {
 	q := v.queues[m.Queue]
 	isNew := q == nil
 	if isNew {
-		if old := b.queues[m.Number]; b.config.Guests && old != nil { // the senior node has never heard of it
+		if old := b.queues[m.Number]; b.safeHandover && old != nil { // the senior node has never heard of it
 			b.discard(now, old)
 		}
 		q = &queue{number: m.Number, vhost: v, name: m.Queue, durable: m.Durable, autoDelete: m.AutoDelete, exclusive: m.Exclusive,

@@ -47,6 +47,7 @@ type cluster struct {
 	aside        []*queue // see setAside
 	early        []early
 	diskFirst    bool           // see WaitForDisk
+	safeHandover bool           // see HandOverSafely
 	held         []confirmation // entries whose masters are to be told that they are here
 }
 
@@ -113,7 +114,7 @@ func (b *Broker) hello(l *link) *hello {
 		with = b.before
 	}
 	as := b.standing
-	if b.leaving && !(b.config.Guests && as == paused) {
+	if b.leaving && !(b.safeHandover && as == paused) {
 		as = stopped // nobody is to join it any more
 	}
 	l.with, l.clients = with, uint32(len(b.conns))
@@ -223,12 +224,12 @@ func (b *Broker) hasLeftOut(node int) bool {
 }
 
 // checkKnown begins anew if the senior node was lost before the next one had heard that this one had joined.
-// A node that shuts down ends then, and with Guests also if the senior one pauses.
+// A node that shuts down ends then, and with HandOverSafely also if the senior one pauses.
 func (b *Broker) checkKnown() {
 	says := &b.nodes[b.senior].says
 	if b.orphaned && standing(says.Standing) == running && int(says.Senior) == b.senior && !nodeSet(says.Running).has(b.self) {
 		b.restart()
-	} else if b.config.Guests && b.leaving && standing(says.Standing) == paused {
+	} else if b.safeHandover && b.leaving && standing(says.Standing) == paused {
 		b.end(b.now)
 	}
 }
@@ -432,7 +433,7 @@ func (b *Broker) takeOver(now int64) {
 	b.heirOf, b.orphaned = 0, false
 	b.heardByAll()
 	for _, number := range sorted(b.queues) { // while two nodes gave orders, a queue may have come behind its owner's leaving
-		if q := b.queues[number]; b.config.Guests && q != nil && q.exclusive && !b.present.has(q.owner.node) {
+		if q := b.queues[number]; b.safeHandover && q != nil && q.exclusive && !b.present.has(q.owner.node) {
 			(&queueGone{number}).apply(b, now)
 		}
 	}

@@ -58,9 +58,9 @@ type Config struct {
 	//   - A stream confirms nothing without a majority of its copies.
 	//   - A silent client is given up after three heartbeat intervals, not two.
 	//
-	// Besides, a node joins only when the senior node's disk knows of it, and a senior node
-	// that shuts down orders no change after it has handed over. Broker.WaitForDisk
+	// Besides, a node joins only when the senior node's disk knows of it. Broker.WaitForDisk
 	// turns on only the two waits for the disk and the rule for x-expires.
+	// Guests also turns on Broker.HandOverSafely.
 	Guests bool
 }
 

@@ -85,4 +85,7 @@
 // Declares and joins wait for a disk only with Config.Guests or Broker.WaitForDisk. Otherwise a new
 // queue may be gone after a crash of all nodes. And a node that crashes just after another has joined
 // it may begin alone, which undoes what the other has declared and confirmed since.
+//
+// Without Config.Guests or Broker.HandOverSafely, nodes that go within a round trip of one another
+// may lose confirmed messages, or never finish their shutdown.
 package rabbitmq

@@ -32,7 +32,7 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		b.admit(now, l, !b.waitsForDisk())
 	case *teaching:
 		b.obeyChanges(now, l, true)
-		if l.deposed = b.config.Guests && b.hasLeft(l.node); !b.isOutdated(l, m.Version) {
+		if l.deposed = b.safeHandover && b.hasLeft(l.node); !b.isOutdated(l, m.Version) {
 			b.learn(now, l, m)
 		}
 	case *taught:

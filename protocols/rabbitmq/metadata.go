@@ -187,7 +187,7 @@ func (b *Broker) make(now int64, c change, version uint64) {
 // order makes a change here, and has the others make it.
 func (b *Broker) order(now int64, from int, token uint64, c change) {
 	o := &ordered{from: from, token: token}
-	if _, isQueue := c.(*queueMade); b.handedOver && (isQueue || b.config.Guests) {
+	if _, isQueue := c.(*queueMade); b.handedOver && (isQueue || b.safeHandover) {
 		b.decline(from, token, c)
 		return
 	}
@@ -216,7 +216,7 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 	}
 	if isGone && gone.Orderly && int(gone.Node) == b.self {
 		b.heirOf = 0 // it takes nothing over any more: its briefing would depose its own heir
-		if b.config.Guests {
+		if b.safeHandover {
 			b.dismiss(now, b.present&^b.running) // afterwards it cannot
 		}
 	}
@@ -306,13 +306,13 @@ func (b *Broker) known(o *ordered) {
 	}
 }
 
-// obeyChanges makes the changes that a node has ordered. With Guests, an heir's that have overtaken
+// obeyChanges makes the changes that a node has ordered. With HandOverSafely, an heir's that have overtaken
 // earlier ones wait until it is the senior node here too, or sends a briefing.
 func (b *Broker) obeyChanges(now int64, l *link, anyway bool) {
 	for len(l.changes) > 0 {
 		m := l.changes[0]
 		isHeir := b.standing == running && b.senior != l.node && b.senior != b.self && b.running.has(l.node)
-		if b.config.Guests && isHeir && !anyway && m.Version > b.version+2 { // the handover itself may be missing: the heir repeats it
+		if b.safeHandover && isHeir && !anyway && m.Version > b.version+2 { // the handover itself may be missing: the heir repeats it
 			return
 		}
 		l.changes = l.changes[1:]
@@ -338,7 +338,7 @@ func (b *Broker) obeyChange(now int64, l *link, m *apply, c change) {
 		b.heardByAll()
 	case b.senior == b.self:
 		b.present |= only(l.node)
-		if b.order(now, b.self, 0, gone); b.config.Guests {
+		if b.order(now, b.self, 0, gone); b.safeHandover {
 			b.dismiss(now, b.present&^b.running)
 		}
 	default:

@@ -29,7 +29,7 @@ func (b *Broker) pause(now int64) {
 	b.stop(now, paused)
 	b.tell(Event{Kind: Paused, Node: b.self})
 	b.announce()
-	if b.config.Guests && b.leaving { // nobody may be left to agree
+	if b.safeHandover && b.leaving { // nobody may be left to agree
 		b.end(now)
 	}
 }

@@ -20,6 +20,11 @@ func (b *Broker) Shutdown(now int64) {
 	b.settle(now)
 }
 
+// HandOverSafely sets whether the node follows the rules for nodes that go at about the same time: it
+// orders no change after it has handed over, ends its shutdown if the cluster pauses, and hangs up on
+// the others when it has stopped. The default is Config.Guests. Call it right after New, alike at all nodes.
+func (b *Broker) HandOverSafely(safely bool) { b.safeHandover = safely }
+
 func (b *Broker) end(now int64) {
 	b.stop(now, stopped)
 	b.eachQuorum(func(m *quorum) { m.leave(now) })
@@ -29,7 +34,7 @@ func (b *Broker) end(now int64) {
 // leaveLinks hangs up on the other nodes, in case the caller keeps a broker that has stopped.
 // Only then does its heir brief them, and do they propose again what was lost in the handover.
 func (b *Broker) leaveLinks(now int64) {
-	if b.config.Guests {
+	if b.safeHandover {
 		for _, id := range sorted(b.links) {
 			b.links[id].left, b.wake = true, min(b.wake, now+1)
 		}

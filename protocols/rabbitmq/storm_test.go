@@ -14,7 +14,7 @@ import (
 var (
 	storms     = flag.Int("storms", 80, "how many seeds TestStorm plays")
 	stormNodes = flag.Int("nodes", 3, "how many nodes it has, 3 or more")
-	hasty      = flag.Bool("hasty", false, "declares and joins do not wait for the disk, as in older links")
+	hasty      = flag.Bool("hasty", false, "as in older links: no WaitForDisk, and HandOverSafely only with Guests")
 )
 
 // TestStorm: nodes with any settings crash, stop and lose one another, while clients
@@ -111,6 +111,7 @@ func beginStorm(t testing.TB, draw func(int) int) *storm {
 		Policy: Policy{Mirrors: []int{-1, -1, 1, 0}[draw(4)], MinMasters: draw(2) == 0, SyncAutomatically: draw(2) == 0, PromoteOnlySynced: draw(2) == 0}}
 	s.w = newWorld(t, config, *stormNodes)
 	s.w.waitForDisks(!*hasty)
+	s.w.handOverSafely(!*hasty || config.Guests)
 	s.w.draw, s.w.watch = draw, s.watch
 	for _, pair := range [][2]int{{0, 1}, {0, 2}, {1, 2}} {
 		s.w.further[pair] = int64(draw(3)) * delayMicros

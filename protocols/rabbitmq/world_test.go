@@ -22,6 +22,7 @@ type world struct {
 	further map[[2]int]int64 // what two nodes, the lower one first, add to that
 	watch   func(node int, e Event)
 	waits   *bool // for WaitForDisk; nil: it is not called
+	safely  bool  // HandOverSafely is turned on
 }
 
 type node struct {
@@ -53,6 +54,14 @@ func (w *world) waitForDisks(waits bool) {
 	}
 }
 
+// handOverSafely holds for all nodes, in their later lives too.
+func (w *world) handOverSafely(safely bool) {
+	w.safely = safely
+	for _, n := range w.nodes {
+		n.broker.HandOverSafely(safely)
+	}
+}
+
 func newWorld(t testing.TB, config Config, n int) *world {
 	w := &world{t: t, config: config, delay: delayMicros, cuts: map[[2]int]bool{}, further: map[[2]int]int64{}, draw: func(int) int { return 0 }}
 	for i := range n {
@@ -75,6 +84,9 @@ func (w *world) start(i int) {
 	b, err := New(w.agenda.Now, c, &n.disk)
 	if err != nil {
 		w.t.Fatal(err)
+	}
+	if w.safely { // otherwise the default holds
+		b.HandOverSafely(true)
 	}
 	if w.waits != nil {
 		b.WaitForDisk(*w.waits)

@@ -23,9 +23,9 @@ func ofClients(a lab.Action) bool {
 	return !strings.Contains(a.Do, "broker") && (strings.Contains(a.Do, "producer") || strings.Contains(a.Do, "consumer"))
 }
 
-// wasRun is lab.IsRun for the links from before DiskFirstParam.
+// wasRun is lab.IsRun for the links to queue/rabbitmq-mirrors from before DiskFirstParam.
 func wasRun(v lab.Values, script []lab.Action, settings []lab.Setting, actions []lab.Action) bool {
-	return lab.IsRun(v, script, append(slices.Clip(settings), AnswerFirst), actions)
+	return lab.IsRun(v, script, append(slices.Clip(settings), AnswerFirst, oldHandover), actions)
 }
 
 // troublesBrokers says whether brokers may leave or come back otherwise than in three presets, whose runs were right.
@@ -109,7 +109,7 @@ func missesChanges(v lab.Values, script []lab.Action) bool {
 func missesMaster(v lab.Values, script []lab.Action) bool {
 	mirrored := v.Choice("queue") == "mirrored" || lab.Mentions("ha-mode")(v, script)
 	oneCrash := slices.Equal(orOwn(script), masterCrashes) && !mayNeverBegin(v, script)
-	return mirrored && !oneCrash && missesChanges(v, script) && !lab.IsRun(v, script, twoHalves, splits)
+	return mirrored && !oneCrash && missesChanges(v, script) && !lab.IsRun(v, script, append(slices.Clip(twoHalves), oldHandover), splits)
 }
 
 // compactsLog says whether a quorum queue may make a snapshot, which it does from 4,096 entries on.

@@ -70,7 +70,8 @@ var Exchanges = lab.Lab{
 		// A consumer subscribed again before the broker had answered, and lost its connection or had two queues.
 		{Version: 7, Touches: losesQueue},
 		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
-			isPreset := wasRun(v, script, lab.Settings("work", "1.5s"), restarts) || wasRun(v, script, lab.Settings("work", "1.5s", "persistent", "false"), restarts)
+			isPreset := lab.IsRun(v, script, lab.Settings("work", "1.5s", "diskfirst", "false"), restarts) ||
+				lab.IsRun(v, script, lab.Settings("work", "1.5s", "diskfirst", "false", "persistent", "false"), restarts)
 			return !isPreset && ReturnsAtWork(v.Time("work"), v, script)
 		}},
 		// A producer missed a confirm beside a message whose key was too long.

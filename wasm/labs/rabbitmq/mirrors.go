@@ -13,7 +13,8 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 26, SameSince: 4, Older: []lab.OldDefault{neverRecovered, {Version: 23, Setting: AnswerFirst}},
+	ID: "queue/rabbitmq-mirrors", Version: 27, SameSince: 4,
+	Older: []lab.OldDefault{neverRecovered, {Version: 23, Setting: AnswerFirst}, {Version: 26, Setting: oldHandover}},
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
 		// An imported queue that asked for its client's node was put where the fewest were.
@@ -172,7 +173,7 @@ var Mirrors = lab.Lab{
 		consumersParam(), messagesParam(16), everyParam(200 * sim.Millisecond), messages.WorkParam(400 * sim.Millisecond), prefetchParam(1),
 		lab.SpanParam("from", 4500*sim.Millisecond, 600*sim.Second, lab.Text{En: "Consumers come after", Zh: "消费者多久后到来"},
 			lab.Text{En: "How long messages gather before anybody works on them.", Zh: "先攒多久的消息，消费者才开始处理。"}),
-		confirmsParam(), persistentParam(), heartbeatParam(), recoveryParam(), messages.SizeParam(), DiskFirstParam(),
+		confirmsParam(), persistentParam(), heartbeatParam(), recoveryParam(), messages.SizeParam(), DiskFirstParam(), handoverParam(),
 	}, lab.LinkParams(20*sim.Millisecond, 0, 0)...),
 	Moments: mirrorMoments,
 	Presets: []lab.Preset{
@@ -202,6 +203,7 @@ var Mirrors = lab.Lab{
 	Build: func(v lab.Values, seed uint64) (*lab.World, error) {
 		p := planOf(v)
 		p.brokers, p.insists, p.from = v.Int("brokers"), true, v.Time("from")
+		p.safeHandover = v.Bool("handover")
 		arguments := amqp.Table(nil)
 		c := &p.cluster
 		switch v.Choice("queue") {

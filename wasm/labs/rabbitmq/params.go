@@ -77,3 +77,13 @@ func DiskFirstParam() lab.Param {
 
 // AnswerFirst is what the labs did before they had DiskFirstParam.
 var AnswerFirst = lab.Setting{Name: "diskfirst", Value: "false"}
+
+// handoverParam is there for older links, whose brokers handed over otherwise.
+func handoverParam() lab.Param {
+	return lab.BoolParam("handover", true, lab.Text{En: "Safe handover", Zh: "安全交接"},
+		lab.Text{En: "Whether a broker that shuts down leaves all further decisions to the others. Off, as in older links: if several go at once, confirmed messages can be lost, or one never stops.",
+			Zh: "有序关机的代理是否把之后的决定都交给其他代理。关闭时（旧链接就是这样），几个代理同时退出可能丢掉已确认的消息，或有代理一直停不下来。"})
+}
+
+// oldHandover is what queue/rabbitmq-mirrors did before it had handoverParam.
+var oldHandover = lab.Setting{Name: "handover", Value: "false"}

@@ -34,6 +34,7 @@ func (s *server) Start(h *sim.Host) {
 		return
 	}
 	b.WaitForDisk(s.w.plan.diskFirst || s.w.outside)
+	b.HandOverSafely(s.w.plan.safeHandover || s.w.outside)
 	s.broker = b
 	accept := func(h *sim.Host, from *sim.Stream) rabbitmq.Conn {
 		if from.LocalPort() == nodePort {

@@ -28,6 +28,7 @@ type plan struct {
 	noAck, confirms               bool
 	recovers                      bool // clients connect again to a broker that no longer answered
 	diskFirst                     bool // brokers wait for their disks at declares and joins
+	safeHandover                  bool // see rabbitmq.Broker.HandOverSafely
 	mandatory, persistent         bool
 	insists                       bool     // producers publish again what was refused
 	bad                           int      // every nth message cannot be worked on; 0: none
