@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -18,6 +19,20 @@ func TestConfirmedMessagesOutlastBrokersThatGoTogether(t *testing.T) {
 		playTo(p, sim.Forever)
 		if got := p.Checks()[0].Detail.En; !strings.HasPrefix(got, c.want) {
 			t.Errorf("%q: %s, expected %s", c.setting, got, c.want)
+		}
+	}
+}
+
+// From 3 s to 3.3 s the node has no broker to take the order.
+func TestABrokerIsShutDownAsItBeginsAnew(t *testing.T) {
+	const script = "2s send broker/0 stop; 3s send broker/0 start; 3100ms send broker/0 stop"
+	for more, wantsStart := range map[string]bool{"": false, "; 3200ms send broker/0 start": true, "; 4s send broker/0 start": true} {
+		p := opened(t, &Mirrors, "", script+more)
+		past := recalled(p, 5*sim.Second)
+		stopped := past.Last(nil, lab.During(3100*sim.Millisecond, p.Now(), lab.Noted(sim.Nobody, noteStopped))) != nil
+		started := past.Last(nil, lab.During(3100*sim.Millisecond, p.Now(), lab.Noted(sim.Nobody, noteStarts))) != nil
+		if !stopped || started != wantsStart {
+			t.Errorf("%q: stopped: %v, started again: %v", more, stopped, started)
 		}
 	}
 }

@@ -45,6 +45,9 @@ func (s *server) Start(h *sim.Host) {
 	s.Process = driver.Process[rabbitmq.Conn]{Machine: b, Settle: s.settle, Accept: accept, Window: b.Window, MarksOf: marksOf}
 	h.Listen(amqpPort)
 	h.Listen(nodePort)
+	if s.stops { // it was told so while it began anew
+		b.Shutdown(int64(h.Now()))
+	}
 	s.settle(h)
 }
 
@@ -157,14 +160,17 @@ func (*server) Accepts(args []string) error {
 }
 
 func (s *server) Order(h *sim.Host, args []string) {
-	if s.broker == nil {
+	canWait := s.w.plan.safeHandover && (args[0] == orderStop || args[0] == orderStart) // for the next broker
+	if s.broker == nil && !canWait {
 		return
 	}
 	switch args[0] {
 	case orderStop:
 		s.stops, s.starts = true, false
 		h.Note(noteStops, 0)
-		s.broker.Shutdown(int64(h.Now()))
+		if s.broker != nil {
+			s.broker.Shutdown(int64(h.Now()))
+		}
 	case orderStart:
 		if s.starts = s.stops; s.ended {
 			s.startAgain(h)
