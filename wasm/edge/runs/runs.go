@@ -48,12 +48,7 @@ func play(w http.ResponseWriter, r *http.Request, limits headless.Limits) {
 	if !ok {
 		return
 	}
-	// URL.Query would drop what it cannot read, such as an until behind the "&amp;" of an address copied from HTML.
-	query, err := url.ParseQuery(strings.NewReplacer("&amp;", "&", ";", "&").Replace(r.URL.RawQuery))
-	if err != nil {
-		handler.Refuse(w, http.StatusBadRequest, "the query cannot be read: %v; expected one such as seeds=1..50&until=2.5s", err)
-		return
-	}
+	query := readQuery(r.URL, link, limits)
 	for name := range query {
 		if name != "seeds" && name != "until" {
 			handler.Refuse(w, http.StatusBadRequest, "there is no parameter %q, expected seeds=1..50 or until=2.5s; those of the lab stand in the link", name)
@@ -74,6 +69,30 @@ func play(w http.ResponseWriter, r *http.Request, limits headless.Limits) {
 	w.Header().Set("Cache-Control", "no-store")
 	// The request is also cancelled when a client closes its side and reads on, as netcat does.
 	runs.Write(context.WithoutCancel(r.Context()), prompt{w, http.NewResponseController(w)}) // an error is the reader's, who has gone
+}
+
+// readQuery reads a request's query. URL.Query drops the parts with a semicolon or a bare %, such as one behind
+// the "&amp;" of an address copied from HTML. Of those, readQuery keeps what was meant to change the runs.
+func readQuery(address *url.URL, link string, limits headless.Limits) url.Values {
+	query, joint := address.Query(), "?"
+	if strings.Contains(link, "?") {
+		joint = "&"
+	}
+	for part := range strings.FieldsFuncSeq(address.RawQuery, func(c rune) bool { return c == '&' || c == ';' }) {
+		name, value, _ := strings.Cut(part, "=")
+		if plain, err := url.QueryUnescape(value); err == nil {
+			value = plain
+		}
+		if name == "seeds" || name == "until" {
+			query.Add(name, value)
+		} else if value != "" && !strings.Contains(link, part) {
+			if _, err := headless.ReadRuns(link+joint+part, "", "", limits); err == nil {
+				query.Add(name, value) // it belongs in the link
+				break
+			}
+		}
+	}
+	return query
 }
 
 // prompt sends each line as soon as it is there.

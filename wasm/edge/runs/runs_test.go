@@ -144,7 +144,11 @@ func TestNoPartOfAQueryIsDropped(t *testing.T) {
 		return w.Body.String()
 	}
 	right := ask("seeds=1..2&until=1ms")
-	for query, want := range map[string]string{"seeds=1..2&amp;until=1ms": right, "seeds=1..2;until=1ms;": right, "until=1ms%": "the query cannot be read"} {
+	for query, want := range map[string]string{
+		"seeds=1..2&amp;until=1ms": right, "seeds=1..2;until=1ms;": right,
+		"seeds=1..2&until=1ms&note=50%": right, "seeds=1..2&until=1ms&note=a;b": right, "until=2ms;&seeds=1..2&until=1ms": right,
+		"until=1ms%": "1ms%", "loss=3%": "stand in the link",
+	} {
 		if got := ask(query); !strings.Contains(got, want) {
 			t.Errorf("%s: %s, expected %s", query, got, want)
 		}
