@@ -5,13 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"os/signal"
 	"regexp"
 	"runtime"
 	"slices"
 	"strconv"
-	"syscall"
 	"time"
 
 	"grapevine/wasm/engine/cmdline"
@@ -112,8 +109,9 @@ func judge(args []string, out io.Writer, problems *shared) (status int, err erro
 		}
 		return passed, nil
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := untilStopped()
 	defer stop()
+	problems.unread = stop
 	for first := request.Run.Seed; ; request.Run.Seed++ {
 		r, err := open(&request, availability, program, problems)
 		if err != nil {

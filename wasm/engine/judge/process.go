@@ -2,6 +2,7 @@ package judge
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -9,6 +10,7 @@ import (
 	"path/filepath"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"grapevine/wasm/labs/own"
@@ -185,12 +187,17 @@ func (l *lines) end() {
 
 // shared is a writer for several at a time.
 type shared struct {
-	mu sync.Mutex
-	to io.Writer
+	mu     sync.Mutex
+	to     io.Writer
+	unread func() // called when the reader has gone, as head does; may be nil
 }
 
 func (s *shared) Write(b []byte) (int, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.to.Write(b)
+	n, err := s.to.Write(b)
+	if errors.Is(err, syscall.EPIPE) && s.unread != nil {
+		s.unread()
+	}
+	return n, err
 }

@@ -3,9 +3,17 @@
 package judge
 
 import (
+	"context"
 	"os"
 	"os/exec"
+	"os/signal"
+	"syscall"
 )
+
+// untilStopped is a context that Ctrl-C ends.
+func untilStopped() (context.Context, func()) {
+	return signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+}
 
 // apart does nothing: there are no groups of processes here.
 func apart(*exec.Cmd) {}
