@@ -10,7 +10,7 @@
 // more: two read what it writes, one writes what it reads. What a program writes enters the
 // network at once, and travels there with the lab's delays, losses and cuts.
 //
-// The clock waits until all programs have answered init, and clients wait while one starts
+// The clock waits until all programs have answered init, and clients and script wait while one starts
 // anew: nobody is to blame for a slow interpreter. Where the machine itself has stood
 // still, the network's clock has, too.
 //

@@ -402,23 +402,60 @@ func TestWarnOfLoad(t *testing.T) {
 	}
 }
 
-// Clients wait while a program starts anew, and the script does not.
-func TestFaultDuringARestart(t *testing.T) {
-	t.Parallel()
+// restarted plays echo with a program that is restarted at 1 ms, and then these actions.
+func restarted(t *testing.T, how, actions string, patience time.Duration) (r *run, problems string, err error) {
+	t.Helper()
 	var request cmdline.Request
-	if err := request.Parse([]string{"own/echo", "-script", "0s crash n/0; 1ms crash n/0; 1ms restart n/0; 1ms pause n/0"}); err != nil {
+	if err := request.Parse([]string{"own/echo", "ops=1", "-script", "0s crash n/0; 1ms crash n/0; 1ms restart n/0; " + actions}); err != nil {
 		t.Fatal(err)
 	}
-	var problems bytes.Buffer
-	r, err := open(&request, nil, []string{os.Args[0], "node", "mute"}, &shared{to: &problems})
+	var said bytes.Buffer
+	if r, err = open(&request, nil, []string{os.Args[0], "node", how}, &shared{to: &said}); err != nil {
+		t.Fatal(err)
+	}
+	r.patience = patience
+	err = r.play(t.Context())
+	return r, said.String(), err
+}
+
+// Clients wait while a program starts anew. A fault within that time would meet no request.
+func TestScriptWaitsForARestart(t *testing.T) {
+	t.Parallel()
+	r, problems, err := restarted(t, "right", "1ms pause n/0; 11ms resume n/0", patience)
+	script := r.lab.World.Net.Script()
+	if err != nil || len(script) != 5 || script[2].At != sim.Millisecond || strings.Contains(problems, "clients still wait") {
+		t.Fatalf("%v, expected all actions and no warning:\n%s", err, problems)
+	}
+	if from, until := script[3].At, script[4].At; from <= sim.Millisecond || until-from < 10*sim.Millisecond-1 {
+		t.Errorf("the pause is from %v until %v, expected 10 ms after the start", from, until)
+	}
+}
+
+// A program may need what the script has yet to do before it can answer init.
+func TestScriptDoesNotWaitForEver(t *testing.T) {
+	t.Parallel()
+	_, problems, err := restarted(t, "mute", "2ms pause n/0; 99s resume n/0", 300*time.Millisecond)
+	if err == nil || !strings.Contains(err.Error(), "the script has paused it") || strings.Count(problems, "clients still wait for n0") != 1 {
+		t.Errorf("%v, expected the script to be blamed, and one warning:\n%s", err, problems)
+	}
+}
+
+// Clients do not wait for a program that is paused for good while it starts.
+func TestLastingPauseDuringARestart(t *testing.T) {
+	t.Parallel()
+	var request cmdline.Request
+	if err := request.Parse([]string{"own/echo", "ops=1", "nodes=2", "-script", "0s crash n/1; 1ms restart n/1; 2ms pause n/1"}); err != nil {
+		t.Fatal(err)
+	}
+	r, err := open(&request, nil, []string{os.Args[0], "node", "right"}, io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.patience = 50 * time.Millisecond
-	if err := r.play(t.Context()); err == nil || !strings.Contains(err.Error(), "the script has paused it") {
-		t.Errorf("%v, expected the script to be blamed", err)
+	for r.lab.Advance(0, stepsAtOnce); r.outside.Starting() >= 0; {
+		r.take(<-r.heard)
 	}
-	if strings.Count(problems.String(), "clients still wait for n0") != 1 {
-		t.Errorf("expected one warning:\n%s", &problems)
+	r.program[2], r.patience = "mute", 300*time.Millisecond // n0 has begun; n1 never will
+	if err := r.play(t.Context()); err != nil {
+		t.Errorf("expected a verdict: %v", err)
 	}
 }

@@ -36,8 +36,11 @@ type run struct {
 	heard    chan said
 	lived    time.Duration // also while programs start, when the network's clock stands still
 	acted    int           // how many of the script's actions have happened
+	held     []sim.Action  // the rest of them, while they wait for a program to start
+	heldAt   sim.Time      // since then
 	problem  error         // why the program could not be run
 	broken   bool          // a program did what none may
+	hasty    bool          // the script has gone on while a program started
 	warned   bool          // of a request without an answer
 }
 
@@ -48,8 +51,10 @@ func newRun(program []string, errs io.Writer) *run {
 // play plays to the end. The error says why there can be no verdict.
 func (r *run) play(ctx context.Context) error {
 	defer r.end()
-	var passed, waited time.Duration
-	begun := false // all programs are there: from then on the network's clock goes, and so do the script's times
+	defer r.releaseScript() // the report lists what was left undone
+	var passed time.Duration
+	var waited, held time.Duration // for programs to start; the part of it in which the script waited too
+	begun := false                 // all programs are there: from then on the network's clock goes, and so do the script's times
 	for last := time.Now(); ; {
 		now := time.Now()
 		step := min(now.Sub(last), longestStep)
@@ -59,12 +64,14 @@ func (r *run) play(ctx context.Context) error {
 			passed += step
 		}
 		if late := r.outside.Starting(); late < 0 {
-			waited = 0
+			waited, held = 0, 0
 		} else if !begun && r.lab.World.Net.Paused(r.outside.Node(late)) {
 			return fmt.Errorf("the script pauses %s before it can answer init, and the clock waits for that: pause it at 1ms or later", r.outside.Name(late))
+		} else if r.staysPaused(late) {
+			r.outside.GiveUp(late)
 		} else if waited += step; waited >= reminder && waited-step < reminder {
 			fmt.Fprintf(r.errs, "judge: waiting for %s to answer %s\n", r.outside.Name(late), r.outside.Greeting(late))
-		} else if waited > r.patience*time.Duration(r.slow) {
+		} else if waited-held > r.patience*time.Duration(r.slow) {
 			greeting, hint := r.outside.Greeting(late), "does the program end each line, and flush its standard output?"
 			if r.lab.World.Net.Paused(r.outside.Node(late)) {
 				hint = "the script has paused it while it started; pause it later"
@@ -73,8 +80,15 @@ func (r *run) play(ctx context.Context) error {
 			}
 			return fmt.Errorf("%s did not answer %[2]s with %[2]s_ok: %s", r.outside.Name(late), greeting, hint)
 		}
+		// Not for all the patience: the program may need what the script has yet to heal.
+		if len(r.held) > 0 && r.outside.Idle() && held < r.patience*time.Duration(r.slow)/2 {
+			held += step
+		} else {
+			r.warnOfHaste()
+			r.releaseScript()
+		}
 		until := sim.Time(passed/time.Microsecond) / sim.Time(r.slow)
-		halt := r.lab.Advance(until, stepsAtOnce)
+		halt := r.advance(until)
 		begun = begun || r.outside.Starting() < 0
 		r.follow()
 		r.warnOfSilence()
@@ -102,15 +116,10 @@ func (r *run) play(ctx context.Context) error {
 // and tells of it.
 func (r *run) follow() {
 	net := r.lab.World.Net
-	afterStart := false // the last action follows the one that started a program
 	for script := net.Script(); r.acted < len(script) && script[r.acted].At <= net.Now(); r.acted++ {
 		if text := script[r.acted].Text; !strings.HasPrefix(text, "send ") { // code from the page
 			fmt.Fprintf(r.errs, "judge: at %v the script does \"%s\"\n", script[r.acted].At, text)
-			afterStart = script[r.acted].At > 0 && !strings.HasPrefix(text, "restart ")
 		}
-	}
-	if late := r.outside.Starting(); late >= 0 && afterStart {
-		fmt.Fprintf(r.errs, "judge: clients still wait for %s to start, so a fault may pass without a request; leave more time after a restart\n", r.outside.Name(late))
 	}
 	for _, p := range r.nodes {
 		if paused := net.Paused(r.outside.Node(p.node)); paused != p.paused {

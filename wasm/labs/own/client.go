@@ -88,7 +88,7 @@ func (r *clients) Wake(ctx *sim.Ctx, t sim.Timer) {
 	case t >= timerProbe:
 		r.w.sendProbes(ctx, t)
 	case t <= timerLast && r.w.starting() >= 0:
-		ctx.After(starts, t)
+		ctx.After(min(starts, r.w.plan.every), t)
 	case t == timerAsk:
 		if len(r.w.ops) < r.w.plan.ops {
 			if c.now != nil && r.w.waitsInVain(c.now) {

@@ -188,6 +188,33 @@ func (o *Outside) Name(node int) string { return o.w.idOf(o.w.nodeID(node)) }
 // Starting is a node whose program has not begun to serve clients; -1: there is none.
 func (o *Outside) Starting() int { return o.w.starting() }
 
+// GiveUp has clients wait no longer for a node's program to start.
+func (o *Outside) GiveUp(node int) { o.w.waits[node] = 0 }
+
+// Asking reports whether clients have requests left to send, beside those at the end.
+func (o *Outside) Asking() bool { return len(o.w.ops) < o.w.plan.ops }
+
+// Idle reports whether clients wait for a program that is starting, and for nothing else that
+// the script could bring. A request that a fault holds up would time out if the fault lasted longer.
+func (o *Outside) Idle() bool {
+	w, now := o.w, o.w.net.Now()
+	if late := w.starting(); late < 0 || w.net.Paused(w.nodeID(late)) {
+		return false
+	}
+	heldUp := slices.ContainsFunc(w.clients.each, func(c client) bool {
+		if c.now == nil || now-c.now.began < promptAnswer {
+			return false
+		}
+		open := *c.now
+		open.ended = now
+		return !w.excused(&open) && !w.mayWait(&open)
+	})
+	return !heldUp || !w.hinderedSince(now)
+}
+
+// promptAnswer is how long a request may be open before it counts as held up.
+const promptAnswer = 250 * sim.Millisecond
+
 // Greeting is what a node's program has to answer before: "init" or "topology"; "": nothing.
 func (o *Outside) Greeting(node int) string { return o.w.waits[node].String() }
 
