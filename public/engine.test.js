@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { catalogue, compiled } from "./engine.js";
+import { catalogue, compiled, startEngine } from "./engine.js";
 
 const emptyProgram = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
 const turn = () => new Promise((resolve) => setImmediate(resolve));
@@ -71,4 +71,32 @@ test("a login page is no catalogue, and a catalogue with a page's type is one", 
     globalThis.fetch = async () => new Response(body, { headers: { "content-type": "text/html" } });
     assert.equal(await catalogue().then(({ length }) => length, ({ what }) => what), wanted);
   }
+});
+
+test("a worker whose scripts stall is ended; their time begins after the program", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  let ended = false;
+  Object.assign(globalThis, {
+    location: { protocol: "https:" },
+    document: { createElement: () => ({ getContext: () => ({}) }) },
+    Worker: class {
+      terminate = () => (ended = true);
+    },
+  });
+  const { line, result } = await download("without-worker");
+  const started = startEngine({ program: "without-worker", onprogress() {}, onframe() {}, onfail() {} }).catch((error) => error.what);
+  for (const byte of emptyProgram) {
+    t.mock.timers.tick(60_000);
+    await line.write(Uint8Array.of(byte));
+    await turn();
+  }
+  await line.close();
+  await result;
+  await turn();
+  for (const wanted of [false, true]) {
+    t.mock.timers.tick(60_000);
+    await turn();
+    assert.equal(ended, wanted);
+  }
+  assert.equal(await started, "fetch");
 });
