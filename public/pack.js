@@ -62,8 +62,7 @@ async function get(address) {
   const isPage = address.endsWith(".html"); // by its type it would be taken for a login page
   const bytes = new Uint8Array(await watched(isPage ? new Response(response.body) : response).arrayBuffer());
   // A login page may come in its place, or a page of a newer version, which names other files.
-  const fits = isPage ? textOf(bytes).includes(folder) : !/^\s*</.test(textOf(bytes.subarray(0, 1000)));
-  if (!fits) throw new Error(`another page has come for ${address}`);
+  if (isPage && !textOf(bytes).includes(folder)) throw new Error(`another page has come for ${address}`);
   return bytes;
 }
 

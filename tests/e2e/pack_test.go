@@ -68,18 +68,22 @@ func TestPackedHere(t *testing.T) {
 func TestNoOtherPageIsPacked(t *testing.T) {
 	t.Parallel()
 	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#gossip/rumor", browser.View{Before: caught + `; globalThis.get = fetch`})
-	tab.Expect("another page")
+	tab.Expect("page has come")
 	opened(tab, "gossip/rumor")
 	tab.Click("#tab-share")
 	tab.Wait(`document.querySelector("#share-marks ~ button ~ button")`)
 	for _, name := range []string{"index.html", ".md"} {
-		browser.Eval[any](tab, `void (fetch = async (url) => String(url).endsWith("`+name+`") ? new Response('<html data-files="v-0123456789ab/">') : get(url))`)
+		browser.Eval[any](tab, `void (fetch = async (url) => String(url).endsWith("`+name+`") ? new Response('<html data-files="v-0123456789ab/">', {headers: {"content-type": "text/html"}}) : get(url))`)
 		tab.Click("#share-marks ~ button ~ button")
 		tab.Wait(`globalThis.saved || document.getElementById("panel").textContent.includes("could not be fetched")`)
 		if browser.Eval[bool](tab, `!!globalThis.saved`) {
 			t.Fatalf("a package is saved with another page for %s", name)
 		}
 	}
+	// A lesson is no page, whatever it begins with.
+	browser.Eval[any](tab, `void (fetch = async (url) => String(url).endsWith(".md") ? new Response("<!-- CC BY --><a></a>") : get(url))`)
+	tab.Click("#share-marks ~ button ~ button")
+	tab.Wait(`!!globalThis.saved`)
 }
 
 // TestTableIsSaved: a file that the engine makes comes among the downloads.
