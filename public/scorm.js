@@ -12,12 +12,19 @@ const redirect = 0; // a browser withholds its status
 /** What comes where the server is out of reach, or has logged the learner out. */
 const badSigns = [noReply, redirect, 401, 403, 502, 503, 504];
 
-/** The status with which the server of this page answers just now. */
-async function askServer() {
+/** @param {string} file "" for this page */
+function headOf(file) {
   // At the page's own address, a request that hangs would hold up the next visit.
   // Without keepalive, to leave the page would look like a failure.
-  const response = await fetch(`?probe=${Date.now()}`, { method: "HEAD", cache: "no-store", redirect: "manual", keepalive: true }).catch(() => null);
-  return response?.status ?? noReply;
+  return fetch(`${file}?probe=${Date.now()}`, { method: "HEAD", cache: "no-store", redirect: "manual", keepalive: true }).catch(() => null);
+}
+
+/** The status with which the server of this page answers just now. */
+async function askServer() {
+  const [page, script] = await Promise.all([headOf(""), headOf(`${globalThis.document?.documentElement.dataset?.files ?? ""}launch.js`)]);
+  // Some servers send their login page without a redirect. That shows only where no page was asked for.
+  if (page?.ok && script?.ok && script.headers.get("content-type")?.includes("html")) return redirect;
+  return page?.status ?? noReply;
 }
 
 /**

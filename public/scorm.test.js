@@ -126,8 +126,10 @@ async function visitAt(server, graded = true) {
 /** The answers with which the next visit begins. */
 const kept = async () => (await visitAt(never)).attempt.standing.answers;
 
-/** No reply, a gateway's, a redirect to the login, and two refusals. */
-const failures = [() => Promise.reject(new TypeError("no route")), ...[502, 0, 401, 403].map((status) => async () => ({ status }))];
+const loginPage = async () => new Response(null, { headers: { "content-type": "text/html" } });
+
+/** No reply, a login page, a gateway's, a redirect to the login, and two refusals. */
+const failures = [() => Promise.reject(new TypeError("no route")), loginPage, ...[502, 0, 401, 403].map((status) => async () => ({ status }))];
 
 test("answers are kept while the platform's server cannot be reached, or has logged the learner out", async () => {
   for (const failure of failures) {
