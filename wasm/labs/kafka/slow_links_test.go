@@ -145,30 +145,27 @@ func TestTooFarToConnect(t *testing.T) {
 	}
 }
 
-// A backlog that was always read in time keeps its released run.
-func TestRightBacklogKeepsItsDigest(t *testing.T) {
-	p, _, err := lab.Open(lab.Run{Lab: &PTP, Seed: 1, Once: true, Scripted: true,
-		Settings: lab.Settings("size", "100000", "records", "10", "every", "10ms", "partitions", "1", "delay", "500ms", "work", "0s")})
-	if err != nil {
-		t.Fatal(err)
-	}
-	p.Advance(sim.Forever, 1<<20)
-	if got, released := p.World.Net.Journal.Digest(), "2e5d7159c3d4eaa3"; got != released {
-		t.Errorf("the digest is %s, expected %s", got, released)
-	}
-}
-
-// A Fetch that a fault holds up times out, as in the released run.
-func TestSlowedBacklogKeepsItsDigest(t *testing.T) {
-	p, _, err := lab.Open(lab.Run{Lab: &PTP, Seed: 1, Once: true, Scripted: true,
-		Script:   []lab.Action{{At: 10 * sim.Second, Do: "slow broker/0 700ms"}, {At: 18 * sim.Second, Do: "heal broker/0"}},
-		Settings: lab.Settings("size", "5000", "records", "40", "every", "0s", "delay", "250ms", "work", "0s")})
-	if err != nil {
-		t.Fatal(err)
-	}
-	p.Advance(sim.Forever, 1<<20)
-	if got, released := p.World.Net.Journal.Digest(), "d84566f127066615"; got != released {
-		t.Errorf("the digest is %s, expected %s", got, released)
+// Backlogs whose released runs were right keep them.
+func TestBacklogKeepsItsDigest(t *testing.T) {
+	for _, c := range []struct {
+		name, released string
+		settings       []lab.Setting
+		script         []lab.Action
+	}{
+		{"always read in time", "2e5d7159c3d4eaa3",
+			lab.Settings("size", "100000", "records", "10", "every", "10ms", "partitions", "1", "delay", "500ms", "work", "0s"), nil},
+		{"a fault times a Fetch out", "d84566f127066615",
+			lab.Settings("size", "5000", "records", "40", "every", "0s", "delay", "250ms", "work", "0s"),
+			[]lab.Action{{At: 10 * sim.Second, Do: "slow broker/0 700ms"}, {At: 18 * sim.Second, Do: "heal broker/0"}}},
+	} {
+		p, _, err := lab.Open(lab.Run{Lab: &PTP, Seed: 1, Once: true, Scripted: true, Settings: c.settings, Script: c.script})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		if got := p.World.Net.Journal.Digest(); got != c.released {
+			t.Errorf("%s: the digest is %s, expected %s", c.name, got, c.released)
+		}
 	}
 }
 
