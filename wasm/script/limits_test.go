@@ -140,11 +140,33 @@ func TestDisabledJump(t *testing.T) {
 
 // One large index makes a list of billions of holes. Writing them out would fill the memory.
 func TestHugeListIsNotWritten(t *testing.T) {
-	for _, sends := range []string{`send("n0", { seen })`, `rpc("n0", { seen })`, `return { seen }`} {
+	for _, sends := range []string{
+		`send("n0", { seen })`, `rpc("n0", { seen })`, `return { seen }`,
+		`return { é: seen }`, `send("n0", new (class { a = seen })())`, `return { a: { toJSON: () => seen } }`,
+		`let a = seen; for (let i = 0; i < 30; i++) a = [a]; return { a }`,
+	} {
 		n, h := begin(t, `const seen = [{ toJSON: () => log("written") }]; seen[6e6] = true; on("x", () => { `+sends+` })`)
 		n.Receive("c1", []byte(`{"type":"x","msg_id":7}`))
 		if got := strings.Join(h.said, "|"); strings.Contains(got, "written") || strings.Contains(got, "seen") || !strings.Contains(got, ErrTooMuch.Text) {
 			t.Errorf("%s: %.300s; expected it to be stopped before it writes", sends, got)
+		}
+	}
+}
+
+// A value that holds the same part many times, or is very deep, is cheap to make and slow to write.
+func TestWritingEndsAtTheLimit(t *testing.T) {
+	for _, value := range []string{
+		`Array(100).fill(Array(100))`, `Array(100).fill("x".repeat(200))`, `Array(100).fill({ ["x".repeat(200)]: 1 })`,
+		`[...Array(13)].reduce((a) => [a, a], 1)`, `[...Array(13)].reduce((a) => ({ a, b: a }), 1)`,
+		`[...Array(900)].reduce((a) => [a], 1)`,
+	} {
+		for _, name := range []string{"e", "é"} {
+			n, h := begin(t, `const v = `+value+`; on("x", () => ({ `+name+`: v, last: [{ toJSON: () => log("written") }] }))`)
+			n.realm.maxWork = 10_000 * spelling.letter
+			n.Receive("c1", []byte(`{"type":"x","msg_id":7}`))
+			if got := strings.Join(h.said, "|"); strings.Contains(got, "written") || strings.Contains(got, "in_reply_to") || !strings.Contains(got, ErrTooMuch.Text) {
+				t.Errorf("%s: %s: %.300s; expected it to be stopped midway", name, value, got)
+			}
 		}
 	}
 }

@@ -75,23 +75,81 @@ func (r *Realm) appendValue(text []byte, name string, v goja.Value, depth int) [
 			return append(text, v.String()...) // a number, true, false or null
 		}
 	}
+	return r.appendOther(text, name, v)
+}
+
+// appendOther leaves a value to JSON.stringify.
+func (r *Realm) appendOther(text []byte, name string, v goja.Value) []byte {
 	holder := r.vm.CreateObject(nil)
 	must(holder.Set(name, v))
-	field := mustCall(r.stringify, holder).String()
+	replacer := goja.Undefined()
+	if _, is := v.(*goja.Object); is {
+		replacer = r.limiter(holder)
+	}
+	field := mustCall(r.stringify, holder, replacer).String()
 	if field == "{}" {
 		return text
 	}
 	return append(text, field[len(`{"":`)+len(name):len(field)-1]...)
 }
 
-func (r *Realm) appendList(text []byte, list *goja.Object, depth int) []byte {
+// affords reports whether one call may send so many letters. If not, it uses the call's
+// work up: the rest of the value is skipped, and post stops the code and sends nothing.
+func (r *Realm) affords(letters int64) bool {
+	if max(r.spent.work, letters*spelling.letter) <= r.maxWork {
+		return true
+	}
+	r.spent.work = maxWork + 1
+	return false
+}
+
+// JSON.stringify compares each object with all its parents, to find circles. So many count as a letter.
+const parentsInLetter = 16
+
+// limiter is a replacer for JSON.stringify, which cannot be stopped in another way. It
+// estimates the letters, and turns the values in holder to null once they are too many.
+func (r *Realm) limiter(holder goja.Value) goja.Value {
+	var letters int64
+	var parents []goja.Value
+	return r.vm.ToValue(func(c goja.FunctionCall) goja.Value {
+		if c.This.(*goja.Object).ClassName() != "Array" {
+			letters += int64(len(c.Argument(0).String()) + len(`"":`))
+		}
+		switch v := c.Argument(1).(type) {
+		case goja.String:
+			letters += int64(v.Length())
+		case *goja.Object:
+			for len(parents) > 0 && parents[len(parents)-1] != c.This {
+				parents = parents[:len(parents)-1]
+			}
+			letters += int64(len(parents) / parentsInLetter)
+			parents = append(parents, v)
+			if v.ClassName() == "Array" {
+				letters += r.lengthToWrite(v) * int64(len("0,"))
+			}
+		}
+		if c.Argument(1) != holder && !r.affords(letters) {
+			return goja.Null()
+		}
+		return c.Argument(1)
+	})
+}
+
+// lengthToWrite is a list's length. One beyond maxSize uses the work up.
+func (r *Realm) lengthToWrite(list *goja.Object) int64 {
 	length := list.Get("length").ToInteger()
 	if length > maxSize {
-		r.spent.work += maxWork // so post stops the code, and sends nothing
-		length = 0
+		r.spent.work = maxWork + 1
 	}
+	return length
+}
+
+func (r *Realm) appendList(text []byte, list *goja.Object, depth int) []byte {
 	text = append(text, '[')
-	for i := range length {
+	for i := range r.lengthToWrite(list) {
+		if !r.affords(int64(len(text))) {
+			break
+		}
 		if i > 0 {
 			text = append(text, ',')
 		}
@@ -107,6 +165,9 @@ func (r *Realm) appendList(text []byte, list *goja.Object, depth int) []byte {
 func (r *Realm) appendFields(text []byte, object *goja.Object, keys []string, depth int) []byte {
 	text = append(text, '{')
 	for _, name := range keys {
+		if !r.affords(int64(len(text))) {
+			break
+		}
 		text = r.appendField(text, name, object.Get(name), depth)
 	}
 	return text
