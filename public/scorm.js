@@ -9,22 +9,23 @@ import { lastTold } from "./told.js";
 const patienceMillis = 3000;
 const noReply = -1;
 const redirect = 0; // a browser withholds its status
+const otherPage = -2; // some servers send their login page without a redirect
 /** What comes where the server is out of reach, or has logged the learner out. */
-const badSigns = [noReply, redirect, 401, 403, 502, 503, 504];
+const badSigns = [noReply, redirect, otherPage, 401, 403, 502, 503, 504];
 
-/** @param {string} file "" for this page */
-function headOf(file) {
+/** @param {string} method */
+function askForPage(method) {
   // At the page's own address, a request that hangs would hold up the next visit.
   // Without keepalive, to leave the page would look like a failure.
-  return fetch(`${file}?probe=${Date.now()}`, { method: "HEAD", cache: "no-store", redirect: "manual", keepalive: true }).catch(() => null);
+  return fetch(`?probe=${Date.now()}`, { method, cache: "no-store", redirect: "manual", keepalive: true }).catch(() => null);
 }
 
 /** The status with which the server of this page answers just now. */
 async function askServer() {
-  const [page, script] = await Promise.all([headOf(""), headOf(`${globalThis.document?.documentElement.dataset?.files ?? ""}launch.js`)]);
-  // Some servers send their login page without a redirect. That shows only where no page was asked for.
-  if (page?.ok && script?.ok && script.headers.get("content-type")?.includes("html")) return redirect;
-  return page?.status ?? noReply;
+  // GET alone will not do: a service worker may answer it without the server.
+  const [head, page] = await Promise.all(["HEAD", "GET"].map(askForPage));
+  const isOther = head?.ok && page?.ok && (await page.text().then((text) => !text.includes("data-marks="), () => false));
+  return isOther ? otherPage : (head?.status ?? noReply);
 }
 
 /**

@@ -163,6 +163,19 @@ test("a server that has turned the question down from the start is no cause for 
   }
 });
 
+test("a logout is noticed whatever the server says of scripts, and whatever type it names", async () => {
+  const ownPage = () => new Response('<html data-marks="graded">', { headers: { "content-type": "text/html" } });
+  for (const [script, logout] of [[() => new Response(), loginPage], [ownPage, async () => ({ status: 0 })]]) {
+    course();
+    let /** @type {() => unknown} */ page = ownPage;
+    const { attempt, reports } = await visitAt(async (url = "") => (url.includes(".js") ? script() : page()));
+    await answer(attempt, 1, 2);
+    page = logout;
+    await answer(attempt, 2, 1);
+    assert.deepEqual([reports, await kept()], [[true, true, true, false], "21"]);
+  }
+});
+
 test("a silent server is given up, but not once the window has closed", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
   for (const closes of [false, true]) {
