@@ -7,7 +7,7 @@
 // A page is kept when it has said that it runs, and only together with all that it
 // runs. Until then the version before stays whole, and is what opens offline.
 
-import { request, unlessStalled } from "./stall.js";
+import { readsAsPage, request, unlessStalled } from "./stall.js";
 
 const scope = /** @type {any} */ (globalThis);
 const cacheName = "grapevine";
@@ -45,7 +45,7 @@ const isDown = (response) => response.status >= 500;
  */
 async function isFile(url, response) {
   const wantsNoPage = folderOf(url) || /\.(md|js)$/.test(url);
-  return response.ok && !(wantsNoPage && isPage(response) && /^\s*</.test(await response.clone().text()));
+  return response.ok && !(wantsNoPage && isPage(response) && readsAsPage(await response.clone().text()));
 }
 
 /** What is kept of an address. A store that is damaged, or on a full disk, has nothing. @param {string} url */

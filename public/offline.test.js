@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 import { runInNewContext } from "node:vm";
-import { request, unlessStalled } from "./stall.js";
+import * as stall from "./stall.js";
 
 const origin = "https://example.org";
 const broken = () => Promise.reject(new Error("the disk is full"));
@@ -14,7 +14,7 @@ function start(caches, fetch) {
   globalThis.fetch = fetch;
   const /** @type {Record<string, (event: object) => void>} */ listeners = {};
   const addEventListener = (/** @type {string} */ name, /** @type {(event: object) => void} */ listener) => (listeners[name] = listener);
-  const scope = { addEventListener, caches, fetch, URL, AbortController, setTimeout, clearTimeout, request, unlessStalled, location: { origin } };
+  const scope = { addEventListener, caches, fetch, URL, AbortController, setTimeout, clearTimeout, ...stall, location: { origin } };
   runInNewContext(readFileSync(new URL("offline.js", import.meta.url), "utf8").replace(/^import .*/m, ""), scope);
   return listeners;
 }

@@ -29,6 +29,9 @@ export async function request(address, options, stop = new AbortController()) {
   return response;
 }
 
+/** Whether a text is a page, by its beginning. A lesson may begin with a tag too, but then has a heading. @param {string} text */
+export const readsAsPage = (text) => /^\s*</.test(text) && (!/^#+ /m.test(text) || /<(!doctype|html)/i.test(text));
+
 /**
  * The response with a body that ends in an error if it stalls, or if it is a page: a login page, say.
  * The type alone does not tell: some hosts give it to every file that they do not know.
@@ -45,8 +48,8 @@ export function watched(response, onchunk, onend) {
         throw error;
       });
       if (value) {
-        const first = mayBePage && new TextDecoder().decode(value).trim()[0];
-        if (first === "<") throw new Error(`a page has come for ${response.url}`);
+        const first = mayBePage && new TextDecoder().decode(value).trim();
+        if (first && readsAsPage(first)) throw new Error(`a page has come for ${response.url}`);
         if (first) mayBePage = false;
         onchunk?.(value.byteLength);
         out.enqueue(value);

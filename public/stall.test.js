@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Cards } from "./draw/cards.js";
-import { fetchScript } from "./stall.js";
+import { fetchScript, watched } from "./stall.js";
 
 /** @param {string} text */
 const script = (text) => `data:text/javascript,${encodeURIComponent(text)}`;
@@ -21,6 +21,12 @@ test("a script that has failed is asked for again", async () => {
   await assert.rejects(fetchScript(name), /network/);
   Object.assign(globalThis, { network: true });
   assert.ok((await fetchScript(name)).came);
+});
+
+test("a lesson with a page's type may begin with a tag", async () => {
+  const read = (/** @type {string} */ text) => watched(new Response(text, { headers: { "content-type": "text/html" } })).text();
+  for (const lesson of ["<!-- CC BY -->\r\n# Rumors", '<a name="top"></a>\n\n## Rumors']) assert.equal(await read(lesson), lesson);
+  for (const page of ["<!-- proxy -->\n<h1>Log in", "<style>\n#form {}", "<!--\n# Licence\n-->\n<HTML>"]) await assert.rejects(read(page), /a page has come/);
 });
 
 test("cards are drawn without a script for boards that is late, and again when it comes", async (t) => {
