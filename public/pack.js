@@ -70,10 +70,10 @@ async function get(address) {
 async function collect(link, lab) {
   // It comes out of the browser's cache, in the form in which the page has got it.
   const program = `${folder}page-${programOf(link)}.wasm`;
-  const isPacked = performance.getEntriesByType("resource").some(({ name }) => name.endsWith(`${program}.gz`));
+  const triedPacked = performance.getEntriesByType("resource").some(({ name }) => name.endsWith(`${program}.gz`));
   const names = ["index.html", `lessons/en/${lab}.md`, `lessons/zh/${lab}.md`, ...always.map((name) => folder + name), `${folder}recording-${lab}.cbor`];
   const files = await Promise.all(names.map(async (name) => /** @type {[string, Uint8Array]} */ ([name, await get(name)])));
-  files.push([`${program}.gz`, await packed(await get(isPacked ? `${program}.gz` : program))]);
+  files.push([`${program}.gz`, await packed(await (triedPacked ? get(`${program}.gz`).catch(() => get(program)) : get(program)))]);
   const title = escape(document.getElementById("lab-title")?.textContent ?? "");
   const page = textOf(await get("launch.html"));
   const filled = page

@@ -80,7 +80,10 @@ func TestNoOtherPageIsPacked(t *testing.T) {
 			t.Fatalf("a package is saved with another page for %s", name)
 		}
 	}
-	// A lesson is no page, whatever it begins with.
+	// A lesson is no page, whatever it begins with. And the page may have asked in vain for the program's packed form.
+	browser.Eval[any](tab, `void (performance.getEntriesByType = () => [{name: document.documentElement.dataset.files + "page-gossip.wasm.gz"}])`)
+	browser.Eval[any](tab, `void (get = ((get) => (url) => get(String(url).replace(".gz", ".missing")))(get))`)
+	tab.Expect("404")
 	browser.Eval[any](tab, `void (fetch = async (url) => String(url).endsWith(".md") ? new Response("<!-- CC BY --><a></a>") : get(url))`)
 	tab.Click("#share-marks ~ button ~ button")
 	tab.Wait(`!!globalThis.saved`)
