@@ -15,7 +15,8 @@ const addressOf = (name) => new URL(name, import.meta.url).href;
 export async function keepForOffline() {
   // Packages for learning platforms have no service worker.
   if (!("serviceWorker" in navigator) || document.documentElement.dataset.marks) return;
-  await navigator.serviceWorker.register(new URL("offline.js", page));
+  // Not awaited: it waits behind a download of offline.js that has stalled, also one of an earlier visit.
+  navigator.serviceWorker.register(new URL("offline.js", page)).catch(() => {});
   tell((await navigator.serviceWorker.ready).active, paths);
 }
 
