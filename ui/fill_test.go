@@ -117,3 +117,13 @@ func TestOrdersNeedARunningNode(t *testing.T) {
 		}
 	}
 }
+
+func TestANoticeReplacesOneWithOtherNumbers(t *testing.T) {
+	var m Model
+	for _, text := range []string{"Grown to 900 MB.", "No such node.", "Grown to 1350 MB."} {
+		m, _ = updateFrame(m, api.Problem{Text: api.Text{En: text}})
+	}
+	if len(m.Notices) != 2 || m.Notices[1].En != "Grown to 1350 MB." {
+		t.Errorf("the notices are %v", m.Notices)
+	}
+}
