@@ -165,6 +165,7 @@ build_site() {
 # compiles all labs once, and not natively too.
 list_labs() {
   cmp -s "$out/engine.wasm" "$out/listed.wasm" && return
+  rm -f "$out/listed.wasm" # if this engine fails midway, the files are no longer those of the last
   # Go in Node takes at most 8 KB of arguments and environment.
   local engine=(env -i "PATH=$PATH" "HOME=${HOME:-}" node "$(go env GOROOT)/lib/wasm/wasm_exec_node.js" "$out/engine.wasm")
   "${engine[@]}" catalogue >"$out/catalogue.cbor"

@@ -1,7 +1,7 @@
 // build.sh in other people's shells. It needs no build.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
@@ -33,4 +33,19 @@ test("-help is not taken for a name to write to", (t) => {
   for (const args of [["site", "-help"], ["binary", "--help"], ["shots", "-h"]]) {
     assert.match(execFileSync("bash", ["build.sh", ...args], { cwd, encoding: "utf8" }), /^Usage/);
   }
+});
+
+test("the labs are listed again when a change that broke the listing is undone", (t) => {
+  const cwd = folderWith(t, "build.sh");
+  mkdirSync(`${cwd}/build`);
+  // The engine is a shell script here.
+  writeFileSync(`${cwd}/node`, '#!/bin/sh\nshift\nexec sh "$@"\n', { mode: 0o755 });
+  const list = (/** @type {string} */ engine) => {
+    writeFileSync(`${cwd}/build/engine.wasm`, engine);
+    execFileSync("bash", ["-c", "source ./build.sh help; PATH=$PWD:$PATH; list_labs"], { cwd });
+  };
+  list("echo $1");
+  assert.throws(() => list("exit 2"));
+  list("echo $1");
+  assert.equal(readFileSync(`${cwd}/build/catalogue.cbor`, "utf8"), "catalogue\n");
 });
