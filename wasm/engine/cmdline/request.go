@@ -274,6 +274,9 @@ func (r *Request) Open(which *lab.Lab) (*lab.Play, error) {
 	}
 	if len(faults) > 0 {
 		name, value, _ := strings.Cut(faults[0].Part, "=")
+		if name == "do" { // as links and docs/labs.md call the script
+			name, value = "script", strconv.Quote(value)
+		}
 		if flag := r.flags[name]; flag.Value != nil {
 			return nil, fmt.Errorf("%s: %w; the flag is given as -%s %s", which.ID, faults[0], name, value)
 		}

@@ -103,6 +103,7 @@ func TestCommandLinesAsTyped(t *testing.T) {
 		"rumor":                    "did you mean gossip/rumor?",
 		"rpc/banana":               "-list shows them all\n",
 		"gossip/rumor until=5s":    "the flag is given as -until 5s",
+		"gossip/rumor do=":         `the flag is given as -script ""`,
 		"gossip/rumor n=1,5":       "n=1,5: expected a whole number",
 		"gossip/rumor -until 1,5s": `"1,5s" is not a span of time`,
 	} {
