@@ -1,6 +1,7 @@
 // Fills the tables of a Go program that only stack traces read with zeros, which cost nothing once compressed.
 // They are as runtime/symtab.go has them (pcHeader, moduledata), runtime/runtime2.go (_func),
-// runtime/symtabinl.go (inlinedCall) and internal/abi/symtab.go; a Go with others keeps its own.
+// runtime/symtabinl.go (inlinedCall) and internal/abi/symtab.go. With another magic number a program keeps
+// all tables, and with another moduledata its funcdata and names: the build goes on, and slim.test.js fails.
 
 import { Reader } from "./numbers.mjs";
 
