@@ -15,7 +15,7 @@ import (
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 18, SameSince: 5, // before that, the systems had unequal disks and packets
+	ID: "queue/compare", Version: 19, SameSince: 5, // before that, the systems had unequal disks and packets
 	Older: []lab.OldDefault{{Version: 14, Setting: rabbitmq.AnswerFirst}},
 	Corrections: []lab.Correction{
 		// ActiveMQ's clients waited for ever for a CONNECTED that was lost.
@@ -78,6 +78,7 @@ var Compare = lab.Lab{
 		{Version: 18, Touches: func(v lab.Values, script []lab.Action) bool {
 			return kafka.Outlasts(v, v.Int("messages")) && kafka.MayBeSlight(script)
 		}},
+		{Version: 19, Touches: rabbitmq.OrdersAfterStart},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

@@ -170,6 +170,25 @@ func syncsAfterShutdown(v lab.Values, script []lab.Action) bool {
 	return mirrored && stop >= 0 && lab.Mentions(" "+orderSync)(v, script[stop:])
 }
 
+// OrdersAfterStart says whether a lone broker may be told to stop or to import while it starts again.
+func OrdersAfterStart(v lab.Values, script []lab.Action) bool {
+	start := slices.IndexFunc(script, func(a lab.Action) bool { return strings.HasSuffix(a.Do, " "+orderStart) })
+	return start >= 0 && (lab.Mentions(" "+orderStop)(v, script[start:]) || lab.Mentions(orderImport)(v, script[start:]))
+}
+
+// ordersUnserved says whether a cluster's broker may be told to synchronise or to import while it does not serve.
+func ordersUnserved(v lab.Values, script []lab.Action) bool {
+	troubled := mayNeverBegin(v, script)
+	for _, a := range script {
+		if !strings.HasSuffix(a.Do, " "+orderSync) && !strings.Contains(a.Do, orderImport) {
+			troubled = troubled || !ofClients(a)
+		} else if troubled || a.At <= 25*v.Time("delay")+50*sim.Millisecond {
+			return true
+		}
+	}
+	return false
+}
+
 // meetsNewQueue says whether a client may declare a queue that its broker has only just heard of, or
 // in the midst of a fault.
 func meetsNewQueue(v lab.Values, script []lab.Action) bool {

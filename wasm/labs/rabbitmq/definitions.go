@@ -85,7 +85,7 @@ func (w *world) exportFile() ([]byte, error) {
 func (s *server) importAll(h *sim.Host, args []string) {
 	// It was read before; a broker that has changed since may refuse it.
 	setup, err := rabbitmq.ReadSetup([]byte(strings.Join(args, " ")))
-	if err != nil || !s.broker.Serves() || s.broker.ImportSetup(int64(h.Now()), setup) != nil {
+	if err != nil || s.broker.ImportSetup(int64(h.Now()), setup) != nil {
 		return
 	}
 	h.Note(noteImports, 0)

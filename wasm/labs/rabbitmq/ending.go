@@ -64,7 +64,7 @@ func (w *world) regroups() (some bool) {
 				return false
 			}
 		}
-		some = some || s.broker == nil || !s.broker.Serves() || w.plan.cluster.Partitions != rabbitmq.Ignore && len(s.broker.Runs()) < w.plan.brokers
+		some = some || !s.serves() || w.plan.cluster.Partitions != rabbitmq.Ignore && len(s.broker.Runs()) < w.plan.brokers
 	}
 	return some || w.elects()
 }
@@ -80,7 +80,7 @@ func (w *world) mayBegin(since sim.Time) bool {
 	living, serving := 0, 0
 	for i := range w.plan.brokers {
 		if s := w.servers.Member(i); s != nil && w.net.Up(w.broker(i)) && !s.stops {
-			if living++; s.broker != nil && s.broker.Serves() {
+			if living++; s.serves() {
 				serving++
 			}
 		}

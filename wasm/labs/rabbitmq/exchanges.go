@@ -9,7 +9,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 16, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
+	ID: "queue/rabbitmq", Version: 17, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -117,6 +117,8 @@ var Exchanges = lab.Lab{
 		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool {
 			return messages.MayOverrun(v, script, v.Int("messages"), v.Int("size"))
 		}},
+		// A broker that was starting dropped these orders.
+		{Version: 17, Touches: OrdersAfterStart},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

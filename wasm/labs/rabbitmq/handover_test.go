@@ -36,3 +36,36 @@ func TestABrokerIsShutDownAsItBeginsAnew(t *testing.T) {
 		}
 	}
 }
+
+func TestOrdersWaitForABrokerThatStarts(t *testing.T) {
+	const (
+		stop    = "2s send broker/0 stop; "
+		start   = stop + "3s send broker/0 start; "
+		imports = ` send broker/0 import {"queues":[{"name":"late","vhost":"/","durable":true}]}`
+	)
+	for _, c := range []struct {
+		lab    *lab.Lab
+		script string
+		want   string
+	}{
+		{&Exchanges, start + "3100ms send broker/0 stop", "stopped"},
+		{&Exchanges, start + "3100ms" + imports, "imported"},
+		{&Exchanges, stop + "2s send broker/0 start; 2s" + imports, "imported"},
+		{&Exchanges, stop + "2500ms" + imports + "; 3s send broker/0 start", "serves"},
+		{&Mirrors, "0s" + imports, "imported"},
+		{&Mirrors, start + "3100ms" + imports, "imported"},
+		{&Mirrors, "2s crash broker/0; 3s restart broker/0; 3s" + imports, "imported"},
+	} {
+		p := opened(t, c.lab, "", c.script)
+		playTo(p, 5*sim.Second)
+		got := "serves"
+		if file, err := p.World.Export(); err != nil {
+			got = "stopped"
+		} else if strings.Contains(string(file), `"late"`) {
+			got = "imported"
+		}
+		if got != c.want {
+			t.Errorf("%s, %s: %s, expected %s", c.lab.ID, c.script, got, c.want)
+		}
+	}
+}

@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 27, SameSince: 4,
+	ID: "queue/rabbitmq-mirrors", Version: 28, SameSince: 4,
 	Older: []lab.OldDefault{neverRecovered, {Version: 23, Setting: AnswerFirst}, {Version: 26, Setting: oldHandover}},
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
@@ -134,6 +134,8 @@ var Mirrors = lab.Lab{
 		}},
 		// A mirror that had missed a short-lived master kept a stale message in place of a confirmed one.
 		{Version: 26, Touches: missesMaster},
+		// A broker that did not serve yet dropped these orders.
+		{Version: 28, Touches: ordersUnserved},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

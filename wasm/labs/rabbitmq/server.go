@@ -18,6 +18,7 @@ type server struct {
 	stops  bool             // it was told to shut down
 	ended  bool             // it has shut down
 	starts bool             // it was told to start again
+	orders [][]string       // those that wait until it serves
 }
 
 // timerAgain has a broker begin anew that has asked for it.
@@ -109,7 +110,14 @@ func (s *server) settle(h *sim.Host) {
 	}
 	s.tellDisk(s.broker.Err())
 	s.Arm(h)
+	if len(s.orders) > 0 && s.serves() {
+		next := s.orders[0]
+		s.orders = s.orders[1:]
+		s.Order(h, next)
+	}
 }
+
+func (s *server) serves() bool { return s.broker != nil && s.broker.Serves() }
 
 // again ends the broker, which begins anew after a while. Its disk keeps all.
 func (s *server) again(h *sim.Host) {
@@ -160,8 +168,13 @@ func (*server) Accepts(args []string) error {
 }
 
 func (s *server) Order(h *sim.Host, args []string) {
-	canWait := s.w.plan.safeHandover && (args[0] == orderStop || args[0] == orderStart) // for the next broker
-	if s.broker == nil && !canWait {
+	if (args[0] == orderSync || args[0] == orderImport) && !s.serves() {
+		if !s.stops || s.starts {
+			s.orders = append(s.orders, args)
+		}
+		return
+	}
+	if s.broker == nil && s.w.plan.brokers > 1 && !s.w.plan.safeHandover { // see oldHandover
 		return
 	}
 	switch args[0] {
