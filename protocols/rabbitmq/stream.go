@@ -51,7 +51,7 @@ func (ch *channel) streamBeginning(q *queue, m *amqp.BasicConsume) (begin []uint
 	case nil:
 		return []uint64{atNext, 0}, nil
 	case amqp.Time:
-		micros := (b.config.Wall(b.now)/1000 - int64(v)) * 1_000_000 // ago
+		micros := (b.config.Wall(b.now)-int64(v)*1000)*1000 + b.now%1000 // ago
 		return []uint64{atTime, uint64(max(b.now-micros, 0))}, nil
 	case string:
 		if at := slices.Index([]string{"next", "first", "last"}, v); at >= 0 {

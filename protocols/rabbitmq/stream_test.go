@@ -116,9 +116,12 @@ func TestStreamFromTime(t *testing.T) {
 		w.run(1_000_000)
 	}
 	c.ask(&amqp.BasicQos{PrefetchCount: 100})
-	c.say(1, &amqp.BasicConsume{Queue: "s", Wanted: amqp.Table{{Name: streamOffset, Value: amqp.Time(1_700_000_007)}}})
-	if all := c.offsets(); len(all) != 3 || all[0] != 7 {
-		t.Errorf("offsets %v came, expected 7 to 9", all)
+	for range 4 { // at any moment within a second
+		c.say(1, &amqp.BasicConsume{Queue: "s", Wanted: amqp.Table{{Name: streamOffset, Value: amqp.Time(1_700_000_007)}}})
+		if all := c.offsets(); len(all) != 3 || all[0] != 7 {
+			t.Errorf("offsets %v came, expected 7 to 9", all)
+		}
+		w.run(300_300)
 	}
 }
 
