@@ -56,6 +56,7 @@ type Config struct {
 	//   - While memory is short, a stream's limits hold without waiting for a full segment.
 	//   - A declare that takes longer than its queue's x-expires is answered.
 	//   - A stream confirms nothing without a majority of its copies.
+	//   - A stream's consumer keeps its place at a failover even before its first message.
 	//   - A silent client is given up after three heartbeat intervals, not two.
 	//
 	// Besides, a node joins only when the senior node's disk knows of it. Broker.WaitForDisk

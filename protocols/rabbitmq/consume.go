@@ -97,6 +97,9 @@ func (ch *channel) consume(now int64, m *amqp.BasicConsume) *amqp.Error {
 		if ch.consumers == nil {
 			ch.consumers = map[string]*subscription{}
 		}
+		if q.isStream() && n.id > 0 { // "next" would mean a later message at a node that takes over
+			c.ids = []uint64{goingOn, n.id - 1}
+		}
 		ch.consumers[tag] = &subscription{q, c, endsAtFailover}
 		isFormer := func(d delivery) bool { return d.channel == ch && d.tag == tag }
 		if ch.conn.broker.config.Guests && slices.ContainsFunc(ch.conn.unsent.all(), isFormer) {

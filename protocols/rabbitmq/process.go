@@ -14,6 +14,8 @@ type process struct {
 	host  host
 	// headOnly says that no message expires while one of a higher priority waits.
 	headOnly bool
+	// tellsStart says that the answer to a stream's new consumer has the id at which it begins.
+	tellsStart bool
 
 	lastID   uint64
 	ready    []fifo // by priority; one without priorities, two in a quorum queue: see comesBack
@@ -124,7 +126,11 @@ func (p *process) do(now int64, c *command) {
 	case acknowledge, reject, requeue:
 		p.settle(now, c)
 	case consume:
-		p.say(c.from, notice{kind: answer, err: p.consume(c)})
+		n := notice{kind: answer, err: p.consume(c)}
+		if p.tellsStart && p.queue.isStream() && c.ids[0] != atOffset {
+			n.id = p.begins(c.ids[0], c.ids[1])
+		}
+		p.say(c.from, n)
 	case reconsume:
 		p.consume(c)
 	case cancel, end:

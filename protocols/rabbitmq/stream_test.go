@@ -158,3 +158,34 @@ func TestFullStreamsKeepTheirLimits(t *testing.T) {
 		}
 	}
 }
+
+// A reader that has had no message yet keeps its place too when another node takes over.
+func TestIdleStreamReaderMissesNothing(t *testing.T) {
+	for from, earlier := range map[any]int{"next": 1, "1s": 1, "last": 0, int64(2): 1} {
+		for node := 1; node <= 2; node++ {
+			w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
+			w.run(1_000_000)
+			w.client(0).ask(asStream())
+			reader, writer := w.client(node), w.client(3-node)
+			for range earlier {
+				writer.publish("s", "earlier")
+			}
+			w.run(2_000_000)
+			reader.ask(&amqp.BasicQos{PrefetchCount: 100})
+			reader.ask(&amqp.BasicConsume{Queue: "s", Wanted: amqp.Table{{Name: streamOffset, Value: from}}})
+			w.end(0, true)
+			for range 100 {
+				writer.publish("s", "a message")
+				w.run(200)
+			}
+			w.run(100_000)
+			want, isOffset := from.(int64)
+			if !isOffset {
+				want = int64(earlier)
+			}
+			if got := reader.offsets(); len(got) == 0 || got[0] != want {
+				t.Errorf("from %v at node %d: began with %v, expected %d", from, node, got[:min(len(got), 1)], want)
+			}
+		}
+	}
+}
