@@ -74,6 +74,8 @@ func TestCode(t *testing.T) {
 			log(new Bag(1, 2).includes(2), none?.slice().length, none?.x.includes(1), own.keys(), own.join(), a, "tea".slice(1).includes("e"), new Set(rest).size)`,
 			`{"in_reply_to":1}`, `log true undefined undefined 4 4 [2, 3] true 2`},
 		{"deep", `const f = () => f() + 1; on("x", f)`, `{"type":"x"}`, `threw line 1: functions call one another more than 1000 deep`},
+		{"deep by yield*", `function* g(n) { if (n) yield* g(n - 1); else yield 7 } on("x", () => { log(...g(900)); log(...g(1100)) })`, `{"type":"x"}`,
+			`log 7|threw line 1: functions call one another more than 1000 deep`},
 		{"nothing from outside", `on("x", () => log(typeof Date, typeof globalThis, typeof eval, typeof Function, typeof Proxy, typeof (() => 1).constructor, typeof this))`, `{"type":"x"}`,
 			`log undefined undefined undefined undefined undefined undefined undefined`},
 		{"a number for an answer", `on("x", () => 3)`, `{"type":"x","msg_id":7}`, `threw TypeError: a handler has to return an object, such as { type: "read_ok" }, got 3|to c1 {"type":"error","code":13,"text":"TypeError: a handler has to return an object, such as { type: \"read_ok\" }, got 3","in_reply_to":7}`},
