@@ -71,12 +71,12 @@ func play(w http.ResponseWriter, r *http.Request, limits headless.Limits) {
 	runs.Write(context.WithoutCancel(r.Context()), prompt{w, http.NewResponseController(w)}) // an error is the reader's, who has gone
 }
 
-// readQuery reads a request's query. URL.Query drops the parts with a semicolon or a bare %, such as one behind
+// readQuery reads a request's query. ParseQuery drops the parts with a semicolon or a bare %, such as one behind
 // the "&amp;" of an address copied from HTML. Of those, readQuery keeps what was meant to change the runs.
 func readQuery(address *url.URL, link string, limits headless.Limits) url.Values {
-	query, joint := address.Query(), "?"
-	if strings.Contains(link, "?") {
-		joint = "&"
+	query, err := url.ParseQuery(address.RawQuery)
+	if err == nil {
+		return query
 	}
 	for part := range strings.FieldsFuncSeq(address.RawQuery, func(c rune) bool { return c == '&' || c == ';' }) {
 		name, value, _ := strings.Cut(part, "=")
@@ -84,15 +84,26 @@ func readQuery(address *url.URL, link string, limits headless.Limits) url.Values
 			value = plain
 		}
 		if name == "seeds" || name == "until" {
-			query.Add(name, value)
-		} else if value != "" && !strings.Contains(link, part) {
-			if _, err := headless.ReadRuns(link+joint+part, "", "", limits); err == nil {
-				query.Add(name, value) // it belongs in the link
-				break
-			}
+			query.Add(name, value) // of several, the first counts
+		} else if value != "" && belongsIn(link, part, limits) {
+			query.Add(name, value) // to be refused
+			break
 		}
 	}
 	return query
+}
+
+// belongsIn reports whether a link lacks a part such as "loss=3%", and would take it.
+func belongsIn(link, part string, limits headless.Limits) bool {
+	if strings.Contains(link, part) {
+		return false
+	}
+	joint := "?"
+	if strings.Contains(link, "?") {
+		joint = "&"
+	}
+	_, err := headless.ReadRuns(link+joint+part, "", "", limits)
+	return err == nil
 }
 
 // prompt sends each line as soon as it is there.
