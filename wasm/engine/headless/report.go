@@ -88,16 +88,11 @@ func reportOf(p *lab.Play) report {
 	}
 	script, scripted := p.Script()
 	if scripted {
-		rep.Script = []string{}
-		for _, a := range script {
-			rep.Script = append(rep.Script, fmt.Sprintf("%v %s", a.At, a.Do))
-		}
+		rep.Script = actionTexts(script)
 	}
-	for _, a := range p.ScriptAfter(p.Now()) {
-		// A lab's own script goes on after the instant that somebody wants to see.
-		if scripted || p.Finished() {
-			rep.Undone = append(rep.Undone, fmt.Sprintf("%v %s", a.At, a.Do))
-		}
+	// A lab's own script goes on after the instant that somebody wants to see.
+	if scripted || p.Finished() {
+		rep.Undone = actionTexts(p.ScriptAfter(p.Now()))
 	}
 	for _, c := range p.Checks() {
 		detail := c.Detail.En
@@ -112,11 +107,24 @@ func reportOf(p *lab.Play) report {
 	return rep
 }
 
+// actionTexts are actions as a script has them; never nil.
+func actionTexts(actions []lab.Action) []string {
+	texts := []string{}
+	for _, a := range actions {
+		texts = append(texts, fmt.Sprintf("%v %s", a.At, a.Do))
+	}
+	return texts
+}
+
 // Outside is the report of a run in which programs outside took part, as a line of JSON.
-// Nobody can repeat such a run, so it has no digest.
-func Outside(p *lab.Play) []byte {
+// Nobody can repeat such a run, so it has no digest. Its script may have waited for the programs:
+// script and undone are the actions as they were written.
+func Outside(p *lab.Play, script, undone []lab.Action) []byte {
 	rep := reportOf(p)
 	rep.Digest = ""
+	if rep.Script != nil {
+		rep.Script, rep.Undone = actionTexts(script), actionTexts(undone)
+	}
 	return rep.line()
 }
 

@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -402,17 +403,25 @@ func TestWarnOfLoad(t *testing.T) {
 	}
 }
 
+// opened is a run of echo with one request, which has not begun.
+func opened(t *testing.T, how string, problems io.Writer, script string, settings ...string) *run {
+	t.Helper()
+	var request cmdline.Request
+	if err := request.Parse(append([]string{"own/echo", "ops=1", "-script", script}, settings...)); err != nil {
+		t.Fatal(err)
+	}
+	r, err := open(&request, nil, []string{os.Args[0], "node", how}, &shared{to: problems})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
 // restarted plays echo with a program that is restarted at 1 ms, and then these actions.
 func restarted(t *testing.T, how, actions string, patience time.Duration) (r *run, problems string, err error) {
 	t.Helper()
-	var request cmdline.Request
-	if err := request.Parse([]string{"own/echo", "ops=1", "-script", "0s crash n/0; 1ms crash n/0; 1ms restart n/0; " + actions}); err != nil {
-		t.Fatal(err)
-	}
 	var said bytes.Buffer
-	if r, err = open(&request, nil, []string{os.Args[0], "node", how}, &shared{to: &said}); err != nil {
-		t.Fatal(err)
-	}
+	r = opened(t, how, &said, "0s crash n/0; 1ms crash n/0; 1ms restart n/0; "+actions)
 	r.patience = patience
 	err = r.play(t.Context())
 	return r, said.String(), err
@@ -423,39 +432,60 @@ func TestScriptWaitsForARestart(t *testing.T) {
 	t.Parallel()
 	r, problems, err := restarted(t, "right", "1ms pause n/0; 11ms resume n/0", patience)
 	script := r.lab.World.Net.Script()
-	if err != nil || len(script) != 5 || script[2].At != sim.Millisecond || strings.Contains(problems, "clients still wait") {
-		t.Fatalf("%v, expected all actions and no warning:\n%s", err, problems)
+	if err != nil || len(script) != 5 || script[2].At != sim.Millisecond {
+		t.Fatalf("%v, expected all actions:\n%s", err, problems)
 	}
 	if from, until := script[3].At, script[4].At; from <= sim.Millisecond || until-from < 10*sim.Millisecond-1 {
 		t.Errorf("the pause is from %v until %v, expected 10 ms after the start", from, until)
 	}
 }
 
-// A program may need what the script has yet to do before it can answer init.
-func TestScriptDoesNotWaitForEver(t *testing.T) {
+// However long a start takes, no fault begins in it.
+func TestScriptWaitsForASlowRestart(t *testing.T) {
 	t.Parallel()
-	_, problems, err := restarted(t, "mute", "2ms pause n/0; 99s resume n/0", 300*time.Millisecond)
-	if err == nil || !strings.Contains(err.Error(), "the script has paused it") || strings.Count(problems, "clients still wait for n0") != 1 {
-		t.Errorf("%v, expected the script to be blamed, and one warning:\n%s", err, problems)
+	_, problems, err := restarted(t, "mute", "2ms cut n lin-kv; 3ms heal; 4ms crash n/0", 100*time.Millisecond)
+	if err == nil || strings.Contains(problems, "cut n") {
+		t.Errorf("%v, expected neither a verdict nor a cut:\n%s", err, problems)
 	}
 }
 
-// Clients do not wait for a program that is paused for good while it starts.
+// A program may need the end of a fault before it can answer init. Clients still have to meet that fault.
+func TestLiftedFaultsArePutBack(t *testing.T) {
+	t.Parallel()
+	r := opened(t, "asks", io.Discard, "0s crash n/0; 1ms pause lin-kv; 1ms cut n seq-kv; 1ms crash lww-kv; 1ms restart n/0; 2ms resume lin-kv; 2ms heal; 2ms restart lww-kv")
+	defer r.end()
+	net := r.lab.World.Net
+	r.advance(sim.Millisecond)
+	before := faultsOf(net)
+	for r.hold != nil {
+		r.follow()
+		r.tendHold(true)
+		r.advance(r.lab.Now() + 100)
+		select {
+		case s := <-r.heard:
+			r.take(s)
+		case <-time.After(100 * time.Microsecond):
+		}
+	}
+	if after := faultsOf(net); len(before) != 4 || !slices.Equal(before, after) || r.outside.Starting() >= 0 {
+		t.Errorf("clients go on with %q, expected %q", after, before)
+	}
+}
+
+// Graders compare the report's script with theirs.
+func TestReportHasTheScriptAsWritten(t *testing.T) {
+	t.Parallel()
+	_, out, _ := judged("exit", "-slow", "1", "-json", "-script", "1ms crash n/0; 2ms restart n/0; 3ms heal; 50s heal")
+	if want := `"script":["1ms crash n/0","2ms restart n/0","3ms heal","50s heal"],"undone":["50s heal"]`; !strings.Contains(out, want) {
+		t.Errorf("%s, expected %s", out, want)
+	}
+}
+
+// Clients do not wait for a program that is paused for good as it starts.
 func TestLastingPauseDuringARestart(t *testing.T) {
 	t.Parallel()
-	var request cmdline.Request
-	if err := request.Parse([]string{"own/echo", "ops=1", "nodes=2", "-script", "0s crash n/1; 1ms restart n/1; 2ms pause n/1"}); err != nil {
-		t.Fatal(err)
-	}
-	r, err := open(&request, nil, []string{os.Args[0], "node", "right"}, io.Discard)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for r.lab.Advance(0, stepsAtOnce); r.outside.Starting() >= 0; {
-		r.take(<-r.heard)
-	}
-	r.program[2], r.patience = "mute", 300*time.Millisecond // n0 has begun; n1 never will
-	if err := r.play(t.Context()); err != nil {
-		t.Errorf("expected a verdict: %v", err)
+	r := opened(t, "right", io.Discard, "0s crash n/1; 501ms restart n/1; 501ms pause n/1", "nodes=2")
+	if err := r.play(t.Context()); err != nil || r.acted != 3 {
+		t.Errorf("expected a verdict after 3 actions: %v after %d", err, r.acted)
 	}
 }

@@ -151,7 +151,7 @@ func once(ctx context.Context, r *run, program []string, asJSON bool, out io.Wri
 		warnOfLoad(r.errs, r.used(), time.Since(began), runtime.NumCPU())
 	}
 	if asJSON {
-		_, err = out.Write(headless.Outside(r.lab))
+		_, err = out.Write(headless.Outside(r.lab, r.written, r.undone()))
 	} else {
 		err = verdict(out, r.lab, program)
 	}

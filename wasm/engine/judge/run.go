@@ -36,11 +36,10 @@ type run struct {
 	heard    chan said
 	lived    time.Duration // also while programs start, when the network's clock stands still
 	acted    int           // how many of the script's actions have happened
-	held     []sim.Action  // the rest of them, while they wait for a program to start
-	heldAt   sim.Time      // since then
+	hold     *hold         // nil unless the script waits for a program to start
+	written  []lab.Action  // the script before any such wait
 	problem  error         // why the program could not be run
 	broken   bool          // a program did what none may
-	hasty    bool          // the script has gone on while a program started
 	warned   bool          // of a request without an answer
 }
 
@@ -51,9 +50,10 @@ func newRun(program []string, errs io.Writer) *run {
 // play plays to the end. The error says why there can be no verdict.
 func (r *run) play(ctx context.Context) error {
 	defer r.end()
-	defer r.releaseScript() // the report lists what was left undone
+	r.written, _ = r.lab.Script()
+	patience := r.patience * time.Duration(r.slow)
 	var passed time.Duration
-	var waited, held time.Duration // for programs to start; the part of it in which the script waited too
+	var waited, held time.Duration // for programs to start; the part of it in which the script lifted no fault
 	begun := false                 // all programs are there: from then on the network's clock goes, and so do the script's times
 	for last := time.Now(); ; {
 		now := time.Now()
@@ -71,7 +71,9 @@ func (r *run) play(ctx context.Context) error {
 			r.outside.GiveUp(late)
 		} else if waited += step; waited >= reminder && waited-step < reminder {
 			fmt.Fprintf(r.errs, "judge: waiting for %s to answer %s\n", r.outside.Name(late), r.outside.Greeting(late))
-		} else if waited-held > r.patience*time.Duration(r.slow) {
+		} else if waited-held > patience && r.crashesNext(late) {
+			r.do("crash " + r.lab.World.Net.Name(r.outside.Node(late)))
+		} else if waited-held > patience {
 			greeting, hint := r.outside.Greeting(late), "does the program end each line, and flush its standard output?"
 			if r.lab.World.Net.Paused(r.outside.Node(late)) {
 				hint = "the script has paused it while it started; pause it later"
@@ -80,13 +82,10 @@ func (r *run) play(ctx context.Context) error {
 			}
 			return fmt.Errorf("%s did not answer %[2]s with %[2]s_ok: %s", r.outside.Name(late), greeting, hint)
 		}
-		// Not for all the patience: the program may need what the script has yet to heal.
-		if len(r.held) > 0 && r.outside.Idle() && held < r.patience*time.Duration(r.slow)/2 {
-			held += step
-		} else {
-			r.warnOfHaste()
-			r.releaseScript()
+		if r.hold != nil && !r.hold.lifting {
+			held = min(held+step, patience/2)
 		}
+		r.tendHold(waited >= patience/2)
 		until := sim.Time(passed/time.Microsecond) / sim.Time(r.slow)
 		halt := r.advance(until)
 		begun = begun || r.outside.Starting() < 0

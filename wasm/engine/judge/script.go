@@ -1,22 +1,38 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
 // Clients wait while a program starts anew. The script waits with them, or its faults would meet no
 // request. The clock cannot wait: the other programs have timers running, and need their messages.
+//
+// So a fault lasts longer than it was written. Where that could fail a right program, faults are
+// lifted as the script says, and put back before clients and script go on.
 
-// advance plays up to an instant, or up to an action behind which the script may have to wait.
+// hold is the script's wait for a program.
+type hold struct {
+	since sim.Time
+	rest  []sim.Action // what the script has yet to do
+
+	lifting bool     // faults end meanwhile
+	passed  int      // how many of the rest have been looked at for that
+	putBack []string // the actions that bring back the faults as they were before
+}
+
+// promptAnswer is how long a request may be open before it counts as held up.
+const promptAnswer = 250 * sim.Millisecond
+
+// advance plays up to an instant, or up to a restart, behind which the script may have to wait.
 func (r *run) advance(until sim.Time) sim.Halt {
 	script, now := r.lab.World.Net.Script(), r.lab.Now()
-	i := slices.IndexFunc(script, func(a sim.Action) bool {
-		return a.At > now && a.At <= until && (a.Verb() == "restart" || r.outside.Starting() >= 0)
-	})
-	if i >= 0 {
+	i := slices.IndexFunc(script, func(a sim.Action) bool { return a.At > now && a.At <= until && a.Verb() == "restart" })
+	if i >= 0 && r.hold == nil {
 		until = script[i].At
 		if halt := r.lab.Advance(until-1, stepsAtOnce); halt != sim.Reached {
 			return halt
@@ -33,39 +49,111 @@ func (r *run) advance(until sim.Time) sim.Halt {
 func (r *run) holdScript(i int) {
 	net := r.lab.World.Net
 	script := slices.Clone(net.Script())
-	r.heldAt = script[i].At
-	first, end := slices.IndexFunc(script, func(a sim.Action) bool { return a.At == r.heldAt }), i+1
-	for end < len(script) && script[end].At == r.heldAt && script[end].Verb() != "pause" {
+	at := script[i].At
+	first, end := slices.IndexFunc(script, func(a sim.Action) bool { return a.At == at }), i+1
+	for end < len(script) && script[end].At == at && script[end].Verb() != "pause" {
 		end++
 	}
-	_, _ = net.Act(script[first].Text) // it forgets the rest. No error: all these were in the script
+	if end == len(script) {
+		return
+	}
+	_, _ = net.Act(script[first].Text) // it forgets the rest. No error: it was in the script
 	for _, a := range script[first+1 : end] {
-		_ = net.Schedule(a)
+		r.do(a.Text)
 	}
-	r.held = script[end:]
+	r.hold = &hold{since: at, rest: script[end:]}
 }
 
-// releaseScript puts those actions back, later by the time for which they were held.
+// do has an action happen in the next microsecond.
+func (r *run) do(text string) {
+	_, err := r.lab.World.Net.Insert(text)
+	r.problem = cmp.Or(r.problem, err)
+}
+
+// tendHold ends the script's wait, or lifts faults in it. A program that is overdue may need that to start.
+func (r *run) tendHold(overdue bool) {
+	h := r.hold
+	if h == nil || r.acted < len(r.lab.World.Net.Script()) {
+		return
+	}
+	late, open := r.outside.Starting(), r.outside.LongestOpen()
+	if late < 0 && (!h.lifting || open == 0) {
+		r.releaseScript()
+		return
+	}
+	if !h.lifting && (overdue || open >= promptAnswer) && r.outside.Hindered() {
+		h.lifting, h.putBack = true, faultsOf(r.lab.World.Net)
+		r.outside.HoldClients(true)
+		fmt.Fprintf(r.errs, "judge: %s is still starting; faults that end meanwhile are put back before clients go on\n", r.outside.Name(late))
+	}
+	for ; h.lifting && h.passed < len(h.rest) && h.rest[h.passed].At <= r.lab.Now(); h.passed++ {
+		if a := h.rest[h.passed]; slices.Contains([]string{"heal", "resume", "restart"}, a.Verb()) {
+			r.do(a.Text)
+		}
+	}
+}
+
+// faultsOf returns actions that bring about the faults which a network has now, and lift its other rules.
+func faultsOf(net *sim.Network) []string {
+	actions := []string{"heal"}
+	for _, a := range net.Script() {
+		if a.At > net.Now() {
+			break
+		}
+		if a.Text == "heal" {
+			actions = actions[:1]
+		} else if !slices.Contains([]string{"crash", "restart", "pause", "resume", "send"}, a.Verb()) {
+			actions = append(actions, a.Text)
+		}
+	}
+	for node := range sim.NodeID(net.Nodes()) {
+		if !net.Up(node) {
+			actions = append(actions, "crash "+net.Name(node))
+		} else if net.Paused(node) {
+			actions = append(actions, "pause "+net.Name(node))
+		}
+	}
+	return actions
+}
+
+// releaseScript lets the script go on. Its actions, and the run's end, are later by the time of its wait.
 func (r *run) releaseScript() {
-	now := r.lab.Now()
-	for _, a := range r.held {
-		a.At = max(a.At+now-r.heldAt, now+1)
-		_ = r.lab.World.Net.Schedule(a) // it is in the future
+	h, now := r.hold, r.lab.Now()
+	if h.passed > 0 {
+		for _, text := range h.putBack {
+			r.do(text)
+		}
 	}
-	r.held = nil
+	for _, a := range h.rest {
+		a.At = max(a.At+now-h.since, now+1)
+		r.problem = cmp.Or(r.problem, r.lab.World.Net.Schedule(a))
+	}
+	r.lab.World.End += now - h.since
+	r.outside.HoldClients(false)
+	r.hold = nil
 }
 
-// warnOfHaste tells of the first time that the script goes on before the clients do.
-func (r *run) warnOfHaste() {
-	if late := r.outside.Starting(); late >= 0 && len(r.held) > 0 && !r.hasty {
-		r.hasty = true
-		fmt.Fprintf(r.errs, "judge: clients still wait for %s to start, so a fault may pass without a request; leave more time after a restart\n", r.outside.Name(late))
-	}
+// crashesNext reports whether the script waits to crash a node, whose start a lasting fault may prevent.
+func (r *run) crashesNext(node int) bool {
+	return r.hold != nil && r.outside.Hindered() &&
+		slices.ContainsFunc(r.hold.rest, func(a sim.Action) bool { return a.Verb() == "crash" && a.Concerns(r.outside.Node(node)) })
 }
 
 // staysPaused reports whether a node is paused, and the script has no action left that could end that.
 func (r *run) staysPaused(node int) bool {
-	net := r.lab.World.Net
-	return net.Paused(r.outside.Node(node)) &&
-		!slices.ContainsFunc(slices.Concat(net.Script()[r.acted:], r.held), func(a sim.Action) bool { return a.Verb() == "resume" })
+	return r.lab.World.Net.Paused(r.outside.Node(node)) &&
+		!slices.ContainsFunc(r.toCome(), func(a sim.Action) bool { return a.Verb() == "resume" })
+}
+
+// toCome are the actions that have not happened.
+func (r *run) toCome() []sim.Action {
+	if r.hold != nil {
+		return r.hold.rest
+	}
+	return r.lab.World.Net.Script()[r.acted:]
+}
+
+// undone are the same as they were written.
+func (r *run) undone() []lab.Action {
+	return r.written[max(len(r.written)-len(r.toCome()), 0):]
 }

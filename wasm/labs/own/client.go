@@ -24,6 +24,7 @@ type clients struct {
 	final  *op      // the latest of those requests that is over
 	waited sim.Time // for faults to end
 	gaveUp bool     // and they have not
+	held   bool     // by Outside.HoldClients
 	silent fault
 	first  lab.Text // the first silence, also where no check minds it
 
@@ -87,7 +88,7 @@ func (r *clients) Wake(ctx *sim.Ctx, t sim.Timer) {
 	switch {
 	case t >= timerProbe:
 		r.w.sendProbes(ctx, t)
-	case t <= timerLast && r.w.starting() >= 0:
+	case t <= timerLast && (r.held || r.w.starting() >= 0):
 		ctx.After(min(starts, r.w.plan.every), t)
 	case t == timerAsk:
 		if len(r.w.ops) < r.w.plan.ops {

@@ -194,26 +194,27 @@ func (o *Outside) GiveUp(node int) { o.w.waits[node] = 0 }
 // Asking reports whether clients have requests left to send, beside those at the end.
 func (o *Outside) Asking() bool { return len(o.w.ops) < o.w.plan.ops }
 
-// Idle reports whether clients wait for a program that is starting, and for nothing else that
-// the script could bring. A request that a fault holds up would time out if the fault lasted longer.
-func (o *Outside) Idle() bool {
-	w, now := o.w, o.w.net.Now()
-	if late := w.starting(); late < 0 || w.net.Paused(w.nodeID(late)) {
-		return false
-	}
-	heldUp := slices.ContainsFunc(w.clients.each, func(c client) bool {
-		if c.now == nil || now-c.now.began < promptAnswer {
-			return false
+// HoldClients keeps clients from sending requests although all programs have started, or lets them go on.
+func (o *Outside) HoldClients(held bool) { o.w.clients.held = held }
+
+// Hindered reports whether a node or service, or a link of theirs, has a fault.
+func (o *Outside) Hindered() bool { return o.w.hinderedSince(o.w.net.Now()) }
+
+// LongestOpen is the age of the oldest open request whose timeout would count against a program; 0: there is none.
+func (o *Outside) LongestOpen() (age sim.Time) {
+	w := o.w
+	for i, c := range w.clients.each {
+		if c.now == nil || !w.net.Up(sim.NodeID(i)) {
+			continue
 		}
 		open := *c.now
-		open.ended = now
-		return !w.excused(&open) && !w.mayWait(&open)
-	})
-	return !heldUp || !w.hinderedSince(now)
+		open.ended = w.net.Now()
+		if !w.excused(&open) && (w.availability != nil || !w.mayWait(&open)) {
+			age = max(age, open.ended-open.began)
+		}
+	}
+	return age
 }
-
-// promptAnswer is how long a request may be open before it counts as held up.
-const promptAnswer = 250 * sim.Millisecond
 
 // Greeting is what a node's program has to answer before: "init" or "topology"; "": nothing.
 func (o *Outside) Greeting(node int) string { return o.w.waits[node].String() }
