@@ -5,6 +5,7 @@ import "github.com/dop251/goja"
 // effort is what one call of a node's code has done so far.
 type effort struct {
 	ticks int   // loops and functions begun
+	news  int   // fields of classes begun that have a new
 	logs  int   // calls of log
 	work  int64 // on items and letters, each by its cost
 }
@@ -50,6 +51,7 @@ func (r *Realm) tick(goja.FunctionCall) goja.Value {
 	if r.spent.ticks++; r.spent.ticks > maxTicks {
 		r.vm.Interrupt(&Mistake{r.Line(), ErrEndless.Text})
 	}
+	relieveStack(r.spent.ticks) // getters and callbacks recurse through Go, each level with a tick
 	return nil
 }
 
@@ -97,8 +99,13 @@ func (r *Realm) chargeFor(v goja.Value, c cost) bool {
 	return true
 }
 
-// made counts its argument as a copy, and returns it.
+// made counts its argument as a copy, and returns it. It is called without one before a field's new:
+// class A { a = new A() } recurses through Go, and has no tick.
 func (r *Realm) made(c goja.FunctionCall) goja.Value {
+	if len(c.Arguments) == 0 {
+		r.spent.news++
+		relieveStack(r.spent.news)
+	}
 	r.chargeFor(c.Argument(0), copying)
 	return c.Argument(0)
 }

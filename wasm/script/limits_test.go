@@ -170,3 +170,17 @@ func TestWritingEndsAtTheLimit(t *testing.T) {
 		}
 	}
 }
+
+// The code's own calls on such a value end at the limit too.
+func TestBuiltinsEndAtTheLimit(t *testing.T) {
+	for _, use := range []string{`JSON.stringify(v)`, `JSON.stringify(v, (k, x) => x)`, `v.join()`} {
+		n, h := begin(t, `const v = [[...Array(13)].reduce((a) => [a, a], 1), [state]]
+			state.toJSON = state.toString = [].push.bind(state.reached = [], 1); on("x", () => { `+use+` })`)
+		n.realm.maxWork = 10_000 * spelling.letter
+		n.Receive("c1", []byte(`{"type":"x"}`))
+		reached := n.state.ToObject(n.realm.vm).Get("reached").String()
+		if got := strings.Join(h.said, "|"); reached != "" || !strings.Contains(got, ErrTooMuch.Text) {
+			t.Errorf("%s: %s, reached %q; expected it to be stopped midway", use, got, reached)
+		}
+	}
+}

@@ -3,9 +3,7 @@ package script
 import (
 	_ "embed"
 	"errors"
-	"fmt"
 	"math"
-	"runtime"
 	"slices"
 
 	"github.com/dop251/goja"
@@ -41,6 +39,7 @@ type Realm struct {
 	at      *Node // whose code runs
 	spent   effort
 	maxWork int64           // of one call
+	nesting int             // calls of nest within one another
 	alone   []*goja.Promise // rejected, and without a handler so far
 	broken  bool            // goja has panicked, and is not to be trusted any more
 
@@ -102,7 +101,7 @@ func NewRealm() *Realm {
 	r.parse, r.brief, r.silence = method(made, "read"), method(made, "brief"), method(made, "silence")
 	r.stringify, r.withField = method(made, "stringify"), method(made, "withField")
 	r.mindHoles()
-	r.limitGenerators()
+	r.limitNesting()
 	r.countBuiltins() // around.js has kept those that it needs uncounted
 	return r
 }
@@ -172,34 +171,9 @@ func (r *Realm) enter(n *Node, run func() error) error {
 		return stopped.Value().(*Mistake)
 	}
 	if deep := (*goja.StackOverflowError)(nil); errors.As(err, &deep) {
-		return tooDeep(lineOf(deep.Error()))
+		return tooDeep(lineOf(deep.Error()), maxCallDepth)
 	}
 	return err
-}
-
-func tooDeep(line int) *Mistake {
-	return &Mistake{line, fmt.Sprintf("functions call one another more than %d deep", maxCallDepth)}
-}
-
-var generatorPrototype = goja.MustCompile("", "Object.getPrototypeOf(function* () {}).prototype", true)
-
-// limitGenerators holds yield* to maxCallDepth: goja nests it on Go's stack alone, and counts no call.
-func (r *Realm) limitGenerators() {
-	value, err := r.vm.RunProgram(generatorPrototype)
-	must(err)
-	prototype, depth := value.(*goja.Object), 0
-	next := prototype.Get("next").Export().(func(goja.FunctionCall) goja.Value)
-	r.define(prototype, "next", func(c goja.FunctionCall) goja.Value {
-		depth++
-		defer func() { depth-- }()
-		if depth > maxCallDepth {
-			r.vm.Interrupt(tooDeep(r.Line()))
-		}
-		if depth%100 == 0 {
-			runtime.Gosched() // empties the stack of WebAssembly, which in a browser is too small for maxCallDepth of these
-		}
-		return next(c)
-	})
 }
 
 // guard keeps a panic of goja's from ending the program: it may be a grader's, or the edge.

@@ -25,8 +25,9 @@ var hidden = map[unistring.String]unistring.String{"tick": tick, "made": made, "
 // rewriter puts a tick into each loop and each function, has what operators copy counted,
 // turns ** into a call, and works around faults of goja's (see optional.go, holes.go and unfolded).
 type rewriter struct {
-	done   map[any]bool // declarations stand in the tree twice
-	pauses int          // how many await and yield it has passed
+	done    map[any]bool // declarations stand in the tree twice
+	pauses  int          // how many await and yield it has passed
+	inField bool         // it is in the value of a field of a class
 }
 
 func (r *rewriter) visit(v reflect.Value) {
@@ -36,6 +37,9 @@ func (r *rewriter) visit(v reflect.Value) {
 		r.visit(v.Elem())
 		if v.Type() == reflect.TypeFor[ast.Expression]() && !v.IsNil() && v.CanSet() {
 			v.Set(reflect.ValueOf(replacement(v.Interface().(ast.Expression), r.pauses > before)))
+			if n, is := v.Interface().(*ast.NewExpression); is && r.inField {
+				v.Set(reflect.ValueOf(&ast.SequenceExpression{Sequence: []ast.Expression{call(made, n), n}}))
+			}
 		}
 	case reflect.Slice:
 		for i := range v.Len() {
@@ -53,7 +57,15 @@ func (r *rewriter) visit(v reflect.Value) {
 		if chain := chainOf(v.Interface()); chain != nil {
 			v = reflect.ValueOf(chain) // past its delete, if it has one: the two are replaced as one
 		}
+		outer := r.inField
+		switch v.Interface().(type) {
+		case *ast.FieldDefinition:
+			r.inField = true
+		case *ast.FunctionLiteral, *ast.ArrowFunctionLiteral:
+			r.inField = false
+		}
 		r.visit(v.Elem())
+		r.inField = outer
 		r.amend(v.Interface())
 	}
 }

@@ -84,7 +84,7 @@ func (r *Realm) appendOther(text []byte, name string, v goja.Value) []byte {
 	must(holder.Set(name, v))
 	replacer := goja.Undefined()
 	if _, is := v.(*goja.Object); is {
-		replacer = r.limiter(holder)
+		replacer = r.vm.ToValue(r.limiter(holder))
 	}
 	field := mustCall(r.stringify, holder, replacer).String()
 	if field == "{}" {
@@ -108,10 +108,10 @@ const parentsInLetter = 16
 
 // limiter is a replacer for JSON.stringify, which cannot be stopped in another way. It
 // estimates the letters, and turns the values in holder to null once they are too many.
-func (r *Realm) limiter(holder goja.Value) goja.Value {
+func (r *Realm) limiter(holder goja.Value) native {
 	var letters int64
 	var parents []goja.Value
-	return r.vm.ToValue(func(c goja.FunctionCall) goja.Value {
+	return func(c goja.FunctionCall) goja.Value {
 		if c.This.(*goja.Object).ClassName() != "Array" {
 			letters += int64(len(c.Argument(0).String()) + len(`"":`))
 		}
@@ -123,6 +123,7 @@ func (r *Realm) limiter(holder goja.Value) goja.Value {
 				parents = parents[:len(parents)-1]
 			}
 			letters += int64(len(parents) / parentsInLetter)
+			r.descend(len(parents))
 			parents = append(parents, v)
 			if v.ClassName() == "Array" {
 				letters += r.lengthToWrite(v) * int64(len("0,"))
@@ -132,7 +133,7 @@ func (r *Realm) limiter(holder goja.Value) goja.Value {
 			return goja.Null()
 		}
 		return c.Argument(1)
-	})
+	}
 }
 
 // lengthToWrite is a list's length. One beyond maxSize uses the work up.
