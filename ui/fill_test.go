@@ -118,12 +118,21 @@ func TestOrdersNeedARunningNode(t *testing.T) {
 	}
 }
 
-func TestANoticeReplacesOneWithOtherNumbers(t *testing.T) {
-	var m Model
-	for _, text := range []string{"Grown to 900 MB.", "No such node.", "Grown to 1350 MB."} {
-		m, _ = updateFrame(m, api.Problem{Text: api.Text{En: text}})
-	}
-	if len(m.Notices) != 2 || m.Notices[1].En != "Grown to 1350 MB." {
-		t.Errorf("the notices are %v", m.Notices)
+func TestOnlyTheNoticeOfMemoryReplacesOneWithOtherNumbers(t *testing.T) {
+	for _, c := range []struct {
+		first, second string
+		shown         int
+	}{
+		{"This run has grown to 900 MB.", "This run has grown to 1350 MB.", 1},
+		{"There is no node/1.", "This run has grown to 900 MB.", 2},
+		{"This run has grown to 900 MB.", "There is no node/1.", 2},
+		{"There is no node/1.", "There is no node/2.", 2},
+		{"There is no node/1.", "There is no node/1.", 1},
+	} {
+		m, _ := updateFrame(Model{}, api.Problem{Text: api.Text{En: c.first}})
+		m, _ = updateFrame(m, api.Problem{Text: api.Text{En: c.second}})
+		if len(m.Notices) != c.shown || m.Notices[c.shown-1].En != c.second {
+			t.Errorf("after %q and %q the notices are %v", c.first, c.second, m.Notices)
+		}
 	}
 }

@@ -192,17 +192,13 @@ func opened(m Model, frame api.Opened, overtaken bool) (Model, []Effect) {
 	return m, append(effects, more...)
 }
 
-// notify shows a notice after the latest others. It replaces one that differs at most in its numbers.
+// notify shows a notice, once, after the latest others.
 func (m *Model) notify(notice api.Text) {
-	others := slices.DeleteFunc(slices.Clone(m.Notices), func(t api.Text) bool { return withoutDigits(t.En) == withoutDigits(notice.En) })
+	others := slices.DeleteFunc(slices.Clone(m.Notices), func(t api.Text) bool { return t == notice || isMemoryPause(t) && isMemoryPause(notice) })
 	m.Notices = append(others[max(len(others)+1-maxNotices, 0):], notice)
 }
 
-func withoutDigits(text string) string {
-	return strings.Map(func(r rune) rune {
-		if '0' <= r && r <= '9' {
-			return -1
-		}
-		return r
-	}, text)
+// isMemoryPause recognizes the notice of the session's keepWithin, which names another size each time.
+func isMemoryPause(notice api.Text) bool {
+	return strings.HasPrefix(notice.En, "This run has grown to ")
 }
