@@ -9,23 +9,28 @@ import { lastTold } from "./told.js";
 const patienceMillis = 3000;
 const noReply = -1;
 const redirect = 0; // a browser withholds its status
-const otherPage = -2; // some servers send their login page without a redirect
+// Some servers send their login page without a redirect. Its two signs add up, since a server may show one all along.
+const [otherPage, pageForScript] = [-2, -4];
 /** What comes where the server is out of reach, or has logged the learner out. */
-const badSigns = [noReply, redirect, otherPage, 401, 403, 502, 503, 504];
+const badSigns = [noReply, redirect, otherPage, pageForScript, otherPage + pageForScript, 401, 403, 502, 503, 504];
 
-/** @param {string} method */
-function askForPage(method) {
+/** @param {string} method @param {string} file "" for this page */
+function ask(method, file = "") {
   // At the page's own address, a request that hangs would hold up the next visit.
   // Without keepalive, to leave the page would look like a failure.
-  return fetch(`?probe=${Date.now()}`, { method, cache: "no-store", redirect: "manual", keepalive: true }).catch(() => null);
+  return fetch(`${file}?probe=${Date.now()}`, { method, cache: "no-store", redirect: "manual", keepalive: true }).catch(() => null);
 }
 
 /** The status with which the server of this page answers just now. */
 async function askServer() {
+  const folder = globalThis.document?.documentElement.dataset?.files ?? "";
   // GET alone will not do: a service worker may answer it without the server.
-  const [head, page] = await Promise.all(["HEAD", "GET"].map(askForPage));
-  const isOther = head?.ok && page?.ok && (await page.text().then((text) => !text.includes("data-marks="), () => false));
-  return isOther ? otherPage : (head?.status ?? noReply);
+  const [head, page, script] = await Promise.all([ask("HEAD"), ask("GET"), ask("HEAD", `${folder}launch.js`)]);
+  if (!head?.ok) return head?.status ?? noReply;
+  let signs = 0;
+  if (page?.ok && (await page.text().then((text) => !text.includes("data-marks="), () => false))) signs += otherPage;
+  if (script?.ok && script.headers.get("content-type")?.includes("html")) signs += pageForScript;
+  return signs || head.status;
 }
 
 /**

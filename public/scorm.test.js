@@ -163,16 +163,25 @@ test("a server that has turned the question down from the start is no cause for 
   }
 });
 
-test("a logout is noticed whatever the server says of scripts, and whatever type it names", async () => {
+test("a logout is noticed whether it shows in the page or in the script", async () => {
   const ownPage = () => new Response('<html data-marks="graded">', { headers: { "content-type": "text/html" } });
-  for (const [script, logout] of [[() => new Response(), loginPage], [ownPage, async () => ({ status: 0 })]]) {
+  const script = () => new Response();
+  // What comes for page and script, before and after the logout.
+  const hosts = {
+    "scripts are public": [[ownPage, script], [loginPage, script]],
+    "all has a page's type": [[ownPage, ownPage], [loginPage, loginPage]],
+    "all has a page's type, and it redirects": [[ownPage, ownPage], [() => ({ status: 0 }), ownPage]],
+    "a service worker has the page": [[ownPage, script], [ownPage, loginPage]],
+    "the page needs a token in its address": [[loginPage, script], [loginPage, loginPage]],
+  };
+  for (const [host, [before, after]] of Object.entries(hosts)) {
     course();
-    let /** @type {() => unknown} */ page = ownPage;
-    const { attempt, reports } = await visitAt(async (url = "") => (url.includes(".js") ? script() : page()));
+    let replies = before;
+    const { attempt, reports } = await visitAt(async (url = "") => replies[url.includes(".js") ? 1 : 0]());
     await answer(attempt, 1, 2);
-    page = logout;
+    replies = after;
     await answer(attempt, 2, 1);
-    assert.deepEqual([reports, await kept()], [[true, true, true, false], "21"]);
+    assert.deepEqual([reports, await kept()], [[true, true, true, false], "21"], host);
   }
 });
 
