@@ -57,6 +57,7 @@ type Config struct {
 	//   - A declare that takes longer than its queue's x-expires is answered.
 	//   - A stream confirms nothing without a majority of its copies.
 	//   - A stream's consumer keeps its place at a failover even before its first message.
+	//   - A stream that its limits have emptied goes on with its offsets after a restart.
 	//   - A silent client is given up after three heartbeat intervals, not two.
 	//
 	// Besides, a node joins only when the senior node's disk knows of it. Broker.WaitForDisk

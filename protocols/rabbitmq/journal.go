@@ -312,6 +312,9 @@ func (b *Broker) beginFile(now int64) {
 		if b.keepQuorum(now, q); q.process == nil {
 			continue
 		}
+		if m := b.lastGone(q); m != nil {
+			j.record(now, m)
+		}
 		for _, e := range q.process.entries() {
 			if e.kept {
 				e.again = e.again || e.count > 0 // its mark goes with the old file

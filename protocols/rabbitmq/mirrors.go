@@ -213,6 +213,9 @@ func (b *Broker) complete(q *queue, node int) {
 		return
 	}
 	l.sayEntries(q, slices.DeleteFunc(p.entries(), func(e *entry) bool { return e.id > f.upTo }))
+	if m := b.lastGone(q); m != nil {
+		l.say(m)
+	}
 	f.upTo, f.missing = 0, 0
 	l.say(&whole{q.number})
 }

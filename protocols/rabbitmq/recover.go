@@ -119,6 +119,9 @@ func (b *Broker) replay(now int64, m amqp.Method, msg *amqp.Message) {
 }
 
 func (b *Broker) replayGone(q *queue, id uint64) {
+	if q.isStream() { // see lastGone
+		q.process.lastID = max(q.process.lastID, id)
+	}
 	if e := q.process.takeOut(id); e != nil {
 		q.process.received.strip(e)
 		b.release(e)

@@ -19,6 +19,15 @@ func (b *Broker) lacksMajority(q *queue) bool {
 	return b.config.Guests && q.isStream() && 2*(1+len(q.mirrors)) <= 1+b.mirrorsWanted(q)
 }
 
+// lastGone is the record by which a stream that has lost all its messages counts on, after a
+// restart or at a new mirror; nil: none is needed.
+func (b *Broker) lastGone(q *queue) *entriesMarked {
+	if !b.config.Guests || !q.isStream() || q.process.count > 0 || q.process.lastID == 0 {
+		return nil
+	}
+	return &entriesMarked{Queue: q.number, Gone: packIDs([]uint64{q.process.lastID}), Kept: true}
+}
+
 // cannot refuses what streams do not know.
 func (q *queue) cannot(what string) *amqp.Error {
 	return amqp.Errorf(amqp.NotImplemented, "%s not supported by stream queues queue '%s' in vhost '%s'", what, q.name, q.vhost.name)

@@ -189,3 +189,36 @@ func TestIdleStreamReaderMissesNothing(t *testing.T) {
 		}
 	}
 }
+
+// readFrom begins to consume the stream.
+func (c *client) readFrom(offset any) *client {
+	c.ask(&amqp.BasicQos{PrefetchCount: 1000})
+	c.say(1, &amqp.BasicConsume{Queue: "s", Wanted: amqp.Table{{Name: streamOffset, Value: offset}}})
+	c.w.run(100_000)
+	return c
+}
+
+// A reader who has stored an offset would miss messages if the stream counted from 0 again.
+func TestEmptiedStreamCountsOn(t *testing.T) {
+	for _, nodes := range []int{1, 3} {
+		w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, nodes)
+		w.run(1_000_000)
+		c := w.client(0)
+		c.ask(asStream(amqp.Entry{Name: "x-max-length-bytes", Value: 5}, amqp.Entry{Name: "x-stream-max-segment-size-bytes", Value: 5}))
+		w.end(1%nodes, true) // in a cluster it never sees the message, and leads later
+		w.start(0)
+		w.run(1_000_000)
+		w.client(0).publish("s", "too long to stay")
+		for _, node := range []int{1, 1, 1, 2, 0} {
+			w.run(1_000_000)
+			w.end(node%nodes, true)
+			w.run(1_000_000)
+			w.start(node % nodes)
+		}
+		w.run(1_000_000)
+		w.client(0).publish("s", "new")
+		if got := w.client(0).readFrom("first").offsets(); !slices.Equal(got, []int64{1}) {
+			t.Errorf("%d nodes: the stream has the offsets %v, expected 1", nodes, got)
+		}
+	}
+}
