@@ -22,7 +22,7 @@ type follower struct {
 	missing int    // so many
 }
 
-// unconfirmed is a message whose publisher waits.
+// unconfirmed is a message whose publisher waits, or the readers of its stream.
 type unconfirmed struct {
 	to    ref
 	seq   uint64
@@ -147,6 +147,9 @@ func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Messa
 		if b.mirrored(m.Queue, l) != nil {
 			l.say(m)
 		} else if q := b.led(m.Queue); q != nil && !q.isQuorum() && q.process.followers[l.node] != nil { // or it is a former master's
+			if q.isStream() { // it may have its majority back
+				b.openUp(q, q.process.entries()...)
+			}
 			b.change(now, &mirrorSynced{m.Queue, uint8(l.node)}, nil)
 		}
 	}
@@ -286,7 +289,12 @@ func (b *Broker) safe(q *queue, id uint64, node int) {
 		return
 	}
 	delete(q.process.unconfirmed, id)
-	b.confirm(u.to, q, u.seq)
+	if q.isStream() {
+		b.openUp(q, q.process.find(id))
+	}
+	if u.seq != 0 {
+		b.confirm(u.to, q, u.seq)
+	}
 }
 
 // have remembers to tell the master that an entry is here.
@@ -351,5 +359,8 @@ func (p *process) resign(now int64) {
 	if p.leading {
 		p.leading, p.consumers, p.active, p.followers, p.unconfirmed = false, nil, nil, nil, nil
 		p.leaveAll(now, func(ref) bool { return true })
+		for _, e := range p.ready[0].all() {
+			e.undecided = false // the master says what counts
+		}
 	}
 }

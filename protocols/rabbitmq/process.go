@@ -86,7 +86,7 @@ type entry struct {
 	count     uint32    // how often it was delivered
 	kept      bool      // the journal has it
 	again     bool      // it was delivered, and came back
-	undecided bool      // a quorum queue's leader has proposed it, and waits for a majority
+	undecided bool      // a quorum queue's leader has proposed it, and waits for a majority. In a stream: see openUp
 	expires   int64     // when its TTL ends. Of a dead letter that stays: when it is sent again. In a stream: when it came
 	turn      uint64    // when it was delivered, last
 	reason    Reason    // for which it leaves

@@ -40,11 +40,12 @@ func (b *Broker) stored(p *process, e *entry, from ref, seq uint64) (now bool) {
 			l.sayRecord(record)
 		}
 	}
+	e.undecided = b.config.Guests && q.isStream() && waits != 0
 	switch {
-	case seq == 0:
+	case seq == 0 && !e.undecided:
 	case waits == 0:
 		b.confirm(from, q, seq)
-	case waits == only(b.self):
+	case waits == only(b.self) && !e.undecided:
 		b.journal.waiting = append(b.journal.waiting, confirmation{queue: q, id: e.id, to: from, seq: seq})
 	default:
 		p.unconfirmed[e.id] = unconfirmed{from, seq, waits}

@@ -19,6 +19,25 @@ func (b *Broker) lacksMajority(q *queue) bool {
 	return b.config.Guests && q.isStream() && 2*(1+len(q.mirrors)) <= 1+b.mirrorsWanted(q)
 }
 
+// openUp lets readers have those of a stream's entries that are safe now. Any sooner, the next
+// leader could give an offset that was read to another message, which that reader would miss.
+func (b *Broker) openUp(q *queue, entries ...*entry) {
+	if !b.config.Guests {
+		return
+	}
+	p := q.process
+	for _, e := range entries {
+		if e != nil && !p.awaits(e) && !b.lacksMajority(q) {
+			e.undecided = false
+		}
+	}
+	p.read()
+	p.retain(b.now)
+}
+
+// awaits says whether readers wait for an entry to reach a disk or a mirror.
+func (p *process) awaits(e *entry) bool { return e.undecided && p.unconfirmed[e.id].waits != 0 }
+
 // lastGone is the record by which a stream that has lost all its messages counts on, after a
 // restart or at a new mirror; nil: none is needed.
 func (b *Broker) lastGone(q *queue) *entriesMarked {
@@ -119,7 +138,7 @@ func (p *process) read() {
 	for _, c := range p.consumers {
 		at, _ := p.ready[0].find(c.next)
 		for _, e := range p.ready[0].all()[at:] {
-			if c.blocked || len(c.reads) >= c.prefetch {
+			if e.undecided || c.blocked || len(c.reads) >= c.prefetch {
 				break
 			}
 			if !p.say(c.at, notice{kind: deliver, queue: p.queue, tag: c.tag, id: e.id, msg: e.msg}) {
@@ -162,6 +181,9 @@ func (p *process) trim(now int64, isShort bool) {
 	s := &p.queue.settings
 	for e := p.head(); e != nil; e = p.head() {
 		switch {
+		case !isShort && p.awaits(e):
+			p.segment = s.segmentBytes // openUp goes on from here
+			return
 		case s.maxBytes >= 0 && (p.bytes > s.maxBytes || isShort && p.bytes+p.headers > s.maxBytes):
 			p.drop(e, TooMany)
 		case s.ttl >= 0 && e.expires+s.ttl <= now:

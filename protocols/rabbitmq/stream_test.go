@@ -222,3 +222,50 @@ func TestEmptiedStreamCountsOn(t *testing.T) {
 		}
 	}
 }
+
+// An offset that was read must never be given to another message.
+func TestStreamDeliversOnlyWhatIsSafe(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
+	w.run(1_000_000)
+	writer := w.client(0)
+	writer.ask(asStream())
+	reader := w.client(0).readFrom("first")
+	expect := func(when string, c *client, want ...int64) {
+		if got := c.offsets(); !slices.Equal(got, want) {
+			t.Errorf("%s: the offsets %v came, expected %v", when, got, want)
+		}
+	}
+	writer.publish("s", "safe")
+	expect("before the disks have it", reader)
+	w.run(100_000)
+	expect("after that", reader, 0)
+	w.cut(0, 1, true)
+	w.cut(0, 2, true)
+	for range 2 { // before and after the leader has noticed
+		writer.publish("s", "in the minority")
+		w.run(5_000_000)
+		expect("in the minority", reader)
+	}
+	expect("to a new reader there", w.client(0).readFrom("first"), 0)
+	w.crash(1)
+	w.crash(2)
+	w.heal()
+	w.start(1)
+	w.run(5_000_000)
+	expect("with a majority again", reader, 1, 2)
+}
+
+// Limits take no message away that readers could not have yet.
+func TestStreamIsReadBeforeItIsTrimmed(t *testing.T) {
+	w := newWorld(t, Config{Guests: true}, 1)
+	writer := w.client(0)
+	writer.ask(asStream(amqp.Entry{Name: "x-max-length-bytes", Value: 5}, amqp.Entry{Name: "x-stream-max-segment-size-bytes", Value: 5}))
+	reader := w.client(0).readFrom("first")
+	for range 4 {
+		writer.publish("s", "12345")
+	}
+	w.run(100_000)
+	if read, left := reader.offsets(), w.client(0).readFrom("first").offsets(); len(read) != 4 || len(left) != 1 {
+		t.Errorf("%v were read and %v are left, expected four and one", read, left)
+	}
+}
