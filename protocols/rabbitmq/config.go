@@ -56,7 +56,7 @@ type Config struct {
 	//   - While memory is short, a stream's limits hold without waiting for a full segment.
 	//   - A declare that takes longer than its queue's x-expires is answered.
 	//   - A stream confirms nothing without a majority of its copies, and delivers only what it could confirm.
-	//   - A stream's consumer keeps its place at a failover even before its first message.
+	//   - A stream's consumer keeps its place at a failover even before its first message, and gets none twice.
 	//   - A stream that its limits have emptied goes on with its offsets after a restart.
 	//   - A silent client is given up after three heartbeat intervals, not two.
 	//

@@ -269,3 +269,21 @@ func TestStreamIsReadBeforeItIsTrimmed(t *testing.T) {
 		t.Errorf("%v were read and %v are left, expected four and one", read, left)
 	}
 }
+
+// The next leader sends again what is still on its way from one that shuts down.
+func TestStreamIsReadOnceAcrossAShutdown(t *testing.T) {
+	w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
+	w.further[[2]int{1, 2}] = 10_000
+	w.run(1_000_000)
+	writer := w.client(2)
+	writer.ask(asStream())
+	reader := w.client(1).readFrom("first")
+	writer.publish("s", "a message")
+	w.run(23_000)
+	w.nodes[2].broker.Shutdown(w.agenda.Now)
+	w.drain(w.nodes[2])
+	w.run(1_000_000)
+	if got := reader.offsets(); !slices.Equal(got, []int64{0}) {
+		t.Errorf("the offsets %v came, expected 0 once", got)
+	}
+}
