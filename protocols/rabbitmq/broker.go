@@ -39,6 +39,7 @@ type Broker struct {
 	alarms    int    // links whose nodes are short of memory
 	excess    int64  // bytes taken from ended connections during the present alarm
 	behind    int    // links that have too much to send
+	imports   int    // that are under way
 	gathers   bool   // some link has something gathered
 
 	cluster

@@ -14,11 +14,16 @@ func (b *Broker) ImportSetup(now int64, s *Setup) error {
 	changes, err := b.changesOf(s.Definitions)
 	if b.now = now; err == nil {
 		limits, _ := s.operatorChanges()
+		b.imports++
 		b.makeAll(now, append(limits, changes...))
 		b.settle(now)
 	}
 	return err
 }
+
+// Importing says whether an import is under way. In a cluster each of its changes takes a round
+// trip, and another import is refused if it needs what is not made yet.
+func (b *Broker) Importing() bool { return b.imports > 0 }
 
 // Lacks is the error that Import would give.
 func (b *Broker) Lacks(d *Definitions) error {
@@ -73,6 +78,7 @@ func (b *Broker) changesOf(d *Definitions) (all []change, err error) {
 // makeAll makes one change after the other.
 func (b *Broker) makeAll(now int64, all []change) {
 	if len(all) == 0 {
+		b.imports--
 		return
 	}
 	if m, ok := all[0].(*queueMade); ok {

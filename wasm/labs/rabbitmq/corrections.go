@@ -189,6 +189,12 @@ func ordersUnserved(v lab.Values, script []lab.Action) bool {
 	return false
 }
 
+// importsTwice says whether an import with bindings comes after another, which may still be under way.
+func importsTwice(v lab.Values, script []lab.Action) bool {
+	first := slices.IndexFunc(script, func(a lab.Action) bool { return strings.Contains(a.Do, orderImport) })
+	return first >= 0 && lab.Mentions(`"destination"`)(v, script[first+1:])
+}
+
 // meetsNewQueue says whether a client may declare a queue that its broker has only just heard of, or
 // in the midst of a fault.
 func meetsNewQueue(v lab.Values, script []lab.Action) bool {

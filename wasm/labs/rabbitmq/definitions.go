@@ -84,8 +84,16 @@ func (w *world) exportFile() ([]byte, error) {
 
 func (s *server) importAll(h *sim.Host, args []string) {
 	// It was read before; a broker that has changed since may refuse it.
-	setup, err := rabbitmq.ReadSetup([]byte(strings.Join(args, " ")))
-	if err != nil || s.broker.ImportSetup(int64(h.Now()), setup) != nil {
+	setup, err := rabbitmq.ReadSetup([]byte(strings.Join(args[1:], " ")))
+	if err == nil {
+		err = s.broker.ImportSetup(int64(h.Now()), setup)
+	}
+	if err != nil && s.broker.Importing() {
+		s.orders = append(s.orders, args)
+		return
+	}
+	if err != nil {
+		s.w.tell.Advise(s.w.net.Name(s.w.broker(s.member)) + " imports nothing: " + err.Error())
 		return
 	}
 	h.Note(noteImports, 0)

@@ -69,3 +69,36 @@ func TestOrdersWaitForABrokerThatStarts(t *testing.T) {
 		}
 	}
 }
+
+func TestASyncWaitsForABrokerThatStarts(t *testing.T) {
+	const lacking = "500ms crash broker/1; 3s restart broker/1; 5s send broker/0 stop; 6s send broker/0 start"
+	for order, want := range map[string]bool{"": false, "; 6100ms send broker/0 sync": true} {
+		p := opened(t, &Mirrors, "brokers=2 from=20s", lacking+order)
+		past := recalled(p, 9*sim.Second)
+		if synced := past.Last(nil, lab.During(6*sim.Second, p.Now(), lab.Noted(sim.Nobody, noteSynced))) != nil; synced != want {
+			t.Errorf("%q: synchronised: %v, expected %v", order, synced, want)
+		}
+	}
+}
+
+func TestAnImportWaitsForTheOneThatItNeeds(t *testing.T) {
+	const both = `3s send broker/0 import {"queues":[{"name":"a","vhost":"/","durable":true},{"name":"b","vhost":"/","durable":true}]}; ` +
+		`3s send broker/0 import {"bindings":[{"source":"amq.topic","vhost":"/","destination":"b","destination_type":"queue","routing_key":"second"}]}`
+	for _, l := range []*lab.Lab{&Exchanges, &Mirrors} {
+		for _, before := range []string{"", "2s send broker/0 stop; 2900ms send broker/0 start; "} {
+			p := opened(t, l, "", before+both)
+			if actions, _ := p.Script(); !importsTwice(p.Values, actions) {
+				t.Error("older links get no notice")
+			}
+			for _, back := range []sim.Time{0, 3001 * sim.Millisecond} {
+				if err := p.SeekFrom(back); err != nil {
+					t.Fatal(err)
+				}
+				playTo(p, 5*sim.Second)
+				if file, _ := p.World.Export(); !strings.Contains(string(file), `"second"`) {
+					t.Errorf("%s, %q, from %v: the binding is missing", l.ID, before, back)
+				}
+			}
+		}
+	}
+}

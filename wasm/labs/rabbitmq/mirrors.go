@@ -136,6 +136,8 @@ var Mirrors = lab.Lab{
 		{Version: 26, Touches: missesMaster},
 		// A broker that did not serve yet dropped these orders.
 		{Version: 28, Touches: ordersUnserved},
+		// An import was dropped if it needed what the one before had not made yet.
+		{Version: 28, Touches: importsTwice},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -18,7 +18,7 @@ type server struct {
 	stops  bool             // it was told to shut down
 	ended  bool             // it has shut down
 	starts bool             // it was told to start again
-	orders [][]string       // those that wait until it serves
+	orders [][]string       // those that wait until it serves, or for an earlier import
 }
 
 // timerAgain has a broker begin anew that has asked for it.
@@ -110,10 +110,10 @@ func (s *server) settle(h *sim.Host) {
 	}
 	s.tellDisk(s.broker.Err())
 	s.Arm(h)
-	if len(s.orders) > 0 && s.serves() {
+	if len(s.orders) > 0 && s.serves() && !s.broker.Importing() {
 		next := s.orders[0]
 		s.orders = s.orders[1:]
-		s.Order(h, next)
+		s.obey(h, next)
 	}
 }
 
@@ -168,7 +168,7 @@ func (*server) Accepts(args []string) error {
 }
 
 func (s *server) Order(h *sim.Host, args []string) {
-	if (args[0] == orderSync || args[0] == orderImport) && !s.serves() {
+	if (args[0] == orderSync || args[0] == orderImport) && (!s.serves() || len(s.orders) > 0) {
 		if !s.stops || s.starts {
 			s.orders = append(s.orders, args)
 		}
@@ -177,6 +177,10 @@ func (s *server) Order(h *sim.Host, args []string) {
 	if s.broker == nil && s.w.plan.brokers > 1 && !s.w.plan.safeHandover { // see oldHandover
 		return
 	}
+	s.obey(h, args)
+}
+
+func (s *server) obey(h *sim.Host, args []string) {
 	switch args[0] {
 	case orderStop:
 		s.stops, s.starts = true, false
@@ -193,7 +197,7 @@ func (s *server) Order(h *sim.Host, args []string) {
 			s.broker.Synchronise(int64(h.Now()), "/", q.Name)
 		}
 	case orderImport:
-		s.importAll(h, args[1:])
+		s.importAll(h, args)
 	}
 	s.settle(h)
 }
