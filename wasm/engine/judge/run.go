@@ -35,6 +35,8 @@ type run struct {
 	all      []*process       // that ever were
 	heard    chan said
 	lived    time.Duration // also while programs start, when the network's clock stands still
+	waited   time.Duration // for the programs that are starting
+	grace    time.Duration // the part of it that does not count, since the script lifted no fault
 	acted    int           // how many of the script's actions have happened
 	hold     *hold         // nil unless the script waits for a program to start
 	written  []lab.Action  // the script before any such wait
@@ -51,10 +53,8 @@ func newRun(program []string, errs io.Writer) *run {
 func (r *run) play(ctx context.Context) error {
 	defer r.end()
 	r.written, _ = r.lab.Script()
-	patience := r.patience * time.Duration(r.slow)
 	var passed time.Duration
-	var waited, held time.Duration // for programs to start; the part of it in which the script lifted no fault
-	begun := false                 // all programs are there: from then on the network's clock goes, and so do the script's times
+	begun := false // all programs are there: from then on the network's clock goes, and so do the script's times
 	for last := time.Now(); ; {
 		now := time.Now()
 		step := min(now.Sub(last), longestStep)
@@ -63,29 +63,9 @@ func (r *run) play(ctx context.Context) error {
 		if begun {
 			passed += step
 		}
-		if late := r.outside.Starting(); late < 0 {
-			waited, held = 0, 0
-		} else if !begun && r.lab.World.Net.Paused(r.outside.Node(late)) {
-			return fmt.Errorf("the script pauses %s before it can answer init, and the clock waits for that: pause it at 1ms or later", r.outside.Name(late))
-		} else if r.staysPaused(late) {
-			r.outside.GiveUp(late)
-		} else if waited += step; waited >= reminder && waited-step < reminder {
-			fmt.Fprintf(r.errs, "judge: waiting for %s to answer %s\n", r.outside.Name(late), r.outside.Greeting(late))
-		} else if waited-held > patience && r.crashesNext(late) {
-			r.do("crash " + r.lab.World.Net.Name(r.outside.Node(late)))
-		} else if waited-held > patience {
-			greeting, hint := r.outside.Greeting(late), "does the program end each line, and flush its standard output?"
-			if r.lab.World.Net.Paused(r.outside.Node(late)) {
-				hint = "the script has paused it while it started; pause it later"
-			} else if greeting != "init" {
-				hint = "Maelstrom waits for that, too, before clients begin"
-			}
-			return fmt.Errorf("%s did not answer %[2]s with %[2]s_ok: %s", r.outside.Name(late), greeting, hint)
+		if err := r.awaitStart(step, begun); err != nil {
+			return err
 		}
-		if r.hold != nil && !r.hold.lifting {
-			held = min(held+step, patience/2)
-		}
-		r.tendHold(waited >= patience/2)
 		until := sim.Time(passed/time.Microsecond) / sim.Time(r.slow)
 		halt := r.advance(until)
 		begun = begun || r.outside.Starting() < 0
@@ -109,6 +89,42 @@ func (r *run) play(ctx context.Context) error {
 		case <-time.After(rest):
 		}
 	}
+}
+
+// awaitStart lets a step pass in the wait for programs that are starting. The error says why one never will.
+func (r *run) awaitStart(step time.Duration, begun bool) error {
+	net, late, patience := r.lab.World.Net, r.outside.Starting(), r.patience*time.Duration(r.slow)
+	r.waited += step
+	if r.hold != nil && !r.hold.lifting {
+		r.grace = min(r.grace+step, patience/2)
+	}
+	switch timeUp := r.waited-r.grace > patience; {
+	case late < 0:
+		r.waited, r.grace = 0, 0
+	case !begun && net.Paused(r.outside.Node(late)):
+		return fmt.Errorf("the script pauses %s before it can answer init, and the clock waits for that: pause it at 1ms or later", r.outside.Name(late))
+	case r.staysPaused(late):
+		r.outside.GiveUp(late)
+	case timeUp && r.crashesNext(late):
+		r.do("crash " + net.Name(r.outside.Node(late)))
+	case timeUp:
+		return r.notStarted(late)
+	case r.waited >= reminder && r.waited-step < reminder:
+		fmt.Fprintf(r.errs, "judge: waiting for %s to answer %s\n", r.outside.Name(late), r.outside.Greeting(late))
+	}
+	r.tendHold(r.waited >= patience/2)
+	return nil
+}
+
+// notStarted says what a node's program has not answered, and why that may be.
+func (r *run) notStarted(node int) error {
+	greeting, hint := r.outside.Greeting(node), "does the program end each line, and flush its standard output?"
+	if r.lab.World.Net.Paused(r.outside.Node(node)) {
+		hint = "the script has paused it while it started; pause it later"
+	} else if greeting != "init" {
+		hint = "Maelstrom waits for that, too, before clients begin"
+	}
+	return fmt.Errorf("%s did not answer %[2]s with %[2]s_ok: %s", r.outside.Name(node), greeting, hint)
 }
 
 // follow does to the processes what the script has done to their nodes, beside crashes,
