@@ -449,14 +449,8 @@ func TestScriptWaitsForASlowRestart(t *testing.T) {
 	}
 }
 
-// A program may need the end of a fault before it can answer init. Clients still have to meet that fault.
-func TestLiftedFaultsArePutBack(t *testing.T) {
-	t.Parallel()
-	r := opened(t, "asks", io.Discard, "0s crash n/0; 1ms pause lin-kv; 1ms cut n seq-kv; 1ms crash lww-kv; 1ms restart n/0; 2ms resume lin-kv; 2ms heal; 2ms restart lww-kv")
-	defer r.end()
-	net := r.lab.World.Net
-	r.advance(sim.Millisecond)
-	before := faultsOf(net)
+// liftUntilStarted plays the script's wait as if the start were overdue.
+func liftUntilStarted(r *run) {
 	for r.hold != nil {
 		r.follow()
 		r.tendHold(true)
@@ -467,6 +461,35 @@ func TestLiftedFaultsArePutBack(t *testing.T) {
 		case <-time.After(100 * time.Microsecond):
 		}
 	}
+}
+
+// A node that the script crashes once loses its memory once.
+func TestCrashThatIsPutBackSparesTheProgram(t *testing.T) {
+	t.Parallel()
+	r := opened(t, "asks", io.Discard, "0s crash n; 0s pause lin-kv; 1ms restart n/0; 2ms restart n/1; 2ms resume lin-kv", "nodes=2")
+	defer r.end()
+	r.advance(sim.Millisecond)
+	liftUntilStarted(r)
+	r.follow()
+	p := r.nodes[1]
+	if p == nil || !p.paused || r.lab.World.Net.Up(r.outside.Node(1)) {
+		t.Fatal("expected that n1 is down, and its process stands still")
+	}
+	r.advance(r.lab.Now() + sim.Millisecond)
+	if r.follow(); r.nodes[1] != p || p.paused || p.spared || r.outside.Starting() >= 0 {
+		t.Error("expected that the same process goes on, without another init")
+	}
+}
+
+// A program may need the end of a fault before it can answer init. Clients still have to meet that fault.
+func TestLiftedFaultsArePutBack(t *testing.T) {
+	t.Parallel()
+	r := opened(t, "asks", io.Discard, "0s crash n/0; 1ms pause lin-kv; 1ms cut n seq-kv; 1ms crash lww-kv; 1ms restart n/0; 2ms resume lin-kv; 2ms heal; 2ms restart lww-kv")
+	defer r.end()
+	net := r.lab.World.Net
+	r.advance(sim.Millisecond)
+	before := faultsOf(net)
+	liftUntilStarted(r)
 	if after := faultsOf(net); len(before) != 4 || !slices.Equal(before, after) || r.outside.Starting() >= 0 {
 		t.Errorf("clients go on with %q, expected %q", after, before)
 	}

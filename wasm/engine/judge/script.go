@@ -62,6 +62,7 @@ func (r *run) holdScript(i int) {
 		r.do(a.Text)
 	}
 	r.hold = &hold{since: at, rest: script[end:]}
+	r.outside.HoldClients()
 }
 
 // do has an action happen in the next microsecond.
@@ -76,14 +77,13 @@ func (r *run) tendHold(overdue bool) {
 	if h == nil || r.acted < len(r.lab.World.Net.Script()) {
 		return
 	}
-	late, open := r.outside.Starting(), r.outside.LongestOpen()
-	if late < 0 && (!h.lifting || open == 0) {
+	late := r.outside.Starting()
+	if late < 0 && (!h.lifting || !r.outside.AtStake(0)) {
 		r.releaseScript()
 		return
 	}
-	if !h.lifting && (overdue || open >= promptAnswer) && r.outside.Hindered() {
+	if !h.lifting && (overdue || r.outside.AtStake(promptAnswer)) && r.outside.Hindered() {
 		h.lifting, h.putBack = true, faultsOf(r.lab.World.Net)
-		r.outside.HoldClients(true)
 		fmt.Fprintf(r.errs, "judge: %s is still starting; faults that end meanwhile are put back before clients go on\n", r.outside.Name(late))
 	}
 	for ; h.lifting && h.passed < len(h.rest) && h.rest[h.passed].At <= r.lab.Now(); h.passed++ {
@@ -123,13 +123,16 @@ func (r *run) releaseScript() {
 		for _, text := range h.putBack {
 			r.do(text)
 		}
+		for node, p := range r.nodes {
+			p.spared = slices.Contains(h.putBack, "crash "+r.lab.World.Net.Name(r.outside.Node(node)))
+		}
 	}
 	for _, a := range h.rest {
 		a.At = max(a.At+now-h.since, now+1)
 		r.problem = cmp.Or(r.problem, r.lab.World.Net.Schedule(a))
 	}
 	r.lab.World.End += now - h.since
-	r.outside.HoldClients(false)
+	r.outside.ReleaseClients(now - h.since)
 	r.hold = nil
 }
 

@@ -24,9 +24,13 @@ type clients struct {
 	final  *op      // the latest of those requests that is over
 	waited sim.Time // for faults to end
 	gaveUp bool     // and they have not
-	held   bool     // by Outside.HoldClients
 	silent fault
 	first  lab.Text // the first silence, also where no check minds it
+
+	// Clients wait while a program outside starts.
+	held      bool     // by Outside.HoldClients
+	later     sim.Time // by how much that has put off their plans
+	lastStart sim.Time // when the newest program was started
 
 	topology []byte // who is beside whom, as the nodes are told
 }
@@ -34,6 +38,7 @@ type clients struct {
 type client struct {
 	now   *op // what it waits for
 	msgID int
+	due   sim.Time // when it plans to ask next, not counting clients.later
 }
 
 // Timers of a client: timerGivesUp plus a request's msg_id is that request's timeout.
@@ -55,8 +60,18 @@ func (r *clients) Start(ctx *sim.Ctx) {
 	if p := &r.w.plan; ctx.Member() == 0 && ctx.Epoch() == 0 && p.programs == nil && p.links != nil && clientDelay(p.link) > 0 {
 		r.tellNeighbours(ctx) // without a delay it would arrive before the nodes' code has begun
 	}
-	ctx.After(max(starts-ctx.Now(), 0)+sim.Time(ctx.Member())*r.w.plan.every, timerAsk)
+	r.rest(ctx, max(starts-ctx.Now(), 0)+sim.Time(ctx.Member())*r.w.plan.every, timerAsk)
 }
+
+// rest has a client ask after a time. If clients are held meanwhile, the time stands still:
+// else all would ask at once afterwards, and leave no request for the script's next fault.
+func (r *clients) rest(ctx *sim.Ctx, d sim.Time, t sim.Timer) {
+	r.each[ctx.Member()].due = ctx.Now() + d - r.later
+	ctx.After(d, t)
+}
+
+// awaitStart reports whether clients wait for a program outside.
+func (r *clients) awaitStart() bool { return r.held || r.w.starting() >= 0 }
 
 // tellNeighbours sends each node Maelstrom's message topology. Nodes may do without it.
 func (r *clients) tellNeighbours(ctx *sim.Ctx) {
@@ -88,8 +103,10 @@ func (r *clients) Wake(ctx *sim.Ctx, t sim.Timer) {
 	switch {
 	case t >= timerProbe:
 		r.w.sendProbes(ctx, t)
-	case t <= timerLast && (r.held || r.w.starting() >= 0):
+	case t <= timerLast && r.awaitStart():
 		ctx.After(min(starts, r.w.plan.every), t)
+	case t == timerAsk && ctx.Now() < c.due+r.later:
+		ctx.After(c.due+r.later-ctx.Now(), t)
 	case t == timerAsk:
 		if len(r.w.ops) < r.w.plan.ops {
 			if c.now != nil && r.w.waitsInVain(c.now) {
@@ -99,9 +116,9 @@ func (r *clients) Wake(ctx *sim.Ctx, t sim.Timer) {
 				r.ask(ctx, c)
 			}
 			pause := r.w.plan.every * sim.Time(len(r.each)) // on average
-			ctx.After(pause/2+sim.Time(ctx.Intn(int(pause))), timerAsk)
+			r.rest(ctx, pause/2+sim.Time(ctx.Intn(int(pause))), timerAsk)
 		} else if ctx.Member() == 0 {
-			ctx.After(r.w.plan.calm, timerLast)
+			r.rest(ctx, r.w.plan.calm, timerLast)
 		}
 	case t == timerLast:
 		if r.busy > 0 || c.now != nil || r.putsOff(ctx) {

@@ -65,6 +65,9 @@ const (
 	outsideStart   = 300 * sim.Second
 )
 
+// outsideProbing is how long the reads may take that show whether a message was in time.
+const outsideProbing = 250 * sim.Millisecond
+
 // forPrograms gives programs outside Maelstrom's timeouts, services and requests.
 func (p *plan) forPrograms(programs Programs) {
 	if programs == nil {
@@ -95,7 +98,7 @@ func (g *outsideNodes) Start(ctx *sim.Ctx) {
 		names[i] = g.w.idOf(g.w.nodeID(i))
 	}
 	body, _ := json.Marshal(map[string]any{"type": "init", "msg_id": 1, "node_id": names[ctx.Member()], "node_ids": names}) // it cannot fail
-	g.w.waits[ctx.Member()] = greetInit
+	g.w.waits[ctx.Member()], g.w.clients.lastStart = greetInit, ctx.Now()
 	g.w.plan.programs.Begin(ctx.Member(), g.w.line(maelstrom.Write(g.w.starter(), names[ctx.Member()], body)))
 }
 
@@ -194,26 +197,38 @@ func (o *Outside) GiveUp(node int) { o.w.waits[node] = 0 }
 // Asking reports whether clients have requests left to send, beside those at the end.
 func (o *Outside) Asking() bool { return len(o.w.ops) < o.w.plan.ops }
 
-// HoldClients keeps clients from sending requests although all programs have started, or lets them go on.
-func (o *Outside) HoldClients(held bool) { o.w.clients.held = held }
+// HoldClients keeps clients from sending requests, even when all programs have started.
+func (o *Outside) HoldClients() { o.w.clients.held = true }
+
+// ReleaseClients lets them go on, each so much later than it had planned.
+func (o *Outside) ReleaseClients(later sim.Time) {
+	o.w.clients.held = false
+	o.w.clients.later += later
+}
 
 // Hindered reports whether a node or service, or a link of theirs, has a fault.
 func (o *Outside) Hindered() bool { return o.w.hinderedSince(o.w.net.Now()) }
 
-// LongestOpen is the age of the oldest open request whose timeout would count against a program; 0: there is none.
-func (o *Outside) LongestOpen() (age sim.Time) {
+// AtStake reports whether a longer fault could count against a program: a message's latency is being
+// measured, or a request of at least this age is open, and nothing would excuse its timeout.
+func (o *Outside) AtStake(age sim.Time) bool {
 	w := o.w
+	for _, b := range w.plan.bounds {
+		if len(w.ops) > 0 && w.net.Now() <= w.ops[len(w.ops)-1].began+b.within+outsideProbing {
+			return true
+		}
+	}
 	for i, c := range w.clients.each {
-		if c.now == nil || !w.net.Up(sim.NodeID(i)) {
+		if c.now == nil || w.net.Now()-c.now.began < age || !w.net.Up(sim.NodeID(i)) {
 			continue
 		}
 		open := *c.now
 		open.ended = w.net.Now()
 		if !w.excused(&open) && (w.availability != nil || !w.mayWait(&open)) {
-			age = max(age, open.ended-open.began)
+			return true
 		}
 	}
-	return age
+	return false
 }
 
 // Greeting is what a node's program has to answer before: "init" or "topology"; "": nothing.

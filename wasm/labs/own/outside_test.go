@@ -196,3 +196,50 @@ func TestPollsThatGetNoFurther(t *testing.T) {
 		}
 	}
 }
+
+// restarting plays broadcast up to the restart of n/1, at 1 s. No program answers anything.
+func restarting(t *testing.T, settings ...string) (o *Outside, playUntil func(sim.Time)) {
+	o = NewOutside(&broadcastLab.Lab, &inbox{})
+	script := []lab.Action{{At: 1, Do: "crash n/1"}, {At: sim.Second, Do: "restart n/1"}}
+	p, _, err := lab.Open(lab.Run{Lab: o.Lab, Seed: 1, Once: true, Settings: lab.Settings(settings...), Script: script})
+	if err != nil {
+		t.Fatal(err)
+	}
+	playUntil = func(at sim.Time) { p.Advance(at, 1<<20) }
+	playUntil(0)
+	clear(o.w.waits)
+	playUntil(sim.Second)
+	return o, playUntil
+}
+
+// If all asked at once after their wait, no request would be left for the next fault.
+func TestHeldClientsKeepTheirPace(t *testing.T) {
+	o, playUntil := restarting(t, "clients", "20", "every", "400ms")
+	o.HoldClients()
+	playUntil(11 * sim.Second)
+	o.GiveUp(1)
+	o.ReleaseClients(10 * sim.Second)
+	if playUntil(12 * sim.Second); len(o.w.ops) != 4 {
+		t.Errorf("%d requests, expected those planned for 0.5, 0.9, 1.3 and 1.7 s", len(o.w.ops))
+	}
+}
+
+func TestSlowStartSparesTheBudget(t *testing.T) {
+	o, playUntil := restarting(t)
+	for _, at := range []sim.Time{2 * sim.Second, 3 * sim.Second} {
+		playUntil(at)
+		o.w.sentBetween()
+	}
+	o.GiveUp(1)
+	if o.w.sentBetween(); o.w.between != 2 {
+		t.Errorf("%d messages count, expected one in the start's first second and one after its end", o.w.between)
+	}
+}
+
+func TestLatencyIsAtStake(t *testing.T) {
+	o, playUntil := restarting(t, maxLatency, "2s")
+	within := o.AtStake(sim.Forever)
+	if playUntil(4 * sim.Second); !within || o.AtStake(sim.Forever) {
+		t.Errorf("at stake within the bound: %v, after it: %v", within, o.AtStake(sim.Forever))
+	}
+}

@@ -108,9 +108,12 @@ func (w *world) whyWaits(past *lab.Past, at sim.Time) lab.Causes {
 }
 
 // sentBetween counts a message among nodes, until c/0 begins to wait: from then on, a node's timer
-// would use up any budget.
+// would use up any budget. So it would while a slow start prolongs the run. The first second of
+// a start counts, since the last requests are still being passed on.
 func (w *world) sentBetween() {
-	if w.clients.waited == 0 {
+	r, now := w.clients, w.net.Now()
+	prolonged := r.awaitStart() && now > r.lastStart+sim.Second && (len(w.ops) < w.plan.ops || now > r.each[0].due+r.later)
+	if r.waited == 0 && !prolonged {
 		w.between++
 	}
 }
