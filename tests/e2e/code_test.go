@@ -484,3 +484,14 @@ func TestTypingOverLines(t *testing.T) {
 		tab.Wait(fmt.Sprintf("%s === %q", lines, want))
 	}
 }
+
+// TestRecursionThroughGo: it must not overflow the browser's stack, also at the second node, for which Go's has grown already.
+func TestRecursionThroughGo(t *testing.T) {
+	t.Parallel()
+	code := `on("echo", () => { const o = { set a(v) { this.a = v } }; o.a = 1 })`
+	run := live.Attach(t, chromium(t).Open(browser.Serve(t)+"#"+withCode("own/echo", code)+"&nodes=3"))
+	run.Until("opened", func(s api.Status) bool { return strings.HasPrefix(s.Link, "own/echo") })
+	if checks := fmt.Sprintf("%+v", run.Finish().Checks); !strings.Contains(checks, "1000 deep") {
+		t.Errorf("expected the limit of calls, got %s", checks)
+	}
+}
