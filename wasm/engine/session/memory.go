@@ -39,6 +39,7 @@ func (s *Session) keepWithin() {
 	s.touch()
 	s.report()
 	s.send(api.Problem{Frame: "problem", Text: api.Text{
+		// The page knows this notice by its first words: see isMemoryPause in ui.
 		En: fmt.Sprintf("This run has grown to %d MB and waits here: a browser may end a tab that takes much more. Press Play to go on all the same.", used/1e6),
 		Zh: fmt.Sprintf("这次运行已占用 %d MB 内存，先停在这里：再多的话，浏览器可能会关闭本页。按“播放”可以继续。", used/1e6),
 	}})
