@@ -184,3 +184,17 @@ func TestBuiltinsEndAtTheLimit(t *testing.T) {
 		}
 	}
 }
+
+// Between two of JavaScript's own functions, an interrupt goes unnoticed.
+func TestStringifyReturnsNoPartialText(t *testing.T) {
+	n, h := begin(t, `const v = ["x".repeat(20000)], keep = [].push.bind(state.kept = [])
+		on("x", () => { Promise.resolve(v).then(JSON.stringify).then(keep) })`)
+	n.realm.maxWork = 10_000 * spelling.letter
+	n.Receive("c1", []byte(`{"type":"x"}`))
+	if got := strings.Join(h.said, "|"); !strings.Contains(got, ErrTooMuch.Text) {
+		t.Fatalf("said %q; expected it to be stopped", got)
+	}
+	if kept := n.state.ToObject(n.realm.vm).Get("kept").String(); kept != "" {
+		t.Errorf("the code was given %.50s", kept)
+	}
+}

@@ -125,7 +125,7 @@ func (r *Realm) limitedStringify(original native, c goja.FunctionCall) goja.Valu
 	if _, is := c.Argument(0).(*goja.Object); !is && len(c.Arguments) == 1 {
 		return original(c)
 	}
-	limit := r.limiter(nil)
+	limit := r.limiter()
 	replacer := limit
 	if own, is := c.Argument(1).(*goja.Object); is {
 		if _, is := goja.AssertFunction(own); !is {

@@ -84,7 +84,7 @@ func (r *Realm) appendOther(text []byte, name string, v goja.Value) []byte {
 	must(holder.Set(name, v))
 	replacer := goja.Undefined()
 	if _, is := v.(*goja.Object); is {
-		replacer = r.vm.ToValue(r.limiter(holder))
+		replacer = r.vm.ToValue(r.limiter())
 	}
 	field := mustCall(r.stringify, holder, replacer).String()
 	if field == "{}" {
@@ -107,8 +107,8 @@ func (r *Realm) affords(letters int64) bool {
 const parentsInLetter = 16
 
 // limiter is a replacer for JSON.stringify, which cannot be stopped in another way. It
-// estimates the letters, and turns the values in holder to null once they are too many.
-func (r *Realm) limiter(holder goja.Value) native {
+// estimates the letters, and ends the call once they are too many.
+func (r *Realm) limiter() native {
 	var letters int64
 	var parents []goja.Value
 	return func(c goja.FunctionCall) goja.Value {
@@ -129,8 +129,8 @@ func (r *Realm) limiter(holder goja.Value) native {
 				letters += r.lengthToWrite(v) * int64(len("0,"))
 			}
 		}
-		if c.Argument(1) != holder && !r.affords(letters) {
-			return goja.Null()
+		if !r.affords(letters) {
+			r.abort(&Mistake{r.Line(), ErrTooMuch.Text})
 		}
 		return c.Argument(1)
 	}
