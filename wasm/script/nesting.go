@@ -54,6 +54,7 @@ func (r *Realm) limitNesting() {
 	wrap("arrays", "flat", r.flat)
 	wrap("errors", "toString", r.nest)
 	wrap("iterators", "next return", r.nest)
+	r.limiter = r.vm.ToValue(r.limit)
 	wrap("JSON", "stringify", r.limitedStringify)
 }
 
@@ -125,8 +126,7 @@ func (r *Realm) limitedStringify(original native, c goja.FunctionCall) goja.Valu
 	if _, is := c.Argument(0).(*goja.Object); !is && len(c.Arguments) == 1 {
 		return original(c)
 	}
-	limit := r.limiter()
-	replacer := limit
+	replacer := r.limiter
 	if own, is := c.Argument(1).(*goja.Object); is {
 		if _, is := goja.AssertFunction(own); !is {
 			return original(c) // a list of names
@@ -135,11 +135,11 @@ func (r *Realm) limitedStringify(original native, c goja.FunctionCall) goja.Valu
 		if !is {
 			return original(c)
 		}
-		replacer = func(c goja.FunctionCall) goja.Value {
+		replacer = r.vm.ToValue(func(c goja.FunctionCall) goja.Value {
 			c.Arguments = []goja.Value{c.Argument(0), replace(c)}
-			return limit(c)
-		}
+			return r.limit(c)
+		})
 	}
-	c.Arguments = []goja.Value{c.Argument(0), r.vm.ToValue(replacer), c.Argument(2)}
-	return original(c)
+	c.Arguments = []goja.Value{c.Argument(0), replacer, c.Argument(2)}
+	return r.withLimit(func() goja.Value { return original(c) })
 }

@@ -43,6 +43,9 @@ type Realm struct {
 	alone   []*goja.Promise // rejected, and without a handler so far
 	broken  bool            // goja has panicked, and is not to be trusted any more
 
+	limiter goja.Value // limit, as a function of JavaScript
+	writing writing
+
 	// See around.js.
 	begin, handle, wake, refuse, missed, look   goja.Callable
 	parse, brief, stringify, withField, silence goja.Callable

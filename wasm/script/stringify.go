@@ -84,9 +84,9 @@ func (r *Realm) appendOther(text []byte, name string, v goja.Value) []byte {
 	must(holder.Set(name, v))
 	replacer := goja.Undefined()
 	if _, is := v.(*goja.Object); is {
-		replacer = r.vm.ToValue(r.limiter())
+		replacer = r.limiter
 	}
-	field := mustCall(r.stringify, holder, replacer).String()
+	field := r.withLimit(func() goja.Value { return mustCall(r.stringify, holder, replacer) }).String()
 	if field == "{}" {
 		return text
 	}
@@ -106,34 +106,44 @@ func (r *Realm) affords(letters int64) bool {
 // JSON.stringify compares each object with all its parents, to find circles. So many count as a letter.
 const parentsInLetter = 16
 
-// limiter is a replacer for JSON.stringify, which cannot be stopped in another way. It
-// estimates the letters, and ends the call once they are too many.
-func (r *Realm) limiter() native {
-	var letters int64
-	var parents []goja.Value
-	return func(c goja.FunctionCall) goja.Value {
-		if c.This.(*goja.Object).ClassName() != "Array" {
-			letters += int64(len(c.Argument(0).String()) + len(`"":`))
-		}
-		switch v := c.Argument(1).(type) {
-		case goja.String:
-			letters += int64(v.Length())
-		case *goja.Object:
-			for len(parents) > 0 && parents[len(parents)-1] != c.This {
-				parents = parents[:len(parents)-1]
-			}
-			letters += int64(len(parents) / parentsInLetter)
-			r.descend(len(parents))
-			parents = append(parents, v)
-			if v.ClassName() == "Array" {
-				letters += r.lengthToWrite(v) * int64(len("0,"))
-			}
-		}
-		if !r.affords(letters) {
-			r.abort(&Mistake{r.Line(), ErrTooMuch.Text})
-		}
-		return c.Argument(1)
+// writing is how far one call of JSON.stringify has come.
+type writing struct {
+	letters int64 // an estimate
+	parents []goja.Value
+}
+
+// withLimit calls JSON.stringify with a count of its own: a toJSON may call it again.
+func (r *Realm) withLimit(stringify func() goja.Value) goja.Value {
+	defer func(outer writing) { r.writing = outer }(r.writing)
+	r.writing = writing{}
+	return stringify()
+}
+
+// limit is a replacer for JSON.stringify, which cannot be stopped in another way.
+// It ends the call once the letters are too many.
+func (r *Realm) limit(c goja.FunctionCall) goja.Value {
+	w := &r.writing
+	if c.This.(*goja.Object).ClassName() != "Array" {
+		w.letters += int64(len(c.Argument(0).String()) + len(`"":`))
 	}
+	switch v := c.Argument(1).(type) {
+	case goja.String:
+		w.letters += int64(v.Length())
+	case *goja.Object:
+		for len(w.parents) > 0 && w.parents[len(w.parents)-1] != c.This {
+			w.parents = w.parents[:len(w.parents)-1]
+		}
+		w.letters += int64(len(w.parents) / parentsInLetter)
+		r.descend(len(w.parents))
+		w.parents = append(w.parents, v)
+		if v.ClassName() == "Array" {
+			w.letters += r.lengthToWrite(v) * int64(len("0,"))
+		}
+	}
+	if !r.affords(w.letters) {
+		r.abort(&Mistake{r.Line(), ErrTooMuch.Text})
+	}
+	return c.Argument(1)
 }
 
 // lengthToWrite is a list's length. One beyond maxSize uses the work up.
