@@ -141,5 +141,5 @@ func (r *Realm) limitedStringify(original native, c goja.FunctionCall) goja.Valu
 		})
 	}
 	c.Arguments = []goja.Value{c.Argument(0), replacer, c.Argument(2)}
-	return r.withLimit(func() goja.Value { return original(c) })
+	return r.withLimit(func() goja.Value { return r.nest(original, c) })
 }

@@ -78,6 +78,8 @@ func TestCode(t *testing.T) {
 			`log 7|threw line 1: functions call one another more than 10000 deep`},
 		{"flat", `const a = [1, , [2, [null]]]; on("x", () => { log(a.flat(0), a.flat(1), a.flat(Infinity)); a.push(a); a.flat(11000) })`, `{"type":"x"}`,
 			`log [1, [2, [null]]] [1, 2, [null]] [1, 2, null]|threw line 1: functions call one another more than 10000 deep`},
+		{"deep by toJSON", `let o = {}; for (let i = 0; i < 10100; i++) o = { toJSON: JSON.stringify.bind(null, o, () => 1) }; on("x", () => log(JSON.stringify(o)))`, `{"type":"x"}`,
+			`threw line 1: functions call one another more than 10000 deep`},
 		{"replacers", `on("x", () => log(JSON.stringify({ a: 1, b: 2 }, ["b"]), JSON.stringify([1], function (k, v) { return k ? this.length + v : v })))`, `{"type":"x"}`, `log {"b":2} [2]`},
 		{"nothing from outside", `on("x", () => log(typeof Date, typeof globalThis, typeof eval, typeof Function, typeof Proxy, typeof (() => 1).constructor, typeof this))`, `{"type":"x"}`,
 			`log undefined undefined undefined undefined undefined undefined undefined`},
