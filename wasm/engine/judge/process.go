@@ -32,7 +32,6 @@ type process struct {
 
 	// What follows belongs to the run.
 	paused   bool
-	spared   bool          // its node's crash was put back: it only stands still, or it would lose its memory twice
 	held     [][]byte      // what a paused one had written before it stopped
 	deaf     bool          // it does not read
 	second   time.Duration // in which it has written

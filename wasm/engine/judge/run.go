@@ -137,7 +137,7 @@ func (r *run) follow() {
 		}
 	}
 	for _, p := range r.nodes {
-		if paused := p.spared || net.Paused(r.outside.Node(p.node)); paused != p.paused {
+		if paused := net.Paused(r.outside.Node(p.node)); paused != p.paused {
 			p.pause(paused)
 			for _, line := range p.held {
 				r.say(p, line)
@@ -205,11 +205,6 @@ func (r *run) Begin(node int, init []byte) {
 	if r.problem != nil {
 		return
 	}
-	if p := r.nodes[node]; p != nil { // it was spared, and has had its init
-		p.spared = false
-		r.outside.GiveUp(node)
-		return
-	}
 	p, err := start(node, r.outside.Name(node), r.program, r.heard, r.errs)
 	if err != nil {
 		r.problem = err
@@ -221,7 +216,7 @@ func (r *run) Begin(node int, init []byte) {
 
 // Crash ends a node's process.
 func (r *run) Crash(node int) {
-	if p := r.nodes[node]; p != nil && !p.spared {
+	if p := r.nodes[node]; p != nil {
 		delete(r.nodes, node)
 		p.kill()
 	}

@@ -121,10 +121,7 @@ func (r *run) releaseScript() {
 	h, now := r.hold, r.lab.Now()
 	if h.passed > 0 {
 		for _, text := range h.putBack {
-			r.do(text)
-		}
-		for node, p := range r.nodes {
-			p.spared = slices.Contains(h.putBack, "crash "+r.lab.World.Net.Name(r.outside.Node(node)))
+			r.putBack(text)
 		}
 	}
 	for _, a := range h.rest {
@@ -134,6 +131,18 @@ func (r *run) releaseScript() {
 	r.lab.World.End += now - h.since
 	r.outside.ReleaseClients(now - h.since)
 	r.hold = nil
+}
+
+// putBack brings back a fault, except the crash of a program that has started since. A right one could
+// fail by that: ended, it loses its memory twice; only stopped, it misses messages without a new init.
+func (r *run) putBack(text string) {
+	for node, p := range r.nodes {
+		if text == "crash "+r.lab.World.Net.Name(r.outside.Node(node)) {
+			fmt.Fprintf(r.errs, "judge: %s has started meanwhile and stays up, so fewer requests meet its crash; leave more time between restarts\n", p.name)
+			return
+		}
+	}
+	r.do(text)
 }
 
 // crashesNext reports whether the script waits to crash a node, whose start a lasting fault may prevent.

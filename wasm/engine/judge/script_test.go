@@ -73,8 +73,8 @@ func liftUntilStarted(r *run) {
 	}
 }
 
-// A node that the script crashes once loses its memory once.
-func TestCrashThatIsPutBackSparesTheProgram(t *testing.T) {
+// A node that the script crashes once loses its memory once, and misses nothing after its init.
+func TestProgramThatStartedEarlyStaysUp(t *testing.T) {
 	t.Parallel()
 	r := opened(t, "asks", io.Discard, "0s crash n; 0s pause lin-kv; 1ms restart n/0; 2ms restart n/1; 2ms resume lin-kv", "nodes=2")
 	defer r.end()
@@ -82,11 +82,11 @@ func TestCrashThatIsPutBackSparesTheProgram(t *testing.T) {
 	liftUntilStarted(r)
 	r.follow()
 	p := r.nodes[1]
-	if p == nil || !p.paused || r.lab.World.Net.Up(r.outside.Node(1)) {
-		t.Fatal("expected that n1 is down, and its process stands still")
+	if p == nil || p.paused || !r.lab.World.Net.Up(r.outside.Node(1)) {
+		t.Fatal("expected that n1 is up, and its process runs")
 	}
 	r.advance(r.lab.Now() + sim.Millisecond)
-	if r.follow(); r.nodes[1] != p || p.paused || p.spared || r.outside.Starting() >= 0 {
+	if r.follow(); r.nodes[1] != p || p.paused || r.outside.Starting() >= 0 {
 		t.Error("expected that the same process goes on, without another init")
 	}
 }
