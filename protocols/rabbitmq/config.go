@@ -55,9 +55,6 @@ type Config struct {
 	//   - What a blocked connection has sent is taken when it ends, up to a quarter of MemoryBytes for each alarm.
 	//   - While memory is short, a stream's limits hold without waiting for a full segment.
 	//   - A declare that takes longer than its queue's x-expires is answered.
-	//   - A stream confirms nothing without a majority of its copies, and delivers only what it could confirm.
-	//   - A stream's consumer keeps its place at a failover even before its first message, and gets none twice.
-	//   - A stream that its limits have emptied goes on with its offsets after a restart.
 	//   - A silent client is given up after three heartbeat intervals, not two.
 	//
 	// Besides, a node joins only when the senior node's disk knows of it. Broker.WaitForDisk

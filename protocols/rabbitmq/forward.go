@@ -278,7 +278,7 @@ func (b *Broker) hearDelivery(l *link, m *wireDeliver, content *amqp.Message) {
 	if q == nil {
 		return // it was deleted meanwhile, and its consumers were cancelled
 	}
-	if q.leader != l.node && !q.isQuorum() && (!q.isStream() || b.config.Guests) && !m.NoAck {
+	if q.leader != l.node && !q.isQuorum() && !m.NoAck {
 		return // it is a former master's: the next one delivers it, perhaps under another number
 	}
 	msg, _ := readMessage(content, m.Exchange, m.First)

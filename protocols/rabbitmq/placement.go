@@ -218,7 +218,7 @@ func (b *Broker) settleIn(now int64, q *queue) {
 	has := leads || slices.Contains(q.mirrors, b.self) || b.standing == waking // then nobody knows yet
 	if q.process == nil && has {
 		q.process = newProcess(now, q, b)
-		q.process.headOnly, q.process.tellsStart = b.config.Guests, b.config.Guests
+		q.process.headOnly = b.config.Guests
 	} else if q.process != nil && !has {
 		for _, e := range q.process.entries() {
 			b.forget(q, e)

@@ -14,8 +14,6 @@ type process struct {
 	host  host
 	// headOnly says that no message expires while one of a higher priority waits.
 	headOnly bool
-	// tellsStart says that the answer to a stream's new consumer has the id at which it begins.
-	tellsStart bool
 
 	lastID   uint64
 	ready    []fifo // by priority; one without priorities, two in a quorum queue: see comesBack
@@ -127,7 +125,7 @@ func (p *process) do(now int64, c *command) {
 		p.settle(now, c)
 	case consume:
 		n := notice{kind: answer, err: p.consume(c)}
-		if p.tellsStart && p.queue.isStream() && c.ids[0] != atOffset {
+		if p.queue.isStream() && c.ids[0] != atOffset { // its channel is told where it begins
 			n.id = p.begins(c.ids[0], c.ids[1])
 		}
 		p.say(c.from, n)

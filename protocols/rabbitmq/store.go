@@ -40,7 +40,7 @@ func (b *Broker) stored(p *process, e *entry, from ref, seq uint64) (now bool) {
 			l.sayRecord(record)
 		}
 	}
-	e.undecided = b.config.Guests && q.isStream() && waits != 0
+	e.undecided = q.isStream() && waits != 0
 	switch {
 	case seq == 0 && !e.undecided:
 	case waits == 0:

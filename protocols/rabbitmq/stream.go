@@ -16,15 +16,12 @@ func (q *queue) isStream() bool { return q.settings.kind == "stream" }
 // lacksMajority says whether a stream has lost half of its copies or more. These may be going
 // on without it, and so it confirms nothing.
 func (b *Broker) lacksMajority(q *queue) bool {
-	return b.config.Guests && q.isStream() && 2*(1+len(q.mirrors)) <= 1+b.mirrorsWanted(q)
+	return q.isStream() && 2*(1+len(q.mirrors)) <= 1+b.mirrorsWanted(q)
 }
 
 // openUp lets readers have those of a stream's entries that are safe now. Any sooner, the next
 // leader could give an offset that was read to another message, which that reader would miss.
 func (b *Broker) openUp(q *queue, entries ...*entry) {
-	if !b.config.Guests {
-		return
-	}
 	p := q.process
 	for _, e := range entries {
 		if e != nil && !p.awaits(e) && !b.lacksMajority(q) {
@@ -41,7 +38,7 @@ func (p *process) awaits(e *entry) bool { return e.undecided && p.unconfirmed[e.
 // lastGone is the record by which a stream that has lost all its messages counts on, after a
 // restart or at a new mirror; nil: none is needed.
 func (b *Broker) lastGone(q *queue) *entriesMarked {
-	if !b.config.Guests || !q.isStream() || q.process.count > 0 || q.process.lastID == 0 {
+	if !q.isStream() || q.process.count > 0 || q.process.lastID == 0 {
 		return nil
 	}
 	return &entriesMarked{Queue: q.number, Gone: packIDs([]uint64{q.process.lastID}), Kept: true}

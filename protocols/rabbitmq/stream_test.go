@@ -163,7 +163,7 @@ func TestFullStreamsKeepTheirLimits(t *testing.T) {
 func TestIdleStreamReaderMissesNothing(t *testing.T) {
 	for from, earlier := range map[any]int{"next": 1, "1s": 1, "last": 0, int64(2): 1} {
 		for node := 1; node <= 2; node++ {
-			w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
+			w := newWorld(t, Config{TickMicros: 2_000_000}, 3)
 			w.run(1_000_000)
 			w.client(0).ask(asStream())
 			reader, writer := w.client(node), w.client(3-node)
@@ -201,7 +201,8 @@ func (c *client) readFrom(offset any) *client {
 // A reader who has stored an offset would miss messages if the stream counted from 0 again.
 func TestEmptiedStreamCountsOn(t *testing.T) {
 	for _, nodes := range []int{1, 3} {
-		w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, nodes)
+		w := newWorld(t, Config{TickMicros: 2_000_000}, nodes)
+		w.waitForDisks(true)
 		w.run(1_000_000)
 		c := w.client(0)
 		c.ask(asStream(amqp.Entry{Name: "x-max-length-bytes", Value: 5}, amqp.Entry{Name: "x-stream-max-segment-size-bytes", Value: 5}))
@@ -225,7 +226,7 @@ func TestEmptiedStreamCountsOn(t *testing.T) {
 
 // An offset that was read must never be given to another message.
 func TestStreamDeliversOnlyWhatIsSafe(t *testing.T) {
-	w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
+	w := newWorld(t, Config{TickMicros: 2_000_000}, 3)
 	w.run(1_000_000)
 	writer := w.client(0)
 	writer.ask(asStream())
@@ -257,7 +258,7 @@ func TestStreamDeliversOnlyWhatIsSafe(t *testing.T) {
 
 // Limits take no message away that readers could not have yet.
 func TestStreamIsReadBeforeItIsTrimmed(t *testing.T) {
-	w := newWorld(t, Config{Guests: true}, 1)
+	w := newWorld(t, Config{}, 1)
 	writer := w.client(0)
 	writer.ask(asStream(amqp.Entry{Name: "x-max-length-bytes", Value: 5}, amqp.Entry{Name: "x-stream-max-segment-size-bytes", Value: 5}))
 	reader := w.client(0).readFrom("first")
@@ -272,7 +273,7 @@ func TestStreamIsReadBeforeItIsTrimmed(t *testing.T) {
 
 // The next leader sends again what is still on its way from one that shuts down.
 func TestStreamIsReadOnceAcrossAShutdown(t *testing.T) {
-	w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
+	w := newWorld(t, Config{TickMicros: 2_000_000}, 3)
 	w.further[[2]int{1, 2}] = 10_000
 	w.run(1_000_000)
 	writer := w.client(2)
