@@ -126,3 +126,29 @@ func TestHeirTakesOverFromANodeThatLingers(t *testing.T) {
 	w.run(100_000)
 	c.expect("queue.declare-ok")
 }
+
+// The heir has missed a promotion, so its briefing undoes it and its next change repeats it.
+// A mirror that hears both sooner than the master follows before the master starts over.
+func TestMirrorFollowsAMasterThatIsPromotedTwice(t *testing.T) {
+	for guests, declare := range map[bool]amqp.Method{false: asStream(), true: &amqp.QueueDeclare{Queue: "s", Durable: true}} {
+		w := newWorld(t, Config{Guests: guests, TickMicros: 2_000_000, Policy: Policy{Mirrors: 2}}, 4)
+		w.handOverSafely(true)
+		w.further[[2]int{1, 2}] = 10_000
+		w.run(1_000_000)
+		w.client(0).ask(declare)
+		w.end(1, true) // so that the heir has no mirror
+		w.start(1)
+		w.run(3_000_000)
+		w.cut(0, 1, true)
+		w.nodes[0].broker.Shutdown(w.agenda.Now)
+		w.drain(w.nodes[0])
+		w.run(5_000_000)
+		c := w.client(2)
+		c.ask(&amqp.ConfirmSelect{})
+		c.publish("s", "a message")
+		w.run(1_000_000)
+		if answers, copies := len(c.hear()), w.nodes[3].broker.vhosts["/"].queues["s"].process.count; answers != 1 || copies != 1 {
+			t.Errorf("guests %v: %d answers, and %d messages at the mirror; expected one of each", guests, answers, copies)
+		}
+	}
+}

@@ -230,6 +230,7 @@ func (b *Broker) settleIn(now int64, q *queue) {
 		b.processes = append(b.processes, q.process)
 		if !q.process.leading {
 			b.journal.discount(q)
+			q.process.remindAt = now + b.config.TickMicros/2
 		}
 		q.process.lead(now)
 		b.soon(q.process.deadline())

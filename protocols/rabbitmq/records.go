@@ -24,8 +24,8 @@ var recordTypes = numbered(
 	of[clients]("node.clients"), of[alarm]("node.alarm"),
 	of[propose]("change.propose"), of[apply]("change.apply"), of[applied]("change.applied"), of[agreed]("change.agreed"),
 	of[declined]("change.declined"),
-	of[follow]("mirror.follow"), of[keep]("mirror.keep"), of[held]("mirror.held"), of[whole]("mirror.whole"), of[quorumHere]("quorum.here"), of[quorumSaid]("quorum.said"),
-	of[quorumLeads]("quorum.leads"), of[quorumGone]("quorum.gone"),
+	of[follow]("mirror.follow"), of[keep]("mirror.keep"), of[held]("mirror.held"), of[whole]("mirror.whole"), of[reminder]("mirror.reminder"),
+	of[quorumHere]("quorum.here"), of[quorumSaid]("quorum.said"), of[quorumLeads]("quorum.leads"), of[quorumGone]("quorum.gone"),
 )
 
 // The records of a message that comes from an outbox. Any number makes them such; reading sets the real one.
