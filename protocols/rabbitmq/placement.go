@@ -156,12 +156,12 @@ func (b *Broker) places() nodeSet {
 	return b.present
 }
 
-// succeed finds a new master for a queue.
+// succeed finds a new master for a queue. A stream waits for a copy that has all its messages.
 func (b *Broker) succeed(now int64, q *queue, gone *nodeGone) {
 	old := q.leader
 	next := slices.IndexFunc(q.mirrors, func(node int) bool { return q.synced.has(node) && b.places().has(node) })
 	unsynced := next < 0
-	if unsynced && !gone.awaited && (gone.Orderly && q.policy.PromoteAlways || !gone.Orderly && !q.policy.PromoteOnlySynced) {
+	if unsynced && !q.isStream() && !gone.awaited && (gone.Orderly && q.policy.PromoteAlways || !gone.Orderly && !q.policy.PromoteOnlySynced) {
 		next = slices.IndexFunc(q.mirrors, func(node int) bool { return b.places().has(node) })
 	}
 	if next >= 0 {

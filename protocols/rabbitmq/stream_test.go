@@ -288,3 +288,41 @@ func TestStreamIsReadOnceAcrossAShutdown(t *testing.T) {
 		t.Errorf("the offsets %v came, expected 0 once", got)
 	}
 }
+
+// A copy that was added a moment ago is empty. As the leader it would empty the others too.
+func TestStreamWaitsForAWholeCopy(t *testing.T) {
+	w := newWorld(t, Config{TickMicros: 2_000_000}, 3)
+	w.run(1_000_000)
+	c := w.client(0)
+	c.ask(asStream(amqp.Entry{Name: "x-initial-cluster-size", Value: 2}))
+	c.publish("s", "a message")
+	w.run(1_000_000)
+	w.end(0, true)
+	w.run(700)
+	w.end(1, true)
+	w.run(5_000_000)
+	w.start(0)
+	w.start(1)
+	w.run(5_000_000)
+	if got := w.client(2).readFrom("first").offsets(); len(got) != 1 {
+		t.Errorf("the stream has the offsets %v, expected 0", got)
+	}
+}
+
+func TestStreamIsReadWhenTheDiskHasRoomAgain(t *testing.T) {
+	for _, nodes := range []int{1, 3} {
+		w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, nodes)
+		w.run(1_000_000)
+		w.client(0).ask(asStream())
+		reader, disk := w.client(0).readFrom("first"), &w.nodes[nodes-1].disk
+		disk.MaxBytes = 1
+		w.client(0).publish("s", "a message")
+		w.run(3_000_000)
+		early := reader.offsets()
+		disk.MaxBytes = 0
+		w.run(1_000_000)
+		if late := reader.offsets(); len(early) != 0 || len(late) != 1 {
+			t.Errorf("%d nodes: %v came while the disk was full and %v afterwards, expected none and one", nodes, early, late)
+		}
+	}
+}
