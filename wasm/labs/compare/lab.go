@@ -79,6 +79,8 @@ var Compare = lab.Lab{
 			return kafka.Outlasts(v, v.Int("messages")) && kafka.MayBeSlight(script)
 		}},
 		{Version: 19, Touches: rabbitmq.OrdersAfterStart},
+		// A stream delivered messages before they were safe, and its consumers missed some after a fault.
+		{Version: 19, Touches: rabbitmq.ImportsStream},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

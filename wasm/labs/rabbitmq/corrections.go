@@ -112,6 +112,11 @@ func missesMaster(v lab.Values, script []lab.Action) bool {
 	return mirrored && !oneCrash && missesChanges(v, script) && !lab.IsRun(v, script, append(slices.Clip(twoHalves), oldHandover), splits)
 }
 
+// promotesTwice says whether a mirror may hear sooner than its master that a promotion is undone and repeated.
+func promotesTwice(v lab.Values, script []lab.Action) bool {
+	return missesMaster(v, script) && !lab.IsRun(v, script, twoHalves, splits)
+}
+
 // compactsLog says whether a quorum queue may make a snapshot, which it does from 4,096 entries on.
 // A message makes three, and two more whenever it comes back.
 func compactsLog(v lab.Values, script []lab.Action) bool {
@@ -193,6 +198,11 @@ func ordersUnserved(v lab.Values, script []lab.Action) bool {
 func importsTwice(v lab.Values, script []lab.Action) bool {
 	first := slices.IndexFunc(script, func(a lab.Action) bool { return strings.Contains(a.Do, orderImport) })
 	return first >= 0 && lab.Mentions(`"destination"`)(v, script[first+1:])
+}
+
+// ImportsStream says whether a script imports a stream.
+func ImportsStream(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions(`"stream"`)(v, script)
 }
 
 // meetsNewQueue says whether a client may declare a queue that its broker has only just heard of, or

@@ -119,6 +119,8 @@ var Exchanges = lab.Lab{
 		}},
 		// A broker that was starting dropped these orders.
 		{Version: 17, Touches: OrdersAfterStart},
+		// A stream delivered messages before they were safe, and its consumers missed some after a fault.
+		{Version: 17, Touches: ImportsStream},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

@@ -138,6 +138,10 @@ var Mirrors = lab.Lab{
 		{Version: 28, Touches: ordersUnserved},
 		// An import was dropped if it needed what the one before had not made yet.
 		{Version: 28, Touches: importsTwice},
+		// A stream delivered messages before they were safe, and its consumers missed some after a fault.
+		{Version: 28, Touches: ImportsStream},
+		// A master that was promoted twice forgot a mirror, and confirmed nothing any more.
+		{Version: 28, Touches: promotesTwice},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
