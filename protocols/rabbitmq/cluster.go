@@ -197,7 +197,7 @@ func (b *Broker) heard(now int64, l *link, m *hello) {
 			b.restart()
 		}
 	case running:
-		if b.gaveUpUnheard(l) {
+		if b.gaveUpUnheard(l) || b.isMistakenForSenior(l) {
 			l.say(b.hello(l))
 		}
 		b.checkKnown()
@@ -211,6 +211,14 @@ func (b *Broker) gaveUpUnheard(l *link) bool {
 	says := &b.nodes[l.node].says
 	return l.node < b.self && !b.orphaned && (l.with & b.present &^ b.running).has(l.node) &&
 		standing(says.Standing) == running && nodeSet(says.Running).has(b.self)
+}
+
+// isMistakenForSenior says whether a node waits to be taught by this one, and has not heard that it
+// was given up here. With Autoheal, checkPartition ends that wait.
+func (b *Broker) isMistakenForSenior(l *link) bool {
+	says := &b.nodes[l.node].says
+	return b.config.Partitions != Autoheal && b.senior != b.self && (l.with &^ b.running).has(l.node) &&
+		standing(says.Standing) == running && int(says.Senior) == b.self
 }
 
 // hasLeftOut says whether a node that counts as running with this one has gone on without it. A

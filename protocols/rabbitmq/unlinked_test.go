@@ -86,3 +86,19 @@ func TestReplyWaitsForTheLink(t *testing.T) {
 		t.Errorf("the asker heard %v, expected the answer", all)
 	}
 }
+
+// Node 1 gives node 2 up between its own hello and the other's, which so believes that they run together.
+func TestNodeThatIsGivenUpAsItsLinkComesRejoins(t *testing.T) {
+	w := newWorld(t, Config{TickMicros: 500_000, Partitions: PauseMinority}, 3)
+	w.further[[2]int{0, 2}], w.further[[2]int{1, 2}] = 100_000, 100_000
+	w.run(2_000_000)
+	w.end(1, true)
+	w.run(650_000)
+	w.start(1)
+	w.run(5_000_000)
+	for i, n := range w.nodes {
+		if got := n.broker.running.size(); got != 3 {
+			t.Errorf("node %d counts %d running nodes, expected 3", i, got)
+		}
+	}
+}

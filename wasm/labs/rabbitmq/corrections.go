@@ -117,6 +117,13 @@ func promotesTwice(v lab.Values, script []lab.Action) bool {
 	return missesMaster(v, script) && !lab.IsRun(v, script, twoHalves, splits)
 }
 
+// mistakesSenior says whether a broker may lose the senior one, and turn to one that has given it up.
+func mistakesSenior(v lab.Values, script []lab.Action) bool {
+	preset := lab.IsRun(v, script, quorumHalves, splits) || lab.IsRun(v, script, append(slices.Clip(quorumHalves), oldHandover), splits)
+	oneCrash := slices.Equal(orOwn(script), masterCrashes) && !mayNeverBegin(v, script)
+	return v.Choice("partitions") != "autoheal" && !oneCrash && missesChanges(v, script) && !preset
+}
+
 // compactsLog says whether a quorum queue may make a snapshot, which it does from 4,096 entries on.
 // A message makes three, and two more whenever it comes back.
 func compactsLog(v lab.Values, script []lab.Action) bool {

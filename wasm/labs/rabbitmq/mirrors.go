@@ -142,6 +142,8 @@ var Mirrors = lab.Lab{
 		{Version: 28, Touches: ImportsStream},
 		// A master that was promoted twice forgot a mirror, and confirmed nothing any more.
 		{Version: 28, Touches: promotesTwice},
+		// A broker waited for ever for one that had given it up just as their link came to stand.
+		{Version: 28, Touches: mistakesSenior},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
