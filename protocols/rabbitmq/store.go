@@ -17,6 +17,7 @@ func (b *Broker) keeps(q *queue, m *message) bool {
 func (b *Broker) stored(p *process, e *entry, from ref, seq uint64) (now bool) {
 	q := p.queue
 	if seq != 0 && b.lacksMajority(q) {
+		p.lastID-- // it takes no offset
 		b.confirm(from, q, seq)
 		return false
 	}

@@ -326,3 +326,21 @@ func TestStreamIsReadWhenTheDiskHasRoomAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestRefusedMessageTakesNoOffset(t *testing.T) {
+	w := newWorld(t, Config{TickMicros: 2_000_000}, 2)
+	w.run(1_000_000)
+	c := w.client(0)
+	c.ask(asStream())
+	c.ask(&amqp.ConfirmSelect{})
+	w.crash(1)
+	w.run(3_000_000)
+	c.publish("s", "refused")
+	w.start(1)
+	w.run(3_000_000)
+	c.publish("s", "taken")
+	w.run(1_000_000)
+	if got := w.client(0).readFrom("first").offsets(); len(got) != 1 || got[0] != 0 {
+		t.Errorf("the stream has the offsets %v, expected 0", got)
+	}
+}
