@@ -212,6 +212,9 @@ func readSettings(declared amqp.Table) (s settings, bad *badArgument) {
 			return s, &badArgument{a.name, fault, a.name == masterLocator && s.kind == "classic"}
 		}
 	}
+	if s.kind == "stream" && !declared.Has("x-initial-cluster-size") {
+		s.groupSize = math.MaxInt64 // a copy at each node
+	}
 	if s.kind == "quorum" && s.overflow == rejectPublishDLX {
 		s.overflow = dropHead // it knows no such thing, and says nothing
 	}

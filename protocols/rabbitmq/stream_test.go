@@ -327,6 +327,26 @@ func TestStreamIsReadWhenTheDiskHasRoomAgain(t *testing.T) {
 	}
 }
 
+// With three copies on five nodes, each side would find two of them.
+func TestStreamConfirmsOnOneSideOfFiveNodes(t *testing.T) {
+	w := newWorld(t, Config{TickMicros: 2_000_000}, 5)
+	w.run(1_000_000)
+	w.client(0).ask(asStream())
+	w.run(1_000_000)
+	for far := 2; far < 5; far++ {
+		w.cut(0, far, true)
+		w.cut(1, far, true)
+	}
+	w.run(5_000_000)
+	for node, answer := range []string{"basic.nack", "basic.nack", "basic.ack"} {
+		c := w.client(node)
+		c.ask(&amqp.ConfirmSelect{})
+		c.publish("s", "a message")
+		w.run(100_000)
+		c.expect(answer)
+	}
+}
+
 func TestRefusedMessageTakesNoOffset(t *testing.T) {
 	w := newWorld(t, Config{TickMicros: 2_000_000}, 2)
 	w.run(1_000_000)
