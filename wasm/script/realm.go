@@ -68,6 +68,7 @@ func NewRealm() *Realm {
 		}
 	})
 	r.replaceMath()
+	r.replaceParse()
 	made, err := r.vm.RunProgram(aroundProgram)
 	if err != nil {
 		panic("script: " + err.Error()) // it is ours

@@ -1,0 +1,141 @@
+package script
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+
+	"github.com/dop251/goja"
+)
+
+// goja's JSON.parse recurses without a limit, and an overflow of the stack ends the program.
+// Deep texts are read here instead, with the same values and errors.
+
+// maxParseDepth is how many levels are left to goja.
+const maxParseDepth = 200
+
+func (r *Realm) replaceParse() {
+	owner, syntaxError := r.vm.Get("JSON").(*goja.Object), r.vm.Get("SyntaxError")
+	original := owner.Get("parse").Export().(native)
+	r.define(owner, "parse", func(c goja.FunctionCall) goja.Value {
+		text, is := c.Argument(0).(goja.String)
+		if !is || !isDeep(text.String()) {
+			return original(c)
+		}
+		value, wrong := r.parseDeep(text.String())
+		if wrong != "" {
+			thrown, err := r.vm.New(syntaxError, r.vm.ToValue(wrong))
+			must(err)
+			panic(thrown)
+		}
+		if reviver, is := goja.AssertFunction(c.Argument(1)); is {
+			return r.revive(reviver, r.objectOf([]any{"", value}), "", 0)
+		}
+		return value
+	})
+}
+
+func isDeep(text string) bool {
+	depth, quoted := 0, false
+	for i := 0; i < len(text) && depth <= maxParseDepth; i++ {
+		switch c := text[i]; {
+		case c == '\\':
+			i++
+		case c == '"':
+			quoted = !quoted
+		case quoted:
+		case c == '[' || c == '{':
+			depth++
+		case c == ']' || c == '}':
+			depth--
+		}
+	}
+	return depth > maxParseDepth
+}
+
+// parseDeep returns a text's value, or what is wrong with it.
+func (r *Realm) parseDeep(text string) (value goja.Value, wrong string) {
+	in := json.NewDecoder(strings.NewReader(text))
+	in.UseNumber()
+	var parts []any // of all lists and objects that are open
+	var open []int  // where each one's parts begin
+	for len(open) > 0 || len(parts) == 0 {
+		token, err := in.Token()
+		if errors.Is(err, io.EOF) {
+			return nil, "Unexpected end of JSON input (EOF)"
+		} else if err != nil {
+			return nil, err.Error()
+		}
+		switch t := token.(type) {
+		case json.Number:
+			token, _ = t.Float64() // one that is too large is infinite
+		case json.Delim:
+			if t == '[' || t == '{' {
+				open = append(open, len(parts))
+				continue
+			}
+			from := open[len(open)-1]
+			if t == ']' {
+				token = r.vm.NewArray(parts[from:]...)
+			} else {
+				token = r.objectOf(parts[from:])
+			}
+			parts, open = parts[:from], open[:len(open)-1]
+		}
+		parts = append(parts, token)
+	}
+	if token, err := in.Token(); err != io.EOF {
+		return nil, fmt.Sprintf("Unexpected token at the end: %v", token)
+	}
+	return r.vm.ToValue(parts[0]), ""
+}
+
+// objectOf makes an object of names and values in turn.
+func (r *Realm) objectOf(parts []any) *goja.Object {
+	object := r.vm.NewObject()
+	for i := 0; i < len(parts); i += 2 {
+		setOwn(object, parts[i].(string), r.vm.ToValue(parts[i+1]))
+	}
+	return object
+}
+
+// setOwn calls no setter, and does nothing to an object that is frozen.
+func setOwn(object *goja.Object, name string, v goja.Value) {
+	_ = object.DefineDataProperty(name, v, goja.FLAG_TRUE, goja.FLAG_TRUE, goja.FLAG_TRUE)
+}
+
+// revive hands a field to the reviver, after all that is in it.
+func (r *Realm) revive(reviver goja.Callable, owner *goja.Object, name string, depth int) goja.Value {
+	if depth > maxTicks { // each level will cost one
+		r.abort(&Mistake{r.Line(), ErrEndless.Text})
+	}
+	relieveStack(depth)
+	value := owner.Get(name)
+	switch object := value.(type) {
+	case nil:
+		value = goja.Undefined()
+	case *goja.Object:
+		visit := func(name string) {
+			if v := r.revive(reviver, object, name, depth+1); goja.IsUndefined(v) {
+				_ = object.Delete(name) // it may be frozen
+			} else {
+				setOwn(object, name, v)
+			}
+		}
+		if object.ClassName() == "Array" {
+			for i := range r.sizeOf(object) {
+				visit(strconv.FormatInt(i, 10))
+			}
+		} else {
+			for _, name := range object.Keys() {
+				visit(name)
+			}
+		}
+	}
+	value, err := reviver(owner, r.vm.ToValue(name), value)
+	must(err)
+	return value
+}

@@ -1,0 +1,37 @@
+package script
+
+import (
+	"fmt"
+	"runtime/debug"
+	"strings"
+	"testing"
+
+	"github.com/dop251/goja"
+)
+
+// A small stack stands in for that of a browser.
+func TestDeepJSONNeedsNoStack(t *testing.T) {
+	defer debug.SetMaxStack(debug.SetMaxStack(512 << 10))
+	n, h := begin(t, `const levels = (a) => { let n = 0; for (; a; a = a[0]) n++; return n }
+		on("x", (body) => log(levels(body.a), levels(JSON.parse(body.text))))`)
+	text := strings.Repeat("[", 5000) + strings.Repeat("]", 5000)
+	n.Receive("c1", fmt.Appendf(nil, `{"type":"x","b":"\"","a":%s,"text":%[1]q}`, text))
+	if got := strings.Join(h.said, "|"); got != "log 5000 5000" {
+		t.Errorf("got %s, expected 5000 levels twice", got)
+	}
+}
+
+func TestDeepJSONIsReadAsByGoja(t *testing.T) {
+	for _, inner := range []string{`{"b":1,"2":[null,true],"__proto__":{},"b":"é\n"}`, `-0,1.5,1e400`, `1,`, `{"a"}`, `[`, `]`, `"`} {
+		for _, reviver := range []string{`undefined`, `(k, v) => k === "1" || k === "b" ? undefined : v`, `(k) => { throw k }`,
+			`function (k, v) { delete this[1]; Object.freeze(this); calls.push(k, typeof v) }`} {
+			source := fmt.Sprintf(`const calls = [], n = %d
+				try { JSON.stringify([JSON.parse("[".repeat(n) + %q + "]".repeat(n), %s), calls], (k, v) => typeof v === "number" ? "" + 1 / v : v) }
+				catch (e) { String(e) }`, maxParseDepth+1, inner, reviver)
+			want, _ := goja.New().RunString(source)
+			if got, err := NewRealm().vm.RunString(source); err != nil || !got.StrictEquals(want) {
+				t.Errorf("%s with %s: %v, %v; expected %v", inner, reviver, got, err, want)
+			}
+		}
+	}
+}
