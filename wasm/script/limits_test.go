@@ -198,3 +198,17 @@ func TestStringifyReturnsNoPartialText(t *testing.T) {
 		t.Errorf("the code was given %.50s", kept)
 	}
 }
+
+// Nor do join and flat pass billions of holes one by one. With so few as here, a getter shows whether they did.
+func TestHolesOfHugeListAreSkipped(t *testing.T) {
+	stopped := "threw line 1: " + ErrTooMuch.Text
+	for use, want := range map[string]string{
+		`s.join()`: stopped, `s.join(" ")`: stopped, `String([s])`: stopped, `s.join("")`: "log 12",
+		`s.flat()`: "log [1, 2]", `[s].flat()`: "log [1, [2]]", `[s].flat(2)`: "log [1, 2]",
+	} {
+		_, h := begin(t, `const s = [1]; s[6e6] = [2]; s[-1] = s.x = 3; Object.defineProperty(Object.prototype, 99, { get() { throw "passed" } }); log(`+use+`)`)
+		if got := strings.Join(h.said, "|"); got != want {
+			t.Errorf("%s: %s, expected %s", use, got, want)
+		}
+	}
+}

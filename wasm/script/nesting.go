@@ -50,7 +50,8 @@ func (r *Realm) limitNesting() {
 		}
 	}
 	wrap("generators", "next return throw", r.nest)
-	wrap("arrays", "join toLocaleString", r.nest)
+	wrap("arrays", "toLocaleString", r.nest)
+	wrap("arrays", "join", r.join)
 	wrap("arrays", "flat", r.flat)
 	wrap("errors", "toString", r.nest)
 	wrap("iterators", "next return", r.nest)
@@ -92,20 +93,51 @@ func attempt(f native, c goja.FunctionCall) (value goja.Value, thrown any) {
 	return f(c), nil
 }
 
+// join is list.join(separator). It stops at once if the separators alone are too many letters.
+func (r *Realm) join(original native, c goja.FunctionCall) goja.Value {
+	if list, is := c.This.(*goja.Object); is && list.ClassName() == "Array" && r.sizeOf(list)-1 > maxSize {
+		if c.Argument(0).String() != "" {
+			r.abort(&Mistake{r.Line(), ErrTooMuch.Text})
+		}
+		c.This = r.compacted(list)
+	}
+	return r.nest(original, c)
+}
+
+// compacted is a list's own items without its holes: one large index makes billions of them.
+func (r *Realm) compacted(list *goja.Object) *goja.Object {
+	var items []any
+	for _, name := range list.GetOwnPropertyNames() {
+		if name == "length" { // the indexes come before it
+			break
+		}
+		items = append(items, list.Get(name))
+	}
+	return r.vm.NewArray(items...)
+}
+
 // flat is list.flat(levels). Other uses, as on a subclass, are left to goja's.
 func (r *Realm) flat(original native, c goja.FunctionCall) goja.Value {
 	list, is := c.This.(*goja.Object)
-	if !is || list.Prototype() != r.vm.NewArray().Prototype() || !goja.IsNumber(c.Argument(0)) {
+	if !is || list.Prototype() != r.vm.NewArray().Prototype() {
 		return original(c)
 	}
-	levels := c.Argument(0).ToInteger()
+	levels := int64(1)
+	if !goja.IsUndefined(c.Argument(0)) {
+		levels = c.Argument(0).ToInteger()
+	}
 	var items []any
 	var passed int64
+	limited := goja.IsNumber(c.Argument(0)) // released programs may pass any number of holes in flat()
 	var walk func(list *goja.Object, depth int)
 	walk = func(list *goja.Object, depth int) {
 		r.descend(depth)
 		length := list.Get("length").ToInteger()
-		if passed += length; len(items) > maxSize || passed*searching.item > maxWork {
+		if length > maxSize && list.ClassName() == "Array" {
+			list = r.compacted(list)
+			length = r.sizeOf(list)
+		}
+		if passed += length; len(items) > maxSize || limited && passed*searching.item > maxWork {
 			r.abort(&Mistake{r.Line(), ErrTooMuch.Text})
 		}
 		for i := range length {
