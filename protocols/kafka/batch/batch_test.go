@@ -307,14 +307,14 @@ func TestSkimAgainstReadRecord(t *testing.T) {
 			b = b[:luck.IntN(min(20, len(b)))]
 		}
 
-		skims, offset := skim(b)
+		skims, offset, timestamp := skim(b)
 		var record Record
 		rest, _, err := readRecord(b, &record, nil)
 		switch {
 		case skims == 0 && err != nil:
 			refused++
-		case skims > 0 && (err != nil || len(b)-len(rest) != skims || record.OffsetDelta != offset):
-			t.Fatalf("skim says %d bytes, offset %d of %.40x, readRecord %d bytes, offset %d, %v", skims, offset, b, len(b)-len(rest), record.OffsetDelta, err)
+		case skims > 0 && (err != nil || len(b)-len(rest) != skims || record.OffsetDelta != offset || record.TimestampDelta != timestamp):
+			t.Fatalf("skim says %d bytes, deltas %d and %d of %.40x, readRecord %d bytes, %d and %d, %v", skims, offset, timestamp, b, len(b)-len(rest), record.OffsetDelta, record.TimestampDelta, err)
 		case skims > 0:
 			skimmed++
 		}

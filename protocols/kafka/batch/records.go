@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 
 	"grapevine/protocols/kafka/compress"
@@ -71,9 +72,16 @@ func (r *Reader) Records(dst []Record, b []byte) ([]Record, error) {
 // Check reads the records of one whole batch to their end, and says what is
 // wrong with them: others will have to read what a broker takes.
 func (r *Reader) Check(b []byte) error {
+	_, err := r.Latest(b)
+	return err
+}
+
+// Latest is Check that also returns the latest of the records' timestamps, whatever
+// the header says; math.MinInt64 if there are no records.
+func (r *Reader) Latest(b []byte) (latest int64, err error) {
 	h, rest, err := r.unpack(r.checked, b)
 	if err != nil {
-		return err
+		return 0, err
 	}
 	if h.Codec() != None && cap(rest) <= maxCheckedBytes {
 		r.checked = rest
@@ -81,21 +89,23 @@ func (r *Reader) Check(b []byte) error {
 	var record Record
 	var headers []RecordHeader
 	next := int32(0)
+	latest = math.MinInt64
 	for range h.Records {
 		var size int
-		if size, record.OffsetDelta = skim(rest); size > 0 {
+		if size, record.OffsetDelta, record.TimestampDelta = skim(rest); size > 0 {
 			rest = rest[size:]
 		} else if rest, headers, err = readRecord(rest, &record, headers[:0]); err != nil {
-			return err
+			return 0, err
 		}
 		if next, err = h.follow(&record, next); err != nil {
-			return err
+			return 0, err
 		}
+		latest = max(latest, h.FirstTimestamp+record.TimestampDelta)
 	}
 	if len(rest) > 0 {
-		return errRecord
+		return 0, errRecord
 	}
-	return nil
+	return latest, nil
 }
 
 // follow checks that a record's offset is next or behind it, and returns what
@@ -217,12 +227,12 @@ func bytesOf(b []byte) (value, rest []byte, ok bool) {
 }
 
 // skim is readRecord for records as most are: without headers, and without a
-// number of more than two bytes. It returns the record's size and its offset
-// delta; a size of 0 says that the record is of another kind, or none. It is
+// number of more than two bytes. It returns the record's size and its two
+// deltas; a size of 0 says that the record is of another kind, or none. It is
 // there for speed: a broker reads every record that it takes.
-func skim(b []byte) (size int, offsetDelta int32) {
+func skim(b []byte) (size int, offsetDelta int32, timestampDelta int64) {
 	if len(b) < 16 {
-		return 0, 0
+		return 0, 0, 0
 	}
 	length, at := short(b, 0)
 	size = at + length>>1
@@ -233,7 +243,7 @@ func skim(b []byte) (size int, offsetDelta int32) {
 		key = 0
 	}
 	if at += key >> 1; at > len(b)-4 {
-		return 0, 0
+		return 0, 0, 0
 	}
 	value, at := short(b, at)
 	if value == minusOne {
@@ -241,9 +251,9 @@ func skim(b []byte) (size int, offsetDelta int32) {
 	}
 	at += value >> 1 // the number of headers is here, and ends the record
 	if (length|timestamp|offset|key|value) > maxShort || (length|offset|key|value)&1 != 0 || at != size-1 || size > len(b) || b[at] != 0 {
-		return 0, 0
+		return 0, 0, 0
 	}
-	return size, int32(offset >> 1)
+	return size, int32(offset >> 1), int64(timestamp>>1) ^ -int64(timestamp&1)
 }
 
 // What short returns is in zigzag: twice the number, and odd below 0.

@@ -144,7 +144,7 @@ func (b *Broker) appendSafely(now int64, p *partition, records []byte) (end int6
 	if len(p.isr) < p.minInsync {
 		return p.log.End(), kerr.NotEnoughReplicas
 	}
-	_, last, failure := p.append(b, now, records)
+	_, last, failure := p.append(b, now, records, false)
 	if failure == nil {
 		return last + 1, nil
 	}

@@ -18,7 +18,8 @@ import (
 // Behaviour: one batch for each partition, read to its end to see that others
 // can read it, and kept as it came but for its offset and leader epoch, unless
 // the topic wants its records to bear the broker's time, or to be compressed in a
-// way of its own. One that is refused names the records at fault (KIP-467).
+// way of its own. A wrong latest timestamp in its header is corrected.
+// One that is refused names the records at fault (KIP-467).
 // acks=0: no answer; the connection ends when something was refused, so that the
 // producer looks for the leader. acks=1: answered when it is in the leader's log
 // (and synced, with FlushEach). acks=all: refused with NOT_ENOUGH_REPLICAS when
@@ -146,14 +147,15 @@ func (b *Broker) produce(now int64, p *partition, acks int16, records []byte, v 
 		b.tell(Event{Kind: Refused, Topic: p.topic, Part: p.id.Partition, Leading: true, Replicas: p.isr})
 		return 0, kerr.NotEnoughReplicas
 	}
-	if err := b.checkBatch(p, records); err != nil {
-		return 0, err
+	mistimed, refusal := b.checkBatch(p, records)
+	if refusal != nil {
+		return 0, refusal
 	}
 	if err := v.refusal(p); err != nil {
 		return 0, err
 	}
 	slot.LogStartOffset = p.log.Start()
-	first, last, err := p.append(b, now, records)
+	first, last, err := p.append(b, now, records, mistimed)
 	if again, ok := err.(*log.Duplicate); ok {
 		b.tell(Event{Kind: Repeated, Topic: p.topic, Part: p.id.Partition, Leading: true, From: again.First, To: again.Last})
 		slot.BaseOffset = again.First
@@ -183,35 +185,40 @@ func (p *partition) appendTimeOf(offset int64) int64 {
 }
 
 // checkBatch checks that there is one batch, that a producer may write it, and
-// that it can be read to its end.
-func (b *Broker) checkBatch(p *partition, records []byte) *kerr.Error {
+// that it can be read to its end. mistimed: its header has a wrong latest timestamp.
+func (b *Broker) checkBatch(p *partition, records []byte) (mistimed bool, _ *kerr.Error) {
 	h, size, err := batch.Peek(records)
 	switch {
 	case err == batch.ErrOldFormat:
-		return kerr.UnsupportedForMessageFormat
+		return false, kerr.UnsupportedForMessageFormat
 	case err == batch.ErrShort:
-		return kerr.CorruptMessage
+		return false, kerr.CorruptMessage
 	case err != nil || size != len(records) || h.CheckProduced() != nil:
-		return kerr.InvalidRecord
+		return false, kerr.InvalidRecord
 	case size > p.maxBatchBytes:
-		return kerr.MessageTooLarge
+		return false, kerr.MessageTooLarge
 	}
 	b.reader.Limits.MaxBatchBytes = max(batch.DefaultLimits.MaxBatchBytes, p.maxBatchBytes)
-	if err = b.reader.Check(records); err == nil {
-		return nil // but for the CRC, which is the log's to check
+	latest, err := b.reader.Latest(records)
+	if err == nil {
+		return latest != h.MaxTimestamp && !h.LogAppendTime(), nil // but for the CRC, which is the log's to check
 	}
 	if _, _, broken := batch.Parse(records); broken == batch.ErrCorrupt {
-		return kerr.CorruptMessage
+		return false, kerr.CorruptMessage
 	}
 	if errors.Is(err, compress.ErrTooLarge) {
-		return kerr.MessageTooLarge
+		return false, kerr.MessageTooLarge
 	}
-	return kerr.InvalidRecord
+	return false, kerr.InvalidRecord
 }
 
 // append appends what was produced, or a marker, as the leader.
-func (p *partition) append(b *Broker, now int64, records []byte) (first, last int64, err error) {
-	first, last, err = p.log.Append(now, records, p.leaderEpoch)
+func (p *partition) append(b *Broker, now int64, records []byte, mistimed bool) (first, last int64, err error) {
+	if mistimed {
+		first, last, err = p.log.AppendRetimed(now, records, p.leaderEpoch)
+	} else {
+		first, last, err = p.log.Append(now, records, p.leaderEpoch)
+	}
 	if err != nil {
 		if err == error(kerr.KafkaStorageError) {
 			p.fail(b, err)

@@ -120,6 +120,17 @@ func (l *Log) last() *segment { return l.segments[len(l.segments)-1] }
 // broker to see. Compressed records are unpacked only where their keys or
 // timestamps have to be read, or the log keeps them in another codec.
 func (l *Log) Append(now int64, batches []byte, epoch int32) (first, last int64, err error) {
+	return l.append(now, batches, epoch, false)
+}
+
+// AppendRetimed is Append for batches whose headers have a wrong latest timestamp: they are
+// kept with that of their records, since indexes and retention go by it. It refuses only what
+// Append does, so it may take a record from too far in the future, which Kafka refuses.
+func (l *Log) AppendRetimed(now int64, batches []byte, epoch int32) (first, last int64, err error) {
+	return l.append(now, batches, epoch, true)
+}
+
+func (l *Log) append(now int64, batches []byte, epoch int32, retime bool) (first, last int64, err error) {
 	l.settle(now)
 	if err := l.parse(batches); err != nil {
 		return 0, 0, err
@@ -127,7 +138,7 @@ func (l *Log) Append(now int64, batches []byte, epoch int32) (first, last int64,
 	if err := l.judge(now, batches); err != nil {
 		return 0, 0, err
 	}
-	if err := l.stamp(now, batches, epoch); err != nil {
+	if err := l.stamp(now, batches, epoch, retime); err != nil {
 		return 0, 0, err
 	}
 	first = l.end

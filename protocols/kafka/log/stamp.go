@@ -19,7 +19,7 @@ func lacksLatest(h *batch.Header) bool { return h.MaxTimestamp < h.FirstTimestam
 
 // stamp puts batches into l.buffer as they are to be kept, and brings l.headers
 // up to date.
-func (l *Log) stamp(now int64, batches []byte, epoch int32) error {
+func (l *Log) stamp(now int64, batches []byte, epoch int32, retime bool) error {
 	l.buffer = l.buffer[:0]
 	next := l.end
 	for i := range l.headers {
@@ -40,7 +40,7 @@ func (l *Log) stamp(now int64, batches []byte, epoch int32) error {
 		}
 		if l.config.AppendTime {
 			batch.SetAppendTime(l.buffer[at:], l.config.Wall(now))
-		} else if lacksLatest(h) && batch.SetMaxTimestamp(l.buffer[at:], unpackLimits) != nil {
+		} else if (retime || lacksLatest(h)) && batch.SetMaxTimestamp(l.buffer[at:], unpackLimits) != nil {
 			return kerr.InvalidRecord
 		}
 		batch.SetOffset(l.buffer[at:], next, epoch)
