@@ -207,7 +207,9 @@ func restarting(t *testing.T, settings ...string) (o *Outside, playUntil func(si
 	}
 	playUntil = func(at sim.Time) { p.Advance(at, 1<<20) }
 	playUntil(0)
-	clear(o.w.waits)
+	for node := range o.w.waits {
+		o.GiveUp(node)
+	}
 	playUntil(sim.Second)
 	return o, playUntil
 }
@@ -236,10 +238,29 @@ func TestSlowStartSparesTheBudget(t *testing.T) {
 	}
 }
 
-func TestLatencyIsAtStake(t *testing.T) {
-	o, playUntil := restarting(t, maxLatency, "2s")
-	within := o.AtStake(sim.Forever)
-	if playUntil(4 * sim.Second); !within || o.AtStake(sim.Forever) {
-		t.Errorf("at stake within the bound: %v, after it: %v", within, o.AtStake(sim.Forever))
+// A message's time stands still in a start, so the script need not lift faults for it.
+func TestSlowStartSparesTheLatency(t *testing.T) {
+	o, playUntil := restarting(t, "ops", "1", maxLatency, "2s") // sent at 0.5 s
+	if o.AtStake(sim.Forever) {
+		t.Error("expected that no fault is lifted for a latency")
+	}
+	playUntil(4 * sim.Second)
+	o.GiveUp(1)
+	playUntil(5400 * sim.Millisecond)
+	early := len(o.w.probes)
+	if playUntil(5500 * sim.Millisecond); early > 0 || len(o.w.probes) != 1 {
+		t.Errorf("%d reads by 5.4 s and %d by 5.5 s, expected 0 and 1", early, len(o.w.probes))
+	}
+}
+
+// A program has as long to catch up after a slow start as after a fast one.
+func TestCalmFollowsASlowStart(t *testing.T) {
+	o, playUntil := restarting(t, "ops", "1", "clients", "1")
+	playUntil(12 * sim.Second)
+	o.GiveUp(1)
+	playUntil(21 * sim.Second)
+	early := len(o.w.ends)
+	if playUntil(23 * sim.Second); early > 0 || len(o.w.ends) != 1 {
+		t.Errorf("%d last reads by 21 s and %d by 23 s, expected 0 and 1", early, len(o.w.ends))
 	}
 }

@@ -21,13 +21,13 @@ func (r *clients) putsOff(ctx *sim.Ctx) bool {
 		return false
 	}
 	// It begins to wait only for a fault within the last half of the calm. Once it waits, a whole calm has to pass without one.
-	// Programs outside always get a whole one, as with Maelstrom.
+	// Programs outside always get a whole one, as with Maelstrom, also after a slow start.
 	quiet := w.plan.calm
 	if r.waited == 0 && w.plan.programs == nil {
 		quiet /= 2
 	}
 	r.gaveUp = r.waited >= patience && w.hinderedSince(w.net.Now())
-	if r.gaveUp || !w.hinderedSince(w.net.Now()-quiet) {
+	if r.gaveUp || !w.hinderedSince(w.net.Now()-quiet) && r.stood.since <= w.net.Now()-quiet {
 		return false
 	}
 	if r.waited == 0 {
