@@ -21,17 +21,25 @@ func TestDeepJSONNeedsNoStack(t *testing.T) {
 	}
 }
 
-func TestDeepJSONIsReadAsByGoja(t *testing.T) {
+func TestJSONIsReadAsByGoja(t *testing.T) {
 	for _, inner := range []string{`{"b":1,"2":[null,true],"__proto__":{},"b":"é\n"}`, `-0,1.5,1e400`, `1,`, `{"a"}`, `[`, `]`, `"`} {
 		for _, reviver := range []string{`undefined`, `(k, v) => k === "1" || k === "b" ? undefined : v`, `(k) => { throw k }`,
 			`function (k, v) { delete this[1]; Object.freeze(this); calls.push(k, typeof v) }`} {
-			source := fmt.Sprintf(`const calls = [], n = %d
-				try { JSON.stringify([JSON.parse("[".repeat(n) + %q + "]".repeat(n), %s), calls], (k, v) => typeof v === "number" ? "" + 1 / v : v) }
-				catch (e) { String(e) }`, maxParseDepth+1, inner, reviver)
+			source := fmt.Sprintf(`const calls = []
+				try { JSON.stringify([JSON.parse(%q, %s), calls], (k, v) => typeof v === "number" ? "" + 1 / v : v) }
+				catch (e) { String(e) }`, "[["+inner+"]]", reviver)
 			want, _ := goja.New().RunString(source)
 			if got, err := NewRealm().vm.RunString(source); err != nil || !got.StrictEquals(want) {
 				t.Errorf("%s with %s: %v, %v; expected %v", inner, reviver, got, err, want)
 			}
 		}
+	}
+}
+
+func TestParseTakesAnyArguments(t *testing.T) {
+	_, h := begin(t, `log(JSON.parse("[1]", null, 2), JSON.parse(null), JSON.parse(["2"]))
+		for (const v of [undefined, {}, Symbol("1")]) try { JSON.parse(v) } catch (e) { log(e.name) }`)
+	if got, want := strings.Join(h.said, "|"), "log [1] null 2|log SyntaxError|log SyntaxError|log TypeError"; got != want {
+		t.Errorf("got %s, expected %s", got, want)
 	}
 }
