@@ -54,6 +54,11 @@ func mayHaveHalves(_ lab.Values, script []lab.Action) bool {
 // mayOmitValue is the Touches of the correction by which the services take a missing value, from or to for null.
 func mayOmitValue(_ lab.Values, script []lab.Action) bool { return hasCode(script, []string{`-kv\b`}) }
 
+// mayParseWithNull is the Touches of the correction to JSON.parse(text, null), which threw.
+func mayParseWithNull(_ lab.Values, script []lab.Action) bool {
+	return hasCode(script, []string{`\bparse\b`, `\bnull\b`})
+}
+
 // hasCode reports whether a script has a program with all the parts of one of the patterns.
 func hasCode(script []lab.Action, patterns ...[]string) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {
