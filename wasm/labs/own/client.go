@@ -28,10 +28,10 @@ type clients struct {
 	first  lab.Text // the first silence, also where no check minds it
 
 	// Clients wait while a program outside starts.
-	held      bool      // by Outside.HoldClients
-	later     sim.Time  // by how much that has put off their plans
-	lastStart sim.Time  // when the newest program was started
-	stood     stopwatch // of all such waits
+	held      bool     // by Outside.HoldClients
+	later     sim.Time // by how much that has put off their plans
+	lastStart sim.Time // when the newest program was started
+	lastReady sim.Time // when the newest start was over
 
 	topology []byte // who is beside whom, as the nodes are told
 }
@@ -73,26 +73,6 @@ func (r *clients) rest(ctx *sim.Ctx, d sim.Time, t sim.Timer) {
 
 // awaitStart reports whether clients wait for a program outside.
 func (r *clients) awaitStart() bool { return r.held || r.w.starting() >= 0 }
-
-// stopwatch adds spans of time up.
-type stopwatch struct {
-	runs  bool
-	since sim.Time // when it was last started or stopped
-	sum   sim.Time // until then
-}
-
-func (s *stopwatch) set(now sim.Time, runs bool) {
-	if runs != s.runs {
-		*s = stopwatch{runs: runs, since: now, sum: s.read(now)}
-	}
-}
-
-func (s *stopwatch) read(now sim.Time) sim.Time {
-	if s.runs {
-		return s.sum + now - s.since
-	}
-	return s.sum
-}
 
 // tellNeighbours sends each node Maelstrom's message topology. Nodes may do without it.
 func (r *clients) tellNeighbours(ctx *sim.Ctx) {
@@ -193,7 +173,7 @@ func (r *clients) askLast(ctx *sim.Ctx, c *client, before *op) {
 
 func (r *clients) send(ctx *sim.Ctx, c *client, o *op) {
 	o.body, _ = json.Marshal(o.asked) // they are ours
-	o.began, o.stood, o.life = ctx.Now(), r.stood.read(ctx.Now()), r.w.lifeOf(o.node)
+	o.began, o.life = ctx.Now(), r.w.lifeOf(o.node)
 	c.msgID++
 	copied := *o
 	c.now = &copied // the slice may move

@@ -17,7 +17,8 @@ import (
 //
 // A program outside pays for each read in real time, and too many would make it late. So there
 // one node is asked first, since one that lacks the message settles it; and no node is asked
-// for what it has listed before. While clients wait for a program to start, a message's time stands still.
+// for what it has listed before. A program that is starting gets its reads when it is ready,
+// so meanwhile all nodes are asked at once.
 
 // The names of the bounds, and of their checks.
 const (
@@ -58,9 +59,8 @@ func boundsOf(v lab.Values) []bound {
 type probe struct {
 	bound        *bound
 	number, node int
-	due          sim.Time // when the message's time was up
-	first        bool     // the other nodes are asked when this one has shown the message
-	over         bool     // it is known how it has ended
+	first        bool // the other nodes are asked when this one has shown the message
+	over         bool // it is known how it has ended
 }
 
 // The probes' msg_ids and timers lie above those of all requests.
@@ -76,25 +76,15 @@ func (w *world) planProbes(ctx *sim.Ctx, number int) {
 	}
 }
 
-// due is when a message's time is up, unless clients go on waiting for a program.
-func (w *world) due(b *bound, number int) sim.Time {
-	o := &w.ops[number-1]
-	return o.began + b.within + w.clients.stood.read(w.net.Now()) - o.stood
-}
-
 // sendProbes is what a client does at such a timer.
 func (w *world) sendProbes(ctx *sim.Ctx, t sim.Timer) {
 	which := int(t - timerProbe)
 	b, number := &w.plan.bounds[which%len(w.plan.bounds)], which/len(w.plan.bounds)
-	if left := w.due(b, number) - clientDelay(w.plan.link) - ctx.Now(); left > 0 || w.clients.awaitStart() {
-		ctx.After(max(left, sim.Millisecond), t)
-		return
-	}
 	if w.cutSince(w.ops[number-1].began) {
 		b.excused = append(b.excused, number)
 		return
 	}
-	if nodes := w.mayLack(number); w.plan.programs != nil && nodes != nil {
+	if nodes := w.mayLack(number); w.plan.programs != nil && nodes != nil && w.starting() < 0 {
 		w.sendProbe(ctx, probe{bound: b, number: number, node: nodes[number%len(nodes)], first: true})
 	} else {
 		w.probeAll(ctx, b, number)
@@ -119,7 +109,6 @@ func (w *world) probeAll(ctx *sim.Ctx, b *bound, number int) {
 
 func (w *world) sendProbe(ctx *sim.Ctx, p probe) {
 	_ = w.send(ctx, kindAsk, w.idOf(w.nodeID(p.node)), maelstrom.With([]byte(`{"type":"read"}`), "msg_id", firstProbe+len(w.probes)))
-	p.due = w.due(p.bound, p.number)
 	w.probes = append(w.probes, p)
 }
 
@@ -198,7 +187,7 @@ func (w *world) giveUpProbes() {
 // mayBeLost reports whether the link between a probe's client and its node lost packets when it was sent.
 func (w *world) mayBeLost(p *probe) bool {
 	o := &w.ops[p.number-1]
-	client, node, due, trip := sim.NodeID(o.client), w.nodeID(p.node), p.due, clientDelay(w.plan.link)
+	client, node, due, trip := sim.NodeID(o.client), w.nodeID(p.node), o.began+p.bound.within, clientDelay(w.plan.link)
 	faults := slices.Concat(w.net.FaultsBetween(client, node, due-trip, due+trip), w.net.FaultsBetween(node, client, due-trip, due+trip))
 	return slices.ContainsFunc(faults, func(a sim.Action) bool { return a.Verb() == "lose" })
 }

@@ -65,6 +65,9 @@ const (
 	outsideStart   = 300 * sim.Second
 )
 
+// outsideProbing is how long the reads may take that show whether a message was in time.
+const outsideProbing = 250 * sim.Millisecond
+
 // forPrograms gives programs outside Maelstrom's timeouts, services and requests.
 func (p *plan) forPrograms(programs Programs) {
 	if programs == nil {
@@ -95,8 +98,7 @@ func (g *outsideNodes) Start(ctx *sim.Ctx) {
 		names[i] = g.w.idOf(g.w.nodeID(i))
 	}
 	body, _ := json.Marshal(map[string]any{"type": "init", "msg_id": 1, "node_id": names[ctx.Member()], "node_ids": names}) // it cannot fail
-	g.w.clients.lastStart = ctx.Now()
-	g.w.await(ctx.Member(), greetInit)
+	g.w.waits[ctx.Member()], g.w.clients.lastStart = greetInit, ctx.Now()
 	g.w.plan.programs.Begin(ctx.Member(), g.w.line(maelstrom.Write(g.w.starter(), names[ctx.Member()], body)))
 }
 
@@ -127,17 +129,6 @@ func (w *world) starting() int {
 	return slices.IndexFunc(w.waits, func(g greeting) bool { return g > 0 })
 }
 
-// await sets the greeting that a node's program has to answer; 0: none.
-func (w *world) await(node int, g greeting) {
-	w.waits[node] = g
-	w.clients.stood.set(w.net.Now(), w.clients.awaitStart())
-}
-
-func (r *clients) hold(held bool) {
-	r.held = held
-	r.stood.set(r.w.net.Now(), r.awaitStart())
-}
-
 // greeted takes a program's answer to a greeting.
 func (w *world) greeted(node int, h maelstrom.Head, body []byte) error {
 	waits := w.waits[node]
@@ -152,11 +143,12 @@ func (w *world) greeted(node int, h maelstrom.Head, body []byte) error {
 	if said := w.misfit(waits.String(), body); said.En != "" {
 		return errors.New(said.En)
 	}
-	w.await(node, 0)
 	if waits == greetInit && w.plan.links != nil {
-		w.await(node, greetTopology)
+		w.waits[node] = greetTopology
 		body := maelstrom.With(w.clients.neighbours(), "msg_id", greetTopology)
 		w.plan.programs.Deliver(node, w.line(maelstrom.Write(w.starter(), w.idOf(w.nodeID(node)), body)))
+	} else {
+		w.ready(node)
 	}
 	if w.starting() < 0 {
 		w.connect(w.plan.link)
@@ -164,9 +156,18 @@ func (w *world) greeted(node int, h maelstrom.Head, body []byte) error {
 	return nil
 }
 
+// ready ends the wait for a node's program, and hands it the probes that have come meanwhile.
+func (w *world) ready(node int) {
+	w.waits[node], w.clients.lastReady = 0, w.net.Now()
+	for _, message := range w.unread[node] {
+		w.plan.programs.Deliver(node, w.line(message))
+	}
+	w.unread[node] = nil
+}
+
 // Crash ends a program.
 func (g *outsideNodes) Crash(member int) {
-	g.w.await(member, 0)
+	g.w.waits[member] = 0
 	g.w.crashes[member]++
 	g.w.plan.programs.Crash(member)
 }
@@ -179,6 +180,12 @@ func (g *outsideNodes) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	message := g.w.parcels.unpack(p.Payload)
 	if message == nil {
 		return
+	}
+	if node := ctx.Member(); g.w.waits[node] > 0 && p.From < g.w.nodeID(0) {
+		if _, h, _ := maelstrom.Read(message); g.w.probeOf(h.MsgID) != nil {
+			g.w.unread[node] = append(g.w.unread[node], bytes.Clone(message))
+			return
+		}
 	}
 	_, body := maelstrom.Cut(message)
 	g.w.hears(ctx, ctx.Member(), body)
@@ -201,27 +208,32 @@ func (o *Outside) Name(node int) string { return o.w.idOf(o.w.nodeID(node)) }
 func (o *Outside) Starting() int { return o.w.starting() }
 
 // GiveUp has clients wait no longer for a node's program to start.
-func (o *Outside) GiveUp(node int) { o.w.await(node, 0) }
+func (o *Outside) GiveUp(node int) { o.w.ready(node) }
 
 // Asking reports whether clients have requests left to send, beside those at the end.
 func (o *Outside) Asking() bool { return len(o.w.ops) < o.w.plan.ops }
 
 // HoldClients keeps clients from sending requests, even when all programs have started.
-func (o *Outside) HoldClients() { o.w.clients.hold(true) }
+func (o *Outside) HoldClients() { o.w.clients.held = true }
 
 // ReleaseClients lets them go on, each so much later than it had planned.
 func (o *Outside) ReleaseClients(later sim.Time) {
-	o.w.clients.hold(false)
+	o.w.clients.held = false
 	o.w.clients.later += later
 }
 
 // Hindered reports whether a node or service, or a link of theirs, has a fault.
 func (o *Outside) Hindered() bool { return o.w.hinderedSince(o.w.net.Now()) }
 
-// AtStake reports whether a longer fault could count against a program: a request of at least this age
-// is open, and nothing would excuse its timeout.
+// AtStake reports whether a longer fault could count against a program: a message's latency is being
+// measured, or a request of at least this age is open, and nothing would excuse its timeout.
 func (o *Outside) AtStake(age sim.Time) bool {
 	w := o.w
+	for _, b := range w.plan.bounds {
+		if len(w.ops) > 0 && w.net.Now() <= w.ops[len(w.ops)-1].began+b.within+outsideProbing {
+			return true
+		}
+	}
 	for i, c := range w.clients.each {
 		if c.now == nil || w.net.Now()-c.now.began < age || !w.net.Up(sim.NodeID(i)) {
 			continue

@@ -2,6 +2,7 @@ package own
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -207,9 +208,7 @@ func restarting(t *testing.T, settings ...string) (o *Outside, playUntil func(si
 	}
 	playUntil = func(at sim.Time) { p.Advance(at, 1<<20) }
 	playUntil(0)
-	for node := range o.w.waits {
-		o.GiveUp(node)
-	}
+	clear(o.w.waits)
 	playUntil(sim.Second)
 	return o, playUntil
 }
@@ -238,18 +237,31 @@ func TestSlowStartSparesTheBudget(t *testing.T) {
 	}
 }
 
-// A message's time stands still in a start, so the script need not lift faults for it.
-func TestSlowStartSparesTheLatency(t *testing.T) {
-	o, playUntil := restarting(t, "ops", "1", maxLatency, "2s") // sent at 0.5 s
-	if o.AtStake(sim.Forever) {
-		t.Error("expected that no fault is lifted for a latency")
+func TestLatencyIsAtStake(t *testing.T) {
+	o, playUntil := restarting(t, maxLatency, "2s")
+	within := o.AtStake(sim.Forever)
+	if playUntil(4 * sim.Second); !within || o.AtStake(sim.Forever) {
+		t.Errorf("at stake within the bound: %v, after it: %v", within, o.AtStake(sim.Forever))
 	}
-	playUntil(4 * sim.Second)
-	o.GiveUp(1)
-	playUntil(5400 * sim.Millisecond)
-	early := len(o.w.probes)
-	if playUntil(5500 * sim.Millisecond); early > 0 || len(o.w.probes) != 1 {
-		t.Errorf("%d reads by 5.4 s and %d by 5.5 s, expected 0 and 1", early, len(o.w.probes))
+}
+
+// A slow start gives the other nodes no more time. The node that starts is read when it is ready.
+func TestLatencyDuringASlowStart(t *testing.T) {
+	o, playUntil := restarting(t, "nodes", "3", "ops", "1", maxLatency, "2s") // sent to n/0 at 0.5 s
+	reads := func() int {
+		return strings.Count(string(slices.Concat(*o.w.plan.programs.(*inbox)...)), `"read"`)
+	}
+	playUntil(2600 * sim.Millisecond)
+	for i, kind := range []string{"init", "topology"} {
+		if len(o.w.probes) != 2 || reads() != 1 {
+			t.Fatalf("before %s_ok, %d of %d reads have reached programs, expected 1 of 2", kind, reads(), len(o.w.probes))
+		}
+		if err := o.Say(1, fmt.Appendf(nil, `{"src":"n1","dest":"c3","body":{"type":"%s_ok","in_reply_to":%d}}`, kind, i+1)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if reads() != 2 {
+		t.Errorf("%d reads after the start, expected 2", reads())
 	}
 }
 

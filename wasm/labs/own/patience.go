@@ -27,7 +27,7 @@ func (r *clients) putsOff(ctx *sim.Ctx) bool {
 		quiet /= 2
 	}
 	r.gaveUp = r.waited >= patience && w.hinderedSince(w.net.Now())
-	if r.gaveUp || !w.hinderedSince(w.net.Now()-quiet) && r.stood.since <= w.net.Now()-quiet {
+	if r.gaveUp || !w.hinderedSince(w.net.Now()-quiet) && r.lastReady <= w.net.Now()-quiet {
 		return false
 	}
 	if r.waited == 0 {

@@ -38,7 +38,6 @@ type op struct {
 	asked        any
 	body         []byte // as it was sent
 	began, ended sim.Time
-	stood        sim.Time // what clients.stood read when it began
 	fate         fate
 	code         maelstrom.Code // of one that has failed
 	answer       json.RawMessage

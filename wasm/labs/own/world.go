@@ -54,6 +54,7 @@ type world struct {
 	listed   map[sighting]bool // of programs outside; only looked up
 	crashes  []int             // by node
 	waits    []greeting        // by node: what its program, outside, has to answer first
+	unread   [][][]byte        // by node: the probes that its program gets after that
 	lines    int               // that programs outside have got
 	parcels  parcels
 
@@ -74,7 +75,7 @@ func newWorld(p plan, t task, seed uint64) (*world, error) {
 	}
 	role, link := sim.Role(w.nodes), p.link
 	if p.programs != nil {
-		w.waits, w.listed = make([]greeting, p.nodes), map[sighting]bool{}
+		w.waits, w.unread, w.listed = make([]greeting, p.nodes), make([][][]byte, p.nodes), map[sighting]bool{}
 		role, link = &outsideNodes{w}, sim.Link{}
 	}
 	w.net.AddRole("c", p.clients, w.clients)
