@@ -26,8 +26,6 @@ import { Recording, unlessLate } from "./recording.js";
 import { fetchFile, fetchScript } from "./stall.js";
 import { Switchboard } from "./switchboard.js";
 
-clearInterval(/** @type {any} */ (globalThis).stallWatch); // index.html's
-
 if (framed && reloadAsMeant()) await new Promise(() => {}); // the page reloads: nothing below may start
 
 const link = location.hash.slice(1);

@@ -28,8 +28,6 @@ import { Rest } from "./rest.js";
 import { leadTo, offer } from "./wayout.js";
 import { Why } from "./why.js";
 
-clearInterval(/** @type {any} */ (globalThis).stallWatch); // embed.html's
-
 if (reloadAsMeant()) await new Promise(() => {}); // the page reloads: nothing below may start
 
 const failed = { en: "Something in this lab failed. Reload to try again.", zh: "实验出错。请重新载入再试。" };

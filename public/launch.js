@@ -19,8 +19,6 @@ import { request, watched } from "./stall.js";
 import { rightChoices } from "./standing.js";
 import { stored } from "./storage.js";
 
-clearInterval(/** @type {any} */ (globalThis).stallWatch); // launch.html's
-
 const root = document.documentElement;
 const run = location.hash.slice(1) || root.dataset.run || "gossip/rumor";
 let marks = /^practice$/i.test(query.get("marks") || root.dataset.marks || "") ? "practice" : "graded";
