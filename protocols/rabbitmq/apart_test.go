@@ -27,7 +27,7 @@ func (c *client) bodies() (all string) {
 	return all
 }
 
-// The smaller side of a partition confirms nothing of a stream: that would be lost.
+// The smaller side of a partition confirms nothing of a stream: its messages wait.
 func TestStreamNeedsMajority(t *testing.T) {
 	for alone := range 3 {
 		w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
@@ -41,11 +41,15 @@ func TestStreamNeedsMajority(t *testing.T) {
 		w.cut(alone, (alone+2)%3, true)
 		few.publish("s", "before the others are missed")
 		w.isolate(alone)
-		few.expect("basic.nack")
 		few.publish("s", "after")
-		few.expect("basic.nack")
+		few.expect()
 		most.publish("s", "safe")
 		most.expect("basic.ack")
+		w.heal()
+		w.run(5_000_000)
+		if answers, got := few.hear(), w.client(alone).readFrom("first").offsets(); len(answers) == 0 || len(got) != 3 {
+			t.Errorf("after the partition: %d answers and the offsets %v, expected all three messages", len(answers), got)
+		}
 	}
 }
 

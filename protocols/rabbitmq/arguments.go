@@ -213,7 +213,7 @@ func readSettings(declared amqp.Table) (s settings, bad *badArgument) {
 		}
 	}
 	if s.kind == "stream" && !declared.Has("x-initial-cluster-size") {
-		s.groupSize = math.MaxInt64 // a copy at each node
+		s.groupSize = math.MaxInt32 // a member at each node
 	}
 	if s.kind == "quorum" && s.overflow == rejectPublishDLX {
 		s.overflow = dropHead // it knows no such thing, and says nothing

@@ -101,7 +101,7 @@ func (b *Broker) learned(now int64, from *link) {
 		b.followAll()
 		b.sendOutboxes(now)
 		for _, number := range sorted(b.queues) {
-			if q := b.queues[number]; q != nil && !q.isQuorum() { // a new leader says so again
+			if q := b.queues[number]; q != nil && !q.hasLog() { // a new leader says so again
 				was, ok := leaders[q]
 				b.catchUpWith(now, q, ok && (was != q.leader || (b.vanished&told.running).has(was)))
 			}
@@ -150,7 +150,7 @@ func (b *Broker) missMasters(now int64, nodes nodeSet) {
 	}
 	b.vanished &^= nodes
 	for _, number := range sorted(b.queues) {
-		if q := b.queues[number]; q != nil && !q.isQuorum() && nodes.has(q.leader) {
+		if q := b.queues[number]; q != nil && !q.hasLog() && nodes.has(q.leader) {
 			b.moved(now, q, false)
 		}
 	}

@@ -118,10 +118,10 @@ func (m *queueMade) apply(b *Broker, now int64) {
 	for _, node := range []byte(m.Mirrors) {
 		q.mirrors = append(q.mirrors, int(node))
 	}
-	if isNew && q.isQuorum() && m.Mirrors == "" {
+	if isNew && q.hasLog() && m.Mirrors == "" {
 		q.mirrors = b.otherMembers(q.leader, &q.settings, anyNode)
 	}
-	if isNew && q.isQuorum() && m.Synced == 0 {
+	if isNew && q.hasLog() && m.Synced == 0 {
 		q.unled = b.config.Guests && b.standing == running && len(q.mirrors) > 0
 	}
 	if isNew {
@@ -133,7 +133,7 @@ func (m *queueMade) apply(b *Broker, now int64) {
 	}
 	if isNew && b.standing == running && q.synced == 0 {
 		q.synced = only(q.leader)
-		if b.addMirrors(now, q); q.leader == b.self && !q.isQuorum() {
+		if b.addMirrors(now, q); q.leader == b.self && !q.hasLog() {
 			for _, node := range q.mirrors {
 				q.process.founders |= only(node)
 			}
@@ -182,7 +182,7 @@ func (m *queueGone) apply(b *Broker, now int64) {
 	}
 	if q.quorum != nil {
 		q.quorum.dropUndecided()
-		if b.config.Guests {
+		if b.isStrict(q.settings.kind) {
 			b.journal.live -= q.quorum.bytes
 		}
 	}

@@ -90,8 +90,11 @@ func (ch *channel) send(now int64, q *queue, c *command) {
 	if !slices.Contains(ch.queues, q) {
 		ch.queues = append(ch.queues, q)
 	}
-	if ch.limit > 0 && !q.isQuorum() && !q.isStream() && (c.op == consume || c.op == reconsume || c.op == resume) {
+	if ch.limit > 0 && !q.hasLog() && (c.op == consume || c.op == reconsume || c.op == resume) {
 		c.ids = []uint64{uint64(ch.limit)}
+	}
+	if q.isStream() && (c.op == consume || c.op == reconsume) {
+		c.ids = []uint64{c.ids[0], c.ids[1], uint64(q.moves)}
 	}
 	if c.from = ch.ref(); q.unled {
 		ch.holdUntilLed(q, *c)
@@ -110,7 +113,7 @@ func (b *Broker) send(now int64, q *queue, c *command) {
 	case q.leader == b.self: // nobody leads the quorum queue now: who does next is told to all
 	case b.reachesLeader(q):
 		b.wayTo(q.leader).passOn(q, c)
-	case q.isQuorum(): // its leader is gone: who leads next is told to all
+	case q.hasLog(): // its leader is gone: who leads next is told to all
 	case c.op == publish && (!c.origin.posted() || !b.present.has(q.leader)):
 		if c.seq != 0 {
 			b.notify(c.from, &notice{kind: refused, queue: q, seq: c.seq})
@@ -339,6 +342,7 @@ func (b *Broker) channelOf(r ref) *channel {
 // moved tells all channels that a queue has another master, none for now, or with
 // gone that it is no more.
 func (b *Broker) moved(now int64, q *queue, gone bool) {
+	q.moves++
 	b.sendOutbox(now, q)
 	for _, id := range sorted(b.conns) {
 		c := b.conns[id]
@@ -379,7 +383,7 @@ func (ch *channel) moved(now int64, q *queue, gone bool) {
 		case s.queue != q:
 		case lives && !s.endsAtFailover:
 			again := s.asked
-			if b.config.Guests || ch.answered != nil && ch.asked.op == end {
+			if b.isStrict(q.settings.kind) || ch.answered != nil && ch.asked.op == end {
 				again.op = reconsume // an answer would be taken for that to the client's next question
 			}
 			ch.send(now, q, &again)

@@ -331,7 +331,7 @@ func (b *Broker) begin(now int64) {
 	b.findApart()
 	b.followAll()
 	for _, number := range sorted(b.queues) {
-		if q := b.queues[number]; q.isQuorum() {
+		if q := b.queues[number]; q.hasLog() {
 			b.joinQuorum(now, q)
 		}
 	}

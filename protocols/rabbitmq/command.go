@@ -39,7 +39,7 @@ type command struct {
 	msg          *message
 	origin       origin   // of publish, if it comes from an outbox
 	again        bool     // of publish: it may have been delivered
-	ids          []uint64 // of consume: where to begin in a stream; to a classic queue, also of resume: the channel's limit
+	ids          []uint64 // of consume: where to begin in a stream, and queue.moves; to a classic queue, also of resume: the channel's limit
 	tag          string
 	noAck, alone bool
 	prefetch     int
@@ -67,7 +67,7 @@ type notice struct {
 	tag                 string
 	msg                 *message
 	again, noAck        bool
-	count               uint32 // how often it was delivered before
+	count               uint32 // how often it was delivered before. From a stream: see isBeforeMove
 	messages, consumers int
 	err                 *amqp.Error
 }

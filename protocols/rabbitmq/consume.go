@@ -98,7 +98,7 @@ func (ch *channel) consume(now int64, m *amqp.BasicConsume) *amqp.Error {
 			ch.consumers = map[string]*subscription{}
 		}
 		if q.isStream() && n.id > 0 { // "next" would mean a later message at a node that takes over
-			c.ids = []uint64{goingOn, n.id - 1}
+			c.ids = []uint64{atOffset, n.id - 1}
 		}
 		ch.consumers[tag] = &subscription{q, c, endsAtFailover}
 		isFormer := func(d delivery) bool { return d.channel == ch && d.tag == tag }
@@ -119,7 +119,7 @@ func (q *queue) readFailover(wanted amqp.Table) (bool, *amqp.Error) {
 	ends, ok := wanted.Get(name).(bool)
 	switch {
 	case !wanted.Has(name):
-	case q.isQuorum() || q.isStream():
+	case q.hasLog():
 		return false, q.noConsumerArgument(name)
 	case !ok:
 		return false, amqp.Errorf(amqp.PreconditionFailed, "%s is neither true nor false", name)
@@ -178,7 +178,7 @@ func (ch *channel) deliver(n *notice) (taken bool) {
 // isLimited says whether its messages count for the channel's limit. Those of quorum
 // queues and streams do not.
 func (s *subscription) isLimited() bool {
-	return !s.asked.noAck && !s.queue.isQuorum() && !s.queue.isStream()
+	return !s.asked.noAck && !s.queue.hasLog()
 }
 
 // hand has a message written to its consumer, however much waits there.
@@ -207,7 +207,7 @@ func (ch *channel) hand(n *notice) {
 		msg = counted(s.queue, n)
 	}
 	if s.queue.isStream() {
-		s.asked.ids[0], s.asked.ids[1] = goingOn, n.id // there it goes on if another node takes over
+		s.asked.ids[0], s.asked.ids[1] = atOffset, n.id // there it goes on if another node takes over
 	}
 	ch.conn.unsent.push(delivery{channel: ch, tag: n.tag, number: ch.tag, again: n.again, msg: msg})
 	ch.conn.ready()

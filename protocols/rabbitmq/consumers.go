@@ -11,7 +11,7 @@ import (
 // consume adds a consumer. One that wants a queue for itself gets that of classic
 // queues; the others take it, and pass over the wish.
 func (p *process) consume(c *command) *amqp.Error {
-	alone := c.alone && !p.queue.isQuorum() && !p.queue.isStream()
+	alone := c.alone && !p.queue.hasLog()
 	if alone && p.queue.settings.singleActive {
 		return amqp.Errorf(amqp.AccessRefused, "queue '%s' in vhost '%s' has a single active consumer, and so no exclusive one", p.queue.name, p.queue.vhost.name)
 	}
@@ -20,7 +20,8 @@ func (p *process) consume(c *command) *amqp.Error {
 	}
 	n := &consumer{at: c.from, tag: c.tag, noAck: c.noAck, alone: alone, prefetch: c.prefetch, priority: c.priority}
 	if p.queue.isStream() {
-		n.next = p.begins(c.ids[0], c.ids[1])
+		n.next, n.moves = p.begins(c.ids[0], c.ids[1]), uint32(c.ids[2])
+		p.consumers = slices.DeleteFunc(p.consumers, func(old *consumer) bool { return old.at == n.at && old.tag == n.tag })
 	} else {
 		n.limit = c.channelLimit()
 	}
@@ -167,4 +168,5 @@ type consumer struct {
 	blocked  bool     // its channel wants no more now
 	next     uint64   // of a stream: what it reads next
 	reads    []uint64 // and what it has not acknowledged
+	moves    uint32   // see isBeforeMove
 }

@@ -32,7 +32,7 @@ func noneDeclared() *amqp.Error {
 
 // isOut says whether a queue is at a node that is down, and at no other.
 func (b *Broker) isOut(q *queue) bool {
-	return b.config.Guests && !q.isQuorum() && !b.present.has(q.leader)
+	return b.config.Guests && !q.hasLog() && !b.present.has(q.leader)
 }
 
 func (b *Broker) out(q *queue) *amqp.Error {
@@ -297,7 +297,7 @@ func (ch *channel) makeQueue(now int64, m *amqp.QueueDeclare) *amqp.Error {
 	}
 	made := &queueMade{VHost: v.name, Leader: uint8(b.place(s.place, m.Exclusive)), QueueDeclare: *m}
 	if !b.canForm(made) {
-		return amqp.Errorf(amqp.InternalError, "Cannot declare a queue '%s' in vhost '%s': most nodes of a quorum queue have to run, and this one reaches too few", m.Queue, v.name)
+		return amqp.Errorf(amqp.InternalError, "Cannot declare a queue '%s' in vhost '%s': most nodes of a %s queue have to run, and this one reaches too few", m.Queue, v.name, s.kind)
 	}
 	if made.Queue == "" {
 		made.Queue = b.madeUp("gen")

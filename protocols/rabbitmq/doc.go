@@ -52,7 +52,7 @@
 // them, metadata.go puts them in order, and cluster.go knows who belongs to the cluster.
 // placement.go says where queues are, and policies.go what else they have. The members
 // of a quorum queue agree by Raft on what it has (quorum.go, raft) and what it gives out
-// (handover.go). A stream keeps what was read, and its copies are mirrors (stream.go).
+// (handover.go). A stream keeps what was read, in such a log too (stream.go).
 //
 // The other files:
 //
@@ -67,7 +67,8 @@
 //	                     and notices), unlinked.go (before a link stands), briefing.go (joining),
 //	                     alarm.go (memory is short)
 //	partitions           partition.go, apart.go
-//	quorum queues        quorum_process.go, quorum_records.go
+//	quorum queues        quorum_members.go, quorum_process.go, quorum_records.go
+//	streams              stream_log.go
 //	definitions in JSON  definitions.go, definitions_display.go, json.go, validate.go, import.go, export.go,
 //	                     operator.go (operator policies)
 //	containers           line.go, fifo.go
@@ -75,8 +76,7 @@
 // Left out, of what RabbitMQ does: the protocol that streams have of their own, users
 // other than one and their permissions, limits of rates, the time limit for an
 // acknowledgement, and moving messages to the disk when memory is short: all are in memory
-// as well. Nor is a message sent again to a stream's next leader: it is refused, and lost
-// if nobody waits for a confirm.
+// as well.
 //
 // Nodes do not wait for their disks when a node goes or a mirror is synchronised. If all nodes of a
 // mirrored queue stop before the disks have caught up, it may begin from a copy that lacks confirmed

@@ -264,6 +264,9 @@ func (l *link) tellChannel(to ref, n *notice) {
 func (b *Broker) hearNotice(m *wireNotice, msg *amqp.Message) {
 	n := notice{kind: noticeKind(m.Kind), queue: b.queues[m.Queue], seq: m.Seq, id: m.Entry, tag: m.Tag, again: m.Again, noAck: m.NoAck, count: m.Count,
 		messages: int(m.Messages), consumers: int(m.Consumers)}
+	if n.kind == answer && n.queue != nil && n.queue.isBeforeMove(n.count) {
+		return
+	}
 	if m.Code != 0 {
 		n.err = &amqp.Error{Code: amqp.Code(m.Code), Text: m.Text}
 	}
@@ -278,7 +281,7 @@ func (b *Broker) hearDelivery(l *link, m *wireDeliver, content *amqp.Message) {
 	if q == nil {
 		return // it was deleted meanwhile, and its consumers were cancelled
 	}
-	if q.leader != l.node && !q.isQuorum() && !m.NoAck {
+	if q.leader != l.node && !q.hasLog() && !m.NoAck || q.isBeforeMove(m.Count) {
 		return // it is a former master's: the next one delivers it, perhaps under another number
 	}
 	msg, _ := readMessage(content, m.Exchange, m.First)

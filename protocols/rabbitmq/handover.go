@@ -4,6 +4,9 @@ import "slices"
 
 // A quorum queue's leader gives a message to a client only when a majority has it on disk that it does
 // so, as RabbitMQ's does. Whoever leads next then knows which messages come again, and marks them.
+//
+// A stream's reading is not in the log. But where "next" or "last" is may depend on messages that are
+// not decided, and another leader would give their offsets to others. So that answer waits for them.
 
 // handover is a message for a channel, or an answer that must not overtake one.
 type handover struct {
@@ -16,11 +19,11 @@ type handover struct {
 func (m *quorum) holdsBack(to ref, n *notice) bool {
 	last := m.node.Index + uint64(len(m.node.Log))
 	switch {
-	case n.kind == deliver:
+	case n.kind == deliver && m.queue.isQuorum():
 		m.handovers.push(handover{to, *n, last + 1}) // its record comes next
-	case n.kind != answer:
+	case n.kind != answer && n.kind != deliver:
 		return false
-	case n.msg != nil:
+	case n.kind == answer && (n.msg != nil || n.id > 0 && len(m.arrives) > 0):
 		m.handovers.push(handover{to, *n, last})
 	case slices.ContainsFunc(m.handovers.all(), func(h handover) bool { return h.to == to }):
 		m.handovers.push(handover{to, *n, 0})

@@ -120,7 +120,7 @@ func (b *Broker) mayInherit(m amqp.Method) bool {
 	default:
 		return false
 	}
-	return q == nil || !q.isQuorum() && q.leader != b.self
+	return q == nil || !q.hasLog() && q.leader != b.self
 }
 
 // inherit takes what mayInherit has held back, once this node knows what the senior one does.

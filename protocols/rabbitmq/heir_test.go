@@ -130,12 +130,12 @@ func TestHeirTakesOverFromANodeThatLingers(t *testing.T) {
 // The heir has missed a promotion, so its briefing undoes it and its next change repeats it.
 // A mirror that hears both sooner than the master follows before the master starts over.
 func TestMirrorFollowsAMasterThatIsPromotedTwice(t *testing.T) {
-	for guests, declare := range map[bool]amqp.Method{false: asStream(), true: &amqp.QueueDeclare{Queue: "s", Durable: true}} {
+	for _, guests := range []bool{false, true} {
 		w := newWorld(t, Config{Guests: guests, TickMicros: 2_000_000, Policy: Policy{Mirrors: 2}}, 4)
 		w.handOverSafely(true)
 		w.further[[2]int{1, 2}] = 10_000
 		w.run(1_000_000)
-		w.client(0).ask(declare)
+		w.client(0).ask(&amqp.QueueDeclare{Queue: "s", Durable: true})
 		w.end(1, true) // so that the heir has no mirror
 		w.start(1)
 		w.run(3_000_000)

@@ -113,7 +113,7 @@ func (m *entryStored) Arguments(see func(string, any)) {
 	m.Origin.arguments(see)
 }
 
-// entryGone says that a queue has forgotten a message.
+// entryGone says that a queue has forgotten a message; a stream, all up to that one.
 type entryGone struct{ Queue, Number uint64 }
 
 func (*entryGone) ID() amqp.ID { return ownClass | 21 }
@@ -279,7 +279,7 @@ func (b *Broker) synced(now int64) {
 		case c.queue.quorum != nil:
 			c.queue.quorum.node.Synced(now, c.id, c.term)
 			c.queue.quorum.settle(now)
-		case c.queue.isQuorum(): // its member has left
+		case c.queue.hasLog(): // its member has left
 		case b.unheard != nil:
 			b.unheard.safely = append(b.unheard.safely, c)
 		case c.seq != 0:
@@ -311,9 +311,6 @@ func (b *Broker) beginFile(now int64) {
 		q := b.queues[number]
 		if b.keepQuorum(now, q); q.process == nil {
 			continue
-		}
-		if m := b.lastGone(q); m != nil {
-			j.record(now, m)
 		}
 		for _, e := range q.process.entries() {
 			if e.kept {

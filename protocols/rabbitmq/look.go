@@ -12,7 +12,7 @@ import (
 type QueueState struct {
 	Name, Kind string // Kind: "classic", "quorum" or "stream"
 	Leader     int    // the node with its master
-	Mirrors    []int  // the oldest first; of a quorum queue its other members
+	Mirrors    []int  // the oldest first; of a quorum queue or a stream its other members
 	Synced     []int  // those that have all that the master has, and the master
 	// Serves says whether the master can be used; its own node alone knows the rest.
 	Serves                    bool
@@ -20,7 +20,7 @@ type QueueState struct {
 	// DeadLetters is the exchange that gets what leaves the queue unwanted; "": none, or
 	// the default one.
 	DeadLetters string
-	// Unread says that a quorum queue's messages are still in the log with which this node has
+	// Unread says that a quorum queue's or a stream's messages are still in the log with which this node has
 	// begun: they are not counted until a leader says what is decided.
 	Unread bool
 }

@@ -197,7 +197,8 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 			numbered.Leader = uint8(b.self) // the node that was chosen is gone since
 		}
 		ownerless := m.Exclusive && !b.present.has(int(m.OwnerNode)) // proposed again by a node that has left since
-		if c = &numbered; ownerless || !b.canForm(&numbered) {
+		mayWait := m.Declared.Get("x-queue-type") == "stream"        // for its members, as when it is imported at the first node that runs
+		if c = &numbered; ownerless || !mayWait && !b.canForm(&numbered) {
 			b.reply(o) // who has asked finds no queue, and why
 			return
 		}

@@ -22,7 +22,7 @@ type follower struct {
 	missing int    // so many
 }
 
-// unconfirmed is a message whose publisher waits, or the readers of its stream.
+// unconfirmed is a message whose publisher waits.
 type unconfirmed struct {
 	to    ref
 	seq   uint64
@@ -89,7 +89,7 @@ func (m *mirrorSynced) apply(b *Broker, now int64) {
 
 // follow asks the master for everything, if this node has a mirror.
 func (b *Broker) follow(q *queue) {
-	if b.standing != running || q.isQuorum() || !slices.Contains(q.mirrors, b.self) {
+	if b.standing != running || q.hasLog() || !slices.Contains(q.mirrors, b.self) {
 		return
 	}
 	if l := b.wayTo(q.leader); l != nil {
@@ -128,7 +128,7 @@ func (b *Broker) remindMirrors(now int64) {
 func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 	switch m := m.(type) {
 	case *follow:
-		if q := b.led(m.Queue); q != nil && !q.isQuorum() && slices.Contains(q.mirrors, l.node) { // it may have left since
+		if q := b.led(m.Queue); q != nil && !q.hasLog() && slices.Contains(q.mirrors, l.node) { // it may have left since
 			b.accompany(now, l, q, unpackIDs(m.IDs))
 		}
 	case *reminder:
@@ -171,10 +171,7 @@ func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Messa
 	case *whole:
 		if b.mirrored(m.Queue, l) != nil {
 			l.say(m)
-		} else if q := b.led(m.Queue); q != nil && !q.isQuorum() && q.process.followers[l.node] != nil { // or it is a former master's
-			if q.isStream() { // it may have its majority back
-				b.openUp(q, q.process.entries()...)
-			}
+		} else if q := b.led(m.Queue); q != nil && !q.hasLog() && q.process.followers[l.node] != nil { // or it is a former master's
 			b.change(now, &mirrorSynced{m.Queue, uint8(l.node)}, nil)
 		}
 	}
@@ -190,7 +187,7 @@ func (b *Broker) led(number uint64) *queue {
 
 // mirrored is a queue that this node has a mirror of, and whose master is at l.
 func (b *Broker) mirrored(number uint64, l *link) *queue {
-	if q := b.queues[number]; q != nil && !q.isQuorum() && q.leader == l.node && slices.Contains(q.mirrors, b.self) {
+	if q := b.queues[number]; q != nil && !q.hasLog() && q.leader == l.node && slices.Contains(q.mirrors, b.self) {
 		return q
 	}
 	return nil
@@ -225,7 +222,7 @@ func (b *Broker) accompany(now int64, l *link, q *queue, has []uint64) {
 		p.followers[l.node] = f
 	}
 	switch {
-	case (q.synced | p.founders).has(l.node) || older == 0 || q.policy.SyncAutomatically || q.isStream():
+	case (q.synced | p.founders).has(l.node) || older == 0 || q.policy.SyncAutomatically:
 		b.complete(q, l.node)
 	case older < f.missing: // what is newer than its oldest it is to have without a gap
 		l.sayEntries(q, all[older:f.missing])
@@ -241,9 +238,6 @@ func (b *Broker) complete(q *queue, node int) {
 		return
 	}
 	l.sayEntries(q, slices.DeleteFunc(p.entries(), func(e *entry) bool { return e.id > f.upTo }))
-	if m := b.lastGone(q); m != nil {
-		l.say(m)
-	}
 	f.upTo, f.missing = 0, 0
 	l.say(&whole{q.number})
 }
@@ -257,10 +251,10 @@ func (l *link) sayEntries(q *queue, entries []*entry) {
 
 // Synchronise sends all mirrors of a queue what they lack, as rabbitmqctl
 // sync_queue does. It returns false if the queue's master is not here or has stopped,
-// and for a quorum queue, which has no mirrors.
+// and for a quorum queue or a stream, which have no mirrors.
 func (b *Broker) Synchronise(now int64, vhost, name string) bool {
 	v := b.vhosts[vhost]
-	if b.standing == stopped || v == nil || v.queues[name] == nil || v.queues[name].leader != b.self || v.queues[name].isQuorum() {
+	if b.standing == stopped || v == nil || v.queues[name] == nil || v.queues[name].leader != b.self || v.queues[name].hasLog() {
 		return false
 	}
 	q := v.queues[name]
@@ -314,12 +308,7 @@ func (b *Broker) safe(q *queue, id uint64, node int) {
 		return
 	}
 	delete(q.process.unconfirmed, id)
-	if q.isStream() {
-		b.openUp(q, q.process.find(id))
-	}
-	if u.seq != 0 {
-		b.confirm(u.to, q, u.seq)
-	}
+	b.confirm(u.to, q, u.seq)
 }
 
 // have remembers to tell the master that an entry is here.
@@ -389,8 +378,5 @@ func (p *process) resign(now int64) {
 		}
 		p.leading, p.consumers, p.active, p.followers, p.unconfirmed = false, nil, nil, nil, nil
 		p.leaveAll(now, func(ref) bool { return true })
-		for _, e := range p.ready[0].all() {
-			e.undecided = false // the master says what counts
-		}
 	}
 }

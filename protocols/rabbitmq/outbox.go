@@ -47,10 +47,10 @@ func (b *Broker) outboxRef() ref { return ref{node: b.self, channel: 1} }
 // needsOutbox says whether a queue may get another leader while this node lives on. A quorum queue
 // that has one member may still be without a leader when dead letters come.
 func (b *Broker) needsOutbox(q *queue) bool {
-	if q.isQuorum() {
-		return len(q.mirrors) > 0 || b.config.Guests && !q.process.leading
+	if q.hasLog() {
+		return len(q.mirrors) > 0 || b.isStrict(q.settings.kind) && !q.process.leading
 	}
-	return len(q.mirrors) > 0 && q.leader != b.self && !q.isStream()
+	return len(q.mirrors) > 0 && q.leader != b.self
 }
 
 // post sends a message by the outbox.
@@ -72,7 +72,7 @@ func (b *Broker) sendOutbox(now int64, q *queue) {
 	for _, o := range slices.Clone(q.outbox.all()) {
 		if b.queues[q.number] == q {
 			// Who knows what the old master had delivered. A quorum queue's next leader does.
-			b.sendOutgoing(now, q, o, b.config.Guests && !q.isQuorum())
+			b.sendOutgoing(now, q, o, b.config.Guests && !q.hasLog())
 		} else {
 			b.free(q.outbox.next().msg.size())
 		}
@@ -82,7 +82,7 @@ func (b *Broker) sendOutbox(now int64, q *queue) {
 // sendOutboxes does so for a node that has learned from another who leads the quorum queues.
 func (b *Broker) sendOutboxes(now int64) {
 	for _, number := range sorted(b.queues) {
-		if q := b.queues[number]; q != nil && q.isQuorum() {
+		if q := b.queues[number]; q != nil && q.hasLog() {
 			b.sendOutbox(now, q)
 		}
 	}

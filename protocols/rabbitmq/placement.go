@@ -80,7 +80,7 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 		case q.exclusive && q.owner.node == node || q.leader == node && !q.durable && len(q.mirrors) == 0:
 			(&queueGone{number}).apply(b, now)
 			continue
-		case q.isQuorum(): // its members find another leader
+		case q.hasLog(): // its members find another leader
 		case q.leader == node:
 			b.succeed(now, q, m)
 		case slices.Contains(q.mirrors, node):
@@ -156,12 +156,12 @@ func (b *Broker) places() nodeSet {
 	return b.present
 }
 
-// succeed finds a new master for a queue. A stream waits for a copy that has all its messages.
+// succeed finds a new master for a queue.
 func (b *Broker) succeed(now int64, q *queue, gone *nodeGone) {
 	old := q.leader
 	next := slices.IndexFunc(q.mirrors, func(node int) bool { return q.synced.has(node) && b.places().has(node) })
 	unsynced := next < 0
-	if unsynced && !q.isStream() && !gone.awaited && (gone.Orderly && q.policy.PromoteAlways || !gone.Orderly && !q.policy.PromoteOnlySynced) {
+	if unsynced && !gone.awaited && (gone.Orderly && q.policy.PromoteAlways || !gone.Orderly && !q.policy.PromoteOnlySynced) {
 		next = slices.IndexFunc(q.mirrors, func(node int) bool { return b.places().has(node) })
 	}
 	if next >= 0 {
@@ -187,7 +187,7 @@ func (b *Broker) succeed(now int64, q *queue, gone *nodeGone) {
 
 // addMirrors gives a queue as many mirrors as its policy wants. They begin empty.
 func (b *Broker) addMirrors(now int64, q *queue) {
-	if q.exclusive || !b.places().has(q.leader) || q.isQuorum() {
+	if q.exclusive || !b.places().has(q.leader) || q.hasLog() {
 		return
 	}
 	want := b.mirrorsWanted(q)
@@ -207,7 +207,7 @@ func (b *Broker) addMirrors(now int64, q *queue) {
 // settleIn gives this node what it is to have of a queue: its master, a mirror, or
 // nothing.
 func (b *Broker) settleIn(now int64, q *queue) {
-	if q.isQuorum() {
+	if q.hasLog() {
 		if q.process == nil {
 			q.process = newProcess(now, q, b)
 		}

@@ -272,7 +272,7 @@ func (p *Policy) definition() (t amqp.Table) {
 // mirrorAnew gives a queue the mirrors that its policy wants now. Its master stays
 // where it is.
 func (b *Broker) mirrorAnew(now int64, q *queue) {
-	if b.standing != running || q.isQuorum() || q.exclusive {
+	if b.standing != running || q.hasLog() || q.exclusive {
 		return
 	}
 	want := b.mirrorsWanted(q)
@@ -295,9 +295,6 @@ func (b *Broker) mirrorAnew(now int64, q *queue) {
 
 // mirrorsWanted is how many mirrors a queue is to have, if there are nodes for them.
 func (b *Broker) mirrorsWanted(q *queue) int {
-	if q.isStream() {
-		return int(min(q.settings.groupSize, int64(len(b.nodes)))) - 1
-	}
 	if q.policy.Mirrors < 0 {
 		return len(b.nodes)
 	}
@@ -305,5 +302,5 @@ func (b *Broker) mirrorsWanted(q *queue) int {
 }
 
 func (b *Broker) mayMirror(q *queue, node int) bool {
-	return q.policy.Nodes == nil || q.isStream() || slices.Contains(q.policy.Nodes, b.config.Nodes[node])
+	return q.policy.Nodes == nil || slices.Contains(q.policy.Nodes, b.config.Nodes[node])
 }

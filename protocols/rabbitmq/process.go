@@ -87,9 +87,9 @@ type entry struct {
 	count     uint32    // how often it was delivered
 	kept      bool      // the journal has it
 	again     bool      // it was delivered, and came back
-	undecided bool      // a quorum queue's leader has proposed it, and waits for a majority. In a stream: see openUp
+	undecided bool      // a leader has proposed it, and waits for a majority
 	expires   int64     // when its TTL ends. Of a dead letter that stays: when it is sent again. In a stream: when it came
-	turn      uint64    // when it was delivered, last
+	turn      uint64    // when it was delivered, last. In a stream: its place in the log
 	reason    Reason    // for which it leaves
 	letter    uint64    // as which it was sent, last
 	to        *consumer // who has it; nil: it is ready, or somebody has asked for it by basic.get
@@ -128,8 +128,10 @@ func (p *process) do(now int64, c *command) {
 		p.settle(now, c)
 	case consume:
 		n := notice{kind: answer, err: p.consume(c)}
-		if p.queue.isStream() && c.ids[0] != atOffset { // its channel is told where it begins
-			n.id = p.begins(c.ids[0], c.ids[1])
+		if p.queue.isStream() {
+			if n.queue, n.count = p.queue, uint32(c.ids[2]); c.ids[0] != atOffset { // its channel is told where it begins
+				n.id = p.begins(c.ids[0], c.ids[1])
+			}
 		}
 		p.say(c.from, n)
 	case reconsume:
@@ -143,7 +145,7 @@ func (p *process) do(now int64, c *command) {
 		p.get(now, c)
 	case look:
 		p.used = now
-		p.say(c.from, notice{kind: answer, messages: p.count, consumers: len(p.consumers)})
+		p.say(c.from, notice{kind: answer, messages: p.count + len(p.coming()), consumers: len(p.consumers)})
 	case purge:
 		n := p.count
 		for e := p.head(); e != nil; e = p.head() {
@@ -159,7 +161,7 @@ func (p *process) do(now int64, c *command) {
 	case leave:
 		p.leaveAll(now, func(r ref) bool { return r == c.from })
 	}
-	isClassic := !p.queue.isQuorum() && !p.queue.isStream()
+	isClassic := !p.queue.hasLog()
 	if isClassic && (c.op == requeue || c.op == leave) {
 		p.shorten() // only a new message may pass a full queue on its way to a consumer
 	}
@@ -193,7 +195,6 @@ func (p *process) publish(now int64, c *command) {
 		return
 	}
 	p.received.add(e)
-	p.segment += int64(len(c.msg.Body))
 	if p.host.stored(p, e, c.from, c.seq) {
 		p.enter(e)
 	}
@@ -202,6 +203,7 @@ func (p *process) publish(now int64, c *command) {
 // enter puts a new entry into the queue, and tells of it.
 func (p *process) enter(e *entry) {
 	p.tell(Enqueued, e.msg, "", false)
+	p.segment += int64(len(e.msg.Body))
 	p.add(e)
 }
 

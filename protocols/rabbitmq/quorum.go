@@ -9,7 +9,7 @@ import (
 	"grapevine/protocols/rabbitmq/raft"
 )
 
-// Quorum queues: their members agree by Raft on what the queue has. The log holds
+// Quorum queues and streams: their members agree by Raft on what the queue has. The log holds
 // records as the journal and the mirrors of other queues get them, and a member does
 // with them what a restart does with the journal. The leader has the process that
 // channels speak to; a message is in the queue, and is confirmed, when a majority
@@ -137,75 +137,6 @@ func (b *Broker) firstLed(q *queue) {
 	}
 }
 
-// isQuorum says whether it is a quorum queue.
-func (q *queue) isQuorum() bool { return q.settings.kind == "quorum" }
-
-// quorumMembers are the nodes of a quorum queue; nil: it is none.
-func (q *queue) quorumMembers() []int {
-	if !q.isQuorum() {
-		return nil
-	}
-	members := append([]int{q.leader}, q.mirrors...)
-	slices.Sort(members)
-	return members
-}
-
-// defaultGroupSize is how many members a quorum queue has, if there are so many nodes.
-const defaultGroupSize = 3
-
-// otherMembers are those of a new quorum queue besides the first: the next ones of among.
-func (b *Broker) otherMembers(first int, s *settings, among nodeSet) (others []int) {
-	for i := 1; i < len(b.nodes) && 1+len(others) < int(s.groupSize); i++ {
-		if node := (first + i) % len(b.nodes); among.has(node) {
-			others = append(others, node)
-		}
-	}
-	return others
-}
-
-// candidates are the nodes that may be members of a new quorum queue.
-func (b *Broker) candidates(s *settings) nodeSet {
-	if b.config.Guests && b.running.size() >= int(s.groupSize) {
-		return b.running
-	}
-	return anyNode
-}
-
-const anyNode = ^nodeSet(0)
-
-// nameMembers writes a new quorum queue's members into its change, if they depend on who runs:
-// nodes may differ on that.
-func (b *Broker) nameMembers(m *queueMade) {
-	if s, _ := readSettings(m.Declared); s.kind == "quorum" && b.candidates(&s) != anyNode {
-		for _, node := range b.otherMembers(int(m.Leader), &s, b.running) {
-			m.Mirrors += amqp.LongString([]byte{byte(node)})
-		}
-	}
-}
-
-// canForm says whether a queue can be made. A quorum queue needs most of its members: on the small
-// side of a partition the others would never hear of it, and it would never have a leader.
-func (b *Broker) canForm(m *queueMade) bool {
-	s, _ := readSettings(m.Declared)
-	if s.kind != "quorum" {
-		return true
-	}
-	others, here := b.otherMembers(int(m.Leader), &s, b.candidates(&s)), 1
-	for _, node := range others {
-		if b.running.has(node) {
-			here++
-		}
-	}
-	return 2*here > 1+len(others) || b.formsApart(&s)
-}
-
-// failedToForm says whether most members of a quorum queue were lost while it was being made. They
-// may not have heard of it, and then it would never have a leader.
-func (b *Broker) failedToForm(q *queue) bool {
-	lost := slices.DeleteFunc(q.quorumMembers(), b.running.has)
-	return q.unled && 2*len(lost) >= len(q.quorumMembers())
-}
-
 // joinQuorum makes this node's member of a quorum queue.
 func (b *Broker) joinQuorum(now int64, q *queue) {
 	members := q.quorumMembers()
@@ -226,6 +157,7 @@ func (b *Broker) joinQuorum(now int64, q *queue) {
 		}
 	}
 	m.follow(now)
+	m.claim(now)
 	m.settle(now)
 }
 
@@ -315,7 +247,7 @@ func (m *quorum) replayDecided(now int64) {
 	}
 	for i, e := range s.Log {
 		if s.Index+uint64(i) < m.node.Decided() {
-			m.replay(now, e.Data)
+			m.replayEntry(now, s.Index+1+uint64(i), e.Data)
 		}
 	}
 }
@@ -344,7 +276,9 @@ func (m *quorum) decided(now int64, e *raft.Event) {
 	case isNew:
 		delete(m.arrives, e.Index)
 		p := m.queue.process
-		if a.entry.msg.ttl == 0 || p.queue.settings.ttl == 0 {
+		if m.queue.isStream() {
+			m.anchor(a.entry, e.Index, e.Data)
+		} else if a.entry.msg.ttl == 0 || p.queue.settings.ttl == 0 {
 			a.entry.expires = now // it may not wait, and has only now come
 		}
 		a.entry.undecided = false
@@ -356,7 +290,7 @@ func (m *quorum) decided(now int64, e *raft.Event) {
 		p.limit(now)
 		b.soon(p.deadline())
 	case !m.leads:
-		m.replay(now, e.Data)
+		m.replayEntry(now, e.Index, e.Data)
 	}
 }
 
@@ -425,7 +359,9 @@ func (m *quorum) moved(e *entry, was uint64, taken bool) {
 }
 
 func (m *quorum) forgotten(p *process, e *entry) {
-	m.propose(&entryGone{m.queue.number, e.id}, nil)
+	if !m.queue.isStream() { // see trim
+		m.propose(&entryGone{m.queue.number, e.id}, nil)
+	}
 	p.received.strip(e)
 	m.broker.release(e)
 }

@@ -3,6 +3,8 @@ package rabbitmq
 import (
 	"cmp"
 	"encoding/binary"
+	"math"
+	"strings"
 
 	"grapevine/protocols/amqp"
 	"grapevine/protocols/rabbitmq/raft"
@@ -94,6 +96,7 @@ func (b *Broker) hearQuorum(now int64, l *link, m amqp.Method) {
 	case *quorumHere:
 		if q := b.queues[m.Queue]; q != nil && q.quorum != nil {
 			q.quorum.node.Reached(now, l.node)
+			q.quorum.claim(now)
 			q.quorum.settle(now)
 		}
 	case *quorumGone:
@@ -111,30 +114,36 @@ func (b *Broker) hearQuorum(now int64, l *link, m amqp.Method) {
 	}
 }
 
+// entryHeadBytes are those of a packed entry's term and size.
+const entryHeadBytes = 12
+
 // packEntries writes entries of a log one behind another.
 func packEntries(entries []raft.Entry) amqp.LongString {
 	size := 0
 	for _, e := range entries {
-		size += 12 + len(e.Data)
+		size += entryHeadBytes + len(e.Data)
 	}
-	b := make([]byte, 0, size)
+	var b strings.Builder
+	b.Grow(size)
 	for _, e := range entries {
-		b = binary.BigEndian.AppendUint64(b, e.Term)
-		b = binary.BigEndian.AppendUint32(b, uint32(len(e.Data)))
-		b = append(b, e.Data...)
+		var head [entryHeadBytes]byte
+		binary.BigEndian.PutUint64(head[:], e.Term)
+		binary.BigEndian.PutUint32(head[8:], uint32(len(e.Data)))
+		b.Write(head[:])
+		b.Write(e.Data)
 	}
-	return amqp.LongString(b)
+	return amqp.LongString(b.String())
 }
 
 func unpackEntries(s amqp.LongString) (entries []raft.Entry) {
-	for b := []byte(s); len(b) >= 12; {
-		n := 12 + int(binary.BigEndian.Uint32(b[8:]))
+	for b := []byte(s); len(b) >= entryHeadBytes; {
+		n := entryHeadBytes + int(binary.BigEndian.Uint32(b[8:]))
 		if n > len(b) {
 			break
 		}
 		e := raft.Entry{Term: binary.BigEndian.Uint64(b)}
-		if n > 12 {
-			e.Data = b[12:n:n]
+		if n > entryHeadBytes {
+			e.Data = b[entryHeadBytes:n:n]
 		}
 		entries = append(entries, e)
 		b = b[n:]
@@ -205,6 +214,15 @@ func (m *quorum) replay(now int64, data []byte) {
 	}
 }
 
+// replayEntry does what an entry of the log says.
+func (m *quorum) replayEntry(now int64, index uint64, data []byte) {
+	p := m.queue.process
+	had := p.lastID
+	if m.replay(now, data); m.queue.isStream() && p.lastID > had && p.count > 0 {
+		m.anchor(p.find(p.lastID), index, data)
+	}
+}
+
 // restore replaces all by a snapshot.
 func (m *quorum) restore(now int64, snapshot []byte) {
 	q := m.queue
@@ -234,6 +252,10 @@ func (m *quorum) save(now int64, from uint64) {
 
 // compact replaces a long or large log by what it has come to.
 func (m *quorum) compact(now int64) {
+	if m.queue.isStream() {
+		m.cutFront()
+		return
+	}
 	p, s := m.queue.process, &m.node.Saved
 	decided, held := int(m.node.Decided()-s.Index), p.count+p.taken.len()
 	if len(m.queue.mirrors) > 0 {
@@ -248,7 +270,7 @@ func (m *quorum) compact(now int64) {
 
 // shed cuts a log of any size, unless most of it is messages that still wait.
 func (m *quorum) shed(now int64) {
-	if waiting := m.queue.process.bytes; int64(len(m.node.Snapshot))+m.applied > waiting+waiting/4 {
+	if waiting := m.queue.process.bytes; m.queue.isQuorum() && int64(len(m.node.Snapshot))+m.applied > waiting+waiting/4 {
 		m.cut(now)
 	}
 }
@@ -274,12 +296,7 @@ func (m *quorum) snapshot(now int64) (snapshot []byte) {
 		m.replayDecided(now)
 		p, q.process, b.used = q.process, ahead, used
 	}
-	for _, from := range p.received { // they come and go; those that are still there come again below
-		for _, e := range from.all() {
-			r := stored(q, e)
-			snapshot = amqp.AppendMethod(amqp.AppendMessage(snapshot, 0, &r, &amqp.Message{}, 0), 0, &entryGone{q.number, e.id})
-		}
-	}
+	snapshot = p.receivedUpTo(math.MaxUint64)
 	for _, e := range p.entries() {
 		r := stored(q, e)
 		snapshot = amqp.AppendMessage(snapshot, 0, &r, &e.msg.Message, 0)
@@ -290,6 +307,19 @@ func (m *quorum) snapshot(now int64) (snapshot []byte) {
 		}
 	}
 	return snapshot
+}
+
+// receivedUpTo is the records from which a member learns what outboxes may send again. In them these
+// entries come and go; those that are still there have to come once more.
+func (p *process) receivedUpTo(id uint64) (records []byte) {
+	for _, from := range p.received {
+		for _, e := range from.all() {
+			if r := stored(p.queue, e); e.id <= id {
+				records = amqp.AppendMethod(amqp.AppendMessage(records, 0, &r, &amqp.Message{}, 0), 0, &entryGone{r.Queue, e.id})
+			}
+		}
+	}
+	return records
 }
 
 // quorumLogged is what the disk keeps of a member.

@@ -40,6 +40,7 @@ func (b *Broker) recover(now int64) error {
 			b.replay(now, m, messages[i])
 		}
 	}
+	b.convertStreams()
 	b.events = line[Event]{} // this is no news
 	j.old = files
 	b.beginFile(now)
@@ -119,8 +120,11 @@ func (b *Broker) replay(now int64, m amqp.Method, msg *amqp.Message) {
 }
 
 func (b *Broker) replayGone(q *queue, id uint64) {
-	if q.isStream() { // see lastGone
-		q.process.lastID = max(q.process.lastID, id)
+	if p := q.process; q.isStream() {
+		p.lastID = max(p.lastID, id) // it counts on even if all its messages are gone
+		for e := p.head(); e != nil && e.id < id; e = p.head() {
+			b.replayGone(q, e.id)
+		}
 	}
 	if e := q.process.takeOut(id); e != nil {
 		q.process.received.strip(e)

@@ -10,17 +10,12 @@ import (
 
 // keeps says whether a message in a queue outlasts the broker.
 func (b *Broker) keeps(q *queue, m *message) bool {
-	return b.disk != nil && q.durable && !q.exclusive && !q.isQuorum() && (m.persistent || q.isStream())
+	return b.disk != nil && q.durable && !q.exclusive && !q.hasLog() && m.persistent
 }
 
 // stored counts a new entry, and has it confirmed when all have it who are to.
 func (b *Broker) stored(p *process, e *entry, from ref, seq uint64) (now bool) {
 	q := p.queue
-	if seq != 0 && b.lacksMajority(q) {
-		p.lastID-- // it takes no offset
-		b.confirm(from, q, seq)
-		return false
-	}
 	b.used += e.msg.size()
 	waits := (q.synced | p.founders) &^ only(b.self) // one that is gone counts until all know that
 	var record []byte                                // the disk and all mirrors get the same
@@ -41,12 +36,11 @@ func (b *Broker) stored(p *process, e *entry, from ref, seq uint64) (now bool) {
 			l.sayRecord(record)
 		}
 	}
-	e.undecided = q.isStream() && waits != 0
 	switch {
-	case seq == 0 && !e.undecided:
+	case seq == 0:
 	case waits == 0:
 		b.confirm(from, q, seq)
-	case waits == only(b.self) && !e.undecided:
+	case waits == only(b.self):
 		b.journal.waiting = append(b.journal.waiting, confirmation{queue: q, id: e.id, to: from, seq: seq})
 	default:
 		p.unconfirmed[e.id] = unconfirmed{from, seq, waits}
@@ -78,12 +72,9 @@ func (b *Broker) storedBefore(p *process, e *entry, from ref, seq uint64) {
 	}
 }
 
-// confirm tells a publisher that a queue has its message, or that it is not safe there.
+// confirm tells a publisher that a queue has its message.
 func (b *Broker) confirm(to ref, q *queue, seq uint64) {
 	b.notice = notice{kind: confirmed, queue: q, seq: seq}
-	if b.lacksMajority(q) {
-		b.notice.kind = refused
-	}
 	b.notify(to, &b.notice)
 }
 

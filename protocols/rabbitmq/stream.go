@@ -10,39 +10,15 @@ import (
 // A stream keeps its messages when they were read. Each consumer reads at its own pace,
 // from where it wants to begin, and acknowledges messages to be sent more. What RabbitMQ
 // cannot do with streams in AMQP 0-9-1 is refused in its words.
+//
+// Its members agree on its messages as a quorum queue's do (stream_log.go). Readers get only what is
+// decided, so an offset means the same message at every leader. Their channels keep their places.
 
 func (q *queue) isStream() bool { return q.settings.kind == "stream" }
 
-// lacksMajority says whether a stream has lost half of its copies or more. These may be going
-// on without it, and so it confirms nothing.
-func (b *Broker) lacksMajority(q *queue) bool {
-	return q.isStream() && 2*(1+len(q.mirrors)) <= 1+b.mirrorsWanted(q)
-}
-
-// openUp lets readers have those of a stream's entries that are safe now. Any sooner, the next
-// leader could give an offset that was read to another message, which that reader would miss.
-func (b *Broker) openUp(q *queue, entries ...*entry) {
-	p := q.process
-	for _, e := range entries {
-		if e != nil && !p.awaits(e) && !b.lacksMajority(q) {
-			e.undecided = false
-		}
-	}
-	p.read()
-	p.retain(b.now)
-}
-
-// awaits says whether readers wait for an entry to reach a disk or a mirror.
-func (p *process) awaits(e *entry) bool { return e.undecided && p.unconfirmed[e.id].waits != 0 }
-
-// lastGone is the record by which a stream that has lost all its messages counts on, after a
-// restart or at a new mirror; nil: none is needed.
-func (b *Broker) lastGone(q *queue) *entriesMarked {
-	if !q.isStream() || q.process.count > 0 || q.process.lastID == 0 {
-		return nil
-	}
-	return &entriesMarked{Queue: q.number, Gone: packIDs([]uint64{q.process.lastID}), Kept: true}
-}
+// isBeforeMove says whether a stream's notice is for a reader that has begun anew since, perhaps at the
+// same leader. A reader tells queue.moves when it begins, and all that it is sent repeats that number.
+func (q *queue) isBeforeMove(moves uint32) bool { return q.isStream() && moves != q.moves }
 
 // cannot refuses what streams do not know.
 func (q *queue) cannot(what string) *amqp.Error {
@@ -58,7 +34,6 @@ const (
 	atLast                 // with the newest
 	atOffset               // with that offset, be it still to come
 	atTime                 // with what came then, or later
-	goingOn                // with that offset, or sooner if the copy that has taken over lacks messages
 )
 
 // streamBeginning reads x-stream-offset: one of the above, and the offset or time.
@@ -112,19 +87,23 @@ func interval(text string) (micros int64, ok bool) {
 
 // begins is the first message for a new consumer.
 func (p *process) begins(how, at uint64) (id uint64) {
-	all := p.ready[0].all()
-	switch {
-	case how == atFirst:
+	switch how {
+	case atFirst:
 		return 0
-	case how == atOffset:
+	case atOffset:
 		return at + 1
-	case how == goingOn:
-		return min(at, p.lastID) + 1
-	case how == atLast && len(all) > 0:
-		return all[len(all)-1].id
-	case how == atTime:
-		if i := slices.IndexFunc(all, func(e *entry) bool { return uint64(e.expires) >= at }); i >= 0 {
-			return all[i].id
+	case atLast:
+		return max(p.lastID, 1)
+	case atTime:
+		for _, e := range p.ready[0].all() {
+			if uint64(e.expires) >= at {
+				return e.id
+			}
+		}
+		for _, index := range sorted(p.coming()) {
+			if e := p.coming()[index].entry; uint64(e.expires) >= at {
+				return e.id
+			}
 		}
 	}
 	return p.lastID + 1
@@ -135,10 +114,10 @@ func (p *process) read() {
 	for _, c := range p.consumers {
 		at, _ := p.ready[0].find(c.next)
 		for _, e := range p.ready[0].all()[at:] {
-			if e.undecided || c.blocked || len(c.reads) >= c.prefetch {
+			if c.blocked || len(c.reads) >= c.prefetch {
 				break
 			}
-			if !p.say(c.at, notice{kind: deliver, queue: p.queue, tag: c.tag, id: e.id, msg: e.msg}) {
+			if !p.say(c.at, notice{kind: deliver, queue: p.queue, tag: c.tag, id: e.id, msg: e.msg, count: c.moves}) {
 				c.blocked = true
 				break
 			}
@@ -176,17 +155,18 @@ const trimMicros = 200_000
 // trim holds a stream to its limits. When memory is short, properties count as well as bodies.
 func (p *process) trim(now int64, isShort bool) {
 	s := &p.queue.settings
+	var last uint64
 	for e := p.head(); e != nil; e = p.head() {
-		switch {
-		case !isShort && p.awaits(e):
-			p.segment = s.segmentBytes // openUp goes on from here
-			return
-		case s.maxBytes >= 0 && (p.bytes > s.maxBytes || isShort && p.bytes+p.headers > s.maxBytes):
+		if s.maxBytes >= 0 && (p.bytes > s.maxBytes || isShort && p.bytes+p.headers > s.maxBytes) {
 			p.drop(e, TooMany)
-		case s.ttl >= 0 && e.expires+s.ttl <= now:
+		} else if s.ttl >= 0 && e.expires+s.ttl <= now {
 			p.drop(e, Expired)
-		default:
-			return
+		} else {
+			break
 		}
+		last = e.id
+	}
+	if last > 0 {
+		p.queue.quorum.propose(&entryGone{p.queue.number, last}, nil)
 	}
 }

@@ -289,7 +289,7 @@ func TestStreamIsReadOnceAcrossAShutdown(t *testing.T) {
 	}
 }
 
-// A copy that was added a moment ago is empty. As the leader it would empty the others too.
+// A node that is no member has no messages, and must not take over.
 func TestStreamWaitsForAWholeCopy(t *testing.T) {
 	w := newWorld(t, Config{TickMicros: 2_000_000}, 3)
 	w.run(1_000_000)
@@ -310,7 +310,7 @@ func TestStreamWaitsForAWholeCopy(t *testing.T) {
 }
 
 func TestStreamIsReadWhenTheDiskHasRoomAgain(t *testing.T) {
-	for _, nodes := range []int{1, 3} {
+	for _, nodes := range []int{1, 2} {
 		w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, nodes)
 		w.run(1_000_000)
 		w.client(0).ask(asStream())
@@ -327,40 +327,126 @@ func TestStreamIsReadWhenTheDiskHasRoomAgain(t *testing.T) {
 	}
 }
 
-// With three copies on five nodes, each side would find two of them.
-func TestStreamConfirmsOnOneSideOfFiveNodes(t *testing.T) {
-	w := newWorld(t, Config{TickMicros: 2_000_000}, 5)
-	w.run(1_000_000)
-	w.client(0).ask(asStream())
-	w.run(1_000_000)
-	for far := 2; far < 5; far++ {
-		w.cut(0, far, true)
-		w.cut(1, far, true)
-	}
-	w.run(5_000_000)
-	for node, answer := range []string{"basic.nack", "basic.nack", "basic.ack"} {
-		c := w.client(node)
-		c.ask(&amqp.ConfirmSelect{})
-		c.publish("s", "a message")
-		w.run(100_000)
-		c.expect(answer)
+// Autoheal may choose the side that has none of the confirmed messages.
+func TestStreamOutlastsAutoheal(t *testing.T) {
+	for _, size := range []int{3, 5} {
+		w := newWorld(t, Config{TickMicros: 2_000_000, Partitions: Autoheal}, 5)
+		w.run(1_000_000)
+		w.client(1).ask(asStream(amqp.Entry{Name: "x-initial-cluster-size", Value: size}))
+		reader, few, most := w.client(0).readFrom("first"), w.client(1), w.client(2)
+		for far := 2; far < 5; far++ {
+			w.cut(0, far, true)
+			w.cut(1, far, true)
+		}
+		w.run(5_000_000)
+		for _, c := range []*client{few, most} {
+			c.ask(&amqp.ConfirmSelect{})
+			c.publish("s", "a message")
+		}
+		few.expect()
+		most.expect("basic.ack")
+		w.heal()
+		w.run(5_000_000)
+		few.expect("basic.ack")
+		if got := reader.offsets(); !slices.Equal(got, []int64{0, 1}) {
+			t.Errorf("%d members: the offsets %v came, expected 0 and 1", size, got)
+		}
 	}
 }
 
-func TestRefusedMessageTakesNoOffset(t *testing.T) {
-	w := newWorld(t, Config{TickMicros: 2_000_000}, 2)
+func TestStreamIsLedWhereItAsks(t *testing.T) {
+	for node := range 5 {
+		w := newWorld(t, Config{TickMicros: 2_000_000}, 5)
+		w.run(1_000_000)
+		w.client(node).ask(asStream(amqp.Entry{Name: "x-queue-leader-locator", Value: "client-local"}))
+		if q := w.nodes[node].broker.Queues("/")[0]; q.Leader != node || !q.Serves {
+			t.Errorf("declared at node %d: %+v", node, q)
+		}
+	}
+}
+
+// A leader in a minority has given out offsets that the majority uses for later messages.
+func TestStreamReaderBeginsAtADecidedOffset(t *testing.T) {
+	w := newWorld(t, Config{TickMicros: 2_000_000}, 3)
+	w.run(1_000_000)
+	w.client(0).ask(asStream())
+	w.isolate(0)
+	w.client(0).publish("s", "not decided")
+	reader := w.client(0).readFrom("next")
+	reader.expect()
+	w.heal()
+	w.run(5_000_000)
+	reader.expect("basic.consume-ok")
+}
+
+// A leader may announce itself twice, while its deliveries are on their way.
+func TestStreamIsReadOnceIfItsLeaderStays(t *testing.T) {
+	w := newWorld(t, Config{TickMicros: 2_000_000}, 3)
+	w.run(1_000_000)
+	writer := w.client(1)
+	writer.ask(asStream())
+	reader := w.client(2).readFrom("first")
+	w.further[[2]int{1, 2}] = 10_000
+	writer.publish("s", "a message")
+	w.run(5000)
+	w.nodes[1].broker.queues[1].quorum.announce(w.agenda.Now)
+	w.drain(w.nodes[1])
+	w.run(1_000_000)
+	if got := reader.offsets(); len(got) != 1 {
+		t.Errorf("the offsets %v came, expected 0 once", got)
+	}
+}
+
+func TestStreamCountsOnFromASnapshot(t *testing.T) {
+	w := newWorld(t, Config{Guests: true}, 1)
+	c := w.client(0)
+	c.ask(asStream(amqp.Entry{Name: "x-max-length-bytes", Value: 5}, amqp.Entry{Name: "x-stream-max-segment-size-bytes", Value: 5}))
+	c.publish("s", "too long to stay")
+	w.run(100_000)
+	c.life.beginFile(w.agenda.Now)
+	w.restartAndExpect(1)
+}
+
+// A member that was away gets what is left of the log.
+func TestStreamKeepsLargeBodiesInItsLog(t *testing.T) {
+	w := newWorld(t, Config{TickMicros: 2_000_000}, 3)
 	w.run(1_000_000)
 	c := w.client(0)
-	c.ask(asStream())
-	c.ask(&amqp.ConfirmSelect{})
-	w.crash(1)
-	w.run(3_000_000)
-	c.publish("s", "refused")
-	w.start(1)
-	w.run(3_000_000)
-	c.publish("s", "taken")
+	c.ask(asStream(amqp.Entry{Name: "x-max-length-bytes", Value: 400_000}, amqp.Entry{Name: "x-stream-max-segment-size-bytes", Value: 5}))
+	w.end(2, true)
+	for _, letter := range "abcde" {
+		body := []byte(strings.Repeat(string(letter), 200_000))
+		c.write(amqp.AppendMessage(nil, 1, &amqp.BasicPublish{RoutingKey: "s"}, &amqp.Message{Properties: []byte{0, 0}, Body: body}, 131072))
+	}
+	w.run(100_000)
+	w.start(2)
 	w.run(1_000_000)
-	if got := w.client(0).readFrom("first").offsets(); len(got) != 1 || got[0] != 0 {
-		t.Errorf("the stream has the offsets %v, expected 0", got)
+	for i, n := range w.nodes {
+		all, log := n.broker.Queue("/", "s"), len(packEntries(n.broker.queues[1].quorum.node.Log))
+		if len(all) != 2 || string(all[0].Body) != strings.Repeat("d", 200_000) || log > 401_000 {
+			t.Errorf("node %d has %d messages and a log of %d bytes, expected the last two", i, len(all), log)
+		}
+	}
+}
+
+func TestStreamFromAnOlderJournal(t *testing.T) {
+	w := newWorld(t, Config{}, 1)
+	j := &w.nodes[0].broker.journal
+	j.record(0, &queueMade{VHost: "/", Number: 1, QueueDeclare: *asStream(), Synced: 1})
+	j.pending = amqp.AppendMessage(j.pending, 0, &entryStored{Queue: 1, Number: 8, Expires: 1}, &amqp.Message{Properties: []byte{0, 0}}, 0)
+	w.restartAndExpect(7, 8)
+	w.restartAndExpect(7, 8, 9)
+}
+
+// restartAndExpect restarts a lone node, publishes a message, and compares the stream's offsets.
+func (w *world) restartAndExpect(want ...int64) {
+	w.t.Helper()
+	w.drain(w.nodes[0])
+	w.run(1_000_000)
+	w.crash(0)
+	w.start(0)
+	w.client(0).publish("s", "new")
+	if got := w.client(0).readFrom("first").offsets(); !slices.Equal(got, want) {
+		w.t.Errorf("the stream has the offsets %v, expected %v", got, want)
 	}
 }

@@ -157,6 +157,9 @@ func (n *Node) Tick(now int64) {
 	}
 }
 
+// Hurry ends the present wait for a leader: the member asks for votes at the next Tick.
+func (n *Node) Hurry(now int64) { n.at = now }
+
 // Reached says that another member can be reached.
 func (n *Node) Reached(now int64, member int) {
 	n.now = now
@@ -457,6 +460,14 @@ func (n *Node) install(from int, m *Message) {
 		n.stored, n.checked = m.Index, max(n.checked, m.Index)
 	}
 	n.send(from, &Message{Kind: Appended, Term: n.Term, Index: n.commit, OK: true})
+}
+
+// CompactTo is Compact for the log up to a decided index. It takes no time for the entries that stay.
+func (n *Node) CompactTo(index uint64, snapshot []byte) {
+	term, _ := n.termAt(index)
+	clear(n.Log[:index-n.Index])
+	n.Log = n.Log[index-n.Index:]
+	n.Snapshot, n.Index, n.SnapshotTerm = snapshot, index, term
 }
 
 // Compact replaces the log up to what was told as decided by what it has come to.

@@ -15,7 +15,7 @@ import (
 
 // Compare is the lab queue/compare.
 var Compare = lab.Lab{
-	ID: "queue/compare", Version: 19, SameSince: 5, // before that, the systems had unequal disks and packets
+	ID: "queue/compare", Version: 20, SameSince: 5, // before that, the systems had unequal disks and packets
 	Older: []lab.OldDefault{{Version: 14, Setting: rabbitmq.AnswerFirst}},
 	Corrections: []lab.Correction{
 		// ActiveMQ's clients waited for ever for a CONNECTED that was lost.
@@ -81,6 +81,8 @@ var Compare = lab.Lab{
 		{Version: 19, Touches: rabbitmq.OrdersAfterStart},
 		// A stream delivered messages before they were safe, and its consumers missed some after a fault.
 		{Version: 19, Touches: rabbitmq.ImportsStream},
+		// A stream's copies were mirrors, which could lose confirmed messages. It has a log now, on one broker too.
+		{Version: 20, Touches: rabbitmq.ImportsStream},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

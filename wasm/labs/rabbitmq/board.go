@@ -47,11 +47,11 @@ func (d *drawing) addQueue(name, kind string) {
 	switch kind {
 	case "quorum":
 		box.Kind = lab.Text{En: "quorum queue", Zh: "仲裁队列"}
-		if !d.up {
-			box.Kind = onDisk
-		}
 	case "stream":
 		box.Kind = lab.Text{En: "stream", Zh: "Stream 队列"}
+	}
+	if !d.up && (kind == "quorum" || kind == "stream") {
+		box.Kind = onDisk
 	}
 	box.Row.Cells, box.Row.More = d.w.heldCells(d.b, d.vhost, name, false)
 	d.add(d.queues, name, box)

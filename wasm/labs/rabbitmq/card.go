@@ -73,7 +73,7 @@ func (w *world) brokerRows(member int, b *rabbitmq.Broker, up bool) (rows []lab.
 		}
 		q := &states[i]
 		row := lab.Row{Label: lab.Plain(q.Name), Form: lab.Strip, Room: messages.Shown, Sample: w.sample()}
-		if w.plan.brokers > 1 || !up && q.Kind == "quorum" {
+		if w.plan.brokers > 1 || !up && q.Kind != "classic" {
 			if row.Label = roleIn(q, member, up); up && !b.Serves() && !q.Unread {
 				row.Label = lab.Text{En: "serves nobody", Zh: "不提供服务"} // and may not know yet what it has become
 			}
@@ -116,7 +116,7 @@ func roleIn(q *rabbitmq.QueueState, member int, up bool) lab.Text {
 	switch {
 	case q.Leader != member && !slices.Contains(q.Mirrors, member):
 		return lab.Text{En: "has no copy", Zh: "没有副本"}
-	case q.Kind == "quorum" && (!up || q.Unread):
+	case q.Kind != "classic" && (!up || q.Unread):
 		return onDisk
 	case q.Kind != "classic" && q.Leader == member && (q.Serves || !up): // else it has yet to be elected
 		return lab.Text{En: "leader", Zh: "主副本"}

@@ -91,12 +91,12 @@ func (w *world) mayBegin(since sim.Time) bool {
 	return living > 0 && serving == 0 && w.plan.cluster.Partitions != rabbitmq.PauseMinority
 }
 
-// elects says whether a quorum queue has no leader.
+// elects says whether a quorum queue or a stream has no leader.
 func (w *world) elects() bool {
 	var all, led []string
 	w.eachBroker(func(member int, b *rabbitmq.Broker) {
 		w.eachQueue(b, func(_ string, q *rabbitmq.QueueState) {
-			if q.Kind == "quorum" {
+			if q.Kind != "classic" {
 				all = append(all, q.Name)
 			}
 			if q.Leader == member && q.Serves {

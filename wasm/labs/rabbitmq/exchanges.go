@@ -9,7 +9,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 17, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
+	ID: "queue/rabbitmq", Version: 18, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -121,6 +121,8 @@ var Exchanges = lab.Lab{
 		{Version: 17, Touches: OrdersAfterStart},
 		// A stream delivered messages before they were safe, and its consumers missed some after a fault.
 		{Version: 17, Touches: ImportsStream},
+		// A stream's copies were mirrors, which could lose confirmed messages. It has a log now, on one broker too.
+		{Version: 18, Touches: ImportsStream},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

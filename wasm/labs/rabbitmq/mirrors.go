@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 28, SameSince: 4,
+	ID: "queue/rabbitmq-mirrors", Version: 29, SameSince: 4,
 	Older: []lab.OldDefault{neverRecovered, {Version: 23, Setting: AnswerFirst}, {Version: 26, Setting: oldHandover}},
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
@@ -144,6 +144,8 @@ var Mirrors = lab.Lab{
 		{Version: 28, Touches: promotesTwice},
 		// A broker waited for ever for one that had given it up just as their link came to stand.
 		{Version: 28, Touches: mistakesSenior},
+		// A stream's copies were mirrors, which could lose confirmed messages. It has a log now, on one broker too.
+		{Version: 29, Touches: ImportsStream},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -1,0 +1,70 @@
+package rabbitmq
+
+import (
+	"slices"
+
+	"grapevine/protocols/amqp"
+	"grapevine/protocols/rabbitmq/raft"
+)
+
+// What a stream's members do otherwise than a quorum queue's (quorum.go). Messages leave a stream only
+// at its front, so they stay in the log for as long as it has them, and are never copied to a snapshot.
+
+// claim has the node that was chosen for a new stream ask for votes before the others do. A lone
+// member never waits.
+func (m *quorum) claim(now int64) {
+	if q := m.queue; q.isStream() && q.leader == m.broker.self && (m.node.Term == 0 || len(q.mirrors) == 0) {
+		m.node.Hurry(now)
+	}
+}
+
+// coming are a stream's messages that have their offsets, and wait for a majority.
+func (p *process) coming() map[uint64]arrival {
+	if q := p.queue; q.isStream() && q.quorum != nil {
+		return q.quorum.arrives
+	}
+	return nil
+}
+
+// anchor ties a stream's message to its record in the log. A large body is then in memory only there.
+func (m *quorum) anchor(e *entry, index uint64, record []byte) {
+	if e.turn = index; len(e.msg.Body) > keptBytes {
+		own, end := *e.msg, len(record)-1 // before the frame's last octet
+		own.Body, own.Properties, own.keys = record[end-len(own.Body):end:end], slices.Clone(own.Properties), slices.Clone(own.keys)
+		e.msg = &own
+	}
+}
+
+// cutFront takes away the log before a stream's oldest message.
+func (m *quorum) cutFront() {
+	p, n := m.queue.process, m.node
+	gone, stays := p.lastID-uint64(len(m.arrives)), n.Decided()+1
+	if e := p.head(); e != nil {
+		gone, stays = e.id-1, e.turn
+	}
+	if gone == 0 || stays <= n.Index+1 {
+		return
+	}
+	var freed int64
+	for _, e := range n.Log[:stays-n.Index-1] {
+		freed += int64(entryHeadBytes + len(e.Data))
+	}
+	m.bytes -= freed
+	m.broker.journal.live -= freed
+	n.CompactTo(stays-1, amqp.AppendMethod(p.receivedUpTo(gone), 0, &entryGone{m.queue.number, gone}))
+}
+
+// convertStreams gives a log to streams from a journal of the versions that kept them as classic queues.
+func (b *Broker) convertStreams() {
+	for _, number := range sorted(b.queues) {
+		q := b.queues[number]
+		if p := q.process; q.isStream() && p.lastID > 0 {
+			all := amqp.AppendMethod(nil, 0, &entryGone{number, p.lastID})
+			for _, e := range p.entries() {
+				r := stored(q, e)
+				all = amqp.AppendMessage(all, 0, &r, &e.msg.Message, 0)
+			}
+			q.kept = &raft.Saved{Term: 1, Vote: -1, Snapshot: all, Index: p.lastID, SnapshotTerm: 1}
+		}
+	}
+}
