@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"math"
 	"slices"
 
 	"grapevine/protocols/amqp"
@@ -94,6 +95,11 @@ func (m *quorum) tellApart() {
 			l.say(&quorumLeads{q.withMembers(), m.node.Term, q.name})
 		}
 	}
+}
+
+// isKnownOnlyApart says whether a node of the other side has heard that this member leads, before its own side has.
+func (m *quorum) isKnownOnlyApart(node int) bool {
+	return m.told.has(node) && m.known == math.MaxUint64
 }
 
 // hearLeads has this node's channels turn to a leader of the other side.

@@ -189,3 +189,22 @@ func TestQuorumQueuesOfOneName(t *testing.T) {
 		})
 	}
 }
+
+// The other side may turn to a new leader before that one's own side has heard of it.
+func TestLeaderServesTheOtherSideAtOnce(t *testing.T) {
+	for _, declare := range []*amqp.QueueDeclare{asStream(), declareQuorum(false)} {
+		w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 5)
+		w.run(1_000_000)
+		w.client(1).ask(declare)
+		w.isolate(4)
+		w.heal()
+		w.run(5_000_000)
+		c := w.client(4)
+		c.ask(&amqp.ConfirmSelect{})
+		w.further[[2]int{0, 2}], w.further[[2]int{0, 3}] = 10_000, 10_000
+		w.end(1, true)
+		c.publish(declare.Queue, "a message")
+		w.run(1_000_000)
+		c.expect("basic.ack")
+	}
+}

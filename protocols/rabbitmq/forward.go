@@ -218,7 +218,9 @@ func (l *link) passOn(q *queue, c *command) {
 func (b *Broker) obey(now int64, l *link, queue, version uint64, c command) {
 	if q := b.led(queue); q != nil && q.process.leading && (b.running.has(l.node) && !q.comesAgain(&c, version) || q.quorum != nil && q.quorum.told.has(l.node)) {
 		b.carryOut(now, q, &c)
-	} else if q := b.queues[queue]; q != nil && q.quorum != nil && !b.running.has(l.node) {
+	} else if q := b.queues[queue]; q != nil && q.quorum != nil && q.quorum.isKnownOnlyApart(l.node) {
+		b.carryOut(now, q, &c)
+	} else if q != nil && q.quorum != nil && !b.running.has(l.node) {
 		q.quorum.ignored |= only(l.node)
 	}
 }

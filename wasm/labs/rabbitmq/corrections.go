@@ -117,6 +117,15 @@ func promotesTwice(v lab.Values, script []lab.Action) bool {
 	return missesMaster(v, script) && !lab.IsRun(v, script, twoHalves, splits)
 }
 
+// hearsOutOfTurn says whether three or more brokers are in other trouble than one crash or a preset's partition.
+func hearsOutOfTurn(v lab.Values, script []lab.Action) bool {
+	isSplit := func(halves []lab.Setting) bool {
+		return lab.IsRun(v, script, halves, splits) || lab.IsRun(v, script, append(slices.Clip(halves), oldHandover), splits)
+	}
+	oneCrash := slices.Equal(orOwn(script), masterCrashes) && !mayNeverBegin(v, script)
+	return missesChanges(v, script) && !oneCrash && !isSplit(twoHalves) && !isSplit(quorumHalves)
+}
+
 // mistakesSenior says whether a broker may lose the senior one, and turn to one that has given it up.
 func mistakesSenior(v lab.Values, script []lab.Action) bool {
 	preset := lab.IsRun(v, script, quorumHalves, splits) || lab.IsRun(v, script, append(slices.Clip(quorumHalves), oldHandover), splits)
