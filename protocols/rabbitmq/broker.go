@@ -146,7 +146,7 @@ func (b *Broker) Tick(now int64) {
 	if now >= b.wake {
 		b.wake = machine.Never
 		b.checkLinks(now)
-		b.remindMirrors(now)
+		b.remind(now)
 		b.checkConns(now)
 		if b.standing == waking {
 			b.wakeUp(now)

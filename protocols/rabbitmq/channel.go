@@ -119,7 +119,7 @@ func (b *Broker) send(now int64, q *queue, c *command) {
 			b.notify(c.from, &notice{kind: refused, queue: q, seq: c.seq})
 		}
 	case b.present.has(q.leader): // only this node misses it yet: channels ask again when all do
-	case c.op == consume || c.op == get || c.op == look || c.op == purge || c.op == end:
+	case c.asks():
 		b.notify(c.from, &notice{kind: answer, err: amqp.Errorf(amqp.NotFound, "the node with queue '%s' in vhost '%s' is down", q.name, q.vhost.name)})
 	}
 }
@@ -127,8 +127,8 @@ func (b *Broker) send(now int64, q *queue, c *command) {
 // carryOut has a queue that is led here do a command. One that is about to go, as after its last
 // consumer, answers no guest: the channel hears next that it is gone, and declares a new one if that was asked.
 func (b *Broker) carryOut(now int64, q *queue, c *command) {
-	asks := c.op == look || c.op == consume || c.op == get || c.op == purge || c.op == end
-	if asks && b.config.Guests && b.isGoing(q) {
+	q.missed.came(c)
+	if c.asks() && b.config.Guests && b.isGoing(q) {
 		return
 	}
 	q.process.do(now, c)

@@ -41,7 +41,7 @@ type cluster struct {
 	unheard      *ordered            // the latest nodeGone, until the other nodes have made it too
 	briefing     *briefing
 	briefed      uint64   // the version of the latest whole one
-	skipped      bool     // it has missed changes, which the next briefing makes up for
+	skipped      bool     // it may have missed changes, which the next briefing makes up for
 	briefedAt    int64    // when the latest one came
 	vanished     nodeSet  // the nodes that are gone by a briefing, and by no change since
 	aside        []*queue // see setAside
@@ -413,7 +413,7 @@ func (b *Broker) lost(now int64, node int) {
 	b.unacknowledged(now, node)
 	if b.senior != b.self {
 		if wasSenior {
-			b.orphaned = true
+			b.orphaned, b.skipped = true, true
 			b.checkKnown()
 		}
 		if node > b.self && !wasSenior && b.present.has(node) {

@@ -48,6 +48,11 @@ type command struct {
 	declares     amqp.Method // of look and end: what is declared anew if the queue goes before it answers
 }
 
+// asks says whether the command is answered.
+func (c *command) asks() bool {
+	return c.op == consume || c.op == get || c.op == look || c.op == purge || c.op == end
+}
+
 // noticeKind is what a process tells.
 type noticeKind uint8
 
@@ -57,6 +62,7 @@ const (
 	replied                     // msg, to the address tag: see reply.go
 	confirmed                   // seq is safe
 	refused                     // seq was not taken
+	reminded                    // the master at node id misses a request, with tag: see remind.go
 )
 
 // notice is what a queue's process tells a channel.

@@ -65,7 +65,7 @@
 //	                     bodies.go (one body for many queues), repeated.go (who repeats a change waits too)
 //	between nodes        records.go (all that they say), hear.go (where it arrives), forward.go (commands
 //	                     and notices), unlinked.go (before a link stands), briefing.go (joining),
-//	                     alarm.go (memory is short)
+//	                     alarm.go (memory is short), remind.go (what a new master has missed)
 //	partitions           partition.go, apart.go
 //	quorum queues        quorum_members.go, quorum_process.go, quorum_records.go
 //	streams              stream_log.go

@@ -222,6 +222,8 @@ func (b *Broker) obey(now int64, l *link, queue, version uint64, c command) {
 		b.carryOut(now, q, &c)
 	} else if q != nil && q.quorum != nil && !b.running.has(l.node) {
 		q.quorum.ignored |= only(l.node)
+	} else if q != nil && !q.hasLog() && b.running.has(l.node) && c.isRequest() {
+		q.missed.add(request{c.from, c.tag, c.seq})
 	}
 }
 
@@ -275,7 +277,11 @@ func (b *Broker) hearNotice(m *wireNotice, msg *amqp.Message) {
 	if msg != nil {
 		n.msg, _ = readMessage(msg, m.Exchange, m.First)
 	}
-	b.notify(ref{b.self, Conn(m.Conn), m.Channel, m.Life}, &n)
+	if to := (ref{b.self, Conn(m.Conn), m.Channel, m.Life}); n.kind == reminded {
+		b.repeat(to, &n)
+	} else {
+		b.notify(to, &n)
+	}
 }
 
 func (b *Broker) hearDelivery(l *link, m *wireDeliver, content *amqp.Message) {

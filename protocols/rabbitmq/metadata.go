@@ -331,7 +331,7 @@ func (b *Broker) obeyChanges(now int64, l *link, anyway bool) {
 // the next senior node says it again, and masters wait for that.
 func (b *Broker) obeyChange(now int64, l *link, m *apply, c change) {
 	gone, isGone := c.(*nodeGone)
-	b.skipped = b.skipped || m.Version > b.version+1
+	b.skipped = b.skipped || m.Version > b.version+1 || isGone && int(gone.Node) == l.node
 	b.make(now, c, m.Version)
 	switch {
 	case !isGone:

@@ -63,11 +63,6 @@ type whole struct{ Queue uint64 }
 func (*whole) ID() amqp.ID                       { return ownClass | 73 }
 func (m *whole) Arguments(see func(string, any)) { see("queue", &m.Queue) }
 
-// reminder asks a mirror to follow again.
-type reminder struct{ whole }
-
-func (*reminder) ID() amqp.ID { return ownClass | 74 }
-
 // mirrorSynced says that a mirror has all that its queue has.
 type mirrorSynced struct {
 	Queue uint64
@@ -107,22 +102,6 @@ func (b *Broker) followAll() {
 	}
 }
 
-// remindMirrors is for a master that has resigned and was promoted again. A mirror that heard of
-// both sooner has followed too early, and would never be sent anything.
-func (b *Broker) remindMirrors(now int64) {
-	for _, p := range b.processes {
-		if now < p.remindAt {
-			continue
-		}
-		p.formerFollowers.each(func(node int) {
-			if l := b.linkTo(node); l != nil && p.followers[node] == nil && slices.Contains(p.queue.mirrors, node) {
-				l.say(&reminder{whole{p.queue.number}})
-			}
-		})
-		p.formerFollowers = 0
-	}
-}
-
 // hearMirrored takes what masters and mirrors say to each other. If it was said on the other side of
 // a partition, its number may be that of a quorum queue here.
 func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Message) {
@@ -130,6 +109,8 @@ func (b *Broker) hearMirrored(now int64, l *link, m amqp.Method, msg *amqp.Messa
 	case *follow:
 		if q := b.led(m.Queue); q != nil && !q.hasLog() && slices.Contains(q.mirrors, l.node) { // it may have left since
 			b.accompany(now, l, q, unpackIDs(m.IDs))
+		} else if q := b.queues[m.Queue]; q != nil && q.leader != b.self {
+			q.missed.followers |= only(l.node)
 		}
 	case *reminder:
 		if q := b.mirrored(m.Queue, l); q != nil {
@@ -371,11 +352,7 @@ func (p *process) lead(now int64) {
 // resign makes a master a mirror: it is taught that its promotion has not happened.
 func (p *process) resign(now int64) {
 	if p.leading {
-		for node, f := range p.followers {
-			if f != nil {
-				p.formerFollowers |= only(node)
-			}
-		}
+		p.queue.missed.addAll(p)
 		p.leading, p.consumers, p.active, p.followers, p.unconfirmed = false, nil, nil, nil, nil
 		p.leaveAll(now, func(ref) bool { return true })
 	}

@@ -34,11 +34,9 @@ type process struct {
 
 	followers   []*follower // mirrors that are sent everything, by node
 	unconfirmed map[uint64]unconfirmed
-	leading     bool // it is the master
-	follows     bool // a master has told it what counts of that which it has
-	// Who followed when it resigned, and until when they may do so again unasked: see remindMirrors.
-	formerFollowers nodeSet
-	remindAt        int64
+	leading     bool  // it is the master
+	follows     bool  // a master has told it what counts of that which it has
+	remindAt    int64 // see remind.go
 	// Of a promoted one: up to this id its entries are the former master's, whom these mirrors
 	// have followed as well. Later ids it gives out itself, and they may have them for other messages.
 	inherited uint64

@@ -29,5 +29,6 @@ type queue struct {
 	unled               bool           // a new quorum queue, of whose first leader this node has not heard
 	held                []func()       // commands that wait for that leader
 	moves               uint32         // how often this node's channels have begun anew with it: see isBeforeMove
+	missed              missed         // see remind.go
 	outbox              line[outgoing] // what was published here, and is not confirmed: see outbox.go
 }
