@@ -170,7 +170,7 @@ func (l *link) receive(now int64, b []byte) {
 // an old try that its dialler has given up. So it counts as never greeted while its node has
 // time to be reached: if that has really left, its next hello or its silence will tell.
 func (l *link) closed(now int64) {
-	l.greeted = l.greeted && (l.used || now >= l.broker.awaitedUntil(l.node))
+	l.greeted = l.greeted && (l.used || l.broker.isHandingOver() || now >= l.broker.awaitedUntil(l.node))
 	l.end(now)
 }
 

@@ -224,6 +224,7 @@ func (b *Broker) order(now int64, from int, token uint64, c change) {
 	j := &b.journal
 	written, waiting, shares := len(j.pending), len(j.waiting), j.shares
 	if isGone {
+		b.heardByAll()                 // what has waited for the next senior node now waits for this change
 		b.unheard, j.shares = o, false // its records are written later, or never
 	}
 	if b.make(now, c, b.version+1); isGone {
@@ -342,7 +343,7 @@ func (b *Broker) obeyChange(now int64, l *link, m *apply, c change) {
 		if b.order(now, b.self, 0, gone); b.safeHandover {
 			b.dismiss(now, b.present&^b.running)
 		}
-	default:
+	case b.unheard == nil || b.unheard.from != nobody: // otherwise the wait goes on
 		b.unheard = &ordered{from: nobody}
 	}
 }

@@ -25,6 +25,9 @@ func (b *Broker) Shutdown(now int64) {
 // the others when it has stopped. The default is Config.Guests. Call it right after New, alike at all nodes.
 func (b *Broker) HandOverSafely(safely bool) { b.safeHandover = safely }
 
+// isHandingOver says whether this node has ordered its own leaving, and waits for the others' word.
+func (b *Broker) isHandingOver() bool { return b.safeHandover && b.handedOver && b.senior == b.self }
+
 func (b *Broker) end(now int64) {
 	b.stop(now, stopped)
 	b.eachQuorum(func(m *quorum) { m.leave(now) })
