@@ -194,6 +194,7 @@ func (l *link) end(now int64) {
 		b.redialAt = min(b.redialAt, now+redialMicros)
 		b.eachQuorum(func(m *quorum) {
 			m.node.Lost(now, l.node)
+			m.loseReaders(now, l)
 			m.settle(now)
 		})
 		if l.apart {

@@ -26,6 +26,15 @@ func (p *process) coming() map[uint64]arrival {
 	return nil
 }
 
+// loseReaders ends those behind a link that has broken: by the next one they would miss what was on its
+// way. They begin anew when they hear who leads.
+func (m *quorum) loseReaders(now int64, l *link) {
+	if m.leads && m.queue.isStream() && l.used {
+		m.ignored |= only(l.node)
+		m.queue.process.leaveAll(now, func(r ref) bool { return r.node == l.node })
+	}
+}
+
 // anchor ties a stream's message to its record in the log. A large body is then in memory only there.
 func (m *quorum) anchor(e *entry, index uint64, record []byte) {
 	if e.turn = index; len(e.msg.Body) > keptBytes {

@@ -450,3 +450,15 @@ func (w *world) restartAndExpect(want ...int64) {
 		w.t.Errorf("the stream has the offsets %v, expected %v", got, want)
 	}
 }
+
+// What was on its way is lost with a link, so a leader that has paused must not go on behind it.
+func TestStreamReaderEndsWithItsLink(t *testing.T) {
+	w := newWorld(t, Config{TickMicros: 2_000_000, Partitions: PauseMinority}, 2)
+	w.run(1_000_000)
+	w.client(0).ask(asStream(amqp.Entry{Name: "x-initial-cluster-size", Value: 1}))
+	w.client(1).readFrom("first")
+	w.isolate(0)
+	if n := w.nodes[0].broker.Queues("/")[0].Consumers; n != 0 {
+		t.Errorf("the stream has %d readers, expected none", n)
+	}
+}
