@@ -83,6 +83,8 @@ var Compare = lab.Lab{
 		{Version: 19, Touches: rabbitmq.ImportsStream},
 		// A stream's copies were mirrors, which could lose confirmed messages. It has a log now, on one broker too.
 		{Version: 20, Touches: rabbitmq.ImportsStream},
+		// An import that was refused looked as if it had worked.
+		{Version: 20, Touches: rabbitmq.ImportsBindings},
 	},
 	Title: lab.Text{En: "Four queues side by side", Zh: "四种队列，并排比较"},
 	Claim: lab.Text{

@@ -216,6 +216,11 @@ func importsTwice(v lab.Values, script []lab.Action) bool {
 	return first >= 0 && lab.Mentions(`"destination"`)(v, script[first+1:])
 }
 
+// ImportsBindings says whether a script imports a binding, which a broker refuses if it lacks one end.
+func ImportsBindings(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions(`"destination"`)(v, script)
+}
+
 // ImportsStream says whether a script imports a stream.
 func ImportsStream(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions(`"stream"`)(v, script)

@@ -94,6 +94,7 @@ func (s *server) importAll(h *sim.Host, args []string) {
 	}
 	if err != nil {
 		s.w.tell.Advise(s.w.net.Name(s.w.broker(s.member)) + " imports nothing: " + err.Error())
+		h.Note(noteImportsNothing, int64(numberOf(&s.w.unimported, explained(err))))
 		return
 	}
 	h.Note(noteImports, 0)

@@ -123,6 +123,8 @@ var Exchanges = lab.Lab{
 		{Version: 17, Touches: ImportsStream},
 		// A stream's copies were mirrors, which could lose confirmed messages. It has a log now, on one broker too.
 		{Version: 18, Touches: ImportsStream},
+		// An import that was refused looked as if it had worked.
+		{Version: 18, Touches: ImportsBindings},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

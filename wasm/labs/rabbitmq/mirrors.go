@@ -146,6 +146,8 @@ var Mirrors = lab.Lab{
 		{Version: 28, Touches: mistakesSenior},
 		// A stream's copies were mirrors, which could lose confirmed messages. It has a log now, on one broker too.
 		{Version: 29, Touches: ImportsStream},
+		// An import that was refused looked as if it had worked.
+		{Version: 29, Touches: ImportsBindings},
 		// Consumers, confirms or a shutdown could hang if brokers heard of a new master or leader in another order.
 		{Version: 29, Touches: hearsOutOfTurn},
 	},

@@ -47,9 +47,10 @@ const (
 	noteCommits // the messages, by their place in world.told, as in the next two
 	noteCommitted
 	noteRollsBack
-	noteSafe     // how long it took
-	noteConsumes // the virtual host<<32 | the queue
-	noteStarts   // broker
+	noteSafe           // how long it took
+	noteConsumes       // the virtual host<<32 | the queue
+	noteStarts         // broker
+	noteImportsNothing // why, by its place in world.unimported
 )
 
 var restarted = lab.Moment{Kind: sim.KindStart, Every: true, Crashed: true, Slower: 2, Words: lab.Text{En: "{node} is back.", Zh: "{node} 恢复运行。"}}
@@ -71,6 +72,7 @@ var moments = []lab.Moment{
 	{Note: noteBuried},
 	{Note: noteDropped, Slower: 2},
 	{Note: noteLostDown, Slower: 2},
+	{Note: noteImportsNothing, Every: true, Slower: 2},
 	restarted,
 }
 
@@ -88,6 +90,7 @@ var mirrorMoments = []lab.Moment{
 	{Note: noteMeets, Slower: 2},
 	{Note: noteStopped, Every: true},
 	{Note: noteStarts, Every: true},
+	{Note: noteImportsNothing, Every: true, Slower: 2},
 	restarted,
 }
 
@@ -165,6 +168,8 @@ func (w *world) say(e *sim.Event) lab.Text {
 		return lab.Say("has an answer for all its messages, %v after it began", "的消息全都得到了应答，从开始发布算起用了 %v", messages.Rounded(sim.Time(e.Value)))
 	case noteImports:
 		return lab.Text{En: "makes what the definitions have", Zh: "按定义文件建立交换器、队列和绑定"}
+	case noteImportsNothing:
+		return lab.Say("refuses the definitions, and %s", "拒绝了定义文件，%s", w.unimported[n%len(w.unimported)])
 	case noteStops:
 		return lab.Text{En: "is to stop, and hands over what it can", Zh: "准备停止，能交接的先交接"}
 	case noteStopped:

@@ -13,7 +13,7 @@ import (
 // Why definitions are refused, in both languages. The broker gives its reasons in English alone.
 
 // explained says which entry cannot be had, and why.
-func explained(err error) error {
+func explained(err error) lab.Text {
 	var entry *rabbitmq.DefinitionError
 	if !errors.As(err, &entry) {
 		return lab.Say("nothing was imported: %s", "没有导入任何内容：%s", translated(err.Error()))

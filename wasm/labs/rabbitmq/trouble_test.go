@@ -88,3 +88,18 @@ func TestMissingExchange(t *testing.T) {
 		t.Errorf("at %v of at most %v: %s", p.Now(), p.World.End, kept)
 	}
 }
+
+func TestRefusedImportIsAMoment(t *testing.T) {
+	do := `send broker/0 import {"bindings":[{"source":"nowhere","destination":"bar","destination_type":"queue"}]}`
+	p, _, err := lab.Open(lab.Run{Lab: &Exchanges, Seed: 1, Scripted: true, Script: []lab.Action{{At: sim.Second, Do: do}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(2*sim.Second, 1<<20)
+	for _, m := range p.Moments() {
+		if strings.Contains(m.Text.En, "no exchange nowhere") {
+			return
+		}
+	}
+	t.Errorf("the moments are %v, expected the broker's reason in one", p.Moments())
+}

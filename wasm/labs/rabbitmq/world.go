@@ -72,12 +72,13 @@ type world struct {
 	lit           []rabbitmq.Step // the bindings that the latest message went along
 	litHost       string          // their virtual host
 	urgents       []urgentMessage
-	delayedUrgent int      // the first urgent message that waited while others were begun; -1: none
-	overtook      bool     // an urgent message has passed others in a queue
-	orders        []int    // how many messages each has
-	told          []string // the messages of transactions, for notes
-	served        []bool   // consumers that ever got a message
-	twice         int      // the first message that was worked on again; -1: none
+	delayedUrgent int        // the first urgent message that waited while others were begun; -1: none
+	overtook      bool       // an urgent message has passed others in a queue
+	orders        []int      // how many messages each has
+	unimported    []lab.Text // why brokers have refused definitions, each reason once
+	told          []string   // the messages of transactions, for notes
+	served        []bool     // consumers that ever got a message
+	twice         int        // the first message that was worked on again; -1: none
 	sharing       messages.Sharing
 	apartAt       sim.Time // since when nobody has served; sim.Forever: somebody does
 	apart         sim.Time // for how long, at most
@@ -145,7 +146,7 @@ func (w *world) queue(name string) int { return numberOf(&w.queues, name) }
 func (w *world) trouble(why string) int { return numberOf(&w.troubles, why) }
 
 // numberOf is a name's place among some, to which it is added if it is new.
-func numberOf(names *[]string, name string) int {
+func numberOf[T comparable](names *[]T, name T) int {
 	if i := slices.Index(*names, name); i >= 0 {
 		return i
 	}
