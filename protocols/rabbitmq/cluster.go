@@ -48,6 +48,7 @@ type cluster struct {
 	early        []early
 	diskFirst    bool           // see WaitForDisk
 	safeHandover bool           // see HandOverSafely
+	streamDelay  int64          // see SetStreamDelay
 	held         []confirmation // entries whose masters are to be told that they are here
 }
 

@@ -24,7 +24,7 @@ type Config struct {
 	// TickMicros is after how much silence another node counts as down: net_ticktime, 60 s.
 	TickMicros int64
 	// DelayMicros is how long it takes from one node to another, if that is known. The members
-	// of a quorum queue then leave one another the time to be elected.
+	// of a quorum queue or a stream then leave one another the time to be elected.
 	DelayMicros int64
 	Partitions  Partitions // what is done when nodes could not reach one another
 	Policy      Policy     // of all queues

@@ -148,7 +148,11 @@ func (b *Broker) joinQuorum(now int64, q *queue) {
 	}
 	m := &quorum{queue: q, broker: b, unread: len(q.kept.Log) > 0, arrives: map[uint64]arrival{}}
 	q.quorum = m
-	m.node = raft.NewApart(now, b.self, members, *q.kept, b.config.DelayMicros)
+	delay := b.config.DelayMicros
+	if q.isStream() {
+		delay = max(delay, b.streamDelay)
+	}
+	m.node = raft.NewApart(now, b.self, members, *q.kept, delay)
 	q.kept = nil
 	for _, node := range members {
 		if l := b.linkTo(node); l != nil {

@@ -10,6 +10,10 @@ import (
 // What a stream's members do otherwise than a quorum queue's (quorum.go). Messages leave a stream only
 // at its front, so they stay in the log for as long as it has them, and are never copied to a snapshot.
 
+// SetStreamDelay is Config.DelayMicros for streams alone, for a caller whose quorum queues have to
+// keep their timing. Call it right after New.
+func (b *Broker) SetStreamDelay(micros int64) { b.streamDelay = micros }
+
 // claim has the node that was chosen for a new stream ask for votes before the others do. A lone
 // member never waits.
 func (m *quorum) claim(now int64) {

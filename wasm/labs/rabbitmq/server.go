@@ -36,6 +36,7 @@ func (s *server) Start(h *sim.Host) {
 	}
 	b.WaitForDisk(s.w.plan.diskFirst || s.w.outside)
 	b.HandOverSafely(s.w.plan.safeHandover || s.w.outside)
+	b.SetStreamDelay(int64(s.w.plan.link.Delay + s.w.plan.link.Jitter))
 	s.broker = b
 	accept := func(h *sim.Host, from *sim.Stream) rabbitmq.Conn {
 		if from.LocalPort() == nodePort {

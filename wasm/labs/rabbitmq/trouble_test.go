@@ -103,3 +103,19 @@ func TestRefusedImportIsAMoment(t *testing.T) {
 	}
 	t.Errorf("the moments are %v, expected the broker's reason in one", p.Moments())
 }
+
+// Members that ask for votes sooner than an answer can come depose one another for seconds.
+func TestImportedStreamIsLedWhereItAsks(t *testing.T) {
+	do := `send broker/2 import {"queues":[{"name":"s","durable":true,"arguments":{"x-queue-type":"stream","x-queue-leader-locator":"client-local"}}]}`
+	p, _, err := lab.Open(lab.Run{Lab: &Mirrors, Seed: 1, Settings: lab.Settings("jitter", "40ms"), Scripted: true, Script: []lab.Action{{At: sim.Second, Do: do}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(2*sim.Second, 1<<20)
+	for _, m := range p.Moments() {
+		if strings.Contains(m.Text.En, "broker/2 leads the queue s") {
+			return
+		}
+	}
+	t.Errorf("the moments are %v, expected broker/2 to lead", p.Moments())
+}
