@@ -62,6 +62,17 @@ func TestCorrectedForMisreadCode(t *testing.T) {
 	}
 }
 
+func TestCorrectedForParseWithNull(t *testing.T) {
+	for l, version := range map[*taskLab]int{echoLab: 4, idsLab: 6, broadcastLab: 6, counterLab: 8, logLab: 10, registerLab: 7, transactionsLab: 8} {
+		for code, repeats := range map[string]bool{`JSON.parse("1", null)`: false, `JSON.parse("1")`: true} {
+			run := lab.Run{Lab: &l.Lab, Version: version, Script: []lab.Action{{Do: "send n program " + pack(code)}}}
+			if got := run.Repeats(); got != repeats {
+				t.Errorf("%s, %s: Repeats is %v", l.ID, code, got)
+			}
+		}
+	}
+}
+
 // A poll that does not look at its offset has no last answer. Without a delay no clock would end the run.
 func TestEndlessPoll(t *testing.T) {
 	code := strings.Replace(program("log.answer"), "const from = body.offsets[key]", "const from = 0", 1)
