@@ -60,6 +60,7 @@ type probe struct {
 	bound        *bound
 	number, node int
 	first        bool // the other nodes are asked when this one has shown the message
+	held         bool // it had to wait for a program to start
 	over         bool // it is known how it has ended
 }
 
@@ -170,10 +171,13 @@ func (b *bound) isMissed(number int) bool {
 }
 
 // giveUpProbes ends those that have no answer at the end of the run. One that the script may have
-// lost shows nothing, so its message counts only if another has found it late.
+// lost shows nothing, so its message counts only if another has found it late. One that was held
+// may have met any later fault: its node is left out, like one that was down.
 func (w *world) giveUpProbes() {
 	for i := range w.probes {
-		if p := &w.probes[i]; !p.over && !w.mayBeLost(p) {
+		if p := &w.probes[i]; p.held {
+			p.over = true
+		} else if !p.over && !w.mayBeLost(p) {
 			p.end(false)
 		}
 	}

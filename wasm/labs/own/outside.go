@@ -167,7 +167,7 @@ func (w *world) ready(node int) {
 
 // Crash ends a program.
 func (g *outsideNodes) Crash(member int) {
-	g.w.waits[member] = 0
+	g.w.waits[member], g.w.unread[member] = 0, nil
 	g.w.crashes[member]++
 	g.w.plan.programs.Crash(member)
 }
@@ -183,6 +183,7 @@ func (g *outsideNodes) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	}
 	if node := ctx.Member(); g.w.waits[node] > 0 && p.From < g.w.nodeID(0) {
 		if _, h, _ := maelstrom.Read(message); g.w.probeOf(h.MsgID) != nil {
+			g.w.probeOf(h.MsgID).held = true
 			g.w.unread[node] = append(g.w.unread[node], bytes.Clone(message))
 			return
 		}

@@ -265,6 +265,25 @@ func TestLatencyDuringASlowStart(t *testing.T) {
 	}
 }
 
+// A read that has waited for a start does not count against a program if a later fault takes it.
+func TestFaultDuringASlowStart(t *testing.T) {
+	for fault, kept := range map[string]int{"crash n/1": 0, "pause n/1": 1, "cut c n/1": 1} {
+		o, playUntil := restarting(t, "nodes", "3", "ops", "1", maxLatency, "2s")
+		playUntil(3 * sim.Second)
+		if _, err := o.w.net.Insert(fault); err != nil {
+			t.Fatal(err)
+		}
+		playUntil(4 * sim.Second)
+		if got := len(o.w.unread[1]); got != kept {
+			t.Errorf("%s: %d reads wait, expected %d", fault, got, kept)
+		}
+		o.w.giveUpProbes()
+		if missed := o.w.plan.bounds[0].missed; len(missed) != 1 || missed[0].node != 2 {
+			t.Errorf("%s: missed %+v, expected only the silent n/2", fault, missed)
+		}
+	}
+}
+
 // A program has as long to catch up after a slow start as after a fast one.
 func TestCalmFollowsASlowStart(t *testing.T) {
 	o, playUntil := restarting(t, "ops", "1", "clients", "1")
