@@ -19,10 +19,9 @@ type channel struct {
 	answered   func(*notice) *amqp.Error // waits for the answer to asked
 	asked      command
 	askedOf    *queue
-	asksAgain  bool        // asked is to be sent to a new master
-	redeclares amqp.Method // whose queue has gone before it answered
-	expiring   expiring    // see expiry.go
-	method     amqp.ID     // that was said last
+	afterwards func(now int64) // see putOff
+	expiring   expiring        // see expiry.go
+	method     amqp.ID         // that was said last
 
 	tag       uint64        // of the latest delivery
 	unacked   line[unacked] // by tag
@@ -277,7 +276,7 @@ func (ch *channel) leave(now int64) {
 		ch.conn.broker.send(now, q, &command{op: leave, from: ch.ref()})
 	}
 	ch.conn.unsend(ch)
-	ch.redeclares, ch.expiring = nil, expiring{}
+	ch.afterwards, ch.expiring = nil, expiring{}
 	ch.queues, ch.consumers, ch.cancelled, ch.late, ch.reply, ch.tx = nil, nil, nil, late{}, reply{}, transaction{}
 	ch.unacked, ch.pending, ch.settledNow = line[unacked]{}, line[pendingConfirm]{}, 0
 }
@@ -398,19 +397,12 @@ func (ch *channel) moved(now int64, q *queue, gone bool) {
 	if ch.answered != nil && ch.askedOf == q {
 		again := ch.asked
 		switch {
-		case !gone && again.deletes && q.leader == b.self:
-			ch.asksAgain = true // the answer would come at once, and propose a change in the midst of this one
-			ch.note()
 		case !gone:
-			ch.asksAgain = false
 			ch.send(now, q, &again)
 		case again.declares != nil:
 			ch.answered = nil
 			ch.conn.waiting--
-			ch.note() // no change is proposed in the midst of another
-			ch.redeclares = again.declares
-		case again.deletes && b.config.Guests:
-			b.notify(ch.ref(), &notice{kind: answer}) // to delete what is not there is fine
+			ch.putOff(func(now int64) { ch.check(now, ch.handle(now, again.declares, nil)) })
 		default:
 			b.notify(ch.ref(), &notice{kind: answer, err: noQueue(q.vhost, q.name)})
 		}

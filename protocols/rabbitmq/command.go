@@ -44,8 +44,7 @@ type command struct {
 	noAck, alone bool
 	prefetch     int
 	priority     int64
-	deletes      bool        // of look: the answer has the queue deleted
-	declares     amqp.Method // of look and end: what is declared anew if the queue goes before it answers
+	declares     amqp.Method // of look and end: the declare or delete that begins anew if the queue goes before it answers
 }
 
 // asks says whether the command is answered.

@@ -382,12 +382,6 @@ func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
 		}
 		return nil
 	}
-	gone := func() *amqp.Error {
-		if b := ch.conn.broker; b.isRemoving() && b.failed == nil { // on a full disk the client may have more to delete
-			return ch.afterRemovals(b.now, func() *amqp.Error { return done(0) })
-		}
-		return done(0)
-	}
 	if m.Queue == "" && ch.lastQueue == "" {
 		return noneDeclared()
 	}
@@ -395,17 +389,19 @@ func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
 	switch {
 	case err == nil:
 	case q == nil && err.Code == amqp.NotFound:
-		return gone()
+		if ch.conn.broker.failed != nil { // on a full disk the client may have more to delete
+			return done(0)
+		}
+		return ch.afterRemovals(now, func() *amqp.Error { return done(0) })
 	default:
 		return err
 	}
 	if q.isQuorum() && (m.IfUnused || m.IfEmpty) {
 		return amqp.Errorf(amqp.NotImplemented, "queue '%s' in vhost '%s' is a quorum queue, which knows neither if-unused nor if-empty", q.name, q.vhost.name)
 	}
-	ch.ask(now, q, command{op: look, deletes: true}, func(n *notice) *amqp.Error {
-		switch b := ch.conn.broker; {
-		case b.config.Guests && b.queues[q.number] != q: // it has gone meanwhile
-			return gone()
+	hasWaited := false
+	ch.ask(now, q, command{op: look, declares: m}, func(n *notice) *amqp.Error {
+		switch {
 		case q.isStream(): // which heeds neither, and counts nothing
 			n.messages = 0
 		case m.IfUnused && n.consumers > 0:
@@ -414,9 +410,15 @@ func (ch *channel) deleteQueue(now int64, m *amqp.QueueDelete) *amqp.Error {
 			return amqp.Errorf(amqp.PreconditionFailed, "queue '%s' in vhost '%s' not empty", q.name, q.vhost.name)
 		}
 		messages := n.messages
-		ch.change(now, &queueGone{q.number}, func() *amqp.Error { return done(messages) })
+		remove := func(now int64) { ch.change(now, &queueGone{q.number}, func() *amqp.Error { return done(messages) }) }
+		if hasWaited {
+			ch.putOff(remove)
+		} else {
+			remove(now)
+		}
 		return nil
 	})
+	hasWaited = true
 	return nil
 }
 

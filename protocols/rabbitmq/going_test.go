@@ -90,3 +90,23 @@ func TestQueueGoesBeforeAnswer(t *testing.T) {
 		}
 	}
 }
+
+// The second delete waits for the disk by a change of its own, which must not begin within the first.
+func TestTwoDeleteAtOnce(t *testing.T) {
+	w := mirroredWorld(t, 2, 0)
+	first, second := w.client(1), w.client(0)
+	first.ask(durableQ)
+	first.say(1, &amqp.QueueDelete{Queue: "q"})
+	second.say(1, &amqp.QueueDelete{Queue: "q"})
+	first.expect("queue.delete-ok")
+	second.expect("queue.delete-ok")
+}
+
+// A delete that has waited for the first leader is answered within the change that names it.
+func TestDeleteBeforeTheFirstLeader(t *testing.T) {
+	w := mirroredWorld(t, 3, 0)
+	w.client(0).say(1, asStream())
+	c := w.client(0)
+	c.say(1, &amqp.QueueDelete{Queue: "s"})
+	c.expect("queue.delete-ok")
+}

@@ -123,8 +123,19 @@ func (ch *channel) note() {
 	ch.conn.ready()
 }
 
+// putOff does something when what goes on is done, and before the client's next frame. A queue may
+// answer in the midst of a change, and no other one must be proposed there.
+func (ch *channel) putOff(do func(now int64)) {
+	ch.afterwards = do
+	ch.note()
+}
+
 // report tells a client what it has not asked for.
 func (ch *channel) report() {
+	if do := ch.afterwards; do != nil {
+		ch.afterwards = nil
+		do(ch.conn.broker.now)
+	}
 	for _, tag := range ch.cancelled {
 		if c := ch.conn; c.broker.config.Guests {
 			// It waits behind the messages: written all at once, they would count as unread answers.
@@ -136,17 +147,6 @@ func (ch *channel) report() {
 		}
 	}
 	ch.cancelled = nil
-	if ch.asksAgain {
-		ch.asksAgain = false
-		if again := ch.asked; ch.answered != nil {
-			ch.send(ch.conn.broker.now, ch.askedOf, &again)
-		}
-	}
-	if m := ch.redeclares; m != nil {
-		now := ch.conn.broker.now
-		ch.redeclares = nil
-		ch.check(now, ch.handle(now, m, nil))
-	}
 	if ch.mode == transactional {
 		ch.committed()
 	} else if ch.settledNow > 0 {
