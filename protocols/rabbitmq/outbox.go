@@ -45,10 +45,10 @@ type outgoing struct {
 func (b *Broker) outboxRef() ref { return ref{node: b.self, channel: 1} }
 
 // needsOutbox says whether a queue may get another leader while this node lives on. A quorum queue
-// that has one member may still be without a leader when dead letters come.
+// that has one member may still be without a leader when dead letters come, or not have told the cluster yet.
 func (b *Broker) needsOutbox(q *queue) bool {
 	if q.hasLog() {
-		return len(q.mirrors) > 0 || b.isStrict(q.settings.kind) && !q.process.leading
+		return len(q.mirrors) > 0 || b.isStrict(q.settings.kind) && (len(b.nodes) > 1 || !q.process.leading)
 	}
 	return len(q.mirrors) > 0 && q.leader != b.self
 }

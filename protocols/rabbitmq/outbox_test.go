@@ -2,6 +2,7 @@ package rabbitmq
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -290,6 +291,36 @@ func TestDeletedQuorumQueueTakesNoRoom(t *testing.T) {
 			if (at > 0 || !crashes) && n.broker.used != 0 {
 				t.Errorf("from node %d, after %d, crash %v: %d bytes stay in use at node %d", node, after, crashes, n.broker.used, at)
 			}
+		}
+	}
+}
+
+// A lone member leads before its node's channels have heard so. What they publish meanwhile must not overtake the outbox.
+func TestLoneMemberKeepsOrderAfterRestart(t *testing.T) {
+	for _, kind := range []string{"stream", "quorum"} {
+		w := mirroredWorld(t, 2, 0)
+		declare := asStream(amqp.Entry{Name: "x-initial-cluster-size", Value: 1})
+		if kind == "quorum" {
+			declare.Declared = amqp.Table{{Name: "x-queue-type", Value: kind}, {Name: "x-quorum-initial-group-size", Value: 1}}
+		}
+		w.client(1).ask(declare)
+		w.end(1, true)
+		w.run(100_000)
+		for w.start(1); !w.nodes[1].broker.Serves(); {
+			w.run(100)
+		}
+		c := w.client(1)
+		for i := range 200 {
+			c.publish("s", string([]byte{byte(i)}))
+			w.run(300)
+		}
+		w.run(100_000)
+		var got []byte
+		for _, m := range c.life.Queue("/", "s") {
+			got = append(got, m.Body...)
+		}
+		if len(got) != 200 || !slices.IsSorted(got) {
+			t.Errorf("the %s has %v, expected 0 to 199", kind, got)
 		}
 	}
 }
