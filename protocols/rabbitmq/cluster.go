@@ -84,6 +84,8 @@ type peer struct {
 	joined uint64 // the version of what is declared at that time
 	says   hello  // the last one it said
 	unsent *link  // what waits for the link: see unlinked.go
+
+	ranBefore bool // it has left, or this node has restarted
 }
 
 // hello is said when a connection stands, and again when it has changed.
@@ -382,7 +384,7 @@ func (b *Broker) syncsAtOnce(c change) bool {
 
 func (b *Broker) setRunning(now int64, s nodeSet) {
 	(s &^ b.running).each(func(node int) { b.nodes[node].since, b.nodes[node].joined = now, b.version })
-	(b.running &^ s).each(func(node int) { b.nodes[node].unsent = nil })
+	(b.running &^ s).each(func(node int) { b.nodes[node].unsent, b.nodes[node].ranBefore = nil, true })
 	b.running = s
 	b.wake = min(b.wake, now+b.config.TickMicros)
 }

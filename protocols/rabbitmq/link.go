@@ -174,8 +174,15 @@ func (l *link) closed(now int64) {
 	l.end(now)
 }
 
-// awaitedUntil is how long a node that has joined is given to say so itself.
-func (b *Broker) awaitedUntil(node int) int64 { return b.nodes[node].since + b.config.TickMicros }
+// awaitedUntil is how long a node that has joined is given to say so itself. After a restart a short tick
+// is too little: a try at the former life lasts as long, unless TCP repeats it after a second, and a pause follows.
+func (b *Broker) awaitedUntil(node int) int64 {
+	p, patience := &b.nodes[node], b.config.TickMicros
+	if p.ranBefore && node != b.senior && b.self != b.senior { // these have the link by which one has joined
+		patience = max(patience, min(patience, 1_000_000)+redialMicros)
+	}
+	return p.since + patience
+}
 
 // end gives a link up: its node counts as down.
 func (l *link) end(now int64) {

@@ -42,6 +42,9 @@ func (b *Broker) recover(now int64) error {
 	}
 	b.convertStreams()
 	b.events = line[Event]{} // this is no news
+	for node := range b.nodes {
+		b.nodes[node].ranBefore = len(files) > 0
+	}
 	j.old = files
 	b.beginFile(now)
 	return b.failed

@@ -102,3 +102,15 @@ func TestNodeThatIsGivenUpAsItsLinkComesRejoins(t *testing.T) {
 		}
 	}
 }
+
+// Node 2 dials node 1 again only after a pause, which is longer than the tick.
+func TestShortTickOutlastsARestart(t *testing.T) {
+	w := newWorld(t, Config{TickMicros: 200_000}, 3)
+	w.run(1_000_000)
+	w.rejoin(1)
+	for i, n := range w.nodes {
+		if n.broker.running.size() != 3 {
+			t.Errorf("node %d runs with the nodes %03b, expected all", i, n.broker.running)
+		}
+	}
+}
