@@ -103,6 +103,10 @@ func (b *Broker) learned(now int64, from *link) {
 		for _, number := range sorted(b.queues) {
 			if q := b.queues[number]; q != nil && !q.hasLog() { // a new leader says so again
 				was, ok := leaders[q]
+				if ok && was != nobody && told.running.has(was) && !told.running.has(q.leader) {
+					// A promotion is undone, and may be repeated. That master would keep consumers that were cancelled now.
+					b.vanished, ok = b.vanished|only(q.leader), false
+				}
 				b.catchUpWith(now, q, ok && (was != q.leader || (b.vanished&told.running).has(was)))
 			}
 		}

@@ -11,6 +11,7 @@ import (
 // consume adds a consumer. One that wants a queue for itself gets that of classic
 // queues; the others take it, and pass over the wish.
 func (p *process) consume(c *command) *amqp.Error {
+	p.dropFormer(c)
 	alone := c.alone && !p.queue.hasLog()
 	if alone && p.queue.settings.singleActive {
 		return amqp.Errorf(amqp.AccessRefused, "queue '%s' in vhost '%s' has a single active consumer, and so no exclusive one", p.queue.name, p.queue.vhost.name)
@@ -21,7 +22,6 @@ func (p *process) consume(c *command) *amqp.Error {
 	n := &consumer{at: c.from, tag: c.tag, noAck: c.noAck, alone: alone, prefetch: c.prefetch, priority: c.priority}
 	if p.queue.isStream() {
 		n.next, n.moves = p.begins(c.ids[0], c.ids[1]), uint32(c.ids[2])
-		p.consumers = slices.DeleteFunc(p.consumers, func(old *consumer) bool { return old.at == n.at && old.tag == n.tag })
 	} else {
 		n.limit = c.channelLimit()
 	}
@@ -33,6 +33,24 @@ func (p *process) consume(c *command) *amqp.Error {
 		p.active = n
 	}
 	return nil
+}
+
+// dropFormer ends a consumer that begins anew at the same master: its channel has heard of that one twice,
+// and has let go of what it had. A quorum queue's leader ends all consumers when it announces itself.
+func (p *process) dropFormer(c *command) {
+	i := slices.IndexFunc(p.consumers, func(old *consumer) bool { return old.at == c.from && old.tag == c.tag })
+	if i < 0 || p.queue.isQuorum() {
+		return
+	}
+	old := p.consumers[i]
+	if p.consumers = slices.Delete(p.consumers, i, i+1); p.active == old {
+		p.active = nil
+	}
+	for _, e := range slices.Clone(p.taken.all()) {
+		if e.to == old {
+			p.putBack(e, false)
+		}
+	}
 }
 
 // queueUp puts a consumer behind all others of its priority.

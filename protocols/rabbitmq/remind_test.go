@@ -74,3 +74,21 @@ func TestMasterRemindsWhomItHasForgotten(t *testing.T) {
 		w.beginShutdown(0)
 	})
 }
+
+// Node 2 turns to the heir, is taught that it was too early, drops a delivery, and turns to the heir again.
+func TestConsumerBeginsTwiceAtOneMaster(t *testing.T) {
+	w := mirroredWorld(t, 3, -1)
+	w.client(0).ask(durableQ)
+	c := w.client(2)
+	c.ask(&amqp.BasicConsume{Queue: "q"})
+	c.publish("q", "not acknowledged")
+	c.expect("basic.deliver")
+	w.cut(0, 1, true)
+	w.beginShutdown(0)
+	w.run(6_000_000)
+	c.say(1, &amqp.BasicAck{Multiple: true})
+	w.run(100_000)
+	if q := w.nodes[1].broker.Queues("/")[0]; q.Consumers != 1 || q.Ready+q.Unacked != 0 {
+		t.Errorf("the queue is %+v, expected one consumer and no message", q)
+	}
+}
