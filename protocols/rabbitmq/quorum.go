@@ -153,6 +153,9 @@ func (b *Broker) joinQuorum(now int64, q *queue) {
 		delay = max(delay, b.streamDelay)
 	}
 	m.node = raft.NewApart(now, b.self, members, *q.kept, delay)
+	if b.isStrict(q.settings.kind) {
+		m.node.ResendOnce()
+	}
 	q.kept = nil
 	for _, node := range members {
 		if l := b.linkTo(node); l != nil {

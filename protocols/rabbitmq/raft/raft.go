@@ -60,6 +60,9 @@ type Node struct {
 	events  []Event
 	polled  int      // of them
 	has     []uint64 // is used again and again
+
+	fruitful    uint64 // the term in which it began, or last heard of a decision
+	resendsOnce bool   // see ResendOnce
 }
 
 // peer is another member, as the leader sees it.
@@ -67,6 +70,7 @@ type peer struct {
 	next    uint64 // the entry to be sent next
 	matched uint64 // up to there its disk has the log
 	commit  uint64 // that it was told of
+	resent  uint64 // the entry from which all was sent again, last; 0: none
 }
 
 // Times: a member that hears of no leader waits the longer to ask for votes the
@@ -81,6 +85,10 @@ const (
 	// for them: each further term doubles the times, up to maxDoublings.
 	fruitlessTerms = 20
 	maxDoublings   = 12
+	// So it is after undecidedTerms whose leaders were all deposed before they had decided anything.
+	// Where the delay is known, one term should do, so few tell that links or disks have become slow.
+	undecidedTerms      = 60
+	undecidedTermsApart = 2
 	// maxDoublingsWithoutCandidate cuts a wait of minutes to seconds: see shortenWait.
 	maxDoublingsWithoutCandidate = 8
 )
@@ -93,7 +101,7 @@ func New(now int64, self int, members []int, saved Saved) *Node {
 // NewApart makes a member of a group whose messages take delayMicros. Such members do
 // not depose one another while the first of them is elected.
 func NewApart(now int64, self int, members []int, saved Saved, delayMicros int64) *Node {
-	n := &Node{self: self, members: members, Saved: saved, leader: -1, now: now, reached: map[int]bool{}, slack: turnDelays * delayMicros}
+	n := &Node{self: self, members: members, Saved: saved, fruitful: saved.Term, leader: -1, now: now, reached: map[int]bool{}, slack: turnDelays * delayMicros}
 	n.stored, n.commit, n.told = n.last(), saved.Index, saved.Index
 	if saved.Snapshot != nil {
 		n.tell(Event{Kind: Restore, Index: saved.Index, Data: saved.Snapshot})
@@ -137,7 +145,11 @@ func (n *Node) wait() { n.at = n.now + n.patience(maxDoublings) }
 func (n *Node) patience(limit int64) int64 {
 	turn := (slices.Index(n.members, n.self) + int(n.Term)) % len(n.members)
 	micros := patienceMicros + n.slack + int64(turn)*(turnMicros+n.slack)
-	doublings := min(max(int64(n.Term-n.lastTerm())-fruitlessTerms, 0), limit)
+	undecided := int64(n.Term-n.fruitful) - undecidedTerms
+	if n.slack > 0 {
+		undecided = int64(n.Term-n.fruitful) - undecidedTermsApart
+	}
+	doublings := min(max(int64(n.Term-n.lastTerm())-fruitlessTerms, undecided, 0), limit)
 	return micros << doublings
 }
 
@@ -160,12 +172,17 @@ func (n *Node) Tick(now int64) {
 // Hurry ends the present wait for a leader: the member asks for votes at the next Tick.
 func (n *Node) Hurry(now int64) { n.at = now }
 
+// ResendOnce has a leader pass over refusals that ask for what it has sent again already. Otherwise
+// a member that lags is sent all it lacks once for each message that was on its way to it. The
+// caller has to say Reached after every loss of a message.
+func (n *Node) ResendOnce() { n.resendsOnce = true }
+
 // Reached says that another member can be reached.
 func (n *Node) Reached(now int64, member int) {
 	n.now = now
 	n.reached[member] = true
 	if p := n.peers[member]; n.role == Leader && p != nil {
-		p.next, p.commit = p.matched+1, 0
+		p.next, p.resent, p.commit = p.matched+1, p.matched+1, 0
 		n.append(member, p, true)
 	}
 }
@@ -322,6 +339,7 @@ func (n *Node) decide() {
 func (n *Node) advance(commit uint64) {
 	for n.commit = max(n.commit, min(commit, n.last())); n.told < n.commit; {
 		n.told++
+		n.fruitful = n.Term
 		e := n.Log[n.told-n.Index-1]
 		n.tell(Event{Kind: Decided, Index: n.told, Term: e.Term, Data: e.Data})
 	}
@@ -389,8 +407,9 @@ func (n *Node) Receive(now int64, from int, m *Message) {
 		if m.OK {
 			p.matched = max(p.matched, m.Index)
 			n.decide()
-		} else {
+		} else if !n.resendsOnce || p.resent == 0 || m.Index+1 < p.resent {
 			p.next = min(p.next, m.Index+1)
+			p.resent = p.next
 			n.append(from, p, false)
 		}
 	}

@@ -95,3 +95,14 @@ func TestStaleTailIsNoCopy(t *testing.T) {
 		t.Errorf("a leader that reaches nobody has decided up to %d, expected %d", decided, index-1)
 	}
 }
+
+// With these disks each leader is deposed before it has decided anything, until members wait longer.
+func TestShortLivedLeaders(t *testing.T) {
+	g := newGroup(t, 5)
+	for i, micros := range []int64{30_000, 30_000, 50_000, 20_000, 25_000} {
+		g.members[i].syncMicros = micros
+	}
+	if g.wait(10_000_000); g.members[0].Decided() == 0 {
+		t.Errorf("nothing is decided in %d terms", g.members[0].Term)
+	}
+}
