@@ -109,10 +109,12 @@ func (b *Broker) send(now int64, q *queue, c *command) {
 		b.post(now, q, c)
 	case q.leader == b.self && q.process.leading && !q.comesAgain(c, b.version):
 		b.carryOut(now, q, c)
+	case (c.op == look || c.op == end) && b.isStranded(q):
+		b.notify(c.from, &notice{kind: answer, messages: q.process.count})
 	case q.leader == b.self: // nobody leads the quorum queue now: who does next is told to all
 	case b.reachesLeader(q):
 		b.wayTo(q.leader).passOn(q, c)
-	case q.hasLog(): // its leader is gone: who leads next is told to all
+	case q.hasLog() && (c.op == publish || !b.isOut(q)): // its leader is gone: who leads next is told to all
 	case c.op == publish && (!c.origin.posted() || !b.present.has(q.leader)):
 		if c.seq != 0 {
 			b.notify(c.from, &notice{kind: refused, queue: q, seq: c.seq})

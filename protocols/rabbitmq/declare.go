@@ -32,7 +32,7 @@ func noneDeclared() *amqp.Error {
 
 // isOut says whether a queue is at a node that is down, and at no other.
 func (b *Broker) isOut(q *queue) bool {
-	return b.config.Guests && !q.hasLog() && !b.present.has(q.leader)
+	return b.config.Guests && !q.isQuorum() && !b.present.has(q.leader) && b.membersThere(q) == 0
 }
 
 func (b *Broker) out(q *queue) *amqp.Error {

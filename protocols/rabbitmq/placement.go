@@ -80,6 +80,8 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 		case q.exclusive && q.owner.node == node || q.leader == node && !q.durable && len(q.mirrors) == 0:
 			(&queueGone{number}).apply(b, now)
 			continue
+		case q.isStream() && b.isOut(q):
+			b.moved(now, q, false)
 		case q.hasLog(): // its members find another leader
 		case q.leader == node:
 			b.succeed(now, q, m)

@@ -29,6 +29,22 @@ func (q *queue) quorumMembers() []int {
 	return members
 }
 
+// membersThere counts a queue's members that run, on this side of a partition or on one that is reached.
+func (b *Broker) membersThere(q *queue) (count int) {
+	for _, node := range q.quorumMembers() {
+		if l := b.linkTo(node); b.present.has(node) || l != nil && l.apart {
+			count++
+		}
+	}
+	return count
+}
+
+// isStranded says whether a stream has lost its leader, and the members that are left cannot elect another.
+func (b *Broker) isStranded(q *queue) bool {
+	return q.isStream() && (q.leader == b.self && !q.process.leading || !b.reachesLeader(q)) && !b.isOut(q) &&
+		2*b.membersThere(q) <= 1+len(q.mirrors)
+}
+
 // defaultGroupSize is how many members a quorum queue has, if there are so many nodes.
 const defaultGroupSize = 3
 

@@ -3,6 +3,8 @@ package rabbitmq
 import (
 	"strings"
 	"testing"
+
+	"grapevine/protocols/amqp"
 )
 
 // A member that comes back refuses all that is on its way. Each refusal must not bring it the whole log.
@@ -29,4 +31,36 @@ func TestMemberCatchesUpWhileOthersPublish(t *testing.T) {
 	if has := len(w.nodes[2].broker.Queue("/", "s")); has != 101 || sent > 300_000 {
 		t.Errorf("it has %d messages by %d bytes, expected 101 by less than three times the log", has, sent)
 	}
+}
+
+func TestStreamWithoutMembersIsNotFound(t *testing.T) {
+	w := mirroredWorld(t, 2, 0)
+	w.client(1).ask(asStream(amqp.Entry{Name: "x-initial-cluster-size", Value: 1}))
+	before, after, writer := w.client(0), w.client(0), w.client(0)
+	w.end(1, true)
+	for _, c := range []*client{before, after} { // node 0 has noticed
+		c.say(1, &amqp.QueueDeclare{Queue: "s", Passive: true})
+		c.expect("channel.close")
+	}
+	writer.ask(&amqp.ConfirmSelect{})
+	writer.publish("s", "waits")
+	writer.expect()
+	w.rejoin(1)
+	writer.expect("basic.ack")
+}
+
+func TestStreamWithoutMajorityLetsClientsGo(t *testing.T) {
+	w := mirroredWorld(t, 3, 0)
+	w.client(0).ask(asStream())
+	c := w.client(2)
+	c.ask(&amqp.BasicQos{PrefetchCount: 1})
+	c.ask(&amqp.BasicConsume{Queue: "s", ConsumerTag: "c"})
+	w.end(0, true)
+	w.end(1, true)
+	w.run(3_000_000)
+	c.say(1, &amqp.BasicCancel{ConsumerTag: "c"})
+	c.say(1, asStream())
+	c.say(1, &amqp.QueueDelete{Queue: "s"})
+	c.expect("basic.cancel-ok", "queue.declare-ok")
+	c.expect("queue.delete-ok")
 }

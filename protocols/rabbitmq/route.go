@@ -77,7 +77,7 @@ func (w *way) pass(x *exchange) {
 }
 
 func (w *way) reach(q *queue) {
-	if w.b.isOut(q) && w.b.mirrorsWanted(q) == 0 {
+	if w.b.isOut(q) && !q.isStream() && w.b.mirrorsWanted(q) == 0 {
 		return // a mirrored queue keeps its bindings while it waits for its master, and refuses the message
 	}
 	w.reached++
