@@ -97,6 +97,15 @@ func (m *quorum) tellApart() {
 	}
 }
 
+// tellAgain has the channels of a node that is apart begin anew, when this side has ended their consumers
+// with those of the node's former life. m is nil for a classic queue.
+func (m *quorum) tellAgain(node int) {
+	if m != nil && m.told.has(node) {
+		m.told &^= only(node)
+		m.prove()
+	}
+}
+
 // isKnownOnlyApart says whether a node of the other side has heard that this member leads, before its own side has.
 func (m *quorum) isKnownOnlyApart(node int) bool {
 	return m.told.has(node) && m.known == math.MaxUint64

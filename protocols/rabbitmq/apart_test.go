@@ -208,3 +208,23 @@ func TestLeaderServesTheOtherSideAtOnce(t *testing.T) {
 		c.expect("basic.ack")
 	}
 }
+
+// Node 2 restarts and joins the other side. The leader's side hears only later that its former life is gone.
+func TestReaderApartOutlastsItsNodesFormerLife(t *testing.T) {
+	w := mirroredWorld(t, 4, 0)
+	w.client(3).ask(asStream(amqp.Entry{Name: "x-initial-cluster-size", Value: 1}))
+	w.isolate(0)
+	w.heal()
+	w.run(3_000_000)
+	w.cut(1, 2, true)
+	w.end(2, true)
+	w.start(2)
+	w.run(800_000)
+	reader := w.client(2).readFrom("first")
+	w.run(3_000_000)
+	w.client(3).publish("s", "a message")
+	w.run(100_000)
+	if got := reader.bodies(); got != "a message" {
+		t.Errorf("%q came, expected the message", got)
+	}
+}

@@ -95,6 +95,7 @@ func (m *nodeGone) apply(b *Broker, now int64) {
 		b.addMirrors(now, q)
 		if q.process != nil && q.process.leading { // a briefing may have named a quorum queue's former leader
 			q.process.leaveNode(now, node)
+			q.quorum.tellAgain(node)
 		}
 		b.notePlace(now, q)
 	}
