@@ -181,6 +181,7 @@ func (m *queueGone) apply(b *Broker, now int64) {
 		}
 	}
 	if q.quorum != nil {
+		b.joined = without(b.joined, func(other *queue) bool { return other == q })
 		q.quorum.dropUndecided()
 		if b.isStrict(q.settings.kind) {
 			b.journal.live -= q.quorum.bytes

@@ -45,6 +45,7 @@ type cluster struct {
 	briefedAt    int64    // when the latest one came
 	vanished     nodeSet  // the nodes that are gone by a briefing, and by no change since
 	aside        []*queue // see setAside
+	joined       []*queue // those of which it is a member, by number
 	early        []early
 	diskFirst    bool           // see WaitForDisk
 	safeHandover bool           // see HandOverSafely

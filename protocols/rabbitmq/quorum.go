@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -148,6 +149,8 @@ func (b *Broker) joinQuorum(now int64, q *queue) {
 	}
 	m := &quorum{queue: q, broker: b, unread: len(q.kept.Log) > 0, arrives: map[uint64]arrival{}}
 	q.quorum = m
+	at, _ := slices.BinarySearchFunc(b.joined, q, func(a, b *queue) int { return cmp.Compare(a.number, b.number) })
+	b.joined = slices.Insert(slices.Clip(b.joined), at, q) // a copy: eachQuorum may be under way
 	delay := b.config.DelayMicros
 	if q.isStream() {
 		delay = max(delay, b.streamDelay)
@@ -182,8 +185,8 @@ func (m *quorum) leave(now int64) {
 
 // eachQuorum visits this node's members.
 func (b *Broker) eachQuorum(visit func(*quorum)) {
-	for _, number := range sorted(b.queues) {
-		if q := b.queues[number]; q != nil && q.quorum != nil {
+	for _, q := range b.joined {
+		if q.quorum != nil && b.queues[q.number] == q {
 			visit(q.quorum)
 		}
 	}

@@ -156,6 +156,15 @@ func (s *server) passed(h *sim.Host, e *rabbitmq.Event, number int) {
 // findLosses marks the confirmed messages that no serving queue and no outbox has any more. It is
 // called after a broker has done something that may cost messages; by is the note that tells of each.
 func (w *world) findLosses(h *sim.Host, by uint16) {
+	var queued []int
+	for number := range w.All {
+		if w.fateSoFar(number) == inQueue && w.All[number].Fate == messages.Acked && w.became[number].rounds == 0 {
+			queued = append(queued, number)
+		}
+	}
+	if len(queued) == 0 {
+		return // as at a bridge, where thousands of queues may each get a leader
+	}
 	kept, serves := w.held()
 	if !serves {
 		return
@@ -163,15 +172,11 @@ func (w *world) findLosses(h *sim.Host, by uint16) {
 	kept = append(kept, w.inOutboxes()...)
 	slices.Sort(kept)
 	loss := &sim.Event{ID: sim.EventID(w.net.Journal.Total()) + 1, At: h.Now(), Kind: sim.KindNote, Node: h.Self(), Code: by}
-	for number := range w.All {
-		b := &w.became[number]
-		if w.fateSoFar(number) != inQueue || w.All[number].Fate != messages.Acked || b.rounds > 0 {
-			continue
-		}
+	for _, number := range queued {
 		if _, is := slices.BinarySearch(kept, number); is {
 			continue
 		}
-		b.loss = loss
+		w.became[number].loss = loss
 		if number >= w.Recent() { // notes of older ones would change the runs' digests
 			h.Note(by, int64(number))
 		}
