@@ -150,6 +150,10 @@ var Mirrors = lab.Lab{
 		{Version: 29, Touches: ImportsBindings},
 		// Consumers, confirms or a shutdown could hang if brokers heard of a new master or leader in another order.
 		{Version: 29, Touches: hearsOutOfTurn},
+		// With a short tick, a broker that had restarted was given up before it was dialled again.
+		{Version: 29, Touches: func(v lab.Values, _ []lab.Action) bool {
+			return v.Int("brokers") > 2 && v.Time("tick") < 1500*sim.Millisecond
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
