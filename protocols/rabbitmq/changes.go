@@ -118,7 +118,7 @@ func (m *queueMade) apply(b *Broker, now int64) {
 	for _, node := range []byte(m.Mirrors) {
 		q.mirrors = append(q.mirrors, int(node))
 	}
-	if isNew && q.hasLog() && m.Mirrors == "" {
+	if isNew && q.hasLog() && m.Mirrors == "" && (q.isQuorum() || m.Synced == 0) { // see convertStreams
 		q.mirrors = b.otherMembers(q.leader, &q.settings, anyNode)
 	}
 	if isNew && q.hasLog() && m.Synced == 0 {

@@ -86,6 +86,10 @@
 // queue may be gone after a crash of all nodes. And a node that crashes just after another has joined
 // it may begin alone, which undoes what the other has declared and confirmed since.
 //
+// A stream from a journal that kept it without a log has as members the copies that were whole at the
+// end, and gets no others. So it has only one if the nodes were shut down one after another. To keep
+// all, let the cluster become idle and end its nodes at the same moment, without Shutdown.
+//
 // Without Config.Guests or Broker.HandOverSafely, nodes that go within a round trip of one another
 // may lose confirmed messages, or never finish their shutdown.
 package rabbitmq

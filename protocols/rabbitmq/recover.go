@@ -125,7 +125,8 @@ func (b *Broker) replay(now int64, m amqp.Method, msg *amqp.Message) {
 func (b *Broker) replayGone(q *queue, id uint64) {
 	if p := q.process; q.isStream() {
 		p.lastID = max(p.lastID, id) // it counts on even if all its messages are gone
-		for e := p.head(); e != nil && e.id < id; e = p.head() {
+		// A log's record is for all before it too. An older journal's is not: see convertStreams.
+		for e := p.head(); e != nil && e.id < id && !b.journal.isBeingRead(); e = p.head() {
 			b.replayGone(q, e.id)
 		}
 	}

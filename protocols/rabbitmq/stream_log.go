@@ -68,16 +68,27 @@ func (m *quorum) cutFront() {
 }
 
 // convertStreams gives a log to streams from a journal of the versions that kept them as classic queues.
+// The members are the copies that were whole, however few. Each has all that was confirmed, but they may differ
+// beyond that. So each node gives its entries a term of its own, and the first leader's replace the others.
 func (b *Broker) convertStreams() {
 	for _, number := range sorted(b.queues) {
 		q := b.queues[number]
-		if p := q.process; q.isStream() && p.lastID > 0 {
-			all := amqp.AppendMethod(nil, 0, &entryGone{number, p.lastID})
-			for _, e := range p.entries() {
-				r := stored(q, e)
-				all = amqp.AppendMessage(all, 0, &r, &e.msg.Message, 0)
-			}
-			q.kept = &raft.Saved{Term: 1, Vote: -1, Snapshot: all, Index: p.lastID, SnapshotTerm: 1}
+		p := q.process
+		if !q.isStream() || p.lastID == 0 {
+			continue
+		}
+		q.mirrors = slices.DeleteFunc(q.mirrors, func(node int) bool { return !q.synced.has(node) })
+		q.kept = &raft.Saved{Term: uint64(2 * len(b.nodes)), Vote: -1}
+		term := uint64(1 + b.self)
+		if q.synced.has(b.self) { // otherwise it must not be elected, even if the others have noted it as whole
+			term += uint64(len(b.nodes))
+		}
+		add := func(record []byte) { q.kept.Log = append(q.kept.Log, raft.Entry{Term: term, Data: record}) }
+		if p.count == 0 {
+			add(amqp.AppendMethod(nil, 0, &entryGone{number, p.lastID}))
+		}
+		for _, e := range p.entries() {
+			add(b.journal.append(nil, q, e))
 		}
 	}
 }
