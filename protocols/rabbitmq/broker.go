@@ -224,6 +224,11 @@ func (b *Broker) checkConns(now int64) {
 		if c.phase == over {
 			continue
 		}
+		if c.waiting > 0 {
+			for _, number := range sorted(c.channels) {
+				c.channels[number].checkStream(now)
+			}
+		}
 		if c.held() {
 			c.pulse.Heard(now) // who is not read from is not silent
 		}

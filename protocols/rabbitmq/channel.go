@@ -19,6 +19,7 @@ type channel struct {
 	answered   func(*notice) *amqp.Error // waits for the answer to asked
 	asked      command
 	askedOf    *queue
+	askedAt    int64
 	afterwards func(now int64) // see putOff
 	expiring   expiring        // see expiry.go
 	method     amqp.ID         // that was said last
@@ -137,9 +138,10 @@ func (b *Broker) carryOut(now int64, q *queue, c *command) {
 
 // ask sends a command, and goes on with its answer.
 func (ch *channel) ask(now int64, q *queue, c command, then func(*notice) *amqp.Error) {
-	ch.answered, ch.asked, ch.askedOf = then, c, q
+	ch.answered, ch.asked, ch.askedOf, ch.askedAt = then, c, q, now
 	ch.conn.waiting++
 	ch.send(now, q, &c)
+	ch.watchStream(now)
 }
 
 // receive carries out what a client says.

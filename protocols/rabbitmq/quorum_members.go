@@ -45,6 +45,41 @@ func (b *Broker) isStranded(q *queue) bool {
 		2*b.membersThere(q) <= 1+len(q.mirrors)
 }
 
+// lacksMajority says whether at most half of a queue's members run with this node.
+func (b *Broker) lacksMajority(q *queue) bool {
+	lost := slices.DeleteFunc(q.quorumMembers(), b.running.has)
+	return 2*len(lost) >= len(q.quorumMembers())
+}
+
+const (
+	// streamWaitMicros is how long RabbitMQ lets a client wait for a stream that has no majority.
+	streamWaitMicros  = 30_000_000
+	streamCheckMicros = 1_000_000
+)
+
+// watchStream says whether a guest's channel waits for a stream's answer, and if so has it checked soon.
+func (ch *channel) watchStream(now int64) bool {
+	b := ch.conn.broker
+	waits := b.config.Guests && ch.answered != nil && ch.askedOf.isStream()
+	if waits {
+		b.wake = min(b.wake, now+streamCheckMicros)
+	}
+	return waits
+}
+
+// checkStream ends the wait for a stream without a majority. ch is nil if its connection has just been closed.
+func (ch *channel) checkStream(now int64) {
+	if ch == nil || !ch.watchStream(now) {
+		return
+	}
+	switch b, q, again := ch.conn.broker, ch.askedOf, ch.asked; {
+	case again.op != consume && !q.unled && b.isStranded(q) && b.linkTo(q.leader) == nil: // no answer is on its way
+		ch.send(now, q, &again)
+	case now >= ch.askedAt+streamWaitMicros && (b.lacksMajority(q) || b.isLedApart(q)): // another side may have deleted it
+		ch.check(now, amqp.Errorf(amqp.InternalError, "stream '%s' in vhost '%s' has not answered for 30 s: its members are down or cut off", q.name, q.vhost.name))
+	}
+}
+
 // defaultGroupSize is how many members a quorum queue has, if there are so many nodes.
 const defaultGroupSize = 3
 
@@ -96,7 +131,4 @@ func (b *Broker) canForm(m *queueMade) bool {
 
 // failedToForm says whether most members of a quorum queue were lost while it was being made. They
 // may not have heard of it, and then it would never have a leader.
-func (b *Broker) failedToForm(q *queue) bool {
-	lost := slices.DeleteFunc(q.quorumMembers(), b.running.has)
-	return q.unled && 2*len(lost) >= len(q.quorumMembers())
-}
+func (b *Broker) failedToForm(q *queue) bool { return q.unled && b.lacksMajority(q) }

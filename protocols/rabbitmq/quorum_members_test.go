@@ -64,3 +64,22 @@ func TestStreamWithoutMajorityLetsClientsGo(t *testing.T) {
 	c.expect("basic.cancel-ok", "queue.declare-ok")
 	c.expect("queue.delete-ok")
 }
+
+func TestStreamWithoutMajorityEndsEveryWait(t *testing.T) {
+	w := mirroredWorld(t, 3, 0)
+	w.client(0).ask(asStream())
+	early := w.client(2)
+	w.end(0, true)
+	w.end(1, true)
+	early.say(1, asStream()) // before the loss is noticed
+	first := w.client(2).readFrom("first")
+	w.run(29_000_000)
+	early.expect("queue.declare-ok")
+	second := w.client(2).readFrom("first")
+	w.run(2_000_000)
+	if first.alive() || !second.alive() || !early.alive() {
+		t.Errorf("open after 31 s: %v, after 2 s: %v, with its answer: %v", first.alive(), second.alive(), early.alive())
+	}
+	w.rejoin(1)
+	second.expect("basic.consume-ok")
+}
