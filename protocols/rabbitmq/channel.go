@@ -384,6 +384,7 @@ func (ch *channel) moved(now int64, q *queue, gone bool) {
 		s := ch.consumers[tag]
 		switch {
 		case s.queue != q:
+		case !gone && q.isStream() && !lives && !b.present.has(q.leader) && !b.isOut(q): // it left as it was elected: another follows
 		case lives && !s.endsAtFailover:
 			again := s.asked
 			if b.isStrict(q.settings.kind) || ch.answered != nil && ch.asked.op == end {

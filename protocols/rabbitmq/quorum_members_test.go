@@ -83,3 +83,15 @@ func TestStreamWithoutMajorityEndsEveryWait(t *testing.T) {
 	w.rejoin(1)
 	second.expect("basic.consume-ok")
 }
+
+func TestStreamReaderOutlastsALeaderThatHasLeft(t *testing.T) {
+	w := mirroredWorld(t, 3, 0)
+	w.client(2).ask(asStream())
+	reader := w.client(0).readFrom("first")
+	w.end(2, true)
+	w.run(5000)
+	reader.life.change(w.agenda.Now, &queueLed{1, 2}, nil) // its word comes late
+	w.client(0).publish("s", "a message")
+	w.run(1_000_000)
+	reader.expect("basic.consume-ok", "basic.deliver")
+}
