@@ -91,31 +91,27 @@ func TestMissingExchange(t *testing.T) {
 
 func TestRefusedImportIsAMoment(t *testing.T) {
 	do := `send broker/0 import {"bindings":[{"source":"nowhere","destination":"bar","destination_type":"queue"}]}`
-	p, _, err := lab.Open(lab.Run{Lab: &Exchanges, Seed: 1, Scripted: true, Script: []lab.Action{{At: sim.Second, Do: do}}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	p.Advance(2*sim.Second, 1<<20)
-	for _, m := range p.Moments() {
-		if strings.Contains(m.Text.En, "no exchange nowhere") {
-			return
-		}
-	}
-	t.Errorf("the moments are %v, expected the broker's reason in one", p.Moments())
+	expectMoment(t, lab.Run{Lab: &Exchanges, Seed: 1, Scripted: true, Script: []lab.Action{{At: sim.Second, Do: do}}}, "no exchange nowhere")
 }
 
 // Members that ask for votes sooner than an answer can come depose one another for seconds.
 func TestImportedStreamIsLedWhereItAsks(t *testing.T) {
 	do := `send broker/2 import {"queues":[{"name":"s","durable":true,"arguments":{"x-queue-type":"stream","x-queue-leader-locator":"client-local"}}]}`
-	p, _, err := lab.Open(lab.Run{Lab: &Mirrors, Seed: 1, Settings: lab.Settings("jitter", "40ms"), Scripted: true, Script: []lab.Action{{At: sim.Second, Do: do}}})
+	expectMoment(t, lab.Run{Lab: &Mirrors, Seed: 1, Settings: lab.Settings("jitter", "40ms"), Scripted: true, Script: []lab.Action{{At: sim.Second, Do: do}}}, "broker/2 leads the queue s")
+}
+
+// expectMoment fails unless a moment of a run's first two seconds has the words.
+func expectMoment(t *testing.T, run lab.Run, words string) {
+	t.Helper()
+	p, _, err := lab.Open(run)
 	if err != nil {
 		t.Fatal(err)
 	}
 	p.Advance(2*sim.Second, 1<<20)
 	for _, m := range p.Moments() {
-		if strings.Contains(m.Text.En, "broker/2 leads the queue s") {
+		if strings.Contains(m.Text.En, words) {
 			return
 		}
 	}
-	t.Errorf("the moments are %v, expected broker/2 to lead", p.Moments())
+	t.Errorf("the moments are %v, expected %q in one", p.Moments(), words)
 }
