@@ -66,7 +66,9 @@ func (b *Broker) answered(now int64, c *conn, f *stomp.Frame, command string, ho
 	var known bool
 	if c.in.Version == stomp.V12 {
 		e, known = c.acks[name]
-		message = "null"
+		if !hasMessage {
+			message = "null"
+		}
 	} else if e = c.find(message, sub, hasSub); !hasSub {
 		_, known = c.acks[message]
 	}
