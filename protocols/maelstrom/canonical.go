@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"regexp"
+	"slices"
+	"strings"
 	"unicode/utf8"
 )
 
@@ -13,14 +15,62 @@ func Canonical(value json.RawMessage) []byte {
 	if !bytes.ContainsAny(value, "{\\<>&\u2028\u2029") || !utf8.Valid(value) {
 		return compact(value) // decoding would change nothing else, or lose bytes
 	}
-	d := json.NewDecoder(bytes.NewReader(hideHalves(value)))
-	d.UseNumber()
-	var v any
-	if d.Decode(&v) != nil {
+	var valid json.RawMessage
+	if json.NewDecoder(bytes.NewReader(hideHalves(value))).Decode(&valid) != nil {
 		return value
 	}
-	b, _ := json.Marshal(v) // it came from JSON
-	return restoreHalves(b)
+	return restoreHalves(rewrite(valid))
+}
+
+// member is an item of a list, or a field of an object with its name, as Canonical writes it.
+type member struct {
+	name string
+	text []byte
+}
+
+// rewrite writes valid JSON as json.Marshal would write its value. It does not recurse:
+// thousands of levels would overflow a browser's stack.
+func rewrite(value []byte) []byte {
+	members := []member{{}} // of all lists and objects that are open; the last is being written
+	var open []int          // where each one's members begin
+	var latest string
+	for i := 0; i < len(value); i++ {
+		m := &members[len(members)-1]
+		switch c := value[i]; c {
+		case ' ', '\t', '\r', '\n':
+		case '"':
+			end := endOfString(value, i)
+			_ = json.Unmarshal(value[i:end+1], &latest) // it is valid
+			spelled, _ := json.Marshal(latest)
+			m.text, i = append(m.text, spelled...), end
+		case ':':
+			m.name, m.text = latest, append(m.text, c)
+		case '[', '{':
+			m.text = append(m.text, c)
+			open, members = append(open, len(members)), append(members, member{})
+		case ',':
+			members = append(members, member{})
+		case ']', '}':
+			from := open[len(open)-1]
+			members[from-1].close(members[from:], c)
+			open, members = open[:len(open)-1], slices.Delete(members, from, len(members))
+		default:
+			m.text = append(m.text, c)
+		}
+	}
+	return members[0].text
+}
+
+// close ends the list or object that m has begun. Of fields with one name, the last counts.
+func (m *member) close(inner []member, bracket byte) {
+	slices.SortStableFunc(inner, func(a, b member) int { return strings.Compare(a.name, b.name) })
+	for i, each := range inner {
+		if i == len(inner)-1 {
+			m.text = append(append(m.text, each.text...), bracket)
+		} else if bracket == ']' || each.name != inner[i+1].name {
+			m.text = append(append(m.text, each.text...), ',')
+		}
+	}
 }
 
 // encoding/json reads every lone half of a surrogate pair as the same character. So a half passes

@@ -1,6 +1,7 @@
 package maelstrom
 
 import (
+	"runtime/debug"
 	"strings"
 	"testing"
 )
@@ -47,5 +48,15 @@ func TestCanonicalKeepsTheValue(t *testing.T) {
 	const want = `["\ud83c","\u0000d83c","\\u0000d83c","\u0000"]`
 	if got := Canonical([]byte(want)); string(got) != want {
 		t.Errorf("%s becomes %s", want, got)
+	}
+}
+
+// A small stack stands in for that of a browser.
+func TestCanonicalNeedsNoStack(t *testing.T) {
+	defer debug.SetMaxStack(debug.SetMaxStack(256 << 10))
+	value := strings.Repeat(`{"b":0,"b":1,"a":[`, 1500) + strings.Repeat("]}", 1500)
+	want := strings.Repeat(`{"a":[`, 1500) + strings.Repeat(`],"b":1}`, 1500)
+	if got := Canonical([]byte(value)); string(got) != want {
+		t.Errorf("got %.40s, expected %.40s", got, want)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"grapevine/protocols/maelstrom"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -40,11 +41,13 @@ func (m micro) MarshalJSON() ([]byte, error) { return json.Marshal([]any{m.what,
 
 // UnmarshalJSON reads it.
 func (m *micro) UnmarshalJSON(b []byte) error {
-	items := []any{&m.what, &m.key, &m.value}
-	if err := json.Unmarshal(b, &items); err != nil || len(items) == 3 {
-		return err
+	items := 0
+	maelstrom.Items(b, func([]byte) { items++ })
+	err := json.Unmarshal(b, &[3]any{&m.what, &m.key, &m.value}) // it skips further items, however deep
+	if err == nil && items != 3 {
+		return errors.New("a step has three items")
 	}
-	return errors.New("a step has three items")
+	return err
 }
 
 const txnKeys = 4
