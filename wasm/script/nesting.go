@@ -159,11 +159,10 @@ func (r *Realm) limitedStringify(original native, c goja.FunctionCall) goja.Valu
 		return original(c)
 	}
 	replacer := r.limiter
-	if own, is := c.Argument(1).(*goja.Object); is {
-		if _, is := goja.AssertFunction(own); !is {
-			return original(c) // a list of names
-		}
-		replace, is := own.Export().(native)
+	if list, is := c.Argument(1).(*goja.Object); is && list.ClassName() == "Array" {
+		replacer = r.vm.ToValue(r.limitWithNames(list))
+	} else if _, is := goja.AssertFunction(c.Argument(1)); is {
+		replace, is := c.Argument(1).Export().(native)
 		if !is {
 			return original(c)
 		}

@@ -11,8 +11,8 @@ import (
 	"github.com/dop251/goja"
 )
 
-// replaceParse gives the code a JSON.parse with the values and errors of goja's. That one
-// throws at a reviver of null, and recurses without a limit: an overflow of the stack ends the program.
+// replaceParse gives the code a JSON.parse with the values and errors of goja's. That one loses halves of
+// surrogate pairs, throws at a reviver of null, and recurses without a limit: an overflow of the stack ends the program.
 func (r *Realm) replaceParse() {
 	owner, syntaxError := r.vm.Get("JSON").(*goja.Object), r.vm.Get("SyntaxError")
 	call := owner.Get("parse").(*goja.Object).Get("call").Export().(native) // a goja.Callable may run promises' jobs too early
@@ -21,7 +21,11 @@ func (r *Realm) replaceParse() {
 		if _, is := text.(*goja.Symbol); is {
 			panic(r.vm.NewTypeError("Cannot convert a Symbol value to a string"))
 		}
-		value, wrong := r.decode(text.String())
+		source, is := text.(goja.String)
+		if !is { // ToString leaves numbers and their like as they are
+			source = r.vm.ToValue(text.String()).(goja.String)
+		}
+		value, wrong := r.decode(source)
 		if wrong != "" {
 			thrown, err := r.vm.New(syntaxError, r.vm.ToValue(wrong))
 			must(err)
@@ -31,14 +35,16 @@ func (r *Realm) replaceParse() {
 			reviver := func(thisAndArgs ...goja.Value) goja.Value {
 				return call(goja.FunctionCall{This: c.Argument(1), Arguments: thisAndArgs})
 			}
-			return r.revive(reviver, r.objectOf([]any{"", value}), "", 0)
+			return r.revive(reviver, r.objectOf([]any{"", value}), r.vm.ToValue(""), 0)
 		}
 		return value
 	})
 }
 
 // decode returns a text's value, or what is wrong with it.
-func (r *Realm) decode(text string) (value goja.Value, wrong string) {
+func (r *Realm) decode(source goja.String) (value goja.Value, wrong string) {
+	text := source.String()
+	halves, afterString := mayHaveHalves(text), 0
 	in := json.NewDecoder(strings.NewReader(text))
 	in.UseNumber()
 	parts := make([]any, 0, 16) // of all lists and objects that are open
@@ -51,6 +57,10 @@ func (r *Realm) decode(text string) (value goja.Value, wrong string) {
 			return nil, err.Error()
 		}
 		switch t := token.(type) {
+		case string:
+			if halves {
+				token, afterString = nextString(source, afterString)
+			}
 		case json.Number:
 			token, _ = t.Float64() // one that is too large is infinite
 		case json.Delim:
@@ -78,43 +88,36 @@ func (r *Realm) decode(text string) (value goja.Value, wrong string) {
 func (r *Realm) objectOf(parts []any) *goja.Object {
 	object := r.vm.NewObject()
 	for i := 0; i < len(parts); i += 2 {
-		setOwn(object, parts[i].(string), r.vm.ToValue(parts[i+1]))
+		r.setOwn(object, r.vm.ToValue(parts[i]), r.vm.ToValue(parts[i+1]))
 	}
 	return object
 }
 
-// setOwn calls no setter, and does nothing to an object that is frozen.
-func setOwn(object *goja.Object, name string, v goja.Value) {
-	_ = object.DefineDataProperty(name, v, goja.FLAG_TRUE, goja.FLAG_TRUE, goja.FLAG_TRUE)
-}
-
 // revive hands a field to the reviver, after all that is in it.
-func (r *Realm) revive(reviver func(...goja.Value) goja.Value, owner *goja.Object, name string, depth int) goja.Value {
+func (r *Realm) revive(reviver func(...goja.Value) goja.Value, owner *goja.Object, name goja.Value, depth int) goja.Value {
 	if depth > maxTicks { // each level will cost one
 		r.abort(&Mistake{r.Line(), ErrEndless.Text})
 	}
 	relieveStack(depth)
-	value := owner.Get(name)
-	switch object := value.(type) {
-	case nil:
-		value = goja.Undefined()
-	case *goja.Object:
-		visit := func(name string) {
+	value := r.fields.get(owner, name)
+	if object, is := value.(*goja.Object); is {
+		visit := func(name goja.Value) {
 			if v := r.revive(reviver, object, name, depth+1); goja.IsUndefined(v) {
-				_ = object.Delete(name) // it may be frozen
+				r.fields.remove(object, name)
 			} else {
-				setOwn(object, name, v)
+				r.setOwn(object, name, v)
 			}
 		}
 		if object.ClassName() == "Array" {
 			for i := range r.sizeOf(object) {
-				visit(strconv.FormatInt(i, 10))
+				visit(r.vm.ToValue(strconv.FormatInt(i, 10)))
 			}
 		} else {
-			for _, name := range object.Keys() {
-				visit(name)
+			names := r.fields.keys(object).(*goja.Object)
+			for i := range r.sizeOf(names) {
+				visit(names.GetIdx(i))
 			}
 		}
 	}
-	return reviver(owner, r.vm.ToValue(name), value)
+	return reviver(owner, name, value)
 }

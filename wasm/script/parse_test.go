@@ -43,3 +43,16 @@ func TestParseTakesAnyArguments(t *testing.T) {
 		t.Errorf("got %s, expected %s", got, want)
 	}
 }
+
+func TestHalvesOfSurrogatePairsAreKept(t *testing.T) {
+	const want = `{"\ud83d":["\ude00\ud83d","\"\\ud83d\b\f\n\r\t/é"],"\ud83e":1}`
+	n, h := begin(t, `on("x", ({ v }) => {
+		const text = JSON.stringify(v), raw = text.replace("\\ude00", "\ude00").replace("/", "\\/")
+		for (const each of [v, JSON.parse(raw), JSON.parse(text, (k, v) => v)]) log(JSON.stringify(each))
+		log(JSON.stringify(JSON.parse(text, (k, v) => k === "\ud83d" ? undefined : v)), JSON.parse('"\ud83d"') === "\ud83d")
+	})`)
+	n.Receive("c1", []byte(`{"type":"x","v":`+want+`}`))
+	if got := strings.Join(h.said, "|"); got != strings.Repeat("log "+want+"|", 3)+`log {"\ud83e":1} true` {
+		t.Errorf("%s became %s", want, got)
+	}
+}

@@ -46,7 +46,8 @@ func mayMisreadChainOrHole(_ lab.Values, script []lab.Action) bool {
 		[]string{`\.includes\(\s*(undefined|void)\b|\.(toReversed|toSorted|toSpliced|with)\(`, miscountsHoles, makesHoles})
 }
 
-// mayHaveHalves is the Touches of the correction to IDs, keys and values with a lone half of a surrogate pair, or U+FFFD.
+// mayHaveHalves is the Touches of two corrections to lone halves of surrogate pairs, which were taken for U+FFFD:
+// in IDs, keys and values, and later in the JSON that code reads.
 func mayHaveHalves(_ lab.Values, script []lab.Action) bool {
 	return hasCode(script, []string{`fromCharCode|fromCodePoint|\\u|[\x{FFFD}-\x{10FFFF}]`})
 }

@@ -73,6 +73,17 @@ func TestCorrectedForParseWithNull(t *testing.T) {
 	}
 }
 
+func TestCorrectedForHalvesInJSON(t *testing.T) {
+	for l, version := range map[*taskLab]int{echoLab: 5, idsLab: 7, broadcastLab: 7, counterLab: 9, logLab: 11, registerLab: 8, transactionsLab: 9} {
+		for code, repeats := range map[string]bool{`send("n0", { a: "𠀀"[0] })`: false, `send("n0", { a: "茶"[0] })`: true} {
+			run := lab.Run{Lab: &l.Lab, Version: version, Script: []lab.Action{{Do: "send n program " + pack(code)}}}
+			if got := run.Repeats(); got != repeats {
+				t.Errorf("%s, %s: Repeats is %v", l.ID, code, got)
+			}
+		}
+	}
+}
+
 // A poll that does not look at its offset has no last answer. Without a delay no clock would end the run.
 func TestEndlessPoll(t *testing.T) {
 	code := strings.Replace(program("log.answer"), "const from = body.offsets[key]", "const from = 0", 1)

@@ -116,7 +116,7 @@ func (t *broadcast) checks() []lab.Check {
 
 var broadcastLab = newLab(lab.Lab{
 	ID: "own/broadcast", Title: lab.Text{En: "Your own: broadcast", Zh: "自己写：广播"},
-	Version: 7, SameSince: 1,
+	Version: 8, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Without a delay the nodes never heard who their neighbours are.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return lab.Physics(v).Delay == 0 }},
@@ -135,6 +135,7 @@ var broadcastLab = newLab(lab.Lab{
 		{Version: 5, Touches: mayBeMisread},
 		{Version: 6, Touches: mayMisreadChainOrHole},
 		{Version: 7, Touches: mayParseWithNull},
+		{Version: 8, Touches: mayHaveHalves},
 	},
 	Claim: lab.Text{En: "Clients tell single nodes, and all nodes have to know in the end, also when the network was cut for a while.", Zh: "客户端只告诉一个节点，最后所有节点都要知道，哪怕网络中断过一阵。"},
 	Presets: []lab.Preset{

@@ -44,9 +44,15 @@ func (e *echo) checks() []lab.Check {
 
 var echoLab = newLab(lab.Lab{
 	ID: "own/echo", Title: lab.Text{En: "Your own: echo", Zh: "自己写：回声"},
-	Version: 5, SameSince: 1,
-	Corrections: []lab.Correction{{Version: 2, Touches: mayAskNothing}, {Version: 3, Touches: mayBeMisread}, {Version: 4, Touches: mayMisreadChainOrHole}, {Version: 5, Touches: mayParseWithNull}},
-	Claim:       lab.Text{En: "A node that you write yourself answers its first messages. Open the code, change it, and run it.", Zh: "你自己写的节点，回答它的第一批消息。打开代码，改一改，运行看看。"},
+	Version: 6, SameSince: 1,
+	Corrections: []lab.Correction{
+		{Version: 2, Touches: mayAskNothing},
+		{Version: 3, Touches: mayBeMisread},
+		{Version: 4, Touches: mayMisreadChainOrHole},
+		{Version: 5, Touches: mayParseWithNull},
+		{Version: 6, Touches: mayHaveHalves},
+	},
+	Claim: lab.Text{En: "A node that you write yourself answers its first messages. Open the code, change it, and run it.", Zh: "你自己写的节点，回答它的第一批消息。打开代码，改一改，运行看看。"},
 	Presets: []lab.Preset{
 		{ID: "answer", Label: lab.Text{En: "An answer", Zh: "参考答案"}, Settings: lab.Settings("program", "answer")},
 	},

@@ -43,7 +43,7 @@ func (t *ids) checks() []lab.Check {
 
 var idsLab = newLab(lab.Lab{
 	ID: "own/unique-ids", Title: lab.Text{En: "Your own: unique IDs", Zh: "自己写：唯一 ID"},
-	Version: 7, SameSince: 1,
+	Version: 8, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: lab.Mentions("program")}, // code passed that asked another node, and gave no IDs during a cut
 		{Version: 2, Touches: mayAskNothing},
@@ -53,6 +53,7 @@ var idsLab = newLab(lab.Lab{
 		{Version: 6, Touches: mayMisreadChainOrHole},
 		{Version: 6, Touches: mayHaveHalves},
 		{Version: 7, Touches: mayParseWithNull},
+		{Version: 8, Touches: mayHaveHalves},
 	},
 	Claim: lab.Text{En: "Three nodes hand out IDs, without asking one another, and none may ever be given twice.", Zh: "三个节点各自发放 ID，互不商量，却永远不能发出重复的。"},
 	Presets: []lab.Preset{
