@@ -172,10 +172,10 @@ func (b *bound) isMissed(number int) bool {
 
 // giveUpProbes ends those that have no answer at the end of the run. One that the script may have
 // lost shows nothing, so its message counts only if another has found it late. One that was held
-// may have met any later fault: its node is left out, like one that was down.
+// may have met any later fault: if there was one, its node is left out, like one that was down.
 func (w *world) giveUpProbes() {
 	for i := range w.probes {
-		if p := &w.probes[i]; p.held {
+		if p := &w.probes[i]; p.held && w.faultSince(p) {
 			p.over = true
 		} else if !p.over && !w.mayBeLost(p) {
 			p.end(false)
@@ -186,6 +186,13 @@ func (w *world) giveUpProbes() {
 			b.excused = append(b.excused, p.number)
 		}
 	}
+}
+
+// faultSince reports whether a probe's client, or any node or link, has had a fault since it was due.
+func (w *world) faultSince(p *probe) bool {
+	o := &w.ops[p.number-1]
+	due := o.began + p.bound.within
+	return w.hinderedSince(due) || len(w.net.FaultsOf(sim.NodeID(o.client), due, w.net.Now())) > 0
 }
 
 // mayBeLost reports whether the link between a probe's client and its node lost packets when it was sent.

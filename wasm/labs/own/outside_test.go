@@ -295,3 +295,15 @@ func TestCalmFollowsASlowStart(t *testing.T) {
 		t.Errorf("%d last reads by 21 s and %d by 23 s, expected 0 and 1", early, len(o.w.ends))
 	}
 }
+
+// Without a further fault, a program has to answer the reads that have waited for it.
+func TestHeldReadWithoutAnAnswer(t *testing.T) {
+	o, playUntil := restarting(t, "nodes", "2", "ops", "1", maxLatency, "2s")
+	playUntil(3 * sim.Second)
+	o.w.ready(1)
+	playUntil(4 * sim.Second)
+	o.w.giveUpProbes()
+	if missed := o.w.plan.bounds[0].missed; len(missed) != 1 || !missed[0].held {
+		t.Errorf("missed %+v, expected the held read", missed)
+	}
+}
