@@ -195,12 +195,21 @@ func (w *world) faultSince(p *probe) bool {
 	return w.hinderedSince(due) || len(w.net.FaultsOf(sim.NodeID(o.client), due, w.net.Now())) > 0
 }
 
-// mayBeLost reports whether the link between a probe's client and its node lost packets when it was sent.
+// mayBeLost reports whether a fault may have taken a probe, or its answer, on the way.
+// A node that is paused is late all the same.
 func (w *world) mayBeLost(p *probe) bool {
 	o := &w.ops[p.number-1]
-	client, node, due, trip := sim.NodeID(o.client), w.nodeID(p.node), o.began+p.bound.within, clientDelay(w.plan.link)
-	faults := slices.Concat(w.net.FaultsBetween(client, node, due-trip, due+trip), w.net.FaultsBetween(node, client, due-trip, due+trip))
-	return slices.ContainsFunc(faults, func(a sim.Action) bool { return a.Verb() == "lose" })
+	client, due, trip := sim.NodeID(o.client), o.began+p.bound.within, clientDelay(w.plan.link)
+	from, until := due-trip, due+trip
+	if w.plan.programs != nil {
+		until += outsideProbing
+	}
+	return hasVerb(lab.FaultsOfPair(w.net, client, w.nodeID(p.node), from, until), "lose", "cut", "crash") ||
+		hasVerb(w.net.FaultsOf(client, from, until), "pause")
+}
+
+func hasVerb(faults []sim.Action, verbs ...string) bool {
+	return slices.ContainsFunc(faults, func(a sim.Action) bool { return slices.Contains(verbs, a.Verb()) })
 }
 
 // late has, for each message that was taken and has missed a bound, the first probe that shows it.

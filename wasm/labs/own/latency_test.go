@@ -122,3 +122,14 @@ func TestLatencyFailsWhenTheTimeIsUp(t *testing.T) {
 		}
 	}
 }
+
+// The reads for the first message arrive at 1.5 s. All nodes have it by then.
+func TestLatencyWithAReadUnderWay(t *testing.T) {
+	code := strings.NewReplacer(`{ type: "gossip", messages }`, `{ type: "gossip", all: messages }`, "body.messages", "body.all").Replace(program("broadcast.answer"))
+	for _, fault := range [][2]string{{"crash n/4", "heal"}, {"crash c/0", "restart c/0"}, {"cut c n/4", "heal"}} {
+		script := []lab.Action{{At: 1500 * sim.Millisecond, Do: fault[0]}, {At: 2 * sim.Second, Do: fault[1]}}
+		if names, details := failed(playBroadcast(t, 1, code, "ops=3 max-latency=1s", script...)); names != "" {
+			t.Errorf("%s: %q fails, %v", fault[0], names, details)
+		}
+	}
+}
