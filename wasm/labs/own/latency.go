@@ -43,7 +43,7 @@ type bound struct {
 	claim   lab.Text
 
 	missed  []probe // for each message that a node has not shown, the first that has found so
-	excused []int   // the messages that have met a cut, or whose probe may be lost
+	excused []int   // the messages that have met a cut, or whose probe may be lost or was not sent on time
 }
 
 // boundsOf are those that are set.
@@ -186,6 +186,24 @@ func (w *world) giveUpProbes() {
 			b.excused = append(b.excused, p.number)
 		}
 	}
+	for i := range w.plan.bounds {
+		if b := &w.plan.bounds[i]; w.keeps(b) { // else it is broken even if all unread messages were in time
+			w.excuseUnread(b)
+		}
+	}
+}
+
+// excuseUnread leaves out the messages whose client could not read on time: a crash takes its
+// timer, and a pause puts that off. Those found late afterwards go too, or they would skew the median.
+func (w *world) excuseUnread(b *bound) {
+	for _, o := range w.ops {
+		client, reads := sim.NodeID(o.client), o.began+max(b.within-clientDelay(w.plan.link), 0)
+		stopped := hasVerb(w.net.FaultsOf(client, o.began, reads), "crash") || hasVerb(w.net.FaultsOf(client, reads, reads), "pause")
+		if stopped && !slices.Contains(b.excused, o.number) {
+			b.excused = append(b.excused, o.number)
+			b.missed = slices.DeleteFunc(b.missed, func(p probe) bool { return p.number == o.number })
+		}
+	}
 }
 
 // faultSince reports whether a probe's client, or any node or link, has had a fault since it was due.
@@ -232,6 +250,12 @@ func (w *world) counted(b *bound) (counted, excused int) {
 	return w.count(answered) - excused, excused
 }
 
+// keeps reports whether no more messages are late than a bound allows.
+func (w *world) keeps(b *bound) bool {
+	counted, _ := w.counted(b)
+	return len(w.late(b))*100 <= counted*b.percent
+}
+
 // checkLatency is the claim that a bound is kept. Where one late message breaks it, it fails
 // at that instant: there the page opens the run, and a right answer beside it looks different.
 func (w *world) checkLatency(b *bound) lab.Check {
@@ -239,10 +263,7 @@ func (w *world) checkLatency(b *bound) lab.Check {
 		Holds:  func() bool { return w.late(b) == nil },
 		Detail: func() lab.Text { return w.tellLate(b) }}
 	if b.percent > 0 {
-		check.Kind, check.Counts, check.Holds = lab.Finally, false, func() bool {
-			counted, _ := w.counted(b)
-			return len(w.late(b))*100 <= counted*b.percent
-		}
+		check.Kind, check.Counts, check.Holds = lab.Finally, false, func() bool { return w.keeps(b) }
 	}
 	return check
 }

@@ -133,3 +133,24 @@ func TestLatencyWithAReadUnderWay(t *testing.T) {
 		}
 	}
 }
+
+// Every message is late here, also those that a stopped client could not look for.
+func TestLatencyWithClientsStopped(t *testing.T) {
+	const partly = "2 of 2; not counted, because of a cut or a lost read: 3"
+	for _, c := range []struct {
+		stop, goOn string
+		until      sim.Time
+		want       string
+	}{
+		{"crash c/1-3", "restart c/1-3", 1410, partly},
+		{"pause c/1-3", "resume c/1-3", 4500, partly},
+		{"pause c", "resume c", 1410, "5 of 5"},
+		{"pause c", "resume c", 2200, "5 of 5"},
+	} {
+		script := []lab.Action{{At: 1400 * sim.Millisecond, Do: c.stop}, {At: c.until * sim.Millisecond, Do: c.goOn}}
+		names, details := failed(playBroadcast(t, 1, "", "nodes=25 clients=5 ops=5 delay=300ms median-latency=1s", script...))
+		if names != medianLatency || !strings.HasSuffix(details[0], c.want) {
+			t.Errorf("%s until %d ms: %q fails, %v; expected %s", c.stop, c.until, names, details, c.want)
+		}
+	}
+}
