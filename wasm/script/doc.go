@@ -21,7 +21,7 @@
 //
 // What happens for each message is written in Go, because the interpreter is slow: messages.go
 // asks and answers, read.go and stringify.go do what JSON's own functions would.
-// optional.go, holes.go and halves.go work around faults of goja's; nesting.go, names.go and parse.go
+// optional.go, holes.go and halves.go work around faults of goja's; nesting.go and parse.go
 // limit its recursion.
 //
 // Left out: modules, async generators, Date, Proxy, weak references, and code that is made of strings.

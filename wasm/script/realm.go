@@ -46,7 +46,6 @@ type Realm struct {
 	limiter goja.Value // limit, as a function of JavaScript
 	writing writing
 	fields  fields
-	proxy   goja.Value // Proxy, which the code does not get
 
 	// See around.js.
 	begin, handle, wake, refuse, missed, look   goja.Callable
@@ -60,7 +59,7 @@ func NewRealm() *Realm {
 	r := &Realm{vm: goja.New(), maxWork: maxWork}
 	prototype := func(class string) *goja.Object { return r.vm.Get(class).(*goja.Object).Get("prototype").(*goja.Object) }
 	r.plain, r.promise, r.set, r.dictionary = prototype("Object"), prototype("Promise"), prototype("Set"), prototype("Map")
-	r.fields, r.proxy = fieldsOf(r.vm), r.vm.Get("Proxy")
+	r.fields = fieldsOf(r.vm)
 	r.vm.SetMaxCallStackSize(maxCallDepth)
 	r.vm.SetRandSource(func() float64 { return float64(r.at.host.Rand()>>11) / (1 << 53) })
 	r.vm.SetPromiseRejectionTracker(func(p *goja.Promise, what goja.PromiseRejectionOperation) {
