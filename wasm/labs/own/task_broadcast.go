@@ -2,6 +2,7 @@ package own
 
 import (
 	"bytes"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -136,6 +137,8 @@ var broadcastLab = newLab(lab.Lab{
 		{Version: 6, Touches: mayMisreadChainOrHole},
 		{Version: 7, Touches: mayParseWithNull},
 		{Version: 8, Touches: mayHaveHalves},
+		// A read that a crash or cut took counted as late, and one that a stopped client did not send as in time.
+		{Version: 8, Touches: mayHinderReads},
 	},
 	Claim: lab.Text{En: "Clients tell single nodes, and all nodes have to know in the end, also when the network was cut for a while.", Zh: "客户端只告诉一个节点，最后所有节点都要知道，哪怕网络中断过一阵。"},
 	Presets: []lab.Preset{
@@ -158,6 +161,14 @@ func beginsLate(v lab.Values, script []lab.Action) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {
 		verb, _, _ := strings.Cut(a.Do, " ")
 		return verb == "restart" || verb == "pause" && a.At == 0 || verb == "send" && a.At > clientDelay(lab.Physics(v))
+	})
+}
+
+// mayHinderReads reports whether a run has a bound on latency, and a crash, or a cut or pause that may concern a client.
+func mayHinderReads(v lab.Values, script []lab.Action) bool {
+	fault, amongNodes := regexp.MustCompile(`^(crash|cut|pause) `), regexp.MustCompile(`^(pause|cut n[/\d-]*) n[/\d-]*$`)
+	return len(boundsOf(v)) > 0 && slices.ContainsFunc(script, func(a lab.Action) bool {
+		return fault.MatchString(a.Do) && !amongNodes.MatchString(a.Do)
 	})
 }
 
