@@ -51,8 +51,25 @@ func TestPresetsInSight(t *testing.T) {
 		tab.Wait(`document.querySelector("#left .choices li:last-child a[aria-current]")`)
 		if view.Phone {
 			tab.Wait(fmt.Sprintf(`document.elementFromPoint(%d, %d).matches("#stage canvas")`, view.Width/2, view.Height/2))
+		} else {
+			noLoneCharacter(t, tab)
 		}
 		tab.Close()
+	}
+}
+
+// noLoneCharacter writes Chinese labels of many lengths over the first preset's: each keeps two characters on its last line.
+func noLoneCharacter(t *testing.T, tab *browser.Tab) {
+	t.Helper()
+	const lone = `Array.from({ length: 30 }, (_, i) => i + 2).filter((length) => {
+		const text = document.querySelector("#as-it-begins").firstChild, end = new Range();
+		text.data = "字".repeat(length);
+		end.setStart(text, length - 2);
+		end.setEnd(text, length);
+		return end.getClientRects().length > 1;
+	})`
+	if lengths := browser.Eval[[]int](tab, lone); len(lengths) > 0 {
+		t.Errorf("labels of %v characters leave the last one alone on its line", lengths)
 	}
 }
 
