@@ -25,14 +25,21 @@ func (m *quorumLeads) Arguments(see func(string, any)) {
 	see("name", &m.Name)
 }
 
+// quorumList says to a node that is apart which queues with a log the sender has: see disbanded.go.
+type quorumList struct{ Queues amqp.LongString } // 8 bytes each, in order: see named
+
+func (*quorumList) ID() amqp.ID                       { return ownClass | 94 }
+func (m *quorumList) Arguments(see func(string, any)) { see("queues", &m.Queues) }
+
 // meetApart notes that a link leads to the other side. A leader here may have been deposed
 // there, so it announces itself only when one more entry of its log is decided.
 func (b *Broker) meetApart(l *link) {
 	if l.apart {
 		return
 	}
-	l.apart = true
-	b.tellDeleted(l.node)
+	if l.apart = true; b.config.Guests {
+		b.wake = min(b.wake, b.now) // for compareApart
+	}
 	b.eachQuorum(func(m *quorum) {
 		if m.leads {
 			m.prove()
@@ -118,46 +125,6 @@ func (b *Broker) hearLeads(now int64, l *link, m *quorumLeads) {
 	q := b.queues[uint64(uint32(m.Queue))]
 	if q != nil && q.name == m.Name && q.withMembers() == m.Queue && (q.quorum == nil || q.quorum.node.Term <= m.Term) {
 		b.ledBy(now, q, l.node, l)
-	}
-}
-
-// quorumDeleted says to a node that is apart that too many members of a queue are gone for it to be led again.
-type quorumDeleted struct{ Queue uint64 } // see named
-
-func (*quorumDeleted) ID() amqp.ID                       { return ownClass | 94 }
-func (m *quorumDeleted) Arguments(see func(string, any)) { see("queue", &m.Queue) }
-
-// deleteApart has the other sides delete a queue too, if half of its members or more are on this one.
-// Their guests would wait for a leader for ever.
-func (b *Broker) deleteApart(q *queue) {
-	if q == nil || !q.hasLog() || !b.config.Guests || b.config.Partitions != Ignore {
-		return
-	}
-	if left := slices.DeleteFunc(q.quorumMembers(), b.running.has); 2*len(left) > len(q.quorumMembers()) {
-		return
-	}
-	for node := range b.nodes {
-		if p := &b.nodes[node]; !b.running.has(node) {
-			p.deleted = append(p.deleted, quorumDeleted{q.named()})
-			b.tellDeleted(node)
-		}
-	}
-}
-
-// tellDeleted tells of each only once: later the other side may have a new queue of that number and name.
-func (b *Broker) tellDeleted(node int) {
-	if l, p := b.linkTo(node), &b.nodes[node]; l != nil && l.apart {
-		for _, m := range p.deleted {
-			l.say(&m)
-		}
-		p.deleted = nil
-	}
-}
-
-// hearDeleted deletes the queue on this side, unless most members have come over since.
-func (b *Broker) hearDeleted(now int64, m *quorumDeleted) {
-	if q := b.queues[uint64(uint32(m.Queue))]; q != nil && q.hasLog() && q.named() == m.Queue && b.standing == running && b.lacksMajority(q) {
-		b.deleteQueue(now, q)
 	}
 }
 

@@ -228,34 +228,3 @@ func TestReaderApartOutlastsItsNodesFormerLife(t *testing.T) {
 		t.Errorf("%q came, expected the message", got)
 	}
 }
-
-// What most members have deleted could never be led again, so the other side deletes it too.
-func TestDeleteReachesOtherSide(t *testing.T) {
-	for _, declare := range []*amqp.QueueDeclare{declareQuorum(false), asStream()} {
-		for i := range 6 {
-			alone, isHealed := i%3, i < 3
-			t.Run(fmt.Sprint(declare.Queue, alone, isHealed), func(t *testing.T) {
-				w := newWorld(t, Config{Guests: true, TickMicros: 2_000_000}, 3)
-				w.run(1_000_000)
-				w.client(0).ask(declare)
-				few := w.client(alone)
-				few.ask(&amqp.ConfirmSelect{})
-				if w.isolate(alone); isHealed {
-					w.heal()
-					w.run(5_000_000)
-				}
-				most := w.client((alone + 1) % 3)
-				most.ask(&amqp.QueueDelete{Queue: declare.Queue})
-				most.ask(declare)
-				few.publish(declare.Queue, "")
-				w.heal()
-				w.run(5_000_000)
-				few.expect("basic.ack")
-				few.say(1, &amqp.QueueDeclare{Queue: declare.Queue, Passive: true})
-				few.expect("channel.close")
-				most.say(1, &amqp.QueueDeclare{Queue: declare.Queue, Passive: true})
-				most.expect("queue.declare-ok")
-			})
-		}
-	}
-}

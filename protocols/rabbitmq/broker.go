@@ -146,6 +146,7 @@ func (b *Broker) Tick(now int64) {
 	if now >= b.wake {
 		b.wake = machine.Never
 		b.checkLinks(now)
+		b.compareApart(now)
 		b.remind(now)
 		b.checkConns(now)
 		if b.standing == waking {

@@ -126,6 +126,7 @@ func (m *queueMade) apply(b *Broker, now int64) {
 	}
 	if isNew {
 		b.takeBack(now, q)
+		b.compareSoon(now, q)
 	}
 	b.settleIn(now, q)
 	if !isNew {
@@ -187,6 +188,7 @@ func (m *queueGone) apply(b *Broker, now int64) {
 			b.journal.live -= q.quorum.bytes
 		}
 	}
+	b.compareSoon(now, q)
 	b.firstLed(q)
 	b.moved(now, q, true)
 }

@@ -106,6 +106,8 @@ func (ch *channel) send(now int64, q *queue, c *command) {
 // send gives a command to a queue, at whatever node it is.
 func (b *Broker) send(now int64, q *queue, c *command) {
 	switch {
+	case q.isDisbanded() && (c.op == publish || c.asks()):
+		b.refuseDisbanded(q, c)
 	case c.op == publish && !c.origin.posted() && b.needsOutbox(q):
 		b.post(now, q, c)
 	case q.leader == b.self && q.process.leading && !q.comesAgain(c, b.version):
@@ -379,12 +381,16 @@ func (ch *channel) moved(now int64, q *queue, gone bool) {
 		}
 	}
 	b := ch.conn.broker
-	lives := !gone && b.reachesLeader(q)
+	serves := !gone && !q.isDisbanded()
+	if !gone && !serves { // a leader that has not heard so would keep the consumers
+		ch.send(now, q, &command{op: leave})
+	}
+	lives := serves && b.reachesLeader(q)
 	for _, tag := range sorted(ch.consumers) {
 		s := ch.consumers[tag]
 		switch {
 		case s.queue != q:
-		case !gone && q.isStream() && !lives && !b.present.has(q.leader) && !b.isOut(q): // it left as it was elected: another follows
+		case serves && q.isStream() && !lives && !b.present.has(q.leader) && !b.isOut(q): // it left as it was elected: another follows
 		case lives && !s.endsAtFailover:
 			again := s.asked
 			if b.isStrict(q.settings.kind) || ch.answered != nil && ch.asked.op == end {

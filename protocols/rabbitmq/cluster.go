@@ -86,8 +86,7 @@ type peer struct {
 	says   hello  // the last one it said
 	unsent *link  // what waits for the link: see unlinked.go
 
-	ranBefore bool            // it has left, or this node has restarted
-	deleted   []quorumDeleted // what it is to hear if it turns up on another side
+	ranBefore bool // it has left, or this node has restarted
 }
 
 // hello is said when a connection stands, and again when it has changed.
@@ -386,8 +385,8 @@ func (b *Broker) syncsAtOnce(c change) bool {
 
 func (b *Broker) setRunning(now int64, s nodeSet) {
 	(s &^ b.running).each(func(node int) {
-		p := &b.nodes[node]
-		p.since, p.joined, p.deleted = now, b.version, nil
+		b.nodes[node].since, b.nodes[node].joined = now, b.version
+		b.lacksNothing(now, node)
 	})
 	(b.running &^ s).each(func(node int) { b.nodes[node].unsent, b.nodes[node].ranBefore = nil, true })
 	b.running = s

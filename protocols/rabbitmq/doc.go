@@ -66,7 +66,7 @@
 //	between nodes        records.go (all that they say), hear.go (where it arrives), forward.go (commands
 //	                     and notices), unlinked.go (before a link stands), briefing.go (joining),
 //	                     alarm.go (memory is short), remind.go (what a new master has missed)
-//	partitions           partition.go, apart.go
+//	partitions           partition.go, apart.go, disbanded.go (queues that another side lacks)
 //	quorum queues        quorum_members.go, quorum_process.go, quorum_records.go
 //	streams              stream_log.go
 //	definitions in JSON  definitions.go, definitions_display.go, json.go, validate.go, import.go, export.go,

@@ -87,8 +87,8 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		b.hearNotice(m, nil)
 	case *quorumLeads:
 		b.hearLeads(now, l, m)
-	case *quorumDeleted:
-		b.hearDeleted(now, m)
+	case *quorumList:
+		b.hearList(now, l, m)
 	case *quorumHere, *quorumGone, *quorumSaid:
 		b.hearQuorum(now, l, m)
 	default:

@@ -37,6 +37,9 @@ type link struct {
 	warned    bool    // its node was told that this one is
 	with      nodeSet // with whom this node runs, as the other has heard
 	clients   uint32  // how many of this node's the other has heard of
+
+	listed *quorumList // the latest that was said
+	has    []uint64    // the latest that was heard; nil: none
 }
 
 // redialMicros is how long a node waits before it tries another one again.

@@ -170,9 +170,6 @@ func (b *Broker) make(now int64, c change, version uint64) {
 	if m, ok := c.(*queueMade); ok && m.Number == 0 {
 		m.Number = b.lastQueue + 1
 	}
-	if m, ok := c.(*queueGone); ok {
-		b.deleteApart(b.queues[m.Number])
-	}
 	keep := b.disk != nil && c.durable(b) // afterwards it cannot tell any more
 	b.version = max(b.version, version)
 	c.apply(b, now)

@@ -107,6 +107,11 @@ func (b *Broker) ledBy(now int64, q *queue, leader int, across *link) {
 	q.mirrors = slices.DeleteFunc(members, func(node int) bool { return node == q.leader })
 	q.synced = only(q.leader)
 	b.tell(Event{Kind: Promoted, Queue: q.name, Node: q.leader})
+	b.turnChannels(now, q)
+}
+
+// turnChannels has all that waits for a queue's leader sent again.
+func (b *Broker) turnChannels(now int64, q *queue) {
 	if q.unled {
 		b.sendOutbox(now, q)
 		b.firstLed(q)
@@ -141,7 +146,7 @@ func (b *Broker) firstLed(q *queue) {
 // joinQuorum makes this node's member of a quorum queue.
 func (b *Broker) joinQuorum(now int64, q *queue) {
 	members := q.quorumMembers()
-	if q.quorum != nil || !slices.Contains(members, b.self) || b.standing == waking || b.standing == stopped {
+	if q.quorum != nil || q.isDisbanded() || !slices.Contains(members, b.self) || b.standing == waking || b.standing == stopped {
 		return
 	}
 	if q.kept == nil {

@@ -75,7 +75,7 @@ func (ch *channel) checkStream(now int64) {
 	switch b, q, again := ch.conn.broker, ch.askedOf, ch.asked; {
 	case again.op != consume && !q.unled && b.isStranded(q) && b.linkTo(q.leader) == nil: // no answer is on its way
 		ch.send(now, q, &again)
-	case now >= ch.askedAt+streamWaitMicros && (b.lacksMajority(q) || b.isLedApart(q)): // another side may have deleted it
+	case now >= ch.askedAt+streamWaitMicros && b.lacksMajority(q):
 		ch.check(now, amqp.Errorf(amqp.InternalError, "stream '%s' in vhost '%s' has not answered for 30 s: its members are down or cut off", q.name, q.vhost.name))
 	}
 }

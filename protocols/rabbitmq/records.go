@@ -26,7 +26,7 @@ var recordTypes = numbered(
 	of[declined]("change.declined"),
 	of[follow]("mirror.follow"), of[keep]("mirror.keep"), of[held]("mirror.held"), of[whole]("mirror.whole"), of[reminder]("mirror.reminder"),
 	of[quorumHere]("quorum.here"), of[quorumSaid]("quorum.said"), of[quorumLeads]("quorum.leads"), of[quorumGone]("quorum.gone"),
-	of[quorumDeleted]("quorum.deleted"),
+	of[quorumList]("quorum.list"),
 )
 
 // The records of a message that comes from an outbox. Any number makes them such; reading sets the real one.
