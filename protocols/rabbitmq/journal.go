@@ -197,7 +197,9 @@ func (j *journal) flush(now int64) error {
 			return fmt.Errorf("rabbitmq: writing %s: %w", j.file, err)
 		}
 		j.written += int64(len(j.pending))
-		j.pending = j.pending[:0]
+		if j.pending = j.pending[:0]; cap(j.pending) > 4*slackBytes {
+			j.pending = nil // after a new file it is as large as all messages
+		}
 		j.bodies.trim()
 		if j.lazyAt == 0 {
 			j.lazyAt = now + lazyMicros

@@ -46,3 +46,20 @@ func TestQueueForgetsItsLastDelivery(t *testing.T) {
 		t.Error("the empty queue keeps a message")
 	}
 }
+
+func TestBacklogComesInPieces(t *testing.T) {
+	w := farApart(t, Config{Guests: true}, 1000)
+	c := w.client(0)
+	c.ask(asStream())
+	w.end(2, true)
+	for range 20 {
+		c.publish("s", strings.Repeat("x", 100_000))
+	}
+	w.run(1_000_000)
+	w.start(2)
+	w.run(3_000_000)
+	b := w.nodes[2].broker
+	if has, buffer := b.queues[1].process.count, cap(b.linkTo(0).record); has != 20 || buffer > 1<<20 {
+		t.Errorf("the member has %d of 20 messages, and keeps a buffer of %d bytes", has, buffer)
+	}
+}

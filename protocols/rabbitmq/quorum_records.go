@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/binary"
 	"math"
+	"slices"
 	"strings"
 
 	"grapevine/protocols/amqp"
@@ -77,8 +78,32 @@ func (m *quorum) send(to int, s *raft.Message) {
 }
 
 func (m *quorum) say(to int, s *raft.Message) {
-	if l := m.broker.linkTo(to); l != nil && m.queue.quorum == m {
-		l.say(m.wire(l, s))
+	l := m.broker.linkTo(to)
+	if l == nil || m.queue.quorum != m {
+		return
+	}
+	if m.broker.config.Guests {
+		m.sayPieces(l, s)
+	}
+	l.say(m.wire(l, s))
+}
+
+// pieceBytes is the size from which entries are sent in several records.
+const pieceBytes = 256 << 10
+
+// sayPieces sends a backlog but for its last piece, which it leaves in s. As one record it would be
+// copied whole into each buffer on its way, and these would stay so large.
+func (m *quorum) sayPieces(l *link, s *raft.Message) {
+	all := packedBytes(s.Entries)
+	l.out.items = slices.Grow(l.out.items, all+all/1000) // with the records' heads
+	for n, size := 1, 0; n < len(s.Entries); n++ {
+		if size += entryHeadBytes + len(s.Entries[n-1].Data); size >= pieceBytes {
+			piece := *s
+			piece.Entries = s.Entries[:n]
+			l.say(m.wire(l, &piece))
+			s.Index, s.EntryTerm, s.Entries = s.Index+uint64(n), s.Entries[n-1].Term, s.Entries[n:]
+			n, size = 0, 0
+		}
 	}
 }
 
@@ -117,14 +142,17 @@ func (b *Broker) hearQuorum(now int64, l *link, m amqp.Method) {
 // entryHeadBytes are those of a packed entry's term and size.
 const entryHeadBytes = 12
 
-// packEntries writes entries of a log one behind another.
-func packEntries(entries []raft.Entry) amqp.LongString {
-	size := 0
+func packedBytes(entries []raft.Entry) (size int) {
 	for _, e := range entries {
 		size += entryHeadBytes + len(e.Data)
 	}
+	return size
+}
+
+// packEntries writes entries of a log one behind another.
+func packEntries(entries []raft.Entry) amqp.LongString {
 	var b strings.Builder
-	b.Grow(size)
+	b.Grow(packedBytes(entries))
 	for _, e := range entries {
 		var head [entryHeadBytes]byte
 		binary.BigEndian.PutUint64(head[:], e.Term)

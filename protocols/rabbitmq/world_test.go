@@ -2,6 +2,7 @@ package rabbitmq
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"grapevine/protocols/amqp"
@@ -205,7 +206,9 @@ func (w *world) flush(n *node, id Conn) {
 		b := append([]byte(nil), out...)
 		n.broker.Sent(id, len(out))
 		if p != nil {
-			w.send(p, b)
+			for part := range slices.Chunk(b, creditBytes) { // no transport brings a backlog at once
+				w.send(p, part)
+			}
 		} else {
 			n.heard[id] = append(n.heard[id], b...)
 		}
