@@ -34,6 +34,9 @@ func newMeanField(cfg gossip.RumorConfig, l sim.Link, end sim.Time) *meanField {
 	if cfg.Cycles {
 		m.step, m.delay, lag, share = period, l.Delay, 0, 1
 	}
+	if !cfg.Cycles && cfg.Memory == gossip.Blind { // single contacts at a higher rate end alike, and fit the times better
+		share, cfg.Fanout = share*float64(cfg.Fanout), 1
+	}
 	arrives := 1 - float64(l.Loss)/float64(sim.Certain)
 	stages := make([]float64, max(cfg.K, 1)) // infective, by counter
 	stages[0] = 1 / float64(cfg.Sites)
@@ -42,35 +45,51 @@ func newMeanField(cfg gossip.RumorConfig, l sim.Link, end sim.Time) *meanField {
 	for t := 0; sim.Time(t)*m.step <= end; t++ {
 		m.s, m.i = append(m.s, s), append(m.i, i)
 		sent = append(sent, i*float64(cfg.Fanout)*share)
-		counts, resets := sent[t], 0.0 // blind: every contact counts
-		if cfg.Memory == gossip.Feedback {
-			counts, resets = 0, 0
-			if t >= 2*lag {
-				answers := sent[t-2*lag] * arrives * arrives
-				resets, counts = answers*m.s[t-lag], answers*(1-m.s[t-lag])
-			}
+		switch {
+		case i < 1e-12 || cfg.Stop == gossip.Never:
+		case cfg.Memory == gossip.Blind: // every contact counts, and who loses interest makes no more
+			i, sent[t] = takeTurns(cfg, stages, share, 1, 0)
+		case t >= 2*lag:
+			answered, needed := arrives*arrives, m.s[t-lag]
+			i, _ = takeTurns(cfg, stages, m.i[t-2*lag]*share/i, answered*(1-needed), answered*needed)
 		}
 		fresh := 0.0
 		if t >= lag {
 			fresh = s * (1 - exp(-sent[t-lag]*arrives))
 		}
 		s -= fresh
-		i = advance(cfg, stages, i, counts, resets) + fresh
+		i += fresh
 		stages[0] += fresh
 	}
 	return m
 }
 
-// advance moves infective nodes along the stages and out, and returns how
-// many are left.
-func advance(cfg gossip.RumorConfig, stages []float64, all, counts, resets float64) float64 {
-	if all < 1e-12 || cfg.Stop == gossip.Never {
-		return all
+// takeTurns applies the stop rule to so many turns for each infective node. A turn is the contacts
+// of one period, of which each counts, or resets the counter, with the given chance. It returns
+// how many nodes are left, and how many contacts they had while they were interested.
+func takeTurns(cfg gossip.RumorConfig, stages []float64, turns, counts, resets float64) (left, contacts float64) {
+	acting := make([]float64, len(stages))
+	for c := range stages {
+		acting[c] = stages[c] * min(turns, 1)
+		stages[c] -= acting[c]
 	}
-	// Each node's chance of having such a contact in this step.
-	counts, resets = min(counts/all, 1), min(resets/all, 1)
-	left, in := 0.0, 0.0
+	each := max(turns, 1) // late answers can outnumber the nodes that are left
+	for range cfg.Fanout {
+		contacts += advance(cfg, acting, min(counts*each, 1), min(resets*each, 1))
+	}
+	for c := range stages {
+		stages[c] += acting[c]
+		left += stages[c]
+	}
+	return left, contacts
+}
+
+// advance moves infective nodes along the stages and out, by one contact each, and returns how
+// many they were.
+func advance(cfg gossip.RumorConfig, stages []float64, counts, resets float64) (all float64) {
+	in := 0.0
 	for c, here := range stages {
+		all += here
 		out := here * counts
 		if cfg.Stop == gossip.Coin {
 			out /= float64(cfg.K)
@@ -82,10 +101,7 @@ func advance(cfg gossip.RumorConfig, stages []float64, all, counts, resets float
 			in = out
 		}
 	}
-	for _, here := range stages {
-		left += here
-	}
-	return left
+	return all
 }
 
 // at returns the shares of the nodes that are susceptible and infective.

@@ -81,3 +81,19 @@ func TestTheoryFitsRuns(t *testing.T) {
 		}
 	}
 }
+
+// Each contact of a period counts for the stop rule, and a blind node stops in the middle of them.
+func TestTheoryFitsAWideFanOut(t *testing.T) {
+	for _, settings := range [][]string{
+		{"fanout=2", "k=1", "clock=cycles", "memory=blind"},
+		{"fanout=4", "k=2", "clock=cycles", "memory=blind"},
+		{"fanout=2", "k=1"},
+		{"fanout=4", "k=1"},
+	} {
+		const n = 2000
+		w := playOut(t, &Rumor, 1, nil, append(settings, "n=2000")...).World
+		if got, expected := measured(t, w, "residue"), w.Curves[3].Theory(w.End)/n; math.Abs(got-expected) > 0.04 {
+			t.Errorf("%v: residue is %.3f, the curve ends at %.3f", settings, got, expected)
+		}
+	}
+}
