@@ -254,15 +254,36 @@ func (b *backupRole) over(net *sim.Network) bool {
 		return false
 	}
 	if b.backup == 0 {
-		return !rumorComes(net)
+		return !comes(net, func(f sim.Flight) bool { return f.Kind == kindRumor })
 	}
-	return b.right == b.living || (with == 0 || with == b.living) && len(b.apart()) == 0
+	agree := b.right == b.living || (with == 0 || with == b.living) && len(b.apart()) == 0
+	return agree && !comes(net, func(f sim.Flight) bool { return b.changesValue(net, f) })
 }
 
-// rumorComes reports whether one is on its way to a node that runs, or has waited there during a pause.
-func rumorComes(net *sim.Network) (some bool) {
+// changesValue reports whether a packet will give its receiver another value, or delete the one that it has.
+func (b *backupRole) changesValue(net *sim.Network, f sim.Flight) bool {
+	if f.Kind != kindRumor && f.Kind != kindAnswer {
+		return false
+	}
+	payload, kept := net.Journal.Payload(f.ID)
+	if !kept {
+		payload, _ = net.Payload(f.ID) // slower: it searches all packets
+	}
+	r := b.members[f.To].Clone()
+	r.Age(uint64(f.Due))
+	_ = r.Receive(payload) // what is no message changes nothing
+	e, found := r.Store.Get(theKey)
+	before, had := b.value(int(f.To))
+	if !found || e.Dead() {
+		return had
+	}
+	return e.Version != before
+}
+
+// comes reports whether such a packet is on its way to a node that runs, or has waited there during a pause.
+func comes(net *sim.Network, such func(sim.Flight) bool) (some bool) {
 	net.Flights(func(f sim.Flight) bool {
-		some = f.Kind == kindRumor && f.Why == sim.Alive && net.Up(f.To) && !net.Paused(f.To)
+		some = f.Why == sim.Alive && net.Up(f.To) && !net.Paused(f.To) && such(f)
 		return !some
 	})
 	return some

@@ -175,3 +175,18 @@ func TestBackupOrdersAtOnce(t *testing.T) {
 		t.Error("a link of version 1 with one order at a time gets a notice")
 	}
 }
+
+// All nodes agree for a while, but a packet that is late changes what one of them has.
+func TestBackupWaitsForLateValues(t *testing.T) {
+	const s = sim.Second
+	write, erase := lab.Action{At: s, Do: "send gossiper/0 write"}, lab.Action{At: 5 * s, Do: "send gossiper/0 delete"}
+	for name, p := range map[string]*lab.Play{
+		"a slow link": playOut(t, &Backup, 1, []lab.Action{write, erase}, "certificates=false", "delay=10s"),
+		"a pause": playOut(t, &Backup, 1, []lab.Action{{Do: "pause gossiper/1"}, write, erase, {At: 40 * s, Do: "resume gossiper/1"}},
+			"n=2", "certificates=false"),
+	} {
+		if standing(t, p, "stays-deleted") == lab.Held {
+			t.Errorf("%s: the run ends at %v, before the deleted value is back", name, p.Now())
+		}
+	}
+}
