@@ -14,8 +14,8 @@ import (
 // deletion by death certificates, as in sections 1.5 and 2 of Demers et al. 1987.
 // Its nodes have a database of one key.
 var Backup = lab.Lab{
-	ID: "gossip/backup", Version: 3, SameSince: 1,
-	Corrections: []lab.Correction{{Version: 2, Touches: ordersAtOnce}, {Version: 3, Touches: lateRumors}},
+	ID: "gossip/backup", Version: 4, SameSince: 1,
+	Corrections: []lab.Correction{{Version: 2, Touches: ordersAtOnce}, {Version: 3, Touches: lateRumors}, {Version: 4, Touches: lateValues}},
 	Title:       lab.Text{En: "Rumours with a backup", Zh: "谣言传播与反熵传播兜底"},
 	Claim: lab.Text{
 		En: "Rumours are quick and miss some; anti-entropy behind them finds those too. What is deleted needs a death certificate, or an old copy brings it back.",
@@ -115,12 +115,20 @@ func ordersAtOnce(_ lab.Values, script []lab.Action) bool {
 	return false
 }
 
-// lateRumors reports whether, with no comparisons behind them, rumours may arrive three periods
-// after the last was sent. Version 2 did not wait for them.
+// lateRumors reports whether rumours may be late, with no comparisons behind them. Version 2 did not wait for them.
 func lateRumors(v lab.Values, script []lab.Action) bool {
+	return v.Time("backup") == 0 && mayBeLate(v, script)
+}
+
+// lateValues reports whether values may be late where nodes compare. Version 3 did not wait for them.
+func lateValues(v lab.Values, script []lab.Action) bool {
+	return v.Time("backup") > 0 && mayBeLate(v, script)
+}
+
+// mayBeLate reports whether a packet may arrive three periods after it was sent.
+func mayBeLate(v lab.Values, script []lab.Action) bool {
 	l := lab.Physics(v)
-	return v.Time("backup") == 0 &&
-		(2*(l.Delay+l.Jitter) >= 3*v.Time("period") || lab.Mentions("resume")(v, script) || lab.Mentions("slow")(v, script))
+	return 2*(l.Delay+l.Jitter) >= 3*v.Time("period") || lab.Mentions("resume")(v, script) || lab.Mentions("slow")(v, script)
 }
 
 func buildBackup(v lab.Values, seed uint64) (*lab.World, error) {
