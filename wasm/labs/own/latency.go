@@ -44,6 +44,7 @@ type bound struct {
 
 	missed  []probe // for each message that a node has not shown, the first that has found so
 	excused []int   // the messages that have met a cut, or whose probe may be lost or was not sent on time
+	unread  *op     // if none counts in the end: one that may have been late while its client was stopped
 }
 
 // boundsOf are those that are set.
@@ -195,14 +196,22 @@ func (w *world) giveUpProbes() {
 
 // excuseUnread leaves out the messages whose client could not read on time: a crash takes its
 // timer, and a pause puts that off. Those found late afterwards go too, or they would skew the median.
+// If that leaves none, the bound is not judged, unless packets show that they were in time.
 func (w *world) excuseUnread(b *bound) {
+	var doubtful *op
 	for _, o := range w.ops {
 		client, reads := sim.NodeID(o.client), o.began+max(b.within-clientDelay(w.plan.link), 0)
 		stopped := hasVerb(w.net.FaultsOf(client, o.began, reads), "crash") || hasVerb(w.net.FaultsOf(client, reads, reads), "pause")
 		if stopped && !slices.Contains(b.excused, o.number) {
 			b.excused = append(b.excused, o.number)
 			b.missed = slices.DeleteFunc(b.missed, func(p probe) bool { return p.number == o.number })
+			if o.fate == answered && (w.heard.all[o.number-1] < w.plan.nodes || w.heard.last[o.number-1] > o.began+b.within) {
+				doubtful = &o
+			}
 		}
+	}
+	if counted, _ := w.counted(b); counted == 0 {
+		b.unread = doubtful
 	}
 }
 
@@ -260,15 +269,18 @@ func (w *world) keeps(b *bound) bool {
 // at that instant: there the page opens the run, and a right answer beside it looks different.
 func (w *world) checkLatency(b *bound) lab.Check {
 	check := lab.Check{Name: b.name, Kind: lab.Always, Counts: true, Claim: b.claim,
-		Holds:  func() bool { return w.late(b) == nil },
+		Holds:  func() bool { return b.unread == nil && w.late(b) == nil },
 		Detail: func() lab.Text { return w.tellLate(b) }}
 	if b.percent > 0 {
-		check.Kind, check.Counts, check.Holds = lab.Finally, false, func() bool { return w.keeps(b) }
+		check.Kind, check.Counts, check.Holds = lab.Finally, false, func() bool { return b.unread == nil && w.keeps(b) }
 	}
 	return check
 }
 
 func (w *world) tellLate(b *bound) (said lab.Text) {
+	if o := b.unread; o != nil {
+		return lab.Say("not judged: no message counts, and a crash or pause kept c/%d from reading on time", "无法判定：没有一条消息可以计入，c/%d 因崩溃或暂停没能按时读取", o.client)
+	}
 	counted, excused := w.counted(b)
 	if late := w.late(b); late != nil {
 		said = lab.Say("after %[1]v n/%[2]d did not have #%[3]d; messages that were late: %[4]d of %[5]d", "过了 %[1]v，n/%[2]d 还没有 #%[3]d；%[5]d 条消息里有 %[4]d 条迟到",

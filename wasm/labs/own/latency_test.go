@@ -154,3 +154,25 @@ func TestLatencyWithClientsStopped(t *testing.T) {
 		}
 	}
 }
+
+// All five messages are sent by 1.1 s, and the first read is due at 1.5 s.
+func TestLatencyWithNothingRead(t *testing.T) {
+	for _, script := range [][]lab.Action{during(1400, "crash c", 1410, "restart c"), during(1400, "pause c", 6000, "resume c")} {
+		for _, bound := range []string{medianLatency, maxLatency} {
+			settings := "clients=5 ops=5 " + bound + "=1s"
+			if names, details := failed(playBroadcast(t, 1, "", settings, script...)); names != "" {
+				t.Errorf("%s, with packets in time: %q fails, %v", script[0].Do, names, details)
+			}
+			p := playBroadcast(t, 1, "", settings+" delay=900ms", script...)
+			if names, details := failed(p); names != bound || !strings.HasPrefix(details[0], "not judged") {
+				t.Fatalf("%s: %q fails, %v; expected %s, as not judged", script[0].Do, names, details, bound)
+			}
+			past := p.Recall(p.Now())
+			for !past.Advance(1 << 20) {
+			}
+			if causes := past.WhyCheck(len(p.Checks()) - 1); len(causes) != 1 || causes[0].At != script[0].At {
+				t.Errorf("%s: the causes are %+v", script[0].Do, causes)
+			}
+		}
+	}
+}

@@ -28,8 +28,11 @@ func (w *world) whyCheck(past *lab.Past, name string) lab.Causes {
 	case "budget":
 		return w.whyMany(past)
 	case medianLatency, maxLatency:
-		i := slices.IndexFunc(w.plan.bounds, func(b bound) bool { return b.name == name })
-		return w.whyLate(past, w.late(&w.plan.bounds[i])[0])
+		b := &w.plan.bounds[slices.IndexFunc(w.plan.bounds, func(b bound) bool { return b.name == name })]
+		if o := b.unread; o != nil {
+			return past.Stopped(sim.NodeID(o.client), o.began, o.began+b.within)
+		}
+		return w.whyLate(past, w.late(b)[0])
 	case "served":
 		if len(w.ops) == 0 {
 			return lab.Or(past.StoppedNow(0), lab.At(0, "the clients have yet to begin", "客户端还没有开始发请求"))
