@@ -52,8 +52,8 @@ func steady(text string) string {
 // ask is rpc(to, body, within). Wrong arguments reject its promise; nothing is thrown.
 func (r *Realm) ask(c goja.FunctionCall) goja.Value {
 	n, body := r.at, c.Argument(1)
-	n.asked++
-	q := &question{id: n.asked, to: c.Argument(0), within: c.Argument(2)}
+	*n.asked++
+	q := &question{id: *n.asked, to: c.Argument(0), within: c.Argument(2)}
 	var promise *goja.Promise
 	promise, q.resolve, q.reject = r.vm.NewPromise()
 	n.questions[q.id] = q

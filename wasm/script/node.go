@@ -17,7 +17,7 @@ type Node struct {
 
 	set       int                 // how many timers
 	timers    map[int]timer       // that are not due yet; only looked up
-	asked     int64               // how many questions
+	asked     *int64              // how many questions, in earlier lives too: their answers may still come
 	questions map[int64]*question // that wait, by their msg_id; only looked up
 	over      bool                // it went on for too long
 }
@@ -31,6 +31,10 @@ type timer struct {
 // Begin begins a node's life: its code runs once, and says what it listens to.
 func (r *Realm) Begin(code *Code, host Host, me string, nodes []string) *Node {
 	n := &Node{realm: r, host: host, handlers: map[handled]goja.Value{}, timers: map[int]timer{}, questions: map[int64]*question{}}
+	if r.asked[me] == nil {
+		r.asked[me] = new(int64)
+	}
+	n.asked = r.asked[me]
 	names := make([]any, len(nodes))
 	for i, name := range nodes {
 		names[i] = name

@@ -43,6 +43,8 @@ type Realm struct {
 	alone   []*goja.Promise // rejected, and without a handler so far
 	broken  bool            // goja has panicked, and is not to be trusted any more
 
+	asked map[string]*int64 // by node's name: see Node.asked; only looked up
+
 	limiter goja.Value // limit, as a function of JavaScript
 	writing writing
 	fields  fields
@@ -56,7 +58,7 @@ type Realm struct {
 
 // NewRealm makes one.
 func NewRealm() *Realm {
-	r := &Realm{vm: goja.New(), maxWork: maxWork}
+	r := &Realm{vm: goja.New(), maxWork: maxWork, asked: map[string]*int64{}}
 	prototype := func(class string) *goja.Object { return r.vm.Get(class).(*goja.Object).Get("prototype").(*goja.Object) }
 	r.plain, r.promise, r.set, r.dictionary = prototype("Object"), prototype("Promise"), prototype("Set"), prototype("Map")
 	r.fields = fieldsOf(r.vm)

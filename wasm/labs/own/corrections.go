@@ -60,6 +60,17 @@ func mayParseWithNull(_ lab.Values, script []lab.Action) bool {
 	return hasCode(script, []string{`\bparse\b`, `\bnull\b`})
 }
 
+// mayAskInTwoLives gives the Touches of the correction by which rpc counts on when a node's code begins anew:
+// it took answers to the earlier life for its own. The task's name is that of its programs.
+func mayAskInTwoLives(task string) func(lab.Values, []lab.Action) bool {
+	return func(v lab.Values, script []lab.Action) bool {
+		anew := slices.ContainsFunc(script, func(a lab.Action) bool {
+			return strings.HasPrefix(a.Do, "restart n") || strings.HasPrefix(a.Do, "send n") && a.At > 0
+		})
+		return anew && (strings.Contains(program(task+"."+v.Choice("program")), "rpc(") || hasCode(script, []string{`\brpc\b`}))
+	}
+}
+
 // hasCode reports whether a script has a program with all the parts of one of the patterns.
 func hasCode(script []lab.Action, patterns ...[]string) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {

@@ -137,6 +137,7 @@ var broadcastLab = newLab(lab.Lab{
 		{Version: 6, Touches: mayMisreadChainOrHole},
 		{Version: 7, Touches: mayParseWithNull},
 		{Version: 8, Touches: mayHaveHalves},
+		{Version: 8, Touches: mayAskInTwoLives("broadcast")},
 		// A read that a crash or cut took counted as late, and one that a stopped client did not send as in time.
 		{Version: 8, Touches: mayHinderReads},
 	},

@@ -101,6 +101,7 @@ var counterLab = newLab(lab.Lab{
 		{Version: 8, Touches: mayOmitValue},
 		{Version: 9, Touches: mayParseWithNull},
 		{Version: 10, Touches: mayHaveHalves},
+		{Version: 10, Touches: mayAskInTwoLives("counter")},
 	},
 	Claim: lab.Text{En: "Three nodes count together. They have a service, seq-kv, that keeps values for them, and may answer from the past.", Zh: "三个节点一起计数。服务 seq-kv 替它们保存数据，但读到的可能是旧值。"},
 	Presets: []lab.Preset{

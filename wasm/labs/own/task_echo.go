@@ -51,6 +51,7 @@ var echoLab = newLab(lab.Lab{
 		{Version: 4, Touches: mayMisreadChainOrHole},
 		{Version: 5, Touches: mayParseWithNull},
 		{Version: 6, Touches: mayHaveHalves},
+		{Version: 6, Touches: mayAskInTwoLives("echo")},
 	},
 	Claim: lab.Text{En: "A node that you write yourself answers its first messages. Open the code, change it, and run it.", Zh: "你自己写的节点，回答它的第一批消息。打开代码，改一改，运行看看。"},
 	Presets: []lab.Preset{

@@ -54,6 +54,7 @@ var idsLab = newLab(lab.Lab{
 		{Version: 6, Touches: mayHaveHalves},
 		{Version: 7, Touches: mayParseWithNull},
 		{Version: 8, Touches: mayHaveHalves},
+		{Version: 8, Touches: mayAskInTwoLives("ids")},
 	},
 	Claim: lab.Text{En: "Three nodes hand out IDs, without asking one another, and none may ever be given twice.", Zh: "三个节点各自发放 ID，互不商量，却永远不能发出重复的。"},
 	Presets: []lab.Preset{

@@ -422,6 +422,7 @@ var logLab = newLab(lab.Lab{
 		{Version: 10, Touches: mayOmitValue},
 		{Version: 11, Touches: mayParseWithNull},
 		{Version: 12, Touches: mayHaveHalves},
+		{Version: 12, Touches: mayAskInTwoLives("log")},
 	},
 	Claim: lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
 	Presets: []lab.Preset{

@@ -146,6 +146,7 @@ var registerLab = newLab(lab.Lab{
 		{Version: 7, Touches: mayOmitValue},
 		{Version: 8, Touches: mayParseWithNull},
 		{Version: 9, Touches: mayHaveHalves},
+		{Version: 9, Touches: mayAskInTwoLives("register")},
 	},
 	Claim: lab.Text{En: "Three nodes keep values, and clients must not notice that there are three: whoever asks gets the newest.", Zh: "三个节点保存数据，却不能让客户端察觉有三个：谁来读，都是最新的值。"},
 	Presets: []lab.Preset{

@@ -225,6 +225,7 @@ var transactionsLab = newLab(lab.Lab{
 		{Version: 8, Touches: mayOmitValue},
 		{Version: 9, Touches: mayParseWithNull},
 		{Version: 10, Touches: mayHaveHalves},
+		{Version: 10, Touches: mayAskInTwoLives("transactions")},
 	},
 	Claim: lab.Text{En: "Requests read and write several values at a time, and no other may see them half done.", Zh: "一次请求要读写好几个值，别的请求不能看到做了一半的结果。"},
 	Presets: []lab.Preset{
