@@ -10,7 +10,7 @@ const waits = new Map();
 let state = {}; // the code may assign to these two, as in Grapevine
 let nodes = [];
 let me = "";
-let asked = 0;
+let asked = Date.now() * 1000; // answers from before a restart may still come
 
 const now = () => Date.now(); // one clock for all nodes, which goes on after a restart
 const log = (...all) => console.error(...all);

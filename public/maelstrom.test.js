@@ -71,3 +71,8 @@ test("saved code takes messages one at a time, as in the page, even if they come
     assert.deepEqual(said.slice(1).map(({ n }) => n), [1, 2], code);
   }
 });
+
+test("saved code does not use a msg_id again after a restart", async () => {
+  const firstID = async () => (await answers('rpc("n1", {}, 0);', [init]))[0].msg_id;
+  assert.ok((await firstID()) < (await firstID()));
+});
