@@ -31,6 +31,7 @@ type conn struct {
 	// Under live.mu.
 	stream *sim.Stream
 	chunk  []byte // was read and not yet taken by the stream
+	opened bool   // the node has accepted the stream
 	ended  bool   // nothing more will be read
 	gone   bool   // the stream is over
 	wasted int    // bytes that the program was no longer there for, since ended
@@ -154,6 +155,7 @@ func (c *conn) refuse() {
 // nobody is there to take it: a program that is refused turns to another node
 // at once.
 func (c *conn) open(h *sim.Host) {
+	c.live.makeRoom(c.member)
 	full := c.live.alive.Load() == maxConnections
 	if full {
 		c.live.advise(fmt.Sprintf("programs have %d connections open, the most that the bridge takes: further ones are reset until some are closed", maxConnections))
@@ -171,6 +173,20 @@ func (c *conn) open(h *sim.Host) {
 	c.live.conns[c.member][c] = true
 	go c.read()
 	go c.write()
+}
+
+// makeRoom resets the connections that a member's node has not accepted within the labs' usual time,
+// once the bridge is half full. Programs that keep reconnecting to a paused node would else shut out those of all others.
+func (l *live) makeRoom(member int) {
+	if l.alive.Load() < maxConnections/2 {
+		return
+	}
+	for c := range l.conns[member] {
+		if !c.opened && c.stream.Repeats() > sim.DefaultLimits().SynTries {
+			c.stream.Abort()
+			c.end(reset)
+		}
+	}
 }
 
 // take takes in what was read, and how reading has ended.

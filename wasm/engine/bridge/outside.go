@@ -32,6 +32,7 @@ func connOf(s *sim.Stream) *conn { return s.User.(*conn) }
 // not over: something may come from outside.
 func (*outside) Start(h *sim.Host) { h.After(sim.Forever, 0) }
 
+func (*outside) Opened(_ *sim.Host, s *sim.Stream)   { connOf(s).opened = true }
 func (*outside) Data(_ *sim.Host, s *sim.Stream)     { connOf(s).drain() }
 func (*outside) Writable(_ *sim.Host, s *sim.Stream) { connOf(s).fill() }
 
@@ -57,6 +58,8 @@ func withOutside(l *lab.Lab, made *hosts, post post) *lab.Lab {
 		h := sim.NewHosts(len(w.Listeners), func(int) *outside { return &outside{post: post} })
 		h.Limits.SegmentBytes, h.Limits.SendBytes, h.Limits.ReceiveBytes = segmentBytes, streamBytes, streamBytes
 		h.Limits.Streams = 2 * maxConnections // fewer than a host has ports: those in TIME-WAIT give way
+		// A paused node acknowledges nothing. The labs' streams give it up within half a minute, these after 15 minutes.
+		h.Limits.Tries, h.Limits.SynTries, h.Limits.MaxRTO = 60, 60, 16*sim.Second
 		*made = h
 		roles := w.Net.Roles()
 		id := w.Net.AddRole(roleName, len(w.Listeners), h)
