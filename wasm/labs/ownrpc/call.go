@@ -8,10 +8,10 @@ import (
 
 // Call is the lab rpc/call: one remote call, part by part.
 var Call = lab.Lab{
-	ID: "rpc/call", Version: 5, SameSince: 1,
+	ID: "rpc/call", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts, {Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
 		return v.Choice("wait") != "forever" && losesMany(v, script)
-	}}, {Version: 5, Touches: mayRedial}},
+	}}, {Version: 5, Touches: mayRedial}, {Version: 6, Touches: mayBeAskedAgain}},
 	Title: lab.Text{En: "A remote call", Zh: "一次远程调用"},
 	Claim: lab.Text{
 		En: "A remote call looks like a local one: the caller is suspended, the arguments go out as bytes, and a result comes back.",

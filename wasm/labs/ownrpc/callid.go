@@ -10,9 +10,10 @@ import (
 // CallID is the lab rpc/call-id: the tables by which both ends agree on which
 // function is meant.
 var CallID = lab.Lab{
-	ID: "rpc/call-id", Version: 6, SameSince: 1,
-	Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts, {Version: 4, Touches: losesMany}, {Version: 5, Touches: restartsUpgraded}, {Version: 6, Touches: mayRedial}},
-	Title:       lab.Text{En: "Which function? Call IDs", Zh: "调用哪个函数？Call ID"},
+	ID: "rpc/call-id", Version: 7, SameSince: 1,
+	Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts, {Version: 4, Touches: losesMany}, {Version: 5, Touches: restartsUpgraded}, {Version: 6, Touches: mayRedial},
+		{Version: 7, Touches: mayBeAskedAgain}},
+	Title: lab.Text{En: "Which function? Call IDs", Zh: "调用哪个函数？Call ID"},
 	Claim: lab.Text{
 		En: "A function pointer means nothing elsewhere. Each function has a Call ID, kept in a hash table at both ends; the tables may differ in size, but an entry they share must agree.",
 		Zh: "函数指针到了别的进程毫无意义。每个函数都有一个 Call ID，两端各有一张哈希表；两张表可以大小不同，但共有的项必须一致。"},

@@ -163,7 +163,7 @@ func (c *callee) events(h *sim.Host) {
 			c.begin(h, e)
 		case rpc.Repeated:
 			c.w.tally.repeated++
-			h.Note(noteRepeats, c.w.replied(h.Now(), e.Call))
+			h.Note(noteRepeats, c.w.replied(h, e.Call))
 		case rpc.StillRunning:
 			c.w.tally.ignored++
 			h.Note(noteIgnores, c.w.place(e.Call))
@@ -183,8 +183,8 @@ func (c *callee) events(h *sim.Host) {
 
 // begin gives a call to a thread that is free.
 func (c *callee) begin(h *sim.Host, e rpc.Event) {
-	if place := c.w.place(e.Call); place >= 0 {
-		c.w.arrived(h.Now(), c.w.history[place].asked, int(place))
+	if place := c.w.place(e.Call); place >= 0 && int(e.Attempt) < len(c.w.history[place].asked) {
+		c.w.arrived(h.Now(), c.w.history[place].asked[e.Attempt], int(place), false)
 	}
 	e.Body = slices.Clone(e.Body)
 	i := 0
@@ -228,7 +228,7 @@ func (c *callee) advance(h *sim.Host, i int) {
 			c.send(h, a.to, a.frame)
 		}
 		r.step, r.frames = idle, nil
-		c.w.step(h, noteReplies, c.w.replied(h.Now(), r.event.Call))
+		c.w.step(h, noteReplies, c.w.replied(h, r.event.Call))
 		c.drain(h)
 	}
 }

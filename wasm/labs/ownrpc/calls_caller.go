@@ -22,6 +22,16 @@ type caller struct {
 	lookup  rpc.Lookup          // the last one
 	runs    bool                // the program has begun
 	timer   driver.Timer
+	packet  sim.EventID // the latest that was delivered
+}
+
+// callerRole is the role of the callers.
+type callerRole struct{ *sim.Hosts[*caller] }
+
+// Deliver lets the caller know which packet it is: all replies to a call have the same bytes.
+func (r callerRole) Deliver(ctx *sim.Ctx, p sim.Packet) {
+	r.Member(ctx.Member()).packet = p.ID
+	r.Hosts.Deliver(ctx, p)
 }
 
 // task is a thread of the program.
@@ -293,7 +303,7 @@ func (c *caller) returned(h *sim.Host, e rpc.Event) {
 	t := &c.tasks[i]
 	t.done = returnValue{err: e.Err}
 	if e.Err == nil {
-		c.w.arrived(h.Now(), c.w.history[t.place].replied, int(t.place))
+		c.w.replyArrived(h.Now(), t.place, c.packet)
 		text, err := c.w.history[t.place].call.result(e)
 		t.done.text = text
 		if err != nil {

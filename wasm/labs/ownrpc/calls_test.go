@@ -69,3 +69,20 @@ func TestALateDialSendsNoFailedCalls(t *testing.T) {
 		}
 	}
 }
+
+// A message is late by its own sending, also if it was sent again before it arrived.
+func TestHeldUpSinceItsOwnSending(t *testing.T) {
+	for _, c := range []struct{ transport, stub, fault, longest string }{
+		{"datagram", "2ms", "slow client to server 3s", "3 s"},
+		{"datagram", "2ms", "slow server to client 3s", "3 s"},
+		{"datagram", "0s", "slow client to server 200ms", "200 ms"}, // sent at the instant 0
+		{"stream", "2ms", "slow client to server 12s", "12 s"},
+	} {
+		fault := lab.Action{Do: c.fault}
+		if c.transport == "stream" {
+			fault.At = 61 * sim.Millisecond // after the handshake
+		}
+		p := played(t, &Transport, lab.Settings("transport", c.transport, "stub", c.stub, "tasks", "1", "calls", "1"), sim.Forever, fault)
+		expectCheck(t, p, "nobody-waits", lab.Failed, "waited longest, "+c.longest)
+	}
+}

@@ -366,10 +366,10 @@ func (w *calls) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 	return orders.Rests(past, w.progress[client.member].calls == w.plan.each*w.plan.tasks)
 }
 
-// redialled is why a request waits that is handed over at the instant at which its client
-// dials anew; nil at other instants.
+// redialled is why a request waits that is handed over between the end of a connection
+// and the next dial; nil at other instants.
 func redialled(past *lab.Past, client sim.NodeID, at sim.Time) lab.Causes {
-	closed := past.Last(nil, lab.During(at-redialAfter, at-redialAfter, lab.Noted(client, noteClosed)))
+	closed := past.Last(nil, lab.During(at-redialAfter, at, lab.Noted(client, noteClosed)))
 	return awaitsHandshake(at, past.Event(closed))
 }
 

@@ -48,6 +48,14 @@ func mayRedial(v lab.Values, script []lab.Action) bool {
 	return transportOf(v) != rpc.OverDatagram && (len(script) > 0 || losesMany(v, script))
 }
 
+// mayBeAskedAgain reports whether a message may be held up until it is sent again. Older
+// versions counted its wait from the last sending.
+func mayBeAskedAgain(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	return link.Reorder > 0 || lab.Mentions("slow")(v, script) || lab.Mentions("resume")(v, script) ||
+		transportOf(v) != rpc.OverDatagram && (len(script) > 0 || link.Loss > 0)
+}
+
 // timeForLosses is the time that a run gets on top where many packets are lost. Clients and
 // streams double their wait at each loss, so a few calls take far longer than all the others.
 func timeForLosses(v lab.Values) sim.Time {
@@ -102,16 +110,21 @@ type outcome struct {
 	caller, task int
 	call         call
 	begun, ended sim.Time
-	// When its client last handed the request to the transport, and its server
-	// the reply.
-	asked, replied sim.Time
-	over           bool
-	result         string // what the program got, or why it failed
-	err            *rpc.Error
-	executed       int        // how often a callee ran it
-	noRoom         bool       // a callee has refused it, as its duplicate table was full
-	instead        string     // another function that a callee ran for it; "" if none did
-	insteadAt      []sim.Time // when: a table can change between two executions
+	asked        []sim.Time // by attempt: when its client handed the request to the transport
+	replies      []reply
+	over         bool
+	result       string // what the program got, or why it failed
+	err          *rpc.Error
+	executed     int        // how often a callee ran it
+	noRoom       bool       // a callee has refused it, as its duplicate table was full
+	instead      string     // another function that a callee ran for it; "" if none did
+	insteadAt    []sim.Time // when: a table can change between two executions
+}
+
+// reply is when a server handed one to the transport.
+type reply struct {
+	at   sim.Time
+	step sim.EventID
 }
 
 // progress is what a caller's program remembers over a crash: how far it was.
@@ -177,7 +190,7 @@ func (w *calls) build(seed uint64, end sim.Time) *lab.World {
 	w.callees = sim.NewHosts(p.callees, func(member int) *callee { return &callee{w: w, member: member} })
 	marks := lab.TransportMarks(kindStream)
 	w.callers.Marks, w.callees.Marks = marks, marks
-	client := w.net.AddRole("client", p.callers, w.callers)
+	client := w.net.AddRole("client", p.callers, callerRole{w.callers})
 	server := w.net.AddRole("server", p.callees, calleeRole{w.callees, p})
 	w.net.Connect(client, server, p.link)
 	w.net.Connect(server, client, p.link)
@@ -222,29 +235,45 @@ func (w *calls) end(now sim.Time, place int, done returnValue) {
 
 // replied writes down that a server handed a call's reply to the transport. A stream delivers
 // in order, so there the client gets the first reply, however many follow.
-func (w *calls) replied(now sim.Time, key rpc.CallKey) int64 {
+func (w *calls) replied(h *sim.Host, key rpc.CallKey) int64 {
 	place := w.place(key)
-	if place >= 0 && (w.history[place].replied == 0 || w.plan.transport == rpc.OverDatagram) {
-		w.history[place].replied = now
+	if place < 0 {
+		return place
+	}
+	if o := &w.history[place]; len(o.replies) == 0 || w.plan.transport == rpc.OverDatagram {
+		o.replies = append(o.replies, reply{h.Now(), h.Ctx().Cause()})
 	}
 	return place
 }
 
 // asked writes down that a client handed a call's request to the transport.
-func (w *calls) asked(now sim.Time, place int) { w.history[place].asked = now }
+func (w *calls) asked(now sim.Time, place int) {
+	w.history[place].asked = append(w.history[place].asked, now)
+}
+
+// replyArrived is arrived for the reply that a packet has brought: the last one before that packet.
+func (w *calls) replyArrived(now sim.Time, place int, packet sim.EventID) {
+	replies := w.history[place].replies
+	for i := len(replies) - 1; i >= 0; i-- {
+		if i == 0 || replies[i].step < packet {
+			w.arrived(now, replies[i].at, place, true)
+			return
+		}
+	}
+}
 
 // arrived counts how much later a message came than the link explains: it
 // waited behind others, or behind bytes that had to be sent again.
-func (w *calls) arrived(now, sent sim.Time, place int) {
+func (w *calls) arrived(now, sent sim.Time, place int, isReply bool) {
 	late := now - sent - w.plan.link.Delay - w.plan.link.Jitter
-	if sent == 0 || late <= 0 {
+	if late <= 0 {
 		return
 	}
 	t := &w.tally
 	t.held++
 	if late > t.heldWorst {
 		t.heldWorst, t.heldWho = late, place+1
-		t.heldSince, t.heldReply = sent, sent != w.history[place].asked
+		t.heldSince, t.heldReply = sent, isReply
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 // Semantics is the lab rpc/semantics: how often a call is executed when
 // messages get lost and servers die.
 var Semantics = lab.Lab{
-	ID: "rpc/semantics", Version: 5, SameSince: 1,
+	ID: "rpc/semantics", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		callsOutliveCallers,
 		{Version: 3, Touches: requestsOutlast},
@@ -23,6 +23,9 @@ var Semantics = lab.Lab{
 		// The run's time was up while a client still had attempts to make.
 		{Version: 4, Touches: func(v lab.Values, _ []lab.Action) bool { return lateAttempts(v) > 0 }},
 		{Version: 5, Touches: mayRedial},
+		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool {
+			return mayBeAskedAgain(v, script) || transportOf(v) == rpc.OverHTTP1 // a request waits for each new handshake
+		}},
 	},
 	Title: lab.Text{En: "How often is it executed?", Zh: "到底执行了几次？"},
 	Claim: lab.Text{

@@ -8,10 +8,14 @@ import (
 
 // Transport is the lab rpc/transport: the same calls, carried four ways.
 var Transport = lab.Lab{
-	ID: "rpc/transport", Version: 6, SameSince: 1,
+	ID: "rpc/transport", Version: 7, SameSince: 1,
 	Corrections: []lab.Correction{
 		callsOutliveCallers, {Version: 2, Touches: turnsOutlast}, hangsUpAfterTimeouts, {Version: 4, Touches: takesTurns},
 		{Version: 5, Touches: losesMany}, {Version: 6, Touches: mayRedial},
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			// Over a stream, a few losses do not outlast this lab's timeout.
+			return mayBeAskedAgain(v, script) && (transportOf(v) == rpc.OverDatagram || mayRedial(v, script))
+		}},
 	},
 	Title: lab.Text{En: "By what transport?", Zh: "用什么传送？"},
 	Claim: lab.Text{
