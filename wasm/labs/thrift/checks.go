@@ -28,10 +28,11 @@ func (w *world) checks() []lab.Check {
 // failed at them, or they were oneway and are lost.
 func (w *world) silent() (numbers []int) {
 	lost := make([]bool, w.plan.servers) // what a server has not executed by now
-	if w.plan.rate && !orders.Coming(w.net, w.clients, w.servers, kindOneway) {
+	if w.plan.rate {
+		coming := orders.Coming(w.net, w.clients, w.servers, kindOneway)
 		for i := range lost {
 			k := w.servers.Member(i)
-			lost[i] = k == nil || !w.net.Up(w.server(i)) || !w.net.Paused(w.server(i)) && k.working() == 0
+			lost[i] = k == nil || !w.net.Up(w.server(i)) || !coming && !w.net.Paused(w.server(i)) && k.working() == 0
 		}
 	}
 	for n := range w.book.All {

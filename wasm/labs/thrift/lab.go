@@ -10,7 +10,7 @@ import (
 
 // Thrift is the lab rpc/thrift.
 var Thrift = lab.Lab{
-	ID: "rpc/thrift", Version: 5, SameSince: 1,
+	ID: "rpc/thrift", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended while a server worked, if another one was down.
 		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return v.Int("servers") > 1 && len(script) > 0 }},
@@ -28,6 +28,10 @@ var Thrift = lab.Lab{
 			return orders.HungUntilCrash(v, script, v.Time("timeout"))
 		}},
 		{Version: 5, Touches: lab.MayLeaveManyGaps("calls")},
+		// Oneway calls to a crashed server did not count as lost while a call to another was unacknowledged.
+		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("function") == "rate" && lab.Mentions("crash server")(v, script)
+		}},
 	},
 	Title: lab.Text{En: "Thrift: one interface, several protocols", Zh: "Thrift：一个接口，多种协议"},
 	Claim: lab.Text{

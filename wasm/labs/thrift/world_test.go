@@ -193,3 +193,18 @@ func TestClosedIsNotConnected(t *testing.T) {
 		t.Errorf("client/0 is %s and its card has %v, expected apart and no connection", state, call)
 	}
 }
+
+// A call that one server has not acknowledged yet does not hide what another has lost in its crash.
+func TestLostBesideAnUnacknowledgedCall(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Script: []lab.Action{{At: 250 * sim.Millisecond, Do: "crash server/1"}},
+		Settings: lab.Settings("function", "rate", "calls", "1", "work", "10ms")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	for _, s := range p.Checks() {
+		if s.Check.Name == "known" && (s.State != lab.Failed || !strings.HasSuffix(s.Detail.En, "1 (#2)")) {
+			t.Errorf("known has %v: %q, expected it to fail for #2", s.State, s.Detail.En)
+		}
+	}
+}
