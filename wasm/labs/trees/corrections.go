@@ -42,3 +42,8 @@ func overlaps(v lab.Values, script []lab.Action) bool {
 func mayComeLate(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions("slow")(v, script) || lab.Mentions("restart")(v, script) && overlaps(v, script)
 }
+
+// cutsLate reports whether a run has a cut that begins after the start, other than that of the preset.
+func cutsLate(v lab.Values, script []lab.Action) bool {
+	return cuts(v, script) && slices.ContainsFunc(script, func(a lab.Action) bool { return a.At > 0 && strings.HasPrefix(a.Do, "cut ") })
+}

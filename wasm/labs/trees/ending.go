@@ -35,8 +35,12 @@ func (g *group) comesLate() (some bool) {
 
 // underWay says whether a message that some lack may get further: who is told of it waits, and then asks.
 func (g *group) underWay(b broadcast) bool {
-	c := &g.config
-	return b.reached < b.living && g.net.Now() <= b.spoken+c.trip+sim.Time(max(c.tree.WaitMicros, c.tree.AgainMicros))
+	return b.reached < b.living && g.net.Now() <= b.spoken+g.config.silence()
+}
+
+// silence is how long no packet may be sent about a message that still spreads.
+func (c *config) silence() sim.Time {
+	return c.trip + sim.Time(max(c.tree.WaitMicros, c.tree.AgainMicros))
 }
 
 // rest is how long a message can take.

@@ -189,6 +189,9 @@ func (g *group) repeated(ctx *sim.Ctx, e *plumtree.Event) {
 // lookAtNetwork notes whom the latest message may not reach, as they are cut off from its sender.
 func (g *group) lookAtNetwork() {
 	b := &g.messages[len(g.messages)-1]
+	if g.net.Now() > max(b.at, b.spoken)+g.config.silence() {
+		return // it spreads no more, so a new cut keeps it from nobody
+	}
 	for _, r := range g.net.Rules() {
 		for _, ends := range [][2]sim.Span{{r.From, r.To}, {r.To, r.From}} {
 			if r.Verdict.Drop != sim.Alive && ends[0].Has(b.sender) && !slices.Contains(b.beyond, ends[1]) {

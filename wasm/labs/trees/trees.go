@@ -14,7 +14,7 @@ var split = []lab.Action{{At: 2 * sim.Second, Do: "cut node/0-19 node/20-39"}, {
 
 // Trees is the lab gossip/trees: broadcasts along a tree that mends itself.
 var Trees = lab.Lab{
-	ID: "gossip/trees", Version: 6, SameSince: 1,
+	ID: "gossip/trees", Version: 7, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: endedEarly},
 		// A cut of any one link excused all misses and all copies.
@@ -26,6 +26,8 @@ var Trees = lab.Lab{
 		// Several nodes that were cut off from the sender excused its own side, too.
 		{Version: 5, Touches: cutsSeveral},
 		{Version: 6, Touches: mayComeLate},
+		// A cut excused the misses of a message that had stopped spreading.
+		{Version: 7, Touches: cutsLate},
 	},
 	Title: lab.Text{En: "A tree that mends itself", Zh: "广播树：会自己修复的树"},
 	Claim: lab.Text{

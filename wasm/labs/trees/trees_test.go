@@ -395,3 +395,12 @@ func TestRunWaitsForSlowLinks(t *testing.T) {
 		}
 	}
 }
+
+// A cut does not excuse the misses of a message that had stopped spreading before.
+func TestALateCutExcusesNothing(t *testing.T) {
+	g := open(t, 1, []lab.Action{{At: 10300 * sim.Millisecond, Do: "crash node/12-39"}, {At: 16 * sim.Second, Do: "cut node/0"}}, "messages", "3")
+	g.run(60 * sim.Second)
+	if check := g.checkAllHear(); check.Holds() {
+		t.Errorf("#3 has reached nobody, and the check holds: %s", check.Detail().En)
+	}
+}
