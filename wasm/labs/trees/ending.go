@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"grapevine/protocols/machine"
+	"grapevine/protocols/plumtree"
 	"grapevine/wasm/sim"
 )
 
@@ -15,7 +16,20 @@ func (g *group) over() bool {
 	if script := g.net.Script(); len(script) > 0 {
 		last = max(last, script[len(script)-1].At)
 	}
-	return g.net.Now() >= last+g.config.rest() && !slices.ContainsFunc(g.messages, g.underWay) && !g.comesLate()
+	return g.net.Now() >= last+g.config.rest() && !slices.ContainsFunc(g.messages, g.underWay) && !g.comesLate() && !g.comesTwice()
+}
+
+// comesTwice says whether a copy is on its way that will be the first to break the check "once".
+func (g *group) comesTwice() (some bool) {
+	g.net.Flights(func(f sim.Flight) bool {
+		if g.repeats == 0 && f.Kind == kindMessage && f.Why == sim.Alive && g.net.Up(f.To) && !g.net.Paused(f.To) {
+			b, _ := g.net.Payload(f.ID)
+			m, _ := plumtree.Read(b)
+			some = g.nodes[f.To].has(m.Number) && !g.forms(f.To, m.Number)
+		}
+		return !some
+	})
+	return some
 }
 
 // comesLate says whether a running node may still get a message that it has missed.

@@ -28,6 +28,8 @@ var Trees = lab.Lab{
 		{Version: 6, Touches: mayComeLate},
 		// A cut excused the misses of a message that had stopped spreading.
 		{Version: 7, Touches: cutsLate},
+		// A run ended while a second copy was on its way.
+		{Version: 7, Touches: overlaps},
 	},
 	Title: lab.Text{En: "A tree that mends itself", Zh: "广播树：会自己修复的树"},
 	Claim: lab.Text{

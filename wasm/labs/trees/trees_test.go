@@ -404,3 +404,13 @@ func TestALateCutExcusesNothing(t *testing.T) {
 		t.Errorf("#3 has reached nobody, and the check holds: %s", check.Detail().En)
 	}
 }
+
+// A second copy is still on a slowed link when all have the message.
+func TestASlowCopyIsAwaited(t *testing.T) {
+	g := open(t, 38, []lab.Action{{At: 26931 * sim.Millisecond, Do: "slow node/10 9s"}, {At: 27 * sim.Second, Do: "send node/16 message"}},
+		"reorder", "5%", "passive", "3", "timeout", "900ms")
+	g.run(sim.Forever)
+	if g.checkOnce().Holds() {
+		t.Errorf("the run ends at %v, before the second copy has come", g.net.Now())
+	}
+}
