@@ -12,7 +12,7 @@ import (
 var CallID = lab.Lab{
 	ID: "rpc/call-id", Version: 7, SameSince: 1,
 	Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts, {Version: 4, Touches: losesMany}, {Version: 5, Touches: restartsUpgraded}, {Version: 6, Touches: mayRedial},
-		{Version: 7, Touches: mayBeAskedAgain}},
+		{Version: 7, Touches: mayBeAskedAgain}, {Version: 7, Touches: requestsOutlastUpgrade}},
 	Title: lab.Text{En: "Which function? Call IDs", Zh: "调用哪个函数？Call ID"},
 	Claim: lab.Text{
 		En: "A function pointer means nothing elsewhere. Each function has a Call ID, kept in a hash table at both ends; the tables may differ in size, but an entry they share must agree.",
@@ -62,6 +62,12 @@ var CallID = lab.Lab{
 	Build: buildCallID,
 }
 
+// requestsOutlastUpgrade says whether an upgraded server may get a request when all calls are over. Version 6 ended before.
+func requestsOutlastUpgrade(v lab.Values, script []lab.Action) bool {
+	link := lab.Physics(v)
+	return (v.Choice("tables") == "upgrade" || lab.Mentions("upgrade")(v, script)) && (len(script) > 1 || link.Duplicate > 0)
+}
+
 // restartsUpgraded says whether a server may have restarted after its upgrade. Before version 5, it had its old table again.
 func restartsUpgraded(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions("upgrade")(v, script) && lab.Mentions("restart server")(v, script)
@@ -100,6 +106,11 @@ func buildCallID(v lab.Values, seed uint64) (*lab.World, error) {
 	p.client.TimeoutMicros = int64(2 * round)
 	world := w.build(seed, sim.Time(p.each)*(round+p.think)*2+5*sim.Second+timeForLosses(v))
 	world.Checks = []lab.Check{w.checkRightFunction(), w.checkReturns()}
+	// A request that nobody waits for may be the first to meet the new numbers.
+	misleads := !names && p.server.TrustTables
+	w.net.Finished = func() bool {
+		return w.over() && !(misleads && w.disks[0].upgraded && w.tally.wrong == 0 && w.executes())
+	}
 	return world, nil
 }
 

@@ -86,3 +86,15 @@ func TestHeldUpSinceItsOwnSending(t *testing.T) {
 		expectCheck(t, p, "nobody-waits", lab.Failed, "waited longest, "+c.longest)
 	}
 }
+
+// All calls are over, and a request that decides a check is still on a slowed link.
+func TestLateRequestsAreAwaited(t *testing.T) {
+	const ms = sim.Millisecond
+	slow := lab.Action{Do: "slow client to server 2s"}
+	p := played(t, &Transport, lab.Settings("transport", "datagram", "tasks", "1", "calls", "1"), sim.Forever,
+		slow, lab.Action{At: 10 * ms, Do: "crash client/0"}, lab.Action{At: 20 * ms, Do: "restart client/0"})
+	expectCheck(t, p, "nobody-waits", lab.Failed, "waited longest, 2 s")
+	p = played(t, &CallID, lab.Settings("clients", "2", "calls", "1"), sim.Forever,
+		slow, lab.Action{At: 10 * ms, Do: "heal"}, lab.Action{At: 1000 * ms, Do: "send server/0 upgrade"})
+	expectCheck(t, p, "right-function", lab.Failed, "#2")
+}

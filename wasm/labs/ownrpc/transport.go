@@ -1,8 +1,11 @@
 package ownrpc
 
 import (
+	"slices"
+
 	"grapevine/protocols/rpc"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -12,6 +15,7 @@ var Transport = lab.Lab{
 	Corrections: []lab.Correction{
 		callsOutliveCallers, {Version: 2, Touches: turnsOutlast}, hangsUpAfterTimeouts, {Version: 4, Touches: takesTurns},
 		{Version: 5, Touches: losesMany}, {Version: 6, Touches: mayRedial},
+		// Also the runs that ended before a late request arrived.
 		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
 			// Over a stream, a few losses do not outlast this lab's timeout.
 			return mayBeAskedAgain(v, script) && (transportOf(v) == rpc.OverDatagram || mayRedial(v, script))
@@ -73,7 +77,18 @@ func buildTransport(v lab.Values, seed uint64) (*lab.World, error) {
 	}
 	world := w.build(seed, end+timeForLosses(v))
 	world.Checks = []lab.Check{w.checkFlowing(), w.checkOnce(), w.checkReturns()}
+	w.net.Finished = func() bool { return w.over() && (w.tally.held > 0 || !w.requestIsLate()) }
 	return world, nil
+}
+
+// requestIsLate reports whether a call has not been executed, while a request takes longer than the link explains.
+func (w *calls) requestIsLate() (some bool) {
+	w.net.Flights(func(f sim.Flight) bool {
+		some = (f.Kind == kindRequest || f.Kind == kindAgain) && f.Why == sim.Alive &&
+			f.Due-f.Sent > w.plan.link.Delay+w.plan.link.Jitter && orders.Runs(w.net, f.To)
+		return !some
+	})
+	return some && slices.ContainsFunc(w.history, func(o outcome) bool { return o.executed == 0 })
 }
 
 // turns is how many calls of a client wait for one another.
