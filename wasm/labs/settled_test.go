@@ -124,3 +124,14 @@ func TestLateEventsAreAwaited(t *testing.T) {
 		staysSettled(t, run)
 	}
 }
+
+// The last transaction ends one pause after its last record, which may be longer than the silence that ends a run.
+func TestLastTransactionIsRead(t *testing.T) {
+	p := open(t, lab.Run{Lab: &kafka.Idempotence, Seed: 1, Settings: lab.Settings("txn", "2", "records", "2", "every", "10s")})
+	p.Advance(sim.Forever, settledSteps)
+	for _, m := range p.World.Metrics() {
+		if m.Name == "read" && m.Value != 2 {
+			t.Errorf("the run ends at %v with %v of 2 committed records read", p.Now(), m.Value)
+		}
+	}
+}

@@ -33,6 +33,7 @@ type cluster struct {
 	tables     *sim.Hosts[*tableNode] // the very first node, if there is one
 	tableDisks *sim.Disks
 	inTxn      []txnRecords // of the producers
+	txnEnded   sim.Time     // when a producer last heard the end of a transaction; 0: never
 	unplanned  []int        // records that each of them has made beyond the plan
 
 	unfenced []bool        // by broker: it has been unfenced at least once

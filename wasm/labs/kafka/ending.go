@@ -27,7 +27,7 @@ func (w *cluster) over() bool {
 	if !w.unread() && (disturbed+p.idle <= w.net.Now() || !p.repeats || !w.owesCommits()) {
 		idle = min(idle, quickEnd+4*beyond(p.link, nearClients))
 	}
-	if p.idle == 0 || max(w.history.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() || w.awaitsJoin() || w.awaitsTimeout() {
+	if p.idle == 0 || max(w.history.Changed, disturbed)+idle > w.net.Now() || w.atLongWork() || w.awaitsJoin() || w.awaitsTimeout() || w.awaitsCommitted() {
 		return false
 	}
 	if w.fetched > 0 && w.fetched+p.lull > w.net.Now() && w.unread() { // an answer is still arriving
@@ -116,6 +116,11 @@ func (w *cluster) awaitsTimeout() bool {
 		}
 	}
 	return false
+}
+
+// awaitsCommitted says whether a transaction has ended so lately that the consumer may yet read what it held back.
+func (w *cluster) awaitsCommitted() bool {
+	return w.txnEnded > 0 && w.net.Now() < w.txnEnded+w.plan.idle && w.plan.consume.ReadCommitted && w.unread() && lab.Reaches(w.net, w.consumerID(0), w.brokerID(0))
 }
 
 // owesCommits says whether a group has worked on records that it has not committed.

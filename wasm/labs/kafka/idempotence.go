@@ -9,7 +9,7 @@ import (
 
 // Idempotence is the lab queue/idempotence.
 var Idempotence = lab.Lab{
-	ID: "queue/idempotence", Version: 9, SameSince: 1,
+	ID: "queue/idempotence", Version: 10, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -32,6 +32,10 @@ var Idempotence = lab.Lab{
 		{Version: 8, Touches: Overfills("records")},
 		{Version: 8, Touches: outlasting},
 		{Version: 9, Touches: blamedSlightFault},
+		// A run ended with its last transaction, before that was read.
+		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Int("txn") > 0 && v.Choice("isolation") == "committed" && (v.Time("every") > sim.Second || len(script) > 0 || lab.EndedEarly(v, script))
+		}},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

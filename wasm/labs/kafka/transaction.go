@@ -80,7 +80,7 @@ func (s *producerNode) transacted(h *sim.Host, e client.ProducerEvent) {
 		}
 		h.Note(code, int64(len(in.records)))
 		*in = txnRecords{records: in.records[:0]}
-		s.txn = transaction{ready: true}
+		s.txn, s.w.txnEnded = transaction{ready: true}, h.Now()
 		if s.w.plan.every == 0 && s.due {
 			s.due = false
 			h.After(txnPause, timerMake)
