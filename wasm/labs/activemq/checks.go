@@ -217,8 +217,8 @@ func (w *world) count(is func(b *became) bool) (n int) {
 
 // fullFor is the longest time in which messages have waited for room, and the broker has taken none.
 func (w *world) fullFor() sim.Time {
-	if w.stuck > 0 && w.net.Up(w.broker()) {
-		return max(w.longest, w.net.Now()-w.since)
+	if w.stuck > 0 {
+		return max(w.longest, min(w.net.Now(), lab.LivesUntil(w.net, w.broker(), w.since))-w.since)
 	}
 	return w.longest
 }

@@ -168,7 +168,7 @@ func play(t *testing.T, l *lab.Lab, settings string, script ...lab.Action) *lab.
 func TestHowLongTheMemoryIsFull(t *testing.T) {
 	for do, want := range map[string]string{
 		"crash consumer/1": "the broker's memory was full for 1.08 s at a stretch at most",
-		"crash broker/0":   "the broker's memory was full for 400 ms at a stretch at most",
+		"crash broker/0":   "the broker's memory was full for 430 ms at a stretch at most",
 		"crash producer/0": "the broker's memory was full for 830 ms at a stretch at most",
 	} {
 		p := play(t, &ActiveMQ, "store false memory 8 size 1000 every 50ms work 1s", lab.Action{At: sim.Second, Do: do})

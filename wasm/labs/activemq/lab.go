@@ -10,7 +10,7 @@ import (
 
 // ActiveMQ is the lab queue/activemq.
 var ActiveMQ = lab.Lab{
-	ID: "queue/activemq", Version: 10, SameSince: 1,
+	ID: "queue/activemq", Version: 11, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A consumer got nothing of what waited behind the broker's page of 200 messages.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("producers")*v.Int("messages") > 200 }},
@@ -65,6 +65,11 @@ var ActiveMQ = lab.Lab{
 		{Version: 9, Touches: lab.MayLeaveManyGaps("producers", "messages")},
 		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
 			return messages.MayOverrun(v, script, v.Int("messages"), v.Int("size"))
+		}},
+		// The time since the last event did not count for an idle consumer, nor for a full broker that crashed.
+		{Version: 11, Touches: func(v lab.Values, script []lab.Action) bool {
+			shares := v.Choice("to") == "queue" && messages.MayHoard(v, v.Choice("ack") != "auto") && !lab.IsRun(v, script, hoards, nil)
+			return shares || mayFill(v, script) && lab.Mentions("crash broker")(v, script)
 		}},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
@@ -123,7 +128,7 @@ var ActiveMQ = lab.Lab{
 			Settings: lab.Settings("ack", "client", "workers", "5", "prefetch", "5", "consumers", "1", "every", "0s", "work", "1s"),
 			Script:   []lab.Action{{At: 1400 * sim.Millisecond, Do: "crash consumer/0"}, {At: 2500 * sim.Millisecond, Do: "restart consumer/0"}}},
 		{ID: "idle", Label: lab.Text{En: "The first consumer takes it all, the second stands idle", Zh: "第一个消费者全拿走，第二个闲着"}, Fails: "shared", Remedy: "prefetch=1",
-			Settings: lab.Settings("prefetch", "1000", "every", "20ms", "late", "1s"), Script: []lab.Action{}},
+			Settings: hoards, Script: []lab.Action{}},
 		{ID: "full", Label: lab.Text{En: "The memory is full, and nobody says so", Zh: "内存满了，谁也不说"}, Fails: "room", Remedy: "memory=1024",
 			Settings: lab.Settings("store", "false", "memory", "8", "size", "1000", "every", "50ms", "work", "2s"), Script: []lab.Action{}},
 		{ID: "unheard", Label: lab.Text{En: "Refused, and the producer cannot tell which", Zh: "被拒绝了，却不知道是哪一条"}, Fails: "known", Remedy: "receipts=true",
@@ -182,6 +187,7 @@ var ActiveMQ = lab.Lab{
 const usualBeat = 500 * sim.Millisecond
 
 var (
+	hoards   = lab.Settings("prefetch", "1000", "every", "20ms", "late", "1s")
 	leaves   = []lab.Action{{At: 1500 * sim.Millisecond, Do: "crash subscriber/0"}, {At: 4 * sim.Second, Do: "restart subscriber/0"}}
 	restarts = []lab.Action{{At: 2 * sim.Second, Do: "crash broker/0"}, {At: 3 * sim.Second, Do: "restart broker/0"}}
 )

@@ -24,6 +24,7 @@ type server struct {
 
 func (s *server) Start(h *sim.Host) {
 	w := s.w
+	w.tooLong, w.longest = w.fullSince(), w.fullFor()
 	w.stuck, s.born = 0, h.Now()
 	for i := range w.became {
 		w.became[i].answers = 0 // those that its disk has kept are counted anew

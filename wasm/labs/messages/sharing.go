@@ -23,8 +23,11 @@ type Sharing struct {
 // begun; false: it takes no part now.
 type Hands func(member int) (working, waiting int, ok bool)
 
-// look finds out how it stands now.
+// look finds out how it stands now. What it found last has lasted until now, and is kept if that is too long.
 func (s *Sharing) look(now sim.Time, consumers int, hands Hands) {
+	if s.longest = max(s.longest, now-s.Since); s.longest > Tolerated {
+		return
+	}
 	s.Idle, s.Full, s.waiting = -1, -1, 0
 	for i := range consumers {
 		working, waiting, ok := hands(i)
@@ -40,7 +43,6 @@ func (s *Sharing) look(now sim.Time, consumers int, hands Hands) {
 		return
 	}
 	s.Since = min(s.Since, now)
-	s.longest = max(s.longest, now-s.Since)
 }
 
 // Check: no consumer stands idle while another one has messages that it has not begun.
@@ -50,11 +52,11 @@ func (s *Sharing) Check(net *sim.Network, consumers int, hands Hands) lab.Check 
 		Claim: lab.Text{En: "No consumer stands idle for long while messages wait at another one.", Zh: "没有消费者长时间闲着，而消息却在另一个消费者那里排队。"},
 		Holds: func() bool {
 			s.look(net.Now(), consumers, hands)
-			return s.Since == sim.Forever || s.longest <= Tolerated
+			return s.longest <= Tolerated
 		},
 		Detail: func() lab.Text {
 			switch t := Rounded(s.longest); {
-			case s.longest > Tolerated && s.waiting == 1: // just now
+			case s.longest > Tolerated && s.waiting == 1:
 				return lab.Say("for over %v consumer/%d had nothing to do, while a message waited at consumer/%d", "有 %v 以上，consumer/%d 闲着，却有 1 条消息在 consumer/%d 那里排队", Tolerated, s.Idle, s.Full)
 			case s.longest > Tolerated:
 				return lab.Say("for over %v consumer/%d had nothing to do, while %d messages waited at consumer/%d", "有 %[1]v 以上，consumer/%[2]d 闲着，却有 %[3]d 条消息在 consumer/%[4]d 那里排队", Tolerated, s.Idle, lab.Count(s.waiting), s.Full)
@@ -63,4 +65,10 @@ func (s *Sharing) Check(net *sim.Network, consumers int, hands Hands) lab.Check 
 			}
 			return lab.Text{En: "no consumer stood idle while messages waited at another one", Zh: "消息在别处排队时，没有消费者闲着"}
 		}}
+}
+
+// MayHoard is for a correction of Sharing: it says whether messages can wait at one of several consumers.
+// With a prefetch of 1 and acknowledgements, that takes work which outlasts a connection.
+func MayHoard(v lab.Values, acks bool) bool {
+	return v.Int("consumers") > 1 && (v.Int("prefetch") != 1 || !acks || v.Time("work") > Tolerated)
 }

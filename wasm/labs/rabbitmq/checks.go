@@ -260,13 +260,15 @@ func (w *world) checkServes() lab.Check {
 			if w.everUp = w.everUp || serves; !w.everUp { // to begin they have all the time of the run
 				return !w.hasEnded()
 			}
+			if w.apart = max(w.apart, w.net.Now()-w.apartAt); w.apart > messages.Tolerated { // also if this event ends it
+				return false
+			}
 			if serves {
 				w.apartAt = sim.Forever
 				return true
 			}
 			w.apartAt = min(w.apartAt, w.net.Now())
-			w.apart = max(w.apart, w.net.Now()-w.apartAt)
-			return w.apart <= messages.Tolerated && !w.hasEnded() // then nobody will serve again
+			return !w.hasEnded() // then nobody will serve again
 		},
 		Detail: func() lab.Text {
 			if !w.everUp && sim.Time(w.plan.cluster.TickMicros) < 2*w.plan.link.Delay {
@@ -275,9 +277,9 @@ func (w *world) checkServes() lab.Check {
 			if !w.everUp {
 				return lab.Text{En: "no broker has begun to serve: they have not all found one another", Zh: "没有一个代理开始提供服务：它们没能全部互相连上"}
 			}
-			up := false
+			up, due := false, min(w.apartAt, w.net.Now())+messages.Tolerated
 			for i := range w.plan.brokers {
-				up = up || w.net.Up(w.broker(i))
+				up = up || lab.LivesUntil(w.net, w.broker(i), due) > due
 			}
 			if w.apart > messages.Tolerated && !up {
 				return lab.Say("for over %v no broker served anybody: all had crashed", "有 %v 以上，没有一个代理提供服务：它们全都崩溃了", messages.Tolerated)

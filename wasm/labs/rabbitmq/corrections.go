@@ -396,3 +396,33 @@ func troublesConsumers(v lab.Values, script []lab.Action) bool {
 	masterless := v.Choice("queue") == "single" || len(faults) > 1
 	return meets && (masterless || outlastsDialling(v.Time("work"), v))
 }
+
+// isOrWasRun is lab.IsRun for links of any version since recoveryParam.
+func isOrWasRun(v lab.Values, script []lab.Action, settings []lab.Setting, actions []lab.Action) bool {
+	for _, s := range v.Settings(false) {
+		if s == AnswerFirst || s == oldHandover {
+			settings = append(slices.Clip(settings), s)
+		}
+	}
+	return lab.IsRun(v, script, settings, actions)
+}
+
+// mayAllBeOut says whether there may be a time in which no broker serves. It spares the presets, whose runs were right.
+func mayAllBeOut(v lab.Values, script []lab.Action) bool {
+	if isOrWasRun(v, script, twoPaused, oneOfTwo) || isOrWasRun(v, script, twoHalves, splits) || isOrWasRun(v, script, quorumHalves, splits) {
+		return false
+	}
+	away := 0
+	for _, a := range script {
+		verb, who, _ := strings.Cut(a.Do, " ")
+		switch {
+		case !endsBroker(a) && (verb != "pause" || ofClients(a)):
+		case strings.HasPrefix(who, "broker/") && !strings.ContainsAny(who, "-,"):
+			away++
+		default:
+			return true
+		}
+	}
+	late := isOrWasRun(v, script, oneLate, lateMirror("crash broker/0")) || isOrWasRun(v, script, oneLate, lateMirror("send broker/0 stop"))
+	return away > 1 && !late || v.Choice("partitions") != "ignore" || mayNeverBegin(v, script)
+}

@@ -9,7 +9,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 18, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
+	ID: "queue/rabbitmq", Version: 19, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -125,6 +125,11 @@ var Exchanges = lab.Lab{
 		{Version: 18, Touches: ImportsStream},
 		// An import that was refused looked as if it had worked.
 		{Version: 18, Touches: ImportsBindings},
+		// The time since the last event did not count for an idle consumer.
+		{Version: 19, Touches: func(v lab.Values, script []lab.Action) bool {
+			shares := v.Choice("exchange") == "default" || v.Int("consumers") > 2 || lab.Mentions(" "+orderConsume+" ")(v, script)
+			return shares && messages.MayHoard(v, v.Bool("ack")) && !isOrWasRun(v, script, hoards, nil)
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{
@@ -190,7 +195,7 @@ var Exchanges = lab.Lab{
 		{ID: "dead", Label: lab.Text{En: "Dead letters have a queue", Zh: "死信有自己的队列"},
 			Settings: lab.Settings("bad", "4", "dead", "true"), Script: []lab.Action{}},
 		{ID: "hoard", Label: lab.Text{En: "Prefetch 100: the first consumer takes it all", Zh: "预取数为 100：第一个消费者全拿走"}, Fails: "shared", Remedy: "prefetch=1",
-			Settings: lab.Settings("exchange", "default", "prefetch", "100", "every", "20ms", "late", "1s", "messages", "16"), Script: []lab.Action{}},
+			Settings: hoards, Script: []lab.Action{}},
 		{ID: "urgent", Label: lab.Text{En: "An urgent message overtakes", Zh: "紧急消息超过等待的消息"},
 			Settings: lab.Settings("exchange", "default", "urgent", "6", "consumers", "1", "every", "150ms", "work", "500ms"), Script: []lab.Action{}},
 		{ID: "behind", Label: lab.Text{En: "It does not overtake prefetched ones", Zh: "消费者预取走的，紧急消息超不过"}, Fails: "urgent", Remedy: "prefetch=1",
@@ -270,6 +275,7 @@ func (p *plan) takeRefusals(v lab.Values) {
 }
 
 var (
+	hoards     = lab.Settings("exchange", "default", "prefetch", "100", "every", "20ms", "late", "1s", "messages", "16")
 	restarts   = []lab.Action{{At: 2 * sim.Second, Do: "crash broker/0"}, {At: 3 * sim.Second, Do: "restart broker/0"}}
 	buttonMore = lab.Button{Role: "producer", Form: "send {a} " + orderMore, Label: lab.Text{En: "Publish one more message", Zh: "再发布一条消息"}}
 )

@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 29, SameSince: 4,
+	ID: "queue/rabbitmq-mirrors", Version: 30, SameSince: 4,
 	Older: []lab.OldDefault{neverRecovered, {Version: 23, Setting: AnswerFirst}, {Version: 26, Setting: oldHandover}},
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
@@ -154,6 +154,8 @@ var Mirrors = lab.Lab{
 		{Version: 29, Touches: func(v lab.Values, _ []lab.Action) bool {
 			return v.Int("brokers") > 2 && v.Time("tick") < 1500*sim.Millisecond
 		}},
+		// The time since the last event did not count for an outage.
+		{Version: 30, Touches: mayAllBeOut},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
