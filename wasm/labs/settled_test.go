@@ -11,6 +11,7 @@ import (
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/city"
 	"grapevine/wasm/labs/kafka"
+	"grapevine/wasm/labs/rabbitmq"
 	"grapevine/wasm/sim"
 )
 
@@ -120,6 +121,7 @@ func TestLateEventsAreAwaited(t *testing.T) {
 			Script: []lab.Action{{Do: "lose broker/0 30%"}, {At: 5000 * ms, Do: "crash consumer/0"}}},
 		{Lab: &kafka.PTP, Seed: 3, Settings: lab.Settings("commit", "auto"),
 			Script: []lab.Action{{At: 2230 * ms, Do: "slow broker/0 500ms"}, {At: 5000 * ms, Do: "crash consumer/0"}}},
+		{Lab: &rabbitmq.Mirrors, Seed: 1, Settings: lab.Settings("messages", "4", "confirms", "false", "delay", "500ms"), Scripted: true},
 	} {
 		staysSettled(t, run)
 	}

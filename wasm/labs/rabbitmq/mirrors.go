@@ -156,6 +156,8 @@ var Mirrors = lab.Lab{
 		}},
 		// The time since the last event did not count for an outage.
 		{Version: 30, Touches: mayAllBeOut},
+		// A run ended while brokers had yet to forward messages without confirms, which then counted as lost.
+		{Version: 30, Touches: lacksConfirms},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
