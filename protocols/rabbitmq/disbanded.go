@@ -124,14 +124,15 @@ func (q *queue) isDisbanded() bool {
 	return q.lacking != 0 && 2*len(slices.DeleteFunc(q.quorumMembers(), q.lacking.has)) <= 1+len(q.mirrors)
 }
 
-// refuseDisbanded answers a message or a question in the place of a disbanded queue. Only a delete succeeds.
+// refuseDisbanded answers a message or a question in the place of a disbanded queue.
+// A declare and a delete succeed.
 func (b *Broker) refuseDisbanded(q *queue, c *command) {
-	switch _, deletes := c.declares.(*amqp.QueueDelete); {
-	case deletes:
+	switch {
+	case c.op == look:
 		b.notify(c.from, &notice{kind: answer})
 	case c.asks():
 		b.notify(c.from, &notice{kind: answer, err: amqp.Errorf(amqp.NotFound,
-			"queue '%s' in vhost '%s' has too few members: another side of a partition has deleted it, or never had it. It can only be deleted", q.name, q.vhost.name)})
+			"queue '%s' in vhost '%s' has too few members: another side of a partition has deleted it, or never had it. Delete it here too", q.name, q.vhost.name)})
 	case c.seq != 0:
 		b.notify(c.from, &notice{kind: refused, queue: q, seq: c.seq})
 	}
