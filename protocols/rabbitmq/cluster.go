@@ -184,6 +184,9 @@ func (b *Broker) heard(now int64, l *link, m *hello) {
 	l.sendUnsent()
 	if !l.greeted {
 		l.greeted = true
+		if b.config.Guests {
+			l.say(&queuesNumbered{b.lastQueue})
+		}
 		b.eachQuorum(func(m *quorum) {
 			m.node.Reached(now, node)
 			m.settle(now)

@@ -58,7 +58,7 @@
 //
 //	for the caller       broker.go, config.go, event.go, look.go, shutdown.go
 //	what is declared     topology.go, queue.go, arguments.go; values.go compares arguments and headers;
-//	                     expiry.go (x-expires during a declare)
+//	                     expiry.go (x-expires during a declare), numbers.go (a new queue of an old name)
 //	clients              handshake.go, message.go, transaction.go, reply.go (direct reply-to),
 //	                     late.go (deliveries that find their channel full)
 //	the disk             store.go (when a message is safe), recover.go (reading the journal),
@@ -89,6 +89,9 @@
 // A stream from a journal that kept it without a log has as members the copies that were whole at the
 // end, and gets no others. So it has only one if the nodes were shut down one after another. To keep
 // all, let the cluster become idle and end its nodes at the same moment, without Shutdown.
+//
+// Without Config.Guests, a quorum queue or a stream that is declared again after restarts may get the number
+// of its dropped namesake. A node that returns with the old log may then replace the new messages.
 //
 // Without Config.Guests or Broker.HandOverSafely, nodes that go within a round trip of one another
 // may lose confirmed messages, or never finish their shutdown.

@@ -6,12 +6,15 @@ import "grapevine/protocols/amqp"
 
 // hear takes what another node says.
 func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
-	if m, ok := m.(*hello); ok {
+	switch m := m.(type) {
+	case *hello:
 		b.heard(now, l, m)
 		return
-	}
-	if m, ok := m.(*alarm); ok {
+	case *alarm:
 		l.hearAlarm(m.On)
+		return
+	case *queuesNumbered:
+		b.lastQueue = max(b.lastQueue, m.Last)
 		return
 	}
 	if l.node < 0 || !l.greeted {

@@ -324,6 +324,9 @@ func (b *Broker) beginFile(now int64) {
 	if len(b.nodes) > 1 {
 		j.members = cmp.Or(b.present|b.expected(), b.before) // nobody is present before the node runs
 		j.record(now, &members{uint64(j.members), b.version})
+		if b.config.Guests {
+			j.record(now, &queuesNumbered{b.lastQueue})
+		}
 	}
 	j.record(now, &begun{})
 	j.waiting = append(j.waiting, confirmation{}) // of nobody: it is synced, and the old file then deleted

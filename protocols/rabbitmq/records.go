@@ -16,7 +16,7 @@ var recordTypes = numbered(
 	// What the disk has besides.
 	of[entryStored]("entry.stored"), of[entryGone]("entry.gone"), of[entryMoved]("entry.moved"), of[entriesMarked]("entry.marked"),
 	of[begun]("journal.begun"), of[members]("journal.members"), of[quorumLogged]("quorum.logged"), of[quorumSnapshot]("quorum.snapshot"),
-	recordType{"entry.posted", storedPosted},
+	recordType{"entry.posted", storedPosted}, of[queuesNumbered]("queue.numbered"),
 	// What nodes say to one another.
 	of[wireCommand]("queue.command"), of[wirePublish]("queue.publish"), of[wireNotice]("queue.notice"), of[wireAnswer]("queue.answer"),
 	of[wireDeliver]("queue.deliver"), of[wireConfirmed]("queue.confirmed"), recordType{"queue.post", posted},

@@ -98,6 +98,8 @@ func (b *Broker) replay(now int64, m amqp.Method, msg *amqp.Message) {
 		b.recall(m)
 	case *members:
 		b.before, b.version = nodeSet(m.Running), m.Version
+	case *queuesNumbered:
+		b.lastQueue = max(b.lastQueue, m.Last)
 	case *entryStored:
 		b.restore(now, m, msg)
 	case *entryMoved:
