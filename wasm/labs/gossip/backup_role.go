@@ -42,6 +42,9 @@ type backupState struct {
 	rumors, swept uint64         // entries sent as rumours; nodes that a comparison brought up to date
 	entries       uint64         // sent in all
 	returned      uint64         // times a node took what was deleted
+
+	awaited        sim.Flight // the packet that valueComes found last
+	awaitedPayload []byte     // never changed: snapshots share it
 }
 
 // nodeNow is what the books say of a node.
@@ -257,18 +260,33 @@ func (b *backupRole) over(net *sim.Network) bool {
 		return !comes(net, func(f sim.Flight) bool { return f.Kind == kindRumor })
 	}
 	agree := b.right == b.living || (with == 0 || with == b.living) && len(b.apart()) == 0
-	return agree && !comes(net, func(f sim.Flight) bool { return b.changesValue(net, f) })
+	return agree && !b.valueComes(net)
+}
+
+// valueComes reports whether a packet on its way changes a value. It is asked after every
+// event, so it searches only when the packet that it found last is no longer such a one.
+func (b *backupRole) valueComes(net *sim.Network) bool {
+	if b.awaited.Due > net.Now() && arrives(net, b.awaited) && b.changesValue(b.awaited, b.awaitedPayload) {
+		return true
+	}
+	return comes(net, func(f sim.Flight) bool {
+		if f.Kind != kindRumor && f.Kind != kindAnswer {
+			return false
+		}
+		payload, kept := net.Journal.Payload(f.ID)
+		if !kept {
+			payload, _ = net.Payload(f.ID) // slower: it searches all packets
+		}
+		if !b.changesValue(f, payload) {
+			return false
+		}
+		b.awaited, b.awaitedPayload = f, slices.Clone(payload)
+		return true
+	})
 }
 
 // changesValue reports whether a packet will give its receiver another value, or delete the one that it has.
-func (b *backupRole) changesValue(net *sim.Network, f sim.Flight) bool {
-	if f.Kind != kindRumor && f.Kind != kindAnswer {
-		return false
-	}
-	payload, kept := net.Journal.Payload(f.ID)
-	if !kept {
-		payload, _ = net.Payload(f.ID) // slower: it searches all packets
-	}
+func (b *backupRole) changesValue(f sim.Flight, payload []byte) bool {
 	r := b.members[f.To].Clone()
 	r.Age(uint64(f.Due))
 	_ = r.Receive(payload) // what is no message changes nothing
@@ -283,10 +301,14 @@ func (b *backupRole) changesValue(net *sim.Network, f sim.Flight) bool {
 // comes reports whether such a packet is on its way to a node that runs, or has waited there during a pause.
 func comes(net *sim.Network, such func(sim.Flight) bool) (some bool) {
 	net.Flights(func(f sim.Flight) bool {
-		some = f.Why == sim.Alive && net.Up(f.To) && !net.Paused(f.To) && such(f)
+		some = arrives(net, f) && such(f)
 		return !some
 	})
 	return some
+}
+
+func arrives(net *sim.Network, f sim.Flight) bool {
+	return f.Why == sim.Alive && net.Up(f.To) && !net.Paused(f.To)
 }
 
 // Accepts takes "write", "write VALUE" and "delete".
