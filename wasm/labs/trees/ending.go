@@ -16,35 +16,72 @@ func (g *group) over() bool {
 	if script := g.net.Script(); len(script) > 0 {
 		last = max(last, script[len(script)-1].At)
 	}
-	return g.net.Now() >= last+g.config.rest() && !slices.ContainsFunc(g.messages, g.underWay) && !g.comesLate() && !g.comesTwice()
+	return g.net.Now() >= last+g.config.rest() && !slices.ContainsFunc(g.messages, g.underWay) && !g.waits()
+}
+
+// awaited is what kept a run from ending when it was last looked for.
+type awaited struct {
+	late, twice sim.Flight
+	number      plumtree.Number // of the message in twice
+	grafter     sim.NodeID
+}
+
+// waits says whether a check may still change. Over slowed links, that takes longer than underWay
+// allows. It is asked after every event, so it searches only when what it found last no longer holds.
+func (g *group) waits() bool {
+	a, now := &g.awaited, g.net.Now()
+	return a.late.Due > now && g.helps(a.late) || g.grafts(a.grafter) ||
+		a.twice.Due > now && g.mayRepeat(a.twice) && g.hasAlready(a.twice.To, a.number) ||
+		g.comesLate() || g.comesTwice()
 }
 
 // comesTwice says whether a copy is on its way that will be the first to break the check "once".
 func (g *group) comesTwice() (some bool) {
 	g.net.Flights(func(f sim.Flight) bool {
-		if g.repeats == 0 && f.Kind == kindMessage && f.Why == sim.Alive && g.net.Up(f.To) && !g.net.Paused(f.To) {
+		if g.mayRepeat(f) {
 			b, _ := g.net.Payload(f.ID)
 			m, _ := plumtree.Read(b)
-			some = g.nodes[f.To].has(m.Number) && !g.forms(f.To, m.Number)
+			g.awaited.twice, g.awaited.number, some = f, m.Number, g.hasAlready(f.To, m.Number)
 		}
 		return !some
 	})
 	return some
 }
 
+func (g *group) mayRepeat(f sim.Flight) bool {
+	return g.repeats == 0 && f.Kind == kindMessage && f.Why == sim.Alive && g.net.Up(f.To) && !g.net.Paused(f.To)
+}
+
+// hasAlready says whether a node has got a message along a tree that was ready.
+func (g *group) hasAlready(id sim.NodeID, number plumtree.Number) bool {
+	return g.nodes[id].has(number) && !g.forms(id, number)
+}
+
 // comesLate says whether a running node may still get a message that it has missed.
-// Over slowed links, that takes longer than underWay allows.
 func (g *group) comesLate() (some bool) {
-	lacks := func(id sim.NodeID) bool { return g.net.Up(id) && !g.net.Paused(id) && g.missed(id) != 0 }
 	g.net.Flights(func(f sim.Flight) bool {
-		helps := (f.Kind == kindMessage || f.Kind == kindIHave) && lacks(f.To) || f.Kind == kindGraft && lacks(f.From)
-		some = helps && f.Why == sim.Alive && !g.net.Paused(f.To)
+		g.awaited.late, some = f, g.helps(f)
 		return !some
 	})
-	for i := 0; i < len(g.nodes) && !some; i++ {
-		some = g.nodes[i].tree.Deadline() != machine.Never && lacks(sim.NodeID(i)) // it is going to graft
+	for id := sim.NodeID(0); int(id) < len(g.nodes) && !some; id++ {
+		g.awaited.grafter, some = id, g.grafts(id)
 	}
 	return some
+}
+
+// helps says whether a packet may bring a missed message nearer.
+func (g *group) helps(f sim.Flight) bool {
+	return ((f.Kind == kindMessage || f.Kind == kindIHave) && g.lacks(f.To) || f.Kind == kindGraft && g.lacks(f.From)) &&
+		f.Why == sim.Alive && !g.net.Paused(f.To)
+}
+
+// grafts says whether a node is going to ask for a missed message.
+func (g *group) grafts(id sim.NodeID) bool {
+	return g.nodes[id].tree.Deadline() != machine.Never && g.lacks(id)
+}
+
+func (g *group) lacks(id sim.NodeID) bool {
+	return g.net.Up(id) && !g.net.Paused(id) && g.missed(id) != 0
 }
 
 // underWay says whether a message that some lack may get further: who is told of it waits, and then asks.

@@ -42,6 +42,7 @@ type state struct {
 	changed  sim.Time // when a connection last came, went or was found cut
 	repeats  int      // a node got a message twice, along a tree that had been ready
 	twice    uint64   // such messages, a bit for each
+	awaited  awaited
 }
 
 // broadcast is what became of a message.
