@@ -70,9 +70,11 @@ func (g *group) comesLate() (some bool) {
 }
 
 // helps says whether a packet may bring a missed message nearer.
-func (g *group) helps(f sim.Flight) bool {
-	return ((f.Kind == kindMessage || f.Kind == kindIHave) && g.lacks(f.To) || f.Kind == kindGraft && g.lacks(f.From)) &&
-		f.Why == sim.Alive && !g.net.Paused(f.To)
+func (g *group) helps(f sim.Flight) bool { return serves(f, g.lacks) && !g.net.Paused(f.To) }
+
+// serves says whether a packet brings, announces or asks for a message on behalf of such a node.
+func serves(f sim.Flight, such func(sim.NodeID) bool) bool {
+	return f.Why == sim.Alive && ((f.Kind == kindMessage || f.Kind == kindIHave) && such(f.To) || f.Kind == kindGraft && such(f.From))
 }
 
 // grafts says whether a node is going to ask for a missed message.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"grapevine/protocols/hyparview"
+	"grapevine/protocols/machine"
 	"grapevine/protocols/plumtree"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -50,6 +51,7 @@ type broadcast struct {
 	at      sim.Time
 	sender  sim.NodeID
 	spoken  sim.Time // when a packet about it was last sent
+	died    sim.Time // when it was found to spread no more
 	living  int      // others, when it was sent
 	payload int      // GOSSIP
 	control int      // IHAVE, GRAFT, PRUNE
@@ -190,16 +192,38 @@ func (g *group) repeated(ctx *sim.Ctx, e *plumtree.Event) {
 // lookAtNetwork notes whom the latest message may not reach, as they are cut off from its sender.
 func (g *group) lookAtNetwork() {
 	b := &g.messages[len(g.messages)-1]
-	if g.net.Now() > max(b.at, b.spoken)+g.config.silence() {
-		return // it spreads no more, so a new cut keeps it from nobody
-	}
 	for _, r := range g.net.Rules() {
 		for _, ends := range [][2]sim.Span{{r.From, r.To}, {r.To, r.From}} {
-			if r.Verdict.Drop != sim.Alive && ends[0].Has(b.sender) && !slices.Contains(b.beyond, ends[1]) {
+			if r.Verdict.Drop != sim.Alive && ends[0].Has(b.sender) && !slices.Contains(b.beyond, ends[1]) && !g.diedOut() {
 				b.beyond = append(slices.Clip(b.beyond), ends[1]) // snapshots share the old list
 			}
 		}
 	}
+}
+
+// diedOut says whether the latest message spreads no more, so that a new cut keeps it from nobody.
+// Silence alone does not tell: a slowed link or a pause may hold a packet about it.
+func (g *group) diedOut() bool {
+	b := &g.messages[g.newest()]
+	if b.died > b.spoken {
+		return true
+	}
+	if g.net.Now() <= max(b.at, b.spoken)+g.config.silence() {
+		return false
+	}
+	lacks := func(id sim.NodeID) bool { return g.net.Up(id) && !g.nodes[id].has(g.newest()) }
+	held := false
+	g.net.Flights(func(f sim.Flight) bool {
+		held = f.Sent >= b.at && serves(f, lacks)
+		return !held
+	})
+	for id := sim.NodeID(0); int(id) < len(g.nodes) && !held; id++ {
+		held = g.nodes[id].tree.Deadline() != machine.Never && lacks(id)
+	}
+	if !held {
+		b.died = g.net.Now()
+	}
+	return !held
 }
 
 // reachable says whether a connection between two nodes can be, or stay, open.

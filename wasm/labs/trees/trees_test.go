@@ -414,3 +414,21 @@ func TestASlowCopyIsAwaited(t *testing.T) {
 		t.Errorf("the run ends at %v, before the second copy has come", g.net.Now())
 	}
 }
+
+// An IHAVE is still held up when its receiver is cut off: without the cut, the message would come.
+func TestACutExcusesWhatWasHeldUp(t *testing.T) {
+	const s = sim.Second
+	for _, hold := range []string{"slow node/33 9s", "pause node/33"} {
+		for _, cut := range []bool{false, true} {
+			script := []lab.Action{{At: 9 * s, Do: hold}, {At: 10300 * sim.Millisecond, Do: "crash node/20-27"}, {At: 20 * s, Do: "resume node/33"}}
+			if cut {
+				script = append(script, lab.Action{At: 16 * s, Do: "cut node/33"})
+			}
+			g := open(t, 8, script, "messages", "3")
+			g.run(60 * s)
+			if check := g.checkAllHear(); !check.Holds() || g.nodes[33].has(3) == cut {
+				t.Errorf("%s, cut %v: %s", hold, cut, check.Detail().En)
+			}
+		}
+	}
+}
