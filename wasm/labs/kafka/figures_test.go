@@ -64,3 +64,17 @@ func TestAFigureSaysThatItLeavesAbortedRecordsOut(t *testing.T) {
 		t.Errorf("%s: %v", acked.Label.En, acked.Value)
 	}
 }
+
+// A producer crashes while it commits. The coordinator decides what becomes of its acknowledged records.
+func TestACrashInACommitUndoesNoAcknowledgement(t *testing.T) {
+	for script, want := range map[string]float64{
+		"2.5s crash producer; 3s restart producer":                              10,
+		"2.35s cut producer; 2.5s crash producer; 3s heal; 3s restart producer": 5,
+	} {
+		p := played(t, &Idempotence, script, "txn", "5", "records", "10")
+		got := [...]float64{float64(p.World.Curves[1].Measure()), measure(p, "acked").Value, measure(p, "read").Value, measure(p, "failed").Value}
+		if want := [...]float64{10, want, want, 0}; got != want {
+			t.Errorf("%s: curve, acked, read and failed are %v, expected %v", script, got, want)
+		}
+	}
+}

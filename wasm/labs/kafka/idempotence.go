@@ -36,6 +36,10 @@ var Idempotence = lab.Lab{
 		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Int("txn") > 0 && v.Choice("isolation") == "committed" && (v.Time("every") > sim.Second || len(script) > 0 || lab.EndedEarly(v, script))
 		}},
+		// Acknowledged records counted as given up when their producer crashed in a commit.
+		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Int("txn") > 0 && lab.Mentions("restart producer")(v, script)
+		}},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

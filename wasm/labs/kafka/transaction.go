@@ -97,13 +97,11 @@ type txnRecords struct {
 
 // forgetTransaction ends the transaction that a producer's last life left open:
 // the coordinator takes it back when the new life begins, unless the commit was
-// under way.
+// under way. If that never arrives, markedAborted learns it from the log.
 func (w *cluster) forgetTransaction(now sim.Time, producer int) {
 	in := &w.inTxn[producer]
-	for _, number := range in.records {
-		if in.committing {
-			w.history.Doubt(number)
-		} else {
+	if !in.committing {
+		for _, number := range in.records {
 			w.takeBack(now, number)
 		}
 	}
