@@ -40,7 +40,7 @@ func TestVerdictsGroupDigits(t *testing.T) {
 // Five records are under way at a time, so a round trip of 10 s allows about half a record a second.
 func TestSmallRatesKeepTheirFractions(t *testing.T) {
 	wantTold(t, [][2]string{
-		{"queue/kafka-disk delay=5s", "ten-times failed: records a second: the log takes 0.489, the table 0.532"},
+		{"queue/kafka-disk delay=5s", "ten-times failed: records a second: the log takes 0.489, the table 0.499"},
 		{"queue/kafka-disk delay=5s", "log_rate=0.489"},
 	})
 }

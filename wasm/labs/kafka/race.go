@@ -15,6 +15,8 @@ type race struct {
 	before [2]int      // the records of that one: they were written before the clock began
 	setUp  [2]sim.Time // how long each side's disks had worked by then
 
+	early [2][]sim.Time // when each record of a producer's first window was acknowledged
+
 	want, found []byte // buffers for a row: the check looks at thousands
 }
 
@@ -29,6 +31,9 @@ func (r *race) hearsAck(producer int) {
 	}
 	if now == r.first[producer] {
 		r.before[producer] = min(r.acked(producer), r.batch)
+	}
+	if r.acked(producer) <= r.w.plan.window {
+		r.early[producer] = append(r.early[producer], now)
 	}
 }
 
@@ -48,7 +53,24 @@ func (r *race) rate(producer int) rate {
 	over := func(records int, until sim.Time) rate {
 		return rateOf(records, max(until-began, 1))
 	}
-	return min(over(r.timed(producer), r.w.history.lastAck[producer]), over(r.timed(producer)+r.batch-1, r.w.net.Now()))
+	counted := min(over(r.timed(producer), r.w.history.lastAck[producer]), over(r.timed(producer)+r.batch-1, r.w.net.Now()))
+	// Acknowledgements may come in bursts, and the first burst is counted without its time.
+	// Up to a twentieth is let pass: the two measures differ that much by chance.
+	if most := r.windowRate(producer); counted > most+most/20 {
+		return most
+	}
+	return counted
+}
+
+// windowRate is a producer's rate over whole windows of records, up to its latest acknowledgement.
+// Before there is one, it is the most that the link allows: a window each round trip.
+func (r *race) windowRate(producer int) rate {
+	p, latest := &r.w.plan, r.acked(producer)-1
+	if latest < p.window {
+		return rateOf(p.window, max(2*p.link.Delay, 1))
+	}
+	from := latest % p.window
+	return rateOf(latest-from, max(r.w.history.lastAck[producer]-r.early[producer][from], 1))
 }
 
 // over says that both have written for long enough, and nobody is down.

@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"slices"
+
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/lab"
@@ -13,7 +15,7 @@ const raceDelay = sim.Millisecond
 
 // Disk is the lab queue/kafka-disk.
 var Disk = lab.Lab{
-	ID: "queue/kafka-disk", Version: 12, SameSince: 1,
+	ID: "queue/kafka-disk", Version: 13, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A rate counted the first batch, without its time.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("batch") > 1 }},
@@ -55,6 +57,10 @@ var Disk = lab.Lab{
 		}},
 		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Int("consumers") > 0 && replacedAnswers(v, script)
+		}},
+		// A rate counted the first burst of acknowledgements, without its time. Nearly any setting can make bursts.
+		{Version: 13, Touches: func(v lab.Values, script []lab.Action) bool {
+			return len(script) > 0 || slices.ContainsFunc(v.Settings(false), func(s lab.Setting) bool { return s.Name != "disk" })
 		}},
 	},
 	Title: lab.Text{En: "The disk: in sequence, or all over the place", Zh: "磁盘：顺序写，还是随机写"},

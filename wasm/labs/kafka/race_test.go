@@ -265,3 +265,15 @@ func TestNoConsumerIsBlamedWhereThereIsNone(t *testing.T) {
 		t.Errorf("expected the disk's moves, and no consumers, among\n%s", causes)
 	}
 }
+
+// Five records under way make five a round trip, also where their acknowledgements come together.
+func TestBurstsDoNotRaiseARate(t *testing.T) {
+	for settings, want := range map[string]float64{"delay 200ms cache 65536": 12.5, "delay 100ms disk solid": 25, "delay 100ms disk solid time 50ms": 25} {
+		_, metric := playRace(t, sim.Forever, strings.Fields(settings)...)
+		for _, name := range []string{"log_rate", "table_rate"} {
+			if got := metric(name); math.Abs(got-want) > want/20 {
+				t.Errorf("%s: %s is %v, expected %v", settings, name, got, want)
+			}
+		}
+	}
+}
