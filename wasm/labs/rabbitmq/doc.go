@@ -10,6 +10,7 @@
 //	refusals.go      why an import is refused, in both languages
 //	priorities.go    urgent messages, from the parameter to the check; transactions.go and vhosts.go likewise
 //	events.go        writes down what brokers do; fates.go: what became of each message by that
+//	unconfirmed.go   where messages without confirms may be before they reach a queue
 //	view.go          the lab.World, and the states of nodes; notes.go: the words; marks.go: the kinds of packets
 //	card.go          the cards, with board.go; remains.go: what a crash leaves; inspect.go: what Inspect says
 //	metrics.go       the figures; checks.go: the verdicts; why*.go: the answers to "why?"

@@ -34,7 +34,7 @@ func (w *world) over() bool {
 // hasEnded says that the story is told, that its time is up, or that nothing is left to happen.
 // Programs outside set no time, and may always come.
 func (w *world) hasEnded() bool {
-	return w.over() || !w.outside && (w.net.Now() >= w.length() && !w.mayArrive() && !w.forwards() || w.net.Next() > sim.Forever)
+	return w.over() || !w.outside && (w.net.Now() >= w.length() && !w.mayArrive() || w.net.Next() > sim.Forever)
 }
 
 // awaitsPromotion says whether two brokers were parted so lately that they have yet to miss one
@@ -143,29 +143,6 @@ func (w *world) underWay() (some bool) {
 		some = some || !p.confirms && sends(w.first+sim.NodeID(i), w.producers.Host(i))
 	}
 	return some || p.noAck && sends(w.broker(0), w.servers.Host(0))
-}
-
-// forwards says whether a cluster may yet bring messages without confirms to their queue: they travel
-// between brokers, or wait in an outbox on the majority's side, or behind their producer's declares.
-func (w *world) forwards() (some bool) {
-	if w.plan.confirms || w.plan.brokers == 1 {
-		return false
-	}
-	w.eachBroker(func(member int, b *rabbitmq.Broker) {
-		some = some || len(w.outboxOf(b)) > 0 && 2*len(b.Runs()) > w.plan.brokers && !w.net.Paused(w.broker(member))
-	})
-	w.net.Flights(func(f sim.Flight) bool {
-		some = some || f.Kind == kindForward && f.Why == sim.Alive && lab.Reaches(w.net, f.From, f.To)
-		return !some
-	})
-	for number, m := range w.All {
-		p := w.producers.Member(int(m.Producer))
-		declares := !p.declared && p.isOpen() && p.openedAt <= m.Sent && lab.Reaches(w.net, w.producerOf(number), w.broker(p.at))
-		if (some || declares) && w.fateSoFar(number) == onItsWay {
-			return true
-		}
-	}
-	return false
 }
 
 // mayArrive says whether the bytes that underWay finds may still be messages. Long after the last

@@ -130,6 +130,10 @@ var Exchanges = lab.Lab{
 			shares := v.Choice("exchange") == "default" || v.Int("consumers") > 2 || lab.Mentions(" "+orderConsume+" ")(v, script)
 			return shares && messages.MayHoard(v, v.Bool("ack")) && !isOrWasRun(v, script, hoards, nil)
 		}},
+		// A run ended while a message without a confirm flew from a producer that had stopped or hung up. It counted as lost.
+		{Version: 19, Touches: func(v lab.Values, script []lab.Action) bool {
+			return lacksConfirms(v, script) && (isUneven(v, script) || lab.EndedEarly(v, script))
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

@@ -47,12 +47,13 @@ type became struct {
 	stray      bool     // its routing key is one that no binding is meant for
 	returned   bool
 	unroutable bool
-	loss       *sim.Event // the note that says that it is lost, or would; nil: it is not
-	buriedIn   string     // the exchange that it was last sent to as a dead letter
-	buriedFor  int64      // why it is dead, as in whyDropped
-	droppedFor int64      // why it was dropped, likewise
-	rounds     int        // how often it could not be worked on, from one queue
-	order      int        // which of world.orders it belongs to, from 1 on; 0: it is for itself
+	loss       *sim.Event  // the note that says that it is lost, or would; nil: it is not
+	buriedIn   string      // the exchange that it was last sent to as a dead letter
+	buriedFor  int64       // why it is dead, as in whyDropped
+	droppedFor int64       // why it was dropped, likewise
+	rounds     int         // how often it could not be worked on, from one queue
+	via        *sim.Stream // on which a broker has last forwarded it, if it has no confirm
+	order      int         // which of world.orders it belongs to, from 1 on; 0: it is for itself
 }
 
 // begin writes down a new message and returns its number.
@@ -74,10 +75,11 @@ func (w *world) fates() func(number int) fate {
 		return w.fateSoFar
 	}
 	inHands, inQueues := w.whereabouts()
+	pending := w.firstPending()
 	return func(number int) fate {
 		f, b, acked := w.fateSoFar(number), &w.became[number], w.All[number].Fate == messages.Acked
 		switch {
-		case inHands[number]:
+		case inHands[number], f == onItsWay && number >= pending:
 		case f == inQueue && b.left&^b.read != 0, f == onItsWay && acked && !w.plan.confirms:
 			return vanished
 		case f == inQueue && acked && !(w.plan.persistent && w.plan.confirms) && !inQueues[number]:

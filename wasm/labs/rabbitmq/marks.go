@@ -30,7 +30,8 @@ const (
 type frameMarks struct {
 	driver.MarkFunc // for Heard
 	broker          bool
-	kind            uint8 // of the latest method
+	kind            uint8             // of the latest method
+	forwards        func(body []byte) // is told of messages for another broker; may be nil
 }
 
 func marksOf(*sim.Stream) driver.Marks { return &frameMarks{broker: true} }
@@ -62,6 +63,10 @@ func (m *frameMarks) frame(b []byte) (kind uint8, bytes int) {
 		return kindBeat, bytes
 	case amqp.MethodFrame:
 		m.kind = m.kindOf(amqp.ID(binary.BigEndian.Uint32(b[frameOverhead-1:])))
+	case amqp.BodyFrame:
+		if m.forwards != nil && m.kind == kindForward {
+			m.forwards(b[frameOverhead-1 : bytes-1])
+		}
 	}
 	return m.kind, bytes
 }

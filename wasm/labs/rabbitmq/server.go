@@ -19,6 +19,7 @@ type server struct {
 	ended  bool             // it has shut down
 	starts bool             // it was told to start again
 	orders [][]string       // those that wait until it serves, or for an earlier import
+	inlets []inlet
 }
 
 // timerAgain has a broker begin anew that has asked for it.
@@ -45,6 +46,7 @@ func (s *server) Start(h *sim.Host) {
 		return b.Accept(int64(h.Now()))
 	}
 	s.Process = driver.Process[rabbitmq.Conn]{Machine: b, Settle: s.settle, Accept: accept, Window: b.Window, MarksOf: marksOf}
+	s.watchUnconfirmed()
 	h.Listen(amqpPort)
 	h.Listen(nodePort)
 	if s.stops { // it was told so while it began anew

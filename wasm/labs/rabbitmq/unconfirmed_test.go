@@ -1,0 +1,25 @@
+package rabbitmq
+
+import "testing"
+
+func TestUnconfirmedMessagesAreAwaited(t *testing.T) {
+	// A packet outlasts its producer's connection.
+	asked{"messages=3 every=500ms confirms=false ttl=10s jitter=1s loss=10%", "2.4s crash consumer/0; 4s restart consumer/0",
+		"kept", "3 of 3 messages were worked on", "gone"}.try(t, &Exchanges)
+	const few = "tick=20s messages=3 from=0s confirms=false "
+	for _, c := range []asked{
+		// They wait behind the declare of a producer that is cut off.
+		{few + "queue=quorum handover=false delay=300ms", "7.7s cut producer/0", "kept", "3 of 3 messages were worked on", "gone"},
+		// The packet between two brokers is lost, and sent again.
+		{few + "queue=single messages=16 every=300ms heartbeat=10s jitter=1s loss=10% duplicate=10%", "3s cut consumer/1; 4.4s heal consumer/1",
+			"kept", "16 of 16 messages were worked on", "gone"},
+	} {
+		c.try(t, &Mirrors)
+	}
+}
+
+// What brokers forward when the time is up does not hide the messages that were lost before.
+func TestLossCountsAtTheTimeLimit(t *testing.T) {
+	asked{"queue=quorum partitions=pause-minority tick=20s producers=3 messages=3 every=500ms from=0s confirms=false heartbeat=10s diskfirst=false delay=2s",
+		"4.9s slow broker/1 3s; 7.5s pause producer/1; 9.9s resume producer/1; 10.7s cut broker/2 broker", "kept", "are gone: #0 #2 #4", ""}.try(t, &Mirrors)
+}
