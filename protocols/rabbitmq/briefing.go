@@ -172,7 +172,7 @@ func (b *Broker) discard(now int64, q *queue) {
 			}
 		}
 	}
-	(&queueGone{q.number}).apply(b, now)
+	(&queueGone{q.number}).remove(b, now)
 }
 
 // setAside keeps, in memory, the member of a quorum queue of which a new senior node has never heard.

@@ -161,8 +161,15 @@ func (m *queueGone) durable(b *Broker) bool {
 	return q != nil && q.durable && !q.exclusive
 }
 
-// apply takes the queue away, with its messages and bindings. Its consumers are told.
 func (m *queueGone) apply(b *Broker, now int64) {
+	if q := b.queues[m.Number]; q != nil && q.hasLog() {
+		b.deleted = true
+	}
+	m.remove(b, now)
+}
+
+// remove takes the queue away, with its messages and bindings. Its consumers are told.
+func (m *queueGone) remove(b *Broker, now int64) {
 	q := b.queues[m.Number]
 	if q == nil {
 		return

@@ -184,7 +184,7 @@ func (b *Broker) heard(now int64, l *link, m *hello) {
 	l.sendUnsent()
 	if !l.greeted {
 		l.greeted = true
-		if b.config.Guests {
+		if b.keepsNumbers() {
 			l.say(&queuesNumbered{b.lastQueue})
 		}
 		b.eachQuorum(func(m *quorum) {

@@ -45,7 +45,7 @@ type Config struct {
 	//   - The queues of a channel take turns at the room in its connection.
 	//   - A message does not expire behind one of a higher priority.
 	//   - A new quorum queue's members are nodes that run, if there are enough of them.
-	//   - A new queue does not get the number of a deleted one, whose log an absent node may bring back.
+	//   - A new queue does not get the number of one that only another side of a partition has had.
 	//   - What is sent to a quorum queue waits for a leader, whether it is to be confirmed or not.
 	//   - A quorum queue does not count the consumers that wait behind its single active one.
 	//   - A quorum queue does not expire while one of its messages waits for an acknowledgement.

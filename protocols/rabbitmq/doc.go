@@ -90,8 +90,8 @@
 // end, and gets no others. So it has only one if the nodes were shut down one after another. To keep
 // all, let the cluster become idle and end its nodes at the same moment, without Shutdown.
 //
-// Without Config.Guests, a quorum queue or a stream that is declared again after restarts may get the number
-// of its dropped namesake. A node that returns with the old log may then replace the new messages.
+// Without Config.Guests, a quorum queue or a stream may get the number of a namesake that only another side
+// of a partition has had. The two then count as one queue, and either log may replace the other.
 //
 // Without Config.Guests or Broker.HandOverSafely, nodes that go within a round trip of one another
 // may lose confirmed messages, or never finish their shutdown.

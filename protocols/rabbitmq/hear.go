@@ -14,7 +14,7 @@ func (b *Broker) hear(now int64, l *link, m amqp.Method, msg *amqp.Message) {
 		l.hearAlarm(m.On)
 		return
 	case *queuesNumbered:
-		b.lastQueue = max(b.lastQueue, m.Last)
+		b.noteNumbers(m)
 		return
 	}
 	if l.node < 0 || !l.greeted {

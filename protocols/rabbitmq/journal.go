@@ -324,7 +324,7 @@ func (b *Broker) beginFile(now int64) {
 	if len(b.nodes) > 1 {
 		j.members = cmp.Or(b.present|b.expected(), b.before) // nobody is present before the node runs
 		j.record(now, &members{uint64(j.members), b.version})
-		if b.config.Guests {
+		if b.keepsNumbers() {
 			j.record(now, &queuesNumbered{b.lastQueue})
 		}
 	}

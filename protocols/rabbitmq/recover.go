@@ -99,7 +99,7 @@ func (b *Broker) replay(now int64, m amqp.Method, msg *amqp.Message) {
 	case *members:
 		b.before, b.version = nodeSet(m.Running), m.Version
 	case *queuesNumbered:
-		b.lastQueue = max(b.lastQueue, m.Last)
+		b.noteNumbers(m)
 	case *entryStored:
 		b.restore(now, m, msg)
 	case *entryMoved:

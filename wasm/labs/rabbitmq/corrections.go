@@ -426,3 +426,9 @@ func mayAllBeOut(v lab.Values, script []lab.Action) bool {
 	late := isOrWasRun(v, script, oneLate, lateMirror("crash broker/0")) || isOrWasRun(v, script, oneLate, lateMirror("send broker/0 stop"))
 	return away > 1 && !late || v.Choice("partitions") != "ignore" || mayNeverBegin(v, script)
 }
+
+// deletesLog says whether a quorum queue or a stream may be deleted, or expire.
+func deletesLog(v lab.Values, script []lab.Action) bool {
+	has := func(words string) bool { return lab.Mentions(words)(v, script) }
+	return (v.Choice("queue") == "quorum" || has("quorum") || has("stream")) && (has("delete-queue") || has("expires"))
+}

@@ -17,3 +17,15 @@ func TestNodeGoneBehindAMessage(t *testing.T) {
 	}
 	p.Advance(5*sim.Second, 1<<20)
 }
+
+// broker/2 misses the delete, and returns with the old log when the others' journals no longer tell of it.
+func TestNewQueueIsNotTakenForDeletedOne(t *testing.T) {
+	const script = "8s crash broker/2; 12s send producer/0 delete-queue orders; 13s crash producer/0; 13s crash consumer/0-1; " +
+		"14s crash broker/0-1; 15s restart broker/0-1; 16s crash broker/0-1; 17s restart broker/0-1; 25s restart producer/0; " +
+		"25s restart consumer/0-1; 33s send producer/0 message; 40s restart broker/2; 45s crash broker/0; 50s restart broker/0"
+	p := opened(t, &Mirrors, "queue=quorum from=55s", script)
+	playTo(p, sim.Forever)
+	if fate := p.World.Trace(16).Fate; fate != fateNames[workedOn] {
+		t.Errorf("the new queue's message is %s", fate.En)
+	}
+}

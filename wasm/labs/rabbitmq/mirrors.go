@@ -158,6 +158,8 @@ var Mirrors = lab.Lab{
 		{Version: 30, Touches: mayAllBeOut},
 		// A run ended while brokers had yet to forward messages without confirms, which then counted as lost.
 		{Version: 30, Touches: lacksConfirms},
+		// A new quorum queue or stream got the number of a deleted one, whose log then replaced its messages.
+		{Version: 30, Touches: deletesLog},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{
