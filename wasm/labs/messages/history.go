@@ -171,17 +171,6 @@ func (h *History) Where(is func(*Message) bool) (numbers []int) {
 	return numbers
 }
 
-// Doubt takes back that a message counts as acknowledged: its transaction
-// ended, and nobody knows how.
-func (h *History) Doubt(number int) {
-	if m := &h.All[number]; m.Fate == Acked {
-		m.Fate = Failed
-		h.Acked--
-		h.Failed++
-		h.Unread -= h.Missing(m)
-	}
-}
-
 // Read writes down that a group has worked on a message. again says that it has
 // worked on this very copy before.
 func (h *History) Read(now sim.Time, number, group, lane int, again bool) {
