@@ -161,7 +161,8 @@ func (r *Realm) limitedStringify(original native, c goja.FunctionCall) goja.Valu
 	replacer := r.limiter
 	if list, is := c.Argument(1).(*goja.Object); is && list.ClassName() == "Array" {
 		return original(c) // it takes either names or a replacer
-	} else if _, is := goja.AssertFunction(c.Argument(1)); is {
+	}
+	if _, is := goja.AssertFunction(c.Argument(1)); is {
 		replace, is := c.Argument(1).Export().(native)
 		if !is {
 			return original(c)
