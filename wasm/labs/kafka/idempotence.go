@@ -9,7 +9,7 @@ import (
 
 // Idempotence is the lab queue/idempotence.
 var Idempotence = lab.Lab{
-	ID: "queue/idempotence", Version: 10, SameSince: 1,
+	ID: "queue/idempotence", Version: 11, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -37,7 +37,7 @@ var Idempotence = lab.Lab{
 			return v.Int("txn") > 0 && v.Choice("isolation") == "committed" && (v.Time("every") > sim.Second || len(script) > 0 || lab.EndedEarly(v, script))
 		}},
 		// Acknowledged records counted as given up when their producer crashed in a commit.
-		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
+		{Version: 11, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Int("txn") > 0 && lab.Mentions("restart producer")(v, script)
 		}},
 	},

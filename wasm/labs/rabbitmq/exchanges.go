@@ -9,7 +9,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 19, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
+	ID: "queue/rabbitmq", Version: 20, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -131,7 +131,7 @@ var Exchanges = lab.Lab{
 			return shares && messages.MayHoard(v, v.Bool("ack")) && !isOrWasRun(v, script, hoards, nil)
 		}},
 		// A run ended while a message without a confirm flew from a producer that had stopped or hung up. It counted as lost.
-		{Version: 19, Touches: func(v lab.Values, script []lab.Action) bool {
+		{Version: 20, Touches: func(v lab.Values, script []lab.Action) bool {
 			return lacksConfirms(v, script) && (isUneven(v, script) || lab.EndedEarly(v, script))
 		}},
 	},

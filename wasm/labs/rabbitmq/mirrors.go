@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 30, SameSince: 4,
+	ID: "queue/rabbitmq-mirrors", Version: 31, SameSince: 4,
 	Older: []lab.OldDefault{neverRecovered, {Version: 23, Setting: AnswerFirst}, {Version: 26, Setting: oldHandover}},
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
@@ -159,7 +159,9 @@ var Mirrors = lab.Lab{
 		// A run ended while brokers had yet to forward messages without confirms, which then counted as lost.
 		{Version: 30, Touches: lacksConfirms},
 		// A new quorum queue or stream got the number of a deleted one, whose log then replaced its messages.
-		{Version: 30, Touches: deletesLog},
+		{Version: 31, Touches: deletesLog},
+		// Messages without confirms counted as lost while brokers sent them again, and lost ones as awaited at the time limit.
+		{Version: 31, Touches: lacksConfirms},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

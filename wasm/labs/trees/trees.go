@@ -14,7 +14,7 @@ var split = []lab.Action{{At: 2 * sim.Second, Do: "cut node/0-19 node/20-39"}, {
 
 // Trees is the lab gossip/trees: broadcasts along a tree that mends itself.
 var Trees = lab.Lab{
-	ID: "gossip/trees", Version: 7, SameSince: 1,
+	ID: "gossip/trees", Version: 8, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: endedEarly},
 		// A cut of any one link excused all misses and all copies.
@@ -30,6 +30,8 @@ var Trees = lab.Lab{
 		{Version: 7, Touches: cutsLate},
 		// A run ended while a second copy was on its way.
 		{Version: 7, Touches: overlaps},
+		// A cut did not excuse the miss of a message that a slowed link or a pause had held up.
+		{Version: 8, Touches: cutsLate},
 	},
 	Title: lab.Text{En: "A tree that mends itself", Zh: "广播树：会自己修复的树"},
 	Claim: lab.Text{
