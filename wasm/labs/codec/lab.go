@@ -13,7 +13,7 @@ const maxCalls = 1000
 // Codec is the lab rpc/codec: one call's arguments in several formats, side by
 // side, and what becomes of them when only one of two programs was updated.
 var Codec = lab.Lab{
-	ID: "rpc/codec", Version: 4, SameSince: 1, Older: []lab.OldDefault{{Version: 1, Setting: lab.Setting{Name: "format", Value: "all"}}},
+	ID: "rpc/codec", Version: 5, SameSince: 1, Older: []lab.OldDefault{{Version: 1, Setting: lab.Setting{Name: "format", Value: "all"}}},
 	Corrections: []lab.Correction{
 		// Hessian 2 refused a number for a text.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -22,6 +22,8 @@ var Codec = lab.Lab{
 		// A client that crashed during its last call made one more.
 		{Version: 3, Touches: lab.Mentions("restart client")},
 		{Version: 4, Touches: ordersOutlast},
+		// An answer counted whenever its client was waiting: a late one might not, a second copy might.
+		{Version: 5, Touches: ordersOutlast},
 	},
 	Title: lab.Text{En: "Serialization: structures as bytes", Zh: "序列化：结构体怎样变成字节"},
 	Claim: lab.Text{

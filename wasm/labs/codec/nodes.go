@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sort"
 
 	"grapevine/protocols/rpc/codec"
 	"grapevine/wasm/lab"
@@ -74,13 +75,29 @@ func (c *writer) write(h *sim.Host) {
 	h.After(p.patience(), timerGiveUp+sim.Timer(c.call))
 }
 
+// writers is the role of the clients.
+type writers struct{ *sim.Hosts[*writer] }
+
+// Deliver counts the first answer to each order. The client cannot: all receipts have the same bytes.
+func (r writers) Deliver(ctx *sim.Ctx, p sim.Packet) {
+	w := r.Member(ctx.Member()).w
+	pair := &w.pairs[ctx.Member()]
+	// The network's copy of a packet follows it in the journal.
+	if sent := sort.Search(len(pair.answers), func(i int) bool { return pair.answers[i].packet > p.ID }); sent > 0 {
+		if o := w.order(ctx.Member(), pair.answers[sent-1].order); o != nil && !o.answered {
+			o.answered = true
+			pair.answered++
+		}
+	}
+	r.Hosts.Deliver(ctx, p)
+}
+
 func (c *writer) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, payload []byte) {
 	reading := c.w.plan.formats[c.member].Read(&codec.Receipt, payload)
 	if reading.Err != nil || !c.waits {
 		return // a second copy, or nothing that this client could read
 	}
 	c.receipt = reading.Value
-	c.w.pairs[c.member].answered++
 	c.next(h)
 }
 
@@ -141,11 +158,12 @@ func (c *reader) Datagram(h *sim.Host, from sim.NodeID, fromPort, port uint16, p
 	if !again {
 		c.count(pair)
 	}
-	answer, text, kind := true, "thank you", kindReceipt
+	accepted, text, kind := true, "thank you", kindReceipt
 	if reading.Err != nil {
-		answer, text, kind = false, "bad order", kindRefusal
+		accepted, text, kind = false, "bad order", kindRefusal
 	}
-	message := format.Write(&codec.Receipt, codec.NewReceipt(p.id, answer, text))
+	message := format.Write(&codec.Receipt, codec.NewReceipt(p.id, accepted, text))
+	pair.answers = append(pair.answers, answer{packet: sim.EventID(c.w.net.Journal.Total()) + 1, order: c.order})
 	h.SendTo(from, port, fromPort, kind, message)
 }
 

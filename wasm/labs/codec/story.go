@@ -13,10 +13,11 @@ import (
 
 // order is one call of a pair, by its number: which packet has it, and what was read.
 type order struct {
-	packet  sim.EventID // 0: it is being written
-	read    bool
-	result  codec.Result
-	skipped bool // the reader has no field for something
+	packet   sim.EventID // 0: it is being written
+	read     bool
+	result   codec.Result
+	skipped  bool // the reader has no field for something
+	answered bool // an answer has reached its client
 }
 
 // What can become of an order, the worst first.

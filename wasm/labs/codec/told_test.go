@@ -187,3 +187,16 @@ func TestARunWaitsForOrdersOnTheirWay(t *testing.T) {
 		}
 	}
 }
+
+// An answer counts once when it arrives, whether or not its client still waits.
+func TestAnswersAreCountedAsTheyArrive(t *testing.T) {
+	for _, fault := range []string{"slow server to client 2s", "duplicate client to server 100%", "duplicate server to client 100%"} {
+		p := played(t, lab.Settings("format", "json", "calls", "2", "think", "5s"), sim.Forever,
+			lab.Action{Do: fault}, lab.Action{At: sim.Second, Do: "heal"})
+		for _, m := range p.World.Metrics() {
+			if m.Name == "answered" && m.Value != 2 {
+				t.Errorf("%s: %v answers, expected 2", fault, m.Value)
+			}
+		}
+	}
+}

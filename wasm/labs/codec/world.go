@@ -44,8 +44,15 @@ type pair struct {
 	fields               []int // its bytes, by field
 	others               int   // bytes of it that belong to no field
 	orders               []order
+	answers              []answer // in the order of their sending
 	// The readings that ended so, by codec.Result.
 	faults [codec.Denied + 1]fault
+}
+
+// answer is a receipt or a refusal that a server has sent.
+type answer struct {
+	packet sim.EventID
+	order  int // its number
 }
 
 // fault counts the readings in which a field has fared badly in one way.
@@ -109,7 +116,7 @@ func (w *world) build(seed uint64) *lab.World {
 	w.net = sim.New(seed)
 	w.writers = sim.NewHosts(n, func(member int) *writer { return &writer{w: w, member: member} })
 	w.readers = readers{sim.NewHosts(n, func(member int) *reader { return &reader{w: w, member: member} })}
-	client, server := w.net.AddRole("client", n, w.writers), w.net.AddRole("server", n, w.readers)
+	client, server := w.net.AddRole("client", n, writers{w.writers}), w.net.AddRole("server", n, w.readers)
 	w.net.Connect(client, server, p.link)
 	w.net.Connect(server, client, p.link)
 	w.net.Finished = w.over
