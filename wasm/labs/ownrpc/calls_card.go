@@ -130,11 +130,8 @@ const shownResults = 5
 
 func (w *calls) resultsRow(c *caller) lab.Row {
 	row := lab.Row{Label: lab.Text{En: "last results", Zh: "最近的结果"}}
-	for i := len(w.history) - 1; i >= 0 && i >= len(w.history)-200 && len(row.Cells) < shownResults; i-- {
-		o := &w.history[i]
-		if o.caller != c.member || !o.over {
-			continue
-		}
+	for _, place := range w.progress[c.member].last {
+		o := &w.history[place]
 		cell := lab.Cell{Text: lab.Plain(o.result), Color: lab.Orange}
 		switch {
 		case o.err != nil:
@@ -142,7 +139,7 @@ func (w *calls) resultsRow(c *caller) lab.Row {
 		case o.call.expect != "" && o.call.expect != o.result:
 			cell.Color, cell.Look = lab.Pink, lab.Lit
 		}
-		row.Cells = append([]lab.Cell{cell}, row.Cells...)
+		row.Cells = append(row.Cells, cell)
 	}
 	return row
 }

@@ -98,3 +98,20 @@ func TestLateRequestsAreAwaited(t *testing.T) {
 		slow, lab.Action{At: 10 * ms, Do: "heal"}, lab.Action{At: 1000 * ms, Do: "send server/0 upgrade"})
 	expectCheck(t, p, "right-function", lab.Failed, "#2")
 }
+
+// A slow call is among the last results when it ends, however many have begun since.
+func TestTheLastResultIsOfTheCallThatEndedLast(t *testing.T) {
+	p := played(t, &Transport, lab.Settings("tasks", "12", "calls", "1"), 0)
+	p.World.Net.Journal.Keep(sim.All)
+	p.Advance(sim.Forever, 1<<20)
+	var last string
+	p.World.Net.Journal.WalkOn(0, func(e *sim.Event) {
+		if e.Kind == sim.KindNote && e.Code == noteReturns {
+			last = p.World.Say(e).En
+		}
+	})
+	cells := p.World.Card(0).Rows[1].Cells
+	if shown := cells[len(cells)-1].Text.En; !strings.HasPrefix(last, "gets "+shown+" from") {
+		t.Errorf("the card ends with %s, and the journal with %q", shown, last)
+	}
+}

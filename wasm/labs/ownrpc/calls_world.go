@@ -3,6 +3,7 @@ package ownrpc
 import (
 	"grapevine/protocols/rpc"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -132,6 +133,7 @@ type progress struct {
 	calls    int
 	made     []int // by task
 	finished int   // tasks
+	last     []int // the places of the calls that ended last, for its card
 	dials    []dial
 }
 
@@ -221,6 +223,8 @@ func (w *calls) begin(now sim.Time, member, task int) int {
 func (w *calls) end(now sim.Time, place int, done returnValue) {
 	o := &w.history[place]
 	o.over, o.ended, o.result, o.err = true, now, done.text, done.err
+	p := &w.progress[o.caller]
+	p.last = orders.Latest(p.last, place, shownResults)
 	if done.err != nil {
 		w.tally.failed++
 		return
