@@ -10,12 +10,14 @@ const maxIOConnections = 10_000
 // IO is the lab rpc/io: one kind of work, three ways to share a server's
 // threads among its connections.
 var IO = lab.Lab{
-	ID: "rpc/io", Version: 4, SameSince: 1,
+	ID: "rpc/io", Version: 5, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: hasNoQueue},
 		// The requests of a paused client were late only once it went on.
 		{Version: 3, Touches: lab.Mentions("pause client")},
 		{Version: 4, Touches: replacesThreads},
+		// An answer was not late if its client crashed before it had noticed.
+		{Version: 5, Touches: lab.Mentions("crash client")},
 	},
 	Title: lab.Text{En: "Threads and event loops", Zh: "线程与事件循环"},
 	Claim: lab.Text{

@@ -280,12 +280,8 @@ func (c *ioClient) sweep(h *sim.Host) {
 	now := h.Now()
 	for i := range c.calls {
 		a := &c.calls[i]
-		if a.state == ioAwaiting && !a.late && now-a.sent > c.plan.limit {
-			a.late = true
-			t := c.tallies[a.server]
-			t.late++
-			t.overdue(h.Now(), a.request, ioIsLate)
-			t.book.step(h, a.request, ioStep{what: ioOverdue})
+		if c.countLate(now, a) {
+			c.tallies[a.server].book.step(h, a.request, ioStep{what: ioOverdue})
 		}
 		switch {
 		case now < c.plan.stop:
@@ -301,6 +297,18 @@ func (c *ioClient) sweep(h *sim.Host) {
 	if c.over < len(c.calls) {
 		c.sweepSoon(h)
 	}
+}
+
+// countLate counts a caller's answer if it is overdue and not yet counted, and reports whether it did.
+func (c *ioClient) countLate(now sim.Time, a *ioCaller) bool {
+	if a.state != ioAwaiting || a.late || now-a.sent <= c.plan.limit {
+		return false
+	}
+	a.late = true
+	t := c.tallies[a.server]
+	t.late++
+	t.overdue(now, a.request, ioIsLate)
+	return true
 }
 
 // unswept is how many answers of a server are overdue without being counted: a machine

@@ -196,6 +196,9 @@ func (w *ioWorld) whyRequest(past *lab.Past, number int, longest bool) lab.Cause
 	if e := past.Find(r.ended); e != nil {
 		end = e.At
 	}
+	if longest { // of a late request: its client's crash ends the wait, and is not what made it long
+		end = min(end, lab.LivesUntil(w.net, first.Node, first.At)-1)
+	}
 	for _, s := range r.steps {
 		if s.what == ioTurnedAway {
 			return past.Event(past.Find(s.event))
@@ -205,6 +208,9 @@ func (w *ioWorld) whyRequest(past *lab.Past, number int, longest bool) lab.Cause
 		return crashed[:1]
 	}
 	began, _ := w.stages(past, r, r.ended)
+	for len(began) > 1 && began[len(began)-1] > end {
+		began = began[:len(began)-1]
+	}
 	if (r.fate == ioIsLost || r.fate == ioIsGivenUp) && len(began) <= ioUnread {
 		if broken := orders.Broken(past, first.Node, w.serverID(t), past.Find(r.ended)); broken != nil {
 			return broken

@@ -33,7 +33,7 @@ func (w *ioWorld) build() {
 		return newIOClient(w.plan, targets, w.tallies, member)
 	})
 	w.clients.Limits, w.clients.Marks = limits, marks
-	client := w.net.AddRole("client", w.count, w.clients)
+	client := w.net.AddRole("client", w.count, ioClientRole{w.clients, w.net})
 	for i, model := range w.plan.models {
 		servers := sim.NewHosts(1, func(int) *ioServer { return &ioServer{plan: w.plan, model: model, tally: w.tallies[i]} })
 		servers.Limits, servers.Marks = limits, marks
@@ -41,6 +41,21 @@ func (w *ioWorld) build() {
 		w.servers = append(w.servers, servers)
 		w.net.Connect(client, role, w.link)
 		w.net.Connect(role, client, w.link)
+	}
+}
+
+// ioClientRole is the role of the clients' machines.
+type ioClientRole struct {
+	*sim.Hosts[*ioClient]
+	net *sim.Network
+}
+
+// Crash counts the answers that have become overdue since the machine's last sweep.
+func (r ioClientRole) Crash(member int) {
+	if c := r.Member(member); c != nil {
+		for i := range c.calls {
+			c.countLate(r.net.Now(), &c.calls[i])
+		}
 	}
 }
 

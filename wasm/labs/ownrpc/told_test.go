@@ -312,3 +312,26 @@ func TestTheCardCountsALargeDuplicateTable(t *testing.T) {
 		t.Errorf("the card shows %s, expected the newest entries", shown)
 	}
 }
+
+// An answer that is overdue stays late if its client crashes before it has noticed.
+func TestACrashKeepsALateAnswer(t *testing.T) {
+	settings := lab.Settings("model", "loop", "n", "1", "slow", "0%", "think", "10ms", "wait", "900ms", "limit", "200ms")
+	crash := func(ms sim.Time) lab.Action { return lab.Action{At: ms * sim.Millisecond, Do: "crash client/0"} }
+	for _, c := range []struct {
+		script []lab.Action
+		late   float64
+	}{
+		{[]lab.Action{crash(200)}, 0},
+		{[]lab.Action{crash(450)}, 1},
+		{[]lab.Action{crash(600)}, 1},
+		{[]lab.Action{{At: 100 * sim.Millisecond, Do: "pause client/0"}, crash(9000)}, 1},
+	} {
+		p := played(t, &IO, settings, sim.Forever, c.script...)
+		failed := p.Checks()[0].State == lab.Failed
+		for _, m := range p.World.Metrics() {
+			if m.Name == "late_loop" && (m.Value != c.late || failed != (c.late > 0)) {
+				t.Errorf("%v: %v late, expected %v; the check has failed: %v", c.script, m.Value, c.late, failed)
+			}
+		}
+	}
+}
