@@ -48,7 +48,7 @@ func (c *consumer) isVoid(d *delivery) bool {
 
 // reply answers a message.
 func (c *consumer) reply(h *sim.Host, d *delivery) {
-	d.answered = true
+	d.answered, c.w.became[d.number].answerBy = true, c.Machine
 	f := stomp.Frame{Command: "SEND", Body: c.w.Value(nil, d.number)}
 	f.Add("destination", answersName)
 	if c.w.plan.persistent {

@@ -32,7 +32,8 @@ func (w *world) over() bool {
 }
 
 // underWay says whether messages can still move: the broker has some for a reader that it
-// reaches, be it to deliver them again, or some are unread and a stream has something to deliver.
+// reaches, be it to deliver them again, or a stream has something to deliver while some are
+// unread or an answer has not arrived.
 func (w *world) underWay() (some bool) {
 	s := w.servers.Member(0)
 	if s == nil || s.broker == nil {
@@ -46,7 +47,7 @@ func (w *world) underWay() (some bool) {
 		if c.topic {
 			hosts, held = w.subscribers, s.broker.Subscriber(subscriberName(c.member), durableName)
 		}
-		some = len(held) > 0 || w.Unread > 0 && messages.UnderWay(w.net, node, hosts.Host(c.member))
+		some = len(held) > 0 || messages.UnderWay(w.net, node, hosts.Host(c.member)) && (w.Unread > 0 || w.awaitsAnswer(c))
 	})
 	if some || w.Unread == 0 {
 		return some
@@ -55,6 +56,11 @@ func (w *world) underWay() (some bool) {
 		some = some || messages.UnderWay(w.net, w.first+sim.NodeID(i), w.producers.Host(i))
 	}
 	return some || messages.UnderWay(w.net, w.broker(), w.servers.Host(0))
+}
+
+// awaitsAnswer says whether a consumer has sent an answer on its connection that the broker has not queued.
+func (w *world) awaitsAnswer(c *consumer) bool {
+	return c.Machine != nil && w.count(func(b *became) bool { return b.answerBy == c.Machine }) > 0
 }
 
 // awaitsReader says that messages are left, and that a reader has yet to find its way to

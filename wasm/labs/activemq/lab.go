@@ -10,7 +10,7 @@ import (
 
 // ActiveMQ is the lab queue/activemq.
 var ActiveMQ = lab.Lab{
-	ID: "queue/activemq", Version: 11, SameSince: 1,
+	ID: "queue/activemq", Version: 12, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A consumer got nothing of what waited behind the broker's page of 200 messages.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("producers")*v.Int("messages") > 200 }},
@@ -70,6 +70,10 @@ var ActiveMQ = lab.Lab{
 		{Version: 11, Touches: func(v lab.Values, script []lab.Action) bool {
 			shares := v.Choice("to") == "queue" && messages.MayHoard(v, v.Choice("ack") != "auto") && !lab.IsRun(v, script, hoards, nil)
 			return shares || mayFill(v, script) && lab.Mentions("crash broker")(v, script)
+		}},
+		// A run ended while an answer was on its way, to a message that the queue no longer held.
+		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("answers") != "none" && v.Choice("to") == "queue" && lab.EndedEarly(v, script)
 		}},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},

@@ -139,6 +139,7 @@ func (s *server) happened(h *sim.Host, e *activemq.Event) {
 		}
 		if e.Destination == answersName {
 			m.answers++
+			m.answerBy = nil
 		}
 	case activemq.Returned:
 		h.Note(noteReturned, int64(number))

@@ -83,6 +83,8 @@ type became struct {
 	discarded bool     // the broker has thrown it away, and kept no dead letter
 	answers   int      // how many answers to it the broker has queued
 	port      uint16   // its producer's, of the connection by which it was last sent
+
+	answerBy *stomp.Client // the connection of an answer that the broker has not queued yet
 }
 
 // sharers are the queue's consumers, as one group of the History. Each subscriber

@@ -1,0 +1,28 @@
+package activemq
+
+import (
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+// With ack=auto the queue is empty before the answers have arrived.
+func TestARunWaitsForAnswers(t *testing.T) {
+	for _, answers := range []string{"alone", "transaction"} {
+		for fault, want := range map[string]string{
+			"slow consumer/0 3s": "1 message was answered, once",
+			"cut consumer/0":     "#0 was worked on, and the broker has no answer",
+		} {
+			p, faults, err := lab.Open(lab.Run{Lab: &ActiveMQ, Seed: 1,
+				Settings: lab.Settings("messages", "1", "ack", "auto", "heartbeat", "3s", "answers", answers),
+				Script:   []lab.Action{{At: 500 * sim.Millisecond, Do: fault}}})
+			if err != nil || len(faults) > 0 {
+				t.Fatal(err, faults)
+			}
+			if got := verdict(p).En; got != want || p.CutOff() {
+				t.Errorf("%s, %s: %q at %v, expected %q before the time limit", answers, fault, got, p.Now(), want)
+			}
+		}
+	}
+}
