@@ -78,3 +78,13 @@ func TestACrashInACommitUndoesNoAcknowledgement(t *testing.T) {
 		}
 	}
 }
+
+func TestAcknowledgementsOfAbortedRecordsTakeTimeToo(t *testing.T) {
+	p := played(t, &Idempotence, "", "txn", "4", "records", "4", "aborts", "100%")
+	committed := played(t, &Idempotence, "", "txn", "4", "records", "4")
+	for _, name := range []string{"t_ack", "t_worst"} {
+		if got, want := measure(p, name).Value, measure(committed, name).Value; got != want {
+			t.Errorf("%s is %v, expected %v", name, got, want)
+		}
+	}
+}

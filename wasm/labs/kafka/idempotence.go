@@ -40,6 +40,11 @@ var Idempotence = lab.Lab{
 		{Version: 11, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Int("txn") > 0 && lab.Mentions("restart producer")(v, script)
 		}},
+		// The times of acknowledgements left out those of aborted transactions.
+		{Version: 11, Touches: func(v lab.Values, script []lab.Action) bool {
+			txn := sim.Time(v.Int("txn"))
+			return txn > 0 && (v.Ratio("aborts") > 0 || len(script) > 0 || lab.EndedEarly(v, script) || outlasting(v, script) || txn*v.Time("every") > txnTimeout/2)
+		}},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

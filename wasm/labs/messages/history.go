@@ -37,6 +37,8 @@ type History struct {
 	repeated, copied                             int // the messages that Again and Copies are about
 	firstScattered, firstDisordered, firstCopied int // messages
 
+	withdrawnTook, withdrawnWorst sim.Time // the acknowledgements of Withdrawn: all together, and the slowest
+
 	size int                // bytes of a body
 	last map[sequence]int32 // the highest message that was read there; only looked up
 }
@@ -249,6 +251,8 @@ func (h *History) Abort(now sim.Time, number int) {
 	case Acked:
 		h.Acked--
 		h.Withdrawn++
+		h.withdrawnTook += m.Settled - m.Sent
+		h.withdrawnWorst = max(h.withdrawnWorst, m.Settled-m.Sent)
 		h.Unread -= h.Missing(m)
 	case Failed:
 		h.Failed--

@@ -1,9 +1,6 @@
 package messages
 
-import (
-	"grapevine/wasm/lab"
-	"grapevine/wasm/sim"
-)
+import "grapevine/wasm/lab"
 
 // What is measured in all these labs. A lab puts its own figures between them.
 
@@ -26,8 +23,8 @@ func (h *History) Reading() []lab.Metric {
 
 // Waits are how long acknowledgements took; without any, they are not measured.
 func (h *History) Waits() []lab.Metric {
-	var took, worst sim.Time
-	taken := -h.Assumed // those have waited for nothing, and add no time
+	took, worst := h.withdrawnTook, h.withdrawnWorst
+	taken := h.Withdrawn - h.Assumed // the latter have waited for nothing, and add no time
 	for i := range h.All {
 		if m := &h.All[i]; m.Fate == Acked {
 			taken++
