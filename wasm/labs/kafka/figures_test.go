@@ -88,3 +88,13 @@ func TestAcknowledgementsOfAbortedRecordsTakeTimeToo(t *testing.T) {
 		}
 	}
 }
+
+// What is on the disks of dead brokers is not lost. The rest is, whether they come back or not.
+func TestUnacknowledgedRecordsAreLostAtTheTimeLimitToo(t *testing.T) {
+	lost := func(script string) float64 {
+		return measure(played(t, &Replicas, script, "acks", "0", "replicas", "1", "min-insync", "1"), "lost").Value
+	}
+	if got, want := lost("5s crash broker"), lost("5s crash broker; 25s restart broker"); got != want || want == 0 {
+		t.Errorf("%v are lost, and %v after a restart", got, want)
+	}
+}

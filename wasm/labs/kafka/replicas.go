@@ -11,7 +11,7 @@ import (
 
 // Replicas is the lab queue/kafka-replicas.
 var Replicas = lab.Lab{
-	ID: "queue/kafka-replicas", Version: 15, SameSince: 1, Older: oneOwnReplica,
+	ID: "queue/kafka-replicas", Version: 16, SameSince: 1, Older: oneOwnReplica,
 	Corrections: []lab.Correction{
 		{Version: 3, Touches: correctedCluster},
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -54,6 +54,8 @@ var Replicas = lab.Lab{
 		{Version: 15, Touches: func(v lab.Values, script []lab.Action) bool {
 			return outlasting(v, script) && (len(script) == 0 || MayBeSlight(script))
 		}},
+		// Without acknowledgements, a run that reached its time limit counted no record as lost.
+		{Version: 16, Touches: func(v lab.Values, _ []lab.Action) bool { return acksOf(v) == client.AcksNone }},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{

@@ -20,7 +20,7 @@ type survey struct {
 	deleted      int          // that were deleted as too old, read or not
 	expired      []int        // acknowledged records that were deleted as too old before a group had read them
 	leaderless   []string     // partitions
-	unheld       []int        // where producers ask for no acknowledgement: the lost records
+	unheld       []int        // where producers ask for no acknowledgement: the lost records, but for stranded ones
 	held         map[int]bool // likewise: the records in the logs; nil if some log has deleted any
 }
 
@@ -48,18 +48,38 @@ func (w *cluster) survey() *survey {
 // surveyUnacked counts records whose producers wait for no acknowledgement, and so know no
 // offsets: such a record counts as written wherever it is.
 func (w *cluster) surveyUnacked(s *survey) {
+	stranded := w.stranded()
 	for number := range w.history.All {
 		switch {
 		case w.history.All[number].Fate != messages.Acked:
 		case s.held[number]:
 			s.there++
 		default:
-			s.unheld = append(s.unheld, number)
+			if !stranded[number] {
+				s.unheld = append(s.unheld, number)
+			}
 			if s.lost++; s.lost == 1 {
 				s.firstLost = number
 			}
 		}
 	}
+}
+
+// stranded are the records in the replicas of partitions without a leader: they may come back. It is only looked up.
+func (w *cluster) stranded() map[int]bool {
+	found, topic := map[int]bool{}, w.plan.topics[0]
+	for part := range w.plan.settings.Partitions {
+		if leader, _ := w.leader(topic, part); leader != nil {
+			continue
+		}
+		for _, b := range w.lives {
+			if b != nil && b.broker != nil {
+				p, _ := b.keeper().broker.Partition(topic, part)
+				b.keeper().look(&p, p.Start, p.End, func(r logRecord) { found[r.number] = true })
+			}
+		}
+	}
+	return found
 }
 
 // surveyPartition compares one partition with what is known of it.
