@@ -107,6 +107,8 @@ func batchCell(b *client.BatchLook) lab.Cell {
 func (w *cluster) txnCells(s *producerNode) []lab.Cell {
 	in := &w.inTxn[s.member]
 	switch t := &s.txn; {
+	case s.why != nil:
+		return []lab.Cell{{Text: lab.Text{En: "has stopped", Zh: "已停止"}, Color: lab.Pink, Look: lab.Crossed}}
 	case t.ending && in.committing:
 		return []lab.Cell{{Text: lab.Say("commits %d", "提交 %d 条", len(in.records)), Color: lab.Blue, Look: lab.Lit}}
 	case t.ending:

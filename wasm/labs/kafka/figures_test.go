@@ -98,3 +98,15 @@ func TestUnacknowledgedRecordsAreLostAtTheTimeLimitToo(t *testing.T) {
 		t.Errorf("%v are lost, and %v after a restart", got, want)
 	}
 }
+
+// The transaction takes longer than the coordinator allows.
+func TestAFencedProducerCommitsNoMore(t *testing.T) {
+	w := played(t, &Idempotence, "", "txn", "3", "records", "3", "every", "30s").World
+	for node := range sim.NodeID(w.Net.Nodes()) {
+		for _, row := range w.Card(node).Rows {
+			if row.Label.En == "transaction" && row.Cells[0].Text.En != "has stopped" {
+				t.Errorf("its card says %q", row.Cells[0].Text.En)
+			}
+		}
+	}
+}
