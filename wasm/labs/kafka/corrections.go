@@ -156,6 +156,14 @@ func lateCommits(v lab.Values, script []lab.Action) bool {
 	return owedCommits(v, script, busyUntil(v, v.Time("work")))
 }
 
+// lateRepeats reports whether a run may have ended while a group was about to read uncommitted records again.
+func lateRepeats(v lab.Values, script []lab.Action) bool {
+	if lab.Mentions("crash broker")(v, script) && !lab.Mentions("restart")(v, script) {
+		return false
+	}
+	return forgotten(v, script) || lateCommits(v, script) || commitOf(v) == commitNever
+}
+
 // bulky reports whether a run has so many bytes for its links that clients may have given up what
 // was still on its way.
 func bulky(v lab.Values, _ []lab.Action) bool {

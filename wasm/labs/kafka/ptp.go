@@ -9,7 +9,7 @@ import (
 
 // PTP is the lab queue/ptp.
 var PTP = lab.Lab{
-	ID: "queue/ptp", Version: 11, SameSince: 1,
+	ID: "queue/ptp", Version: 12, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: longOrUncommitted}, {Version: 3, Touches: lateCommits}, {Version: 3, Touches: earlyJoins},
@@ -24,6 +24,7 @@ var PTP = lab.Lab{
 		{Version: 10, Touches: Overfills("records")},
 		{Version: 10, Touches: outlasting},
 		{Version: 11, Touches: blamedSlightFault},
+		{Version: 12, Touches: lateRepeats},
 	},
 	Title: lab.Text{En: "Point to point: one taker for each message", Zh: "点对点（PTP）：每条消息只由一个消费者处理"},
 	Claim: lab.Text{

@@ -300,3 +300,15 @@ func TestKeptSaysWhatItLeavesOut(t *testing.T) {
 		}
 	}
 }
+
+// All records are read, but a commit has failed: the group is about to read them again.
+func TestARunWaitsForARepeatedRead(t *testing.T) {
+	for _, p := range []*lab.Play{
+		played(t, &PTP, "5.9s crash broker/0; 11.8s restart broker/0", "records", "1", "every", "9s", "work", "500ms", "jitter", "200ms"),
+		played(t, &PTP, "4.5s crash consumer; 10.5s restart consumer", "records", "6", "every", "100ms", "work", "10ms", "commit", "auto", "loss", "10%"),
+	} {
+		if measure(p, "again").Value == 0 {
+			t.Errorf("the run ends at %v, before anything is read again", p.Now())
+		}
+	}
+}
