@@ -13,7 +13,11 @@ import (
 // program is visited: look, step, and play on.
 func TestWebKit(t *testing.T) {
 	t.Parallel()
-	window := webkit.Open(t, browser.Serve(t))
+	window := webkit.Open(t, browser.Serve(t)+"?lang=zh#rpc/dubbo?t=1s")
+	window.Wait("document.querySelector('#left select')") // its choice is wider than the column
+	if over := window.Script("left.scrollWidth - left.clientWidth"); over != "0" {
+		t.Errorf("the settings scroll sideways by %s px", over)
+	}
 	run := live.Attach(t, window)
 	agree(t, run, func(link string, first bool) {
 		if !first {
