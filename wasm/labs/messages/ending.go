@@ -14,6 +14,33 @@ func UnderWay(net *sim.Network, node sim.NodeID, h *sim.Host) bool {
 	return lab.UnderWay(net, node, h, func(s *sim.Stream) bool { return s.Unacknowledged() > idleBytes })
 }
 
+// Arriving says whether a packet of a kind has been flying for all of Quiet, to a node that runs and is
+// still connected to its sender. It arrives though the sender has crashed or been cut off since.
+// givesUp is when the node hangs up unless it hears something before.
+func Arriving(net *sim.Network, kind uint8, node sim.NodeID, h *sim.Host, givesUp sim.Time) (some bool) {
+	if h == nil || !net.Up(node) || net.Paused(node) {
+		return false
+	}
+	h.Streams(func(s *sim.Stream) bool {
+		flies, inTime := false, false
+		net.Flights(func(f sim.Flight) bool {
+			if f.From == s.Peer() && f.To == node && f.Why == sim.Alive {
+				flies = flies || f.Kind == kind && f.Sent+Quiet <= net.Now()
+				inTime = inTime || f.Due <= givesUp
+			}
+			return true
+		})
+		some = flies && inTime && s.State() == "ESTABLISHED"
+		return !some
+	})
+	return some
+}
+
+// MayFlyLong is the Touches of a correction that has runs wait for what is Arriving.
+func MayFlyLong(v lab.Values, script []lab.Action) bool {
+	return lab.Mentions("slow")(v, script) || 2*(v.Time("delay")+v.Time("jitter")) >= Quiet // a packet that is held back takes twice as long
+}
+
 // LastAction is the instant of the script's last action; 0 if there is none.
 func LastAction(net *sim.Network) sim.Time {
 	if script := net.Script(); len(script) > 0 {

@@ -28,7 +28,7 @@ func (w *world) over() bool {
 		})
 	})
 	w.eachConsumer(func(_ int, c *consumer) { done = done && len(c.jobs)+len(c.inbox) == 0 && !w.returns(c) })
-	return done && !w.awaitsPromotion() && !w.regroups() && !w.mayBegin(last) && !w.awaitsTakers() && !w.awaitsConsumer() && !w.underWay() && !w.forwards()
+	return done && !w.awaitsPromotion() && !w.regroups() && !w.mayBegin(last) && !w.awaitsTakers() && !w.awaitsConsumer() && !w.underWay() && !w.forwards() && !w.arriving()
 }
 
 // hasEnded says that the story is told, that its time is up, or that nothing is left to happen.
@@ -143,6 +143,37 @@ func (w *world) underWay() (some bool) {
 		some = some || !p.confirms && sends(w.first+sim.NodeID(i), w.producers.Host(i))
 	}
 	return some || p.noAck && sends(w.broker(0), w.servers.Host(0))
+}
+
+// arriving says whether a slow packet may yet bring a message that would count as gone.
+func (w *world) arriving() (some bool) {
+	p, kind := &w.plan, kindDeliver
+	if s := w.servers.Member(0); s != nil && p.lane != "" { // forwards does not know a lane's packets
+		kind = messages.LaneMessage
+		some = messages.Arriving(w.net, kind, w.broker(0), w.servers.Host(0), p.givesUp(s.heardAt))
+	}
+	w.eachConsumer(func(i int, c *consumer) {
+		some = some || messages.Arriving(w.net, kind, w.consumerID(i), w.consumers.Host(i), p.givesUp(c.heardAt))
+	})
+	if !some {
+		return false
+	}
+	_, inQueues := w.whereabouts()
+	for number := range w.All {
+		f, b := w.fateSoFar(number), &w.became[number]
+		if f == lost || f == onItsWay && p.lane != "" || f == inQueue && (b.left&^b.read != 0 || !inQueues[number]) {
+			return true
+		}
+	}
+	return false
+}
+
+// givesUp is when a connection ends that has been silent since an instant.
+func (p *plan) givesUp(heardAt sim.Time) sim.Time {
+	if p.heartbeat < sim.Second {
+		return sim.Forever
+	}
+	return heardAt + 2*p.heartbeat
 }
 
 // mayArrive says whether the bytes that underWay finds may still be messages. Long after the last

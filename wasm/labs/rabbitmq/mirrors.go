@@ -162,6 +162,8 @@ var Mirrors = lab.Lab{
 		{Version: 31, Touches: deletesLog},
 		// Messages without confirms counted as lost while brokers sent them again, and lost ones as awaited at the time limit.
 		{Version: 31, Touches: lacksConfirms},
+		// A run ended while a slow packet carried a message, which then counted as lost.
+		{Version: 31, Touches: messages.MayFlyLong},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -20,6 +20,8 @@ type server struct {
 	starts bool             // it was told to start again
 	orders [][]string       // those that wait until it serves, or for an earlier import
 	inlets []inlet
+
+	heardAt sim.Time // when bytes last came from the first producer, which is a lane's only one
 }
 
 // timerAgain has a broker begin anew that has asked for it.
@@ -63,6 +65,13 @@ func (w *world) config(member int) rabbitmq.Config {
 		c.TickMicros = max(c.TickMicros, tickDelays*c.DelayMicros)
 	}
 	return c
+}
+
+func (s *server) Data(h *sim.Host, from *sim.Stream) {
+	if from.Peer() == s.w.first {
+		s.heardAt = h.Now()
+	}
+	s.Process.Data(h, from)
 }
 
 func (s *server) Wake(h *sim.Host, t sim.Timer) {

@@ -23,3 +23,8 @@ func TestLossCountsAtTheTimeLimit(t *testing.T) {
 	asked{"queue=quorum partitions=pause-minority tick=20s producers=3 messages=3 every=500ms from=0s confirms=false heartbeat=10s diskfirst=false delay=2s",
 		"4.9s slow broker/1 3s; 7.5s pause producer/1; 9.9s resume producer/1; 10.7s cut broker/2 broker", "kept", "are gone: #0 #2 #4", ""}.try(t, &Mirrors)
 }
+
+func TestDeliveriesOutlastTheirBroker(t *testing.T) {
+	asked{"exchange=default prefetch=0 persistent=false messages=3 heartbeat=10s work=10ms", "600ms slow broker to consumer 3s; 1.5s crash broker/0",
+		"kept", "3 of 3 messages were worked on", "gone"}.try(t, &Exchanges)
+}
