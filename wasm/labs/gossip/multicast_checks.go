@@ -30,6 +30,8 @@ func (m *multicast) checkAllHear() lab.Check {
 				return lab.Text{En: "the source has sent no message", Zh: "源头没有发过消息"}
 			case !slices.Contains(m.crashed[1:m.config.group+1], false):
 				return lab.Text{En: "every member of the group has crashed, so none is counted", Zh: "组里的成员都崩溃过，所以都不算在内"}
+			case members == 0 && slices.Contains(m.crashed[1:m.config.group+1], true):
+				return lab.Text{En: "of the members that never crashed, none missed a message", Zh: "没有崩溃过的成员都没有漏掉消息"}
 			case members == 0:
 				return lab.Text{En: "no member missed a message", Zh: "没有成员漏掉消息"}
 			}
