@@ -8,6 +8,3 @@ func (*Broker) hearList(int64, *link, *quorumList) {}
 func (*Broker) lacksNothing(int64, int)            {}
 func (*Broker) refuseDisbanded(*queue, *command)   {}
 func (*queue) isDisbanded() bool                   { return false }
-
-// Only disbanded.go uses these fields, so a linter of this build would call them unused.
-func _(l *link, q *queue) { _, _, _ = l.listed, l.has, q.lacking }

@@ -38,8 +38,10 @@ type link struct {
 	with      nodeSet // with whom this node runs, as the other has heard
 	clients   uint32  // how many of this node's the other has heard of
 
+	//lint:ignore U1000 the page is built without disbanded.go
 	listed *quorumList // the latest that was said
-	has    []uint64    // the latest that was heard; nil: none
+	//lint:ignore U1000 the page is built without disbanded.go
+	has []uint64 // the latest that was heard; nil: none
 }
 
 // redialMicros is how long a node waits before it tries another one again.

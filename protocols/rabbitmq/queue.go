@@ -24,7 +24,6 @@ type queue struct {
 	quorum              *quorum        // this node's member of a quorum queue or a stream
 	kept                *raft.Saved    // what the disk has of it, until it begins
 	across              *link          // by which a leader that is apart has told of itself: see apart.go
-	lacking             nodeSet        // the nodes of other sides that do not have it: see disbanded.go
 	unsureUntil         int64          // so long other nodes, or the disk, may not know of it; 0: they do
 	safeFrom            uint64         // see syncFor
 	unled               bool           // a new quorum queue, of whose first leader this node has not heard
@@ -32,4 +31,7 @@ type queue struct {
 	moves               uint32         // how often this node's channels have begun anew with it: see isBeforeMove
 	missed              missed         // see remind.go
 	outbox              line[outgoing] // what was published here, and is not confirmed: see outbox.go
+
+	//lint:ignore U1000 the page is built without disbanded.go
+	lacking nodeSet // the nodes of other sides that do not have it
 }
