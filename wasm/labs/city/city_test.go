@@ -369,3 +369,22 @@ func TestPacksOverAReorderingLink(t *testing.T) {
 		}
 	}
 }
+
+// A packet outlasts its sender: the run waits for the order in it.
+func TestOrdersOfCrashedSendersArrive(t *testing.T) {
+	const ms = sim.Millisecond
+	for _, c := range []struct {
+		answer string
+		script []lab.Action
+		fails  string // "answered", for the long links
+	}{
+		{"early", []lab.Action{{At: 19401 * ms, Do: "crash shop/0"}}, "answered"},
+		{"late", []lab.Action{{At: 20000 * ms, Do: "crash shop/0"}, {At: 43000 * ms, Do: "crash customer"}}, "once answered"},
+	} {
+		p := play(t, lab.Run{Seed: 1, Script: c.script,
+			Settings: lab.Settings("delay", "2s", "period", "10s", "timeout", "30s", "customers", "1", "shops", "2", "orders", "1", "answer", c.answer)})
+		if got := failed(p); got != c.fails {
+			t.Errorf("%v: %q failed, expected %q", c.script, got, c.fails)
+		}
+	}
+}

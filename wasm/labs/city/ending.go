@@ -1,7 +1,11 @@
 package city
 
 import (
+	"slices"
+
+	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
+	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -25,14 +29,32 @@ func (w *world) over() bool {
 		return ok
 	}
 	broker, ok := w.trade(w.queue()).(*queue)
-	return ok && packer.parcel == nil && !(w.net.Up(w.queue()) && len(broker.holds()) > 0) && !w.callsLate()
+	return ok && packer.parcel == nil && !(w.net.Up(w.queue()) && len(broker.holds()) > 0) && !w.callsLate() &&
+		!w.arriving(roleShop, roleQueue) && !w.arriving(roleQueue, roleWarehouse)
+}
+
+// arriving says whether an order from a node of one role, which has crashed, may still reach the
+// only node of another, before that gives the connection up.
+func (w *world) arriving(from, to int) bool {
+	for sender := w.first[from]; sender < w.first[from+1]; sender++ {
+		givesUp := w.hosts[to].Member(0).heardAt[sender] + 2*w.push.Heartbeat
+		if lab.CrashedSince(w.net, sender, 0) && messages.Arriving(w.net, kindMessage, w.first[to], w.hosts[to].Host(0), givesUp) {
+			return true
+		}
+	}
+	return false
 }
 
 // callsLate says whether a call is on a way that takes longer than its customer waits. The shop
-// will work on it all the same, as the cancellation is just as late.
+// will work on it all the same, as the cancellation is just as late. A slow call of a customer that
+// has crashed counts too, if it may have an order packed twice.
 func (w *world) callsLate() (some bool) {
 	w.net.Flights(func(f sim.Flight) bool {
-		some = f.Kind == kindCall && f.Why == sim.Alive && f.Due-f.Sent > w.plan.timeout && w.net.Up(f.To) && !w.net.Paused(f.To)
+		if takes := f.Due - f.Sent; f.Kind == kindCall && f.Why == sim.Alive && orders.Runs(w.net, f.To) {
+			some = takes > w.plan.timeout || takes >= messages.Quiet && slices.ContainsFunc(w.book.All, func(o orders.Order) bool {
+				return o.Client == int(f.From) && o.Sent > 1 && o.Executed < 2 && (o.Fate == orders.Open || o.Fate == orders.Gone && o.Ended >= f.Sent)
+			})
+		}
 		return !some
 	})
 	return some
