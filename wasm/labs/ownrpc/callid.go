@@ -10,9 +10,9 @@ import (
 // CallID is the lab rpc/call-id: the tables by which both ends agree on which
 // function is meant.
 var CallID = lab.Lab{
-	ID: "rpc/call-id", Version: 7, SameSince: 1,
+	ID: "rpc/call-id", Version: 8, SameSince: 1,
 	Corrections: []lab.Correction{callsOutliveCallers, hangsUpAfterTimeouts, {Version: 4, Touches: losesMany}, {Version: 5, Touches: restartsUpgraded}, {Version: 6, Touches: mayRedial},
-		{Version: 7, Touches: mayBeAskedAgain}, {Version: 7, Touches: requestsOutlastUpgrade}},
+		{Version: 7, Touches: mayBeAskedAgain}, {Version: 7, Touches: requestsOutlastUpgrade}, {Version: 8, Touches: swappedMayBeLate}},
 	Title: lab.Text{En: "Which function? Call IDs", Zh: "调用哪个函数？Call ID"},
 	Claim: lab.Text{
 		En: "A function pointer means nothing elsewhere. Each function has a Call ID, kept in a hash table at both ends; the tables may differ in size, but an entry they share must agree.",
@@ -68,6 +68,11 @@ func requestsOutlastUpgrade(v lab.Values, script []lab.Action) bool {
 	return (v.Choice("tables") == "upgrade" || lab.Mentions("upgrade")(v, script)) && (len(script) > 1 || link.Duplicate > 0)
 }
 
+// swappedMayBeLate says whether the first request with a swapped ID may arrive when all calls are over. Version 7 ended before.
+func swappedMayBeLate(v lab.Values, script []lab.Action) bool {
+	return v.Choice("tables") == "swapped" && !v.Bool("check") && (len(script) > 0 || lab.Physics(v).Loss > 0)
+}
+
 // restartsUpgraded says whether a server may have restarted after its upgrade. Before version 5, it had its old table again.
 func restartsUpgraded(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions("upgrade")(v, script) && lab.Mentions("restart server")(v, script)
@@ -106,10 +111,11 @@ func buildCallID(v lab.Values, seed uint64) (*lab.World, error) {
 	p.client.TimeoutMicros = int64(2 * round)
 	world := w.build(seed, sim.Time(p.each)*(round+p.think)*2+5*sim.Second+timeForLosses(v))
 	world.Checks = []lab.Check{w.checkRightFunction(), w.checkReturns()}
-	// A request that nobody waits for may be the first to meet the new numbers.
-	misleads := !names && p.server.TrustTables
+	// A request that nobody waits for may be the first to meet a table that disagrees.
+	swapped := v.Choice("tables") == "swapped"
 	w.net.Finished = func() bool {
-		return w.over() && !(misleads && w.disks[0].upgraded && w.tally.wrong == 0 && w.executes())
+		misleads := p.server.TrustTables && (swapped || !names && w.disks[0].upgraded)
+		return w.over() && !(misleads && w.tally.wrong == 0 && w.executes())
 	}
 	return world, nil
 }

@@ -115,3 +115,10 @@ func TestTheLastResultIsOfTheCallThatEndedLast(t *testing.T) {
 		t.Errorf("the card ends with %s, and the journal with %q", shown, last)
 	}
 }
+
+func TestALateRequestMeetsSwappedTables(t *testing.T) {
+	for _, ids := range []string{"numbers", "names"} {
+		p := played(t, &CallID, lab.Settings("tables", "swapped", "calls", "1", "ids", ids), sim.Forever, lab.Action{Do: "slow client to server 5s"})
+		expectCheck(t, p, "right-function", lab.Failed, "")
+	}
+}
