@@ -67,9 +67,10 @@ func (c *clientNode) connected() bool { return c.open && !c.conn.Stream.EOF() }
 
 // mark counts what the program sends now, and says what it is: it sends one thing at a time.
 func (c *clientNode) mark(b []byte) (uint8, int) {
-	p := &c.w.plan
-	c.w.tally.sizes[p.protocol(p.serverOf(c.member))].said(len(b))
-	c.w.sizes[c.member].said(len(b))
+	w := c.w
+	protocol := w.plan.protocol(w.plan.serverOf(c.member))
+	w.tally.sent[protocol] += len(b)
+	w.tally.sizes[protocol].call, w.sizes[c.member].call = len(b), len(b)
 	return c.kind, len(b)
 }
 
@@ -194,8 +195,8 @@ func (c *clientNode) returned(h *sim.Host, e thrift.Event) {
 	became := &w.became[c.order]
 	receipt, err := services.OrdersPlaceResult(e)
 	if e.Bytes > 0 {
-		w.tally.sizes[w.plan.protocol(w.plan.serverOf(c.member))].heard(e.Bytes)
-		w.sizes[c.member].heard(e.Bytes)
+		w.tally.sizes[w.plan.protocol(w.plan.serverOf(c.member))].answer = e.Bytes
+		w.sizes[c.member].answer = e.Bytes
 	}
 	if receipt != nil {
 		became.answer = int32(w.book.Find(receipt.Id))

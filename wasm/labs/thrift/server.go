@@ -56,9 +56,16 @@ func (k *serverNode) Start(h *sim.Host) {
 func (k *serverNode) Opened(_ *sim.Host, s *sim.Stream) {
 	p := &k.w.plan
 	t := &thread{machine: thrift.NewServer(thrift.Config{Protocol: p.protocol(k.member), Transport: p.serverTransport, CloseOnFailure: p.hangUp}), order: -1}
-	t.Conn = driver.Conn{Machine: t.machine, Stream: s, Marks: driver.MarkFunc(t.mark)}
+	outside := int(s.Peer()) >= p.clients
+	mark := func(b []byte) (uint8, int) { // a thread answers one call at a time
+		if !outside {
+			k.w.tally.sent[p.protocol(k.member)] += len(b)
+		}
+		return t.kind, len(b)
+	}
+	t.Conn = driver.Conn{Machine: t.machine, Stream: s, Marks: driver.MarkFunc(mark)}
 	s.User = t
-	if int(s.Peer()) >= p.clients {
+	if outside {
 		k.watchOutside(t)
 	}
 	for i, old := range k.threads {
@@ -69,9 +76,6 @@ func (k *serverNode) Opened(_ *sim.Host, s *sim.Stream) {
 	}
 	k.threads = append(k.threads, t)
 }
-
-// mark says what the thread sends now: it answers one call at a time.
-func (t *thread) mark(b []byte) (uint8, int) { return t.kind, len(b) }
 
 func (k *serverNode) Data(h *sim.Host, s *sim.Stream) {
 	t := s.User.(*thread)

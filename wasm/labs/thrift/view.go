@@ -62,7 +62,7 @@ func (w *world) world() *lab.World {
 	for _, p := range w.plan.protocols {
 		words := protocolNames[p]
 		world.Curves = append(world.Curves, lab.Curve{ID: p.String(), Label: lab.Say("%s: bytes so far", "%s：累计字节", words), Color: colors[p],
-			Measure: func() int64 { return int64(w.tally.sizes[p].all) }})
+			Measure: func() int64 { return int64(w.tally.sent[p]) }})
 	}
 	const longest = 260 // bytes of a call and its answer, in JSON
 	world.CurveMax = int64(w.plan.calls * (w.plan.clients + len(w.plan.protocols) - 1) / len(w.plan.protocols) * longest)

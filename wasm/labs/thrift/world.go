@@ -71,13 +71,11 @@ type tally struct {
 	lost     int      // connections that a server ended while its client wanted them
 	left     []string // whose they were
 	sizes    [wire.JSON + 1]sizes
+	sent     [wire.JSON + 1]int // bytes, between the lab's clients and their servers
 }
 
-// sizes are how long the latest messages of a protocol or of a client were, and all of them.
-type sizes struct{ call, answer, all int }
-
-func (s *sizes) said(n int)  { s.call, s.all = n, s.all+n }
-func (s *sizes) heard(n int) { s.answer, s.all = n, s.all+n }
+// sizes are how long the latest messages of a protocol or of a client were.
+type sizes struct{ call, answer int }
 
 func newWorld(p plan, seed uint64) *world {
 	w := &world{plan: p, net: sim.New(seed), book: orders.NewBook(p.clients * p.calls), made: make([]int, p.clients), extra: make([]int, p.clients)}

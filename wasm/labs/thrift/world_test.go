@@ -208,3 +208,19 @@ func TestLostBesideAnUnacknowledgedCall(t *testing.T) {
 		}
 	}
 }
+
+// An answer has its bytes also if its client waits no longer.
+func TestLateAnswersAreInTheCurve(t *testing.T) {
+	bytes := func(script ...lab.Action) int64 {
+		p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Scripted: true, Script: script,
+			Settings: lab.Settings("calls", "1", "work", "1s", "timeout", "3s", "clients", "1", "servers", "1")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		return p.World.Curves[0].Measure()
+	}
+	if got, want := bytes(lab.Action{At: 500 * sim.Millisecond, Do: "slow server to client 5s"}), bytes(); got != want {
+		t.Errorf("%d bytes with a late answer, expected %d as with one in time", got, want)
+	}
+}
