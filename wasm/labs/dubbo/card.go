@@ -48,7 +48,7 @@ func (w *world) consumerRows(c *consumer) []lab.Row {
 	for _, n := range c.last {
 		told.Cells = append(told.Cells, w.book.ResultCell(n))
 	}
-	told.More = max(w.made[c.member]-len(c.last)-len(c.open), 0)
+	told.More = w.made[c.member] - len(c.last) - c.pending
 	list := lab.Row{Label: lab.Text{En: "providers", Zh: "服务提供者"}, Form: lab.Table}
 	for _, p := range c.cluster.Providers() {
 		i := w.member(p.ID)

@@ -23,6 +23,7 @@ type consumer struct {
 	cluster  *cluster.Cluster
 	links    []*link // by provider; nil: none
 	open     []openCall
+	pending  int  // orders whose result the program lacks: one may have several open calls, also after that
 	knew     bool // it has known a provider
 	last     []int
 	timer    driver.Timer
@@ -142,6 +143,7 @@ func (c *consumer) Wake(h *sim.Host, t sim.Timer) {
 func (c *consumer) place(h *sim.Host) {
 	w := c.w
 	w.made[c.member]++
+	c.pending++
 	n := w.book.Begin(h.Now(), c.member)
 	h.Note(noteOrders, int64(n))
 	if c.knew && len(c.cluster.Providers()) == 0 {
@@ -330,6 +332,7 @@ func (c *consumer) done(h *sim.Host, e cluster.Event) {
 	}
 	w.book.End(h.Now(), n, fate)
 	h.Note(note, int64(n))
+	c.pending--
 	c.last = orders.Latest(c.last, n, shownResults)
 }
 

@@ -133,3 +133,27 @@ func TestARunHasTimeForAllAttempts(t *testing.T) {
 		}
 	}
 }
+
+// A consumer's card counts orders, however many calls each of them takes.
+func TestCardCountsOrders(t *testing.T) {
+	for _, strategy := range []string{"forking", "failback", "failover"} {
+		p, _, err := lab.Open(lab.Run{Lab: &Dubbo, Seed: 1, Scripted: true, Settings: lab.Settings("cluster", strategy, "slow", "1", "consumers", "1", "calls", "14")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.World.Net.Journal.Keep(sim.All)
+		var seen sim.EventID
+		ended := map[string]bool{}
+		for p.Advance(sim.Forever, 5) == sim.Budget {
+			p.World.Net.Journal.WalkOn(seen, func(e *sim.Event) {
+				if seen = e.ID; e.Kind == sim.KindNote && e.Code >= noteReceipt && e.Code <= noteFailed {
+					ended[orders.Name(int(e.Value))] = true
+				}
+			})
+			rows := p.World.Card(0).Rows
+			if n := len(rows[1].Cells) + rows[1].More; n != len(ended) {
+				t.Fatalf("%s at %v: %d results, expected %d", strategy, p.Now(), n, len(ended))
+			}
+		}
+	}
+}
