@@ -59,7 +59,7 @@ func (w *world) consumerRows(c *consumer) []lab.Row {
 		if l := c.links[i]; l != nil && l.ready {
 			calls = lab.Cell{Text: lab.Say("calls: %d", "%d 次调用", l.calls)}
 			if l.failed {
-				calls.Color = lab.Pink
+				calls.Color, calls.Look = lab.Pink, lab.Crossed
 			}
 		}
 		list.Cells = append(list.Cells, lab.Cell{Text: lab.Plain(p.ID)}, calls)

@@ -157,3 +157,11 @@ func TestCardCountsOrders(t *testing.T) {
 		}
 	}
 }
+
+// A provider whose last call has failed looks as the legend says of a failure.
+func TestFailedProviderIsCrossedOut(t *testing.T) {
+	w := played(t, nil, "providers", "1", "slow", "1", "calls", "1", "cluster", "failfast")
+	if cell := w.Card(0).Rows[2].Cells[1]; cell.Text.En != "calls: 1" || cell.Look != lab.Crossed {
+		t.Errorf("the list has %+v, expected one call, crossed out", cell)
+	}
+}
