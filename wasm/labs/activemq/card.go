@@ -121,7 +121,7 @@ func (w *world) brokerRows(b *activemq.Broker, readers []reader) (rows []lab.Row
 	}
 	if w.plan.durable {
 		for i := range w.plan.subscribers {
-			add(lab.Say("kept for subscriber/%d", "留给 subscriber/%d 的", i), b.Subscriber(subscriberName(i), durableName))
+			add(keptLabel(i), b.Subscriber(subscriberName(i), durableName))
 		}
 	}
 	if w.plan.answers != never && w.plan.consumers > 0 {
@@ -141,6 +141,10 @@ func (w *world) brokerRows(b *activemq.Broker, readers []reader) (rows []lab.Row
 	}
 	return append(rows, lab.Row{Label: w.plan.space(), Form: lab.Gauge,
 		Cells: []lab.Cell{{Text: lab.Plain(fmt.Sprintf("%d KB", used>>10)), Color: color, Value: min(used, limit), Max: limit}}})
+}
+
+func keptLabel(subscriber int) lab.Text {
+	return lab.Say("kept for subscriber/%d", "留给 subscriber/%d 的", subscriber)
 }
 
 // strip shows what the broker has at one place, message by message.

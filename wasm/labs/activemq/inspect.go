@@ -24,6 +24,12 @@ func (w *world) inspect(node sim.NodeID) (facts []lab.Fact) {
 			facts = append(facts, lab.Fact{Label: lab.Plain(q.Name),
 				Value: lab.Say("%d wait, %d are with consumers, of whom there are %d", "%d 条在等待，%d 条在消费者手里；消费者 %d 个", q.Waiting, q.Given, q.Consumers)})
 		}
+		for i := 0; w.plan.durable && i < w.plan.subscribers; i++ {
+			facts = append(facts, lab.NumberFact(keptLabel(i), len(s.broker.Subscriber(subscriberName(i), durableName))))
+		}
+		if used, limit := s.broker.Memory(); w.plan.subscribers > 0 {
+			facts = append(facts, lab.Fact{Label: w.plan.space(), Value: lab.Say("%d of %d bytes", "%d / %d 字节", lab.Count(used), lab.Count(limit))})
+		}
 	case c != nil:
 		session(&c.client)
 		add("prefetched", "预取的消息", len(c.inbox))

@@ -97,7 +97,7 @@ func build(seed uint64, p plan) *world { return join(sim.New(seed), p) }
 func join(net *sim.Network, p plan) *world {
 	w := &world{plan: p, net: net, first: sim.NodeID(net.Nodes()), twice: -1,
 		History: messages.New(p.producers, p.size, lab.Text{En: "message", Zh: "消息"}, lab.Text{En: "queue", Zh: "队列"})}
-	w.push = messages.Push{Trail: messages.Trail{Net: net}, Link: p.link, Heartbeat: p.heartbeat, AutoAck: p.ack == stomp.AckAuto, Client: w.client}
+	w.push = messages.Push{Trail: messages.Trail{Net: net}, Link: p.link, Heartbeat: p.heartbeat, AutoAck: p.ack == stomp.AckAuto, Topic: true, Client: w.client}
 	if p.consumers > 0 {
 		w.Group(sharers)
 	}

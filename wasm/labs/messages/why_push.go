@@ -15,6 +15,7 @@ type Push struct {
 	Heartbeat sim.Time // 0: there are none
 	AutoAck   bool     // a message counts as consumed when it is sent
 	Quorum    bool     // only one broker at a time can give a queue's messages out
+	Topic     bool     // the trail's queues from 1 on are subscriptions
 	// Client is what a producer or a consumer has now.
 	Client func(node sim.NodeID) Client
 	// Shut, if set, is why a broker that runs takes no clients at an instant; nil if it does.
@@ -365,6 +366,9 @@ func (p *Push) Delivered(past *lab.Past, got *Step, sender sim.NodeID) lab.Cause
 		var kept lab.Causes
 		if len(keeps) > 0 {
 			kept = p.Queued(keeps[0])
+			if p.Topic && got.Queue > 0 {
+				kept = lab.At(keeps[0].At, "%s keeps a copy of #%d for %s", "%[1]s 替 %[3]s 留下一份 #%[2]d", p.Net.Name(keeps[0].Node), number, name)
+			}
 		}
 		return lab.At(got.At, "%s gets #%d from %s", "%[1]s 收到 %[3]s 推送的 #%[2]d", name, number, p.Net.Name(got.Peer)).Because(kept)
 	}
