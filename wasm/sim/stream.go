@@ -69,13 +69,9 @@ func (s *Stream) From() string {
 	if !s.incoming {
 		return s.For
 	}
-	net := s.host.ctx.net
-	role := &net.roles[net.RoleOf(s.peer)]
-	if hosts, ok := role.role.(interface{ Host(member int) *Host }); ok {
-		if h := hosts.Host(int(s.peer - role.span.First)); h != nil {
-			if other := h.table[key(s.host.ctx.self, s.localPort, s.peerPort)]; other != nil {
-				return other.For
-			}
+	if h := s.host.ctx.net.hostOf(s.peer); h != nil {
+		if other := h.table[key(s.host.ctx.self, s.localPort, s.peerPort)]; other != nil {
+			return other.For
 		}
 	}
 	return ""

@@ -14,6 +14,7 @@ type receiver struct {
 	finDone bool // the FIN and all before it are here
 	ackNow  bool // acknowledge at the next flush
 	taken   int  // bytes taken in since the last acknowledgement
+	heardAt Time // when bytes last became readable
 }
 
 // island is a run of numbers, from one up to another.
@@ -276,7 +277,7 @@ func (s *Stream) take(seq uint32, data []byte) {
 		s.islands = s.islands[:copy(s.islands, s.islands[1:])]
 	}
 	n := int(to - s.rcvNxt)
-	s.rcvNxt = to
+	s.rcvNxt, s.heardAt = to, s.host.Now()
 	s.unread += n
 	s.taken += n
 	s.news |= newsData

@@ -28,7 +28,19 @@ func (w *world) over() bool {
 	}
 	busy := false
 	w.readers(func(node sim.NodeID, c *consumer) { busy = busy || w.net.Up(node) && len(c.jobs)+len(c.inbox) > 0 })
-	return !busy && !w.awaitsReader() && !w.underWay()
+	return !busy && !w.awaitsReader() && !w.underWay() && !w.arriving()
+}
+
+// arriving says whether a slow packet will yet bring the broker or a reader a message, an answer,
+// or a frame that decides what becomes of one.
+func (w *world) arriving() bool {
+	beat := w.plan.heartbeat / sim.Millisecond * sim.Millisecond // as STOMP has it
+	for node := w.broker(); node < w.consumerID(w.plan.consumers+w.plan.subscribers); node++ {
+		if w.Expects(w.net, node, 2*beat, "COMMIT\n", "NACK\n") {
+			return true
+		}
+	}
+	return false
 }
 
 // underWay says whether messages can still move: the broker has some for a reader that it

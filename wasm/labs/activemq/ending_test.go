@@ -26,3 +26,17 @@ func TestARunWaitsForAnswers(t *testing.T) {
 		}
 	}
 }
+
+func TestMessageOutlastsItsSender(t *testing.T) {
+	for _, c := range []struct{ settings, slow, crash, want string }{
+		{"heartbeat 10s", "broker to consumer", "broker", "all 3 messages were worked on"},
+		{"heartbeat 0s receipts false size 3000", "producer", "producer", "all 3 messages were worked on"},
+		{"heartbeat 0s answers transaction", "consumer to broker", "consumer", "3 messages were answered, each once"},
+	} {
+		p := play(t, &ActiveMQ, "ack auto prefetch 10 messages 3 work 10ms "+c.settings,
+			lab.Action{At: 400 * sim.Millisecond, Do: "slow " + c.slow + " 9s"}, lab.Action{At: 1500 * sim.Millisecond, Do: "crash " + c.crash})
+		if got := verdict(p).En; got != c.want || p.CutOff() {
+			t.Errorf("%s: %q at %v, expected %q", c.settings, got, p.Now(), c.want)
+		}
+	}
+}

@@ -75,6 +75,8 @@ var ActiveMQ = lab.Lab{
 		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("answers") != "none" && v.Choice("to") == "queue" && lab.EndedEarly(v, script)
 		}},
+		// A run ended while a slow packet carried a message, which then counted as lost.
+		{Version: 12, Touches: messages.MayFlyLong},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{

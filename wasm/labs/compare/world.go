@@ -32,6 +32,7 @@ type world struct {
 	load  *messages.Load
 	net   *sim.Network
 	end   sim.Time // when the time is up
+	until sim.Time // the run does not end before
 	lanes [len(systems)]*messages.Lane
 	at    []spot         // by role
 	asked *messages.Lane // while a node's state is explained: its lane. whyMessage then asks only that one
@@ -51,8 +52,21 @@ func newWorld(load *messages.Load, seed uint64) *world {
 			w.at = append(w.at, spot{i, place})
 		}
 	}
-	w.net.Finished = func() bool { return !slices.ContainsFunc(w.lanes[:], func(l *messages.Lane) bool { return !l.Over() }) }
+	w.net.Finished = w.over
 	return w
+}
+
+// over says that every lane's story is told. Kafka's lane does not know of records that slow packets
+// are bringing to its broker, so they are waited for here, and get the time to be read.
+func (w *world) over() bool {
+	if slices.ContainsFunc(w.lanes[:], func(l *messages.Lane) bool { return !l.Over() }) {
+		return false
+	}
+	l := w.lanes[0]
+	if _, broker := w.net.Role(l.Roles[1]); len(left(l)) > 0 && l.Expects(w.net, broker.First, 0) {
+		w.until = w.net.Now() + messages.Quiet
+	}
+	return w.net.Now() >= w.until
 }
 
 // lane is that of a node, and which of its roles the node has: 0 is the producer's, the

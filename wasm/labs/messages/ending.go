@@ -1,6 +1,8 @@
 package messages
 
 import (
+	"bytes"
+
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -36,7 +38,30 @@ func Arriving(net *sim.Network, kind uint8, node sim.NodeID, h *sim.Host, givesU
 	return some
 }
 
-// MayFlyLong is the Touches of a correction that has runs wait for what is Arriving.
+// Expects says whether slow packets will bring a node a whole message, more of one that it has begun
+// to read, or one of some words. The node hangs up after a silence of patience; 0: never.
+func (h *History) Expects(net *sim.Network, node sim.NodeID, patience sim.Time, words ...string) (some bool) {
+	slow := false
+	net.Flights(func(f sim.Flight) bool {
+		slow = f.To == node && f.Due-f.Sent >= Quiet
+		return !slow
+	})
+	if !slow {
+		return false
+	}
+	net.Coming(node, patience, func(b []byte) {
+		some = some || bytes.HasPrefix(bytes.TrimLeft(b, "0123456789"), []byte("."))
+		for _, word := range words {
+			some = some || bytes.Contains(b, []byte(word))
+		}
+		for i := 0; !some && i+h.size <= len(b); i++ {
+			_, some = h.Number(b[i : i+h.size])
+		}
+	})
+	return some
+}
+
+// MayFlyLong is the Touches of a correction that has runs wait for slow packets.
 func MayFlyLong(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions("slow")(v, script) || 2*(v.Time("delay")+v.Time("jitter")) >= Quiet // a packet that is held back takes twice as long
 }

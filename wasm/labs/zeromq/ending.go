@@ -29,7 +29,18 @@ func (w *world) over() bool {
 			return false
 		}
 	}
-	return w.Unread == 0 || !w.underWay()
+	// No check is about a question that its REQ no longer waits for.
+	return w.Unread == 0 || !w.underWay() && (w.plan.pattern == reqRep || !w.arriving())
+}
+
+// arriving says whether a slow packet will yet bring a message to a receiver, or to a proxy that reaches one.
+func (w *world) arriving() (some bool) {
+	p := &w.plan
+	for i := 0; !some && i < p.receivers; i++ {
+		some = w.Expects(w.net, w.receiverID(i), 2*sim.Time(p.options.HeartbeatMicros)+p.lull) ||
+			w.proxies != nil && lab.Reaches(w.net, w.proxyID(), w.receiverID(i)) && w.Expects(w.net, w.proxyID(), 0)
+	}
+	return some
 }
 
 // connects says whether a sender with IMMEDIATE is still connecting to a peer that it reaches.

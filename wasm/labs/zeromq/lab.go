@@ -9,7 +9,7 @@ import (
 
 // ZeroMQ is the lab queue/zeromq.
 var ZeroMQ = lab.Lab{
-	ID: "queue/zeromq", Version: 6, SameSince: 1,
+	ID: "queue/zeromq", Version: 7, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before a sender had found its receiver again.
 		{Version: 2, Touches: lab.Mentions("restart")},
@@ -32,6 +32,10 @@ var ZeroMQ = lab.Lab{
 			link := lab.Physics(v)
 			disturbed := len(script) > 0 || link.Loss > 0 || link.Reorder > 0 || link.Jitter > 0 || lab.EndedEarly(v, script)
 			return disturbed && v.Int("hwm") < v.Int("messages") && v.Int("messages")*(v.Int("size")+30) > 64<<10
+		}},
+		// A run ended while a slow packet carried a message, which then counted as lost.
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("pattern") != "req-rep" && messages.MayFlyLong(v, script)
 		}},
 	},
 	Title: lab.Text{En: "ZeroMQ: queues without a broker", Zh: "ZeroMQ：没有代理的消息队列"},

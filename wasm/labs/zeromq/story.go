@@ -56,6 +56,7 @@ func (w *world) fate(number int) lab.Text {
 		return w.Became(number)
 	case dropped:
 		return lab.Text{En: "thrown away by a socket", Zh: "被套接字丢掉"}
+	case w.arriving(): // it may yet come
 	case w.over() && w.plan.pattern == reqRep:
 		return lab.Text{En: "never worked on, and never answered", Zh: "始终没人处理，也没有应答"}
 	case w.over():

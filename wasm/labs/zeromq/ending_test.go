@@ -1,0 +1,22 @@
+package zeromq
+
+import (
+	"testing"
+
+	"grapevine/wasm/lab"
+	"grapevine/wasm/sim"
+)
+
+func TestMessageOutlastsItsSender(t *testing.T) {
+	for _, c := range []struct{ pattern, sender, to string }{{"push-pull", "push", "pull"}, {"proxy", "pub", "proxy"}, {"proxy", "proxy", "sub"}, {"router-dealer", "router", "dealer"}} {
+		p, faults, err := lab.Open(lab.Run{Lab: &ZeroMQ, Seed: 1, Settings: lab.Settings("pattern", c.pattern, "messages", "2", "work", "1s"),
+			Script: []lab.Action{{At: 600 * sim.Millisecond, Do: "slow " + c.sender + " to " + c.to + " 9s"}, {At: 800 * sim.Millisecond, Do: "crash " + c.sender}}})
+		if err != nil || len(faults) > 0 {
+			t.Fatal(err, faults)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		if read := p.Checks()[0]; read.State != lab.Held {
+			t.Errorf("%v: %s", c, read.Detail.En)
+		}
+	}
+}
