@@ -3,6 +3,7 @@ package kafka
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -106,6 +107,29 @@ func TestAFencedProducerCommitsNoMore(t *testing.T) {
 		for _, row := range w.Card(node).Rows {
 			if row.Label.En == "transaction" && row.Cells[0].Text.En != "has stopped" {
 				t.Errorf("its card says %q", row.Cells[0].Text.En)
+			}
+		}
+	}
+}
+
+// A record is in the log before the slow disk lets the high watermark pass it.
+func TestTheGroupsCardShowsTheLogEnd(t *testing.T) {
+	p := played(t, &Groups, "2s slow disk broker 100x", "partitions", "1", "records", "9")
+	if err := p.SeekFrom(0); err != nil {
+		t.Fatal(err)
+	}
+	const broker = 1
+	for at := 2 * sim.Second; at < 4*sim.Second; at += sim.Second / 10 {
+		p.Advance(at, 1<<20)
+		for _, row := range p.World.Card(broker).Rows {
+			if row.Label.En != "committed, log end" {
+				continue
+			}
+			_, end, _ := strings.Cut(row.Cells[1].Text.En, ", ")
+			for _, fact := range p.World.Inspect(broker) {
+				if said := fact.Value.En; strings.Contains(said, "log end") && !strings.Contains(fact.Label.En, "__") && !strings.Contains(said, "log end "+end+";") {
+					t.Fatalf("at %v the card has %s, Inspect has %s: %s", at, end, fact.Label.En, said)
+				}
 			}
 		}
 	}

@@ -196,7 +196,7 @@ func groupRows(w *cluster, b *brokerNode) []lab.Row {
 	for _, p := range b.broker.Partitions() {
 		if p.Topic == topic {
 			committed.Cells = append(committed.Cells, lab.Cell{Text: lab.Plain(itoa(p.Part))},
-				lab.Cell{Text: lab.Plain(fmt.Sprintf("%d, %d", max(0, b.broker.Committed(name, topic, p.Part)), p.HighWatermark))})
+				lab.Cell{Text: lab.Plain(fmt.Sprintf("%d, %d", max(0, b.broker.Committed(name, topic, p.Part)), b.end(&p)))})
 		}
 	}
 	if w.down(b) { // a coordinator has its groups in its memory; offsets are in a log
