@@ -35,6 +35,9 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 	if cached && log.Throttlings == 0 && log.ReadBytes == 0 {
 		busy = 0 // nobody waits for what they do
 	}
+	if busy >= 95 && log.ReadBytes == 0 { // the disk writes all the time: no fault has kept records from it
+		faults = w.slowDisks(past, 0, now)
+	}
 	mostlySeeks := 2*sim.Time(log.Seeks)*w.plan.disk.Seek > log.Busy
 	if 10*int64(log.Seeks) > inLog && busy >= 25 || mostlySeeks && busy >= 50 {
 		causes = lab.At(0, "the log's disk has to seek, too: %d times for %d records", "日志的磁盘也得寻道：%[2]d 条记录寻道 %[1]d 次", log.Seeks, inLog)

@@ -36,3 +36,16 @@ func TestWhyNamesTheSettingsThatMatter(t *testing.T) {
 		wantCause(t, past.WhyCheck(check), c.want, c.not)
 	}
 }
+
+func TestACutIsBlamedOnlyIfTheLogsDiskIdles(t *testing.T) {
+	why := func(script string) lab.Causes {
+		p := played(t, &Disk, script, "cache", "65536", "sync", "true")
+		past := p.Recall(p.Now())
+		for !past.Advance(1 << 20) {
+		}
+		check, _ := checkNamed(past, "ten-times")
+		return past.WhyCheck(check)
+	}
+	wantCause(t, why("604ms cut producer/0"), "has to seek", "held up")
+	wantCause(t, why("300ms cut producer/0"), "held up", "“Disk”")
+}
