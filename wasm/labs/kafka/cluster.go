@@ -42,6 +42,9 @@ type cluster struct {
 
 	fetched sim.Time // when a full segment last came to a client that no fault held up, if the plan has a lull
 
+	twin     func() *cluster // builds it once more; nil in a twin, and in a lane of queue/compare
+	forecast *forecast       // the last one
+
 	race *race // of queue/kafka-disk; a field, because snapshots do not reach what only closures hold
 
 	asked  bool  // the run is played to answer "why?"
@@ -53,7 +56,12 @@ type cluster struct {
 	date    messages.Date
 }
 
-func newCluster(seed uint64, p plan) *cluster { return join(sim.New(seed), p) }
+func newCluster(seed uint64, p plan) *cluster {
+	twin := func() *cluster { return join(sim.New(seed), p) }
+	w := twin()
+	w.twin = twin
+	return w
+}
 
 // join adds a cluster with its clients to a network.
 func join(net *sim.Network, p plan) *cluster {

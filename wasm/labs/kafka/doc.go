@@ -9,7 +9,7 @@
 //	race*.go     the lab queue/kafka-disk, in which a log races a table
 //	params.go    the parameters and buttons that they share; corrections.go: which older runs have changed
 //	plan.go      what a run is made of; timeouts.go: its timeouts; slow_links.go: those on slow links
-//	cluster.go   the nodes on their network; ending.go: when a run is over
+//	cluster.go   the nodes on their network; ending.go: when a run is over; forecast.go: where that is in doubt
 //	broker.go    the nodes, with producer.go, consumer.go and table.go
 //	client.go    joins a client to its node; transaction.go: a producer's transactions; disk.go: a broker's disk
 //	frames.go    finds the frames on a connection; kinds.go and marks.go name their packets; talk.go dissects them

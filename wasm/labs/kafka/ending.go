@@ -3,17 +3,18 @@ package kafka
 import (
 	"slices"
 
-	"grapevine/protocols/kafka/client"
-	"grapevine/protocols/kafka/group"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
-// over says that the story is told: all has been sent and settled, every
+// over says that the story is told.
+func (w *cluster) over() bool { return w.atRest() && w.net.Now() >= w.lastChange() }
+
+// atRest says that all has been sent and settled, every
 // partition has a leader again, and for some time nothing happened. The time
 // is short if all has been read as well.
-func (w *cluster) over() bool {
+func (w *cluster) atRest() bool {
 	p := &w.plan
 	disturbed := messages.LastAction(w.net)
 	for i := range p.consumers {
@@ -47,7 +48,7 @@ func (w *cluster) over() bool {
 			return false
 		}
 	}
-	return w.allLed() && !w.awaitsRepeat(max(w.history.Changed, disturbed))
+	return w.allLed()
 }
 
 // parted says whether a pause or a cut parts two brokers that are up.
@@ -138,62 +139,6 @@ func (w *cluster) owesCommits() bool {
 					return true
 				}
 			}
-		}
-	}
-	return false
-}
-
-// awaitsRepeat says whether the check "once" is about to fail: work is not committed, and no member
-// keeps its place behind it. A consumer gets the time to lose a request, and then to join anew.
-// Where records are unread, over has waited for it already.
-func (w *cluster) awaitsRepeat(quietSince sim.Time) bool {
-	p, b := &w.plan, w.brokers.Member(0)
-	if !p.stalls || w.history.Again > 0 || w.unread() || w.net.Now() >= quietSince+2*p.idle+w.stall() {
-		return false
-	}
-	for i := range p.consumers {
-		r := w.reader(i)
-		if r == nil || p.group(i) == "" {
-			continue
-		}
-		for part := range p.settings.Partitions {
-			done := int64(len(w.history.partition(0, part).found[r.group]))
-			if done > max(0, b.broker.Committed(p.group(i), p.topics[0], part)) && !w.keepsPlace(p.group(i), part, done) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// reader is a consumer that means to read, and reaches the lone broker; else nil.
-func (w *cluster) reader(member int) *consumerNode {
-	r, at, broker := w.consumers.Member(member), w.consumerID(member), w.brokerID(0)
-	loses := max(w.net.VerdictBetween(at, broker).Lose, w.net.VerdictBetween(broker, at).Lose)
-	if r == nil || r.consumer == nil || r.why != nil || r.away || !lab.Reaches(w.net, at, broker) || loses >= sim.Certain {
-		return nil
-	}
-	return r
-}
-
-// keepsPlace says whether a member of a stable group rests at an offset of a partition. One whose
-// commit is not answered may yet lose its session. After a crash, the broker may yet miss a member.
-func (w *cluster) keepsPlace(name string, part int32, offset int64) bool {
-	all := w.membershipsOf(w.history.Group(name), nil)
-	if len(all) == 0 || lab.CrashedSince(w.net, w.brokerID(0), max(all[len(all)-1].at, w.net.Now()-2*w.plan.idle)) {
-		return false
-	}
-	for i := range w.plan.consumers {
-		r := w.reader(i)
-		if r == nil || w.plan.group(i) != name || r.busy || r.commits > 0 {
-			continue
-		}
-		current := func(g group.Look) bool {
-			return g.ID == name && g.State == group.Stable && g.Generation == r.consumer.Group().Generation
-		}
-		there := func(p client.Position) bool { return p.Partition == part && p.Offset >= offset }
-		if slices.ContainsFunc(r.consumer.Positions(), there) && slices.ContainsFunc(w.brokers.Member(0).broker.Groups(), current) {
-			return true
 		}
 	}
 	return false

@@ -4,6 +4,7 @@ import (
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
@@ -44,6 +45,10 @@ var Idempotence = lab.Lab{
 		{Version: 11, Touches: func(v lab.Values, script []lab.Action) bool {
 			txn := sim.Time(v.Int("txn"))
 			return txn > 0 && (v.Ratio("aborts") > 0 || len(script) > 0 || lab.EndedEarly(v, script) || outlasting(v, script) || txn*v.Time("every") > txnTimeout/2)
+		}},
+		// A run ended while a second copy was on its way, from a producer that had crashed or was cut off.
+		{Version: 11, Touches: func(v lab.Values, script []lab.Action) bool {
+			return !v.Bool("idempotent") && messages.MayFlyLong(v, script)
 		}},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},

@@ -6,6 +6,7 @@ import (
 	"grapevine/protocols/kafka/broker"
 	"grapevine/protocols/kafka/client"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
@@ -56,6 +57,10 @@ var Replicas = lab.Lab{
 		}},
 		// Without acknowledgements, a run that reached its time limit counted no record as lost.
 		{Version: 16, Touches: func(v lab.Values, _ []lab.Action) bool { return acksOf(v) == client.AcksNone }},
+		// A run ended while the request of a producer that had crashed or was cut off was still on its way.
+		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool {
+			return acksOf(v) != client.AcksAll && messages.MayFlyLong(v, script) && lateRequests(v, script)
+		}},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
