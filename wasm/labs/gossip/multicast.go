@@ -116,6 +116,10 @@ func buildMulticast(v lab.Values, seed uint64) (*lab.World, error) {
 	}
 	w := m.world(net)
 	w.End = sim.Time(c.count)*c.interval + c.tail(l)
+	// A script can slow copies beyond that. The run then says that its time was up.
+	net.Finished = func() bool {
+		return net.Now() >= w.End && net.Next() > w.End && !comes(net, func(sim.Flight) bool { return true })
+	}
 	if c.method == "tree" {
 		w.Layout = "tree"
 	}

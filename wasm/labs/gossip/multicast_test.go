@@ -132,3 +132,11 @@ func TestMulticastHasTimeForEveryHop(t *testing.T) {
 		})
 	}
 }
+
+func TestMulticastSaysWhenItsTimeWasUp(t *testing.T) {
+	for do, want := range map[string]bool{"slow member to member 20s": true, "slow member to member 2s": false, "pause member/0": false} {
+		if p := playOut(t, &Multicast, 1, []lab.Action{{Do: do}}); p.CutOff() != want {
+			t.Errorf("%s: cut off at %v: %v", do, p.Now(), p.CutOff())
+		}
+	}
+}
