@@ -82,8 +82,26 @@ func (g *group) grafts(id sim.NodeID) bool {
 	return g.nodes[id].tree.Deadline() != machine.Never && g.lacks(id)
 }
 
+// lacks says whether a running node needs a message, for itself or to pass it on.
 func (g *group) lacks(id sim.NodeID) bool {
-	return g.net.Up(id) && !g.net.Paused(id) && g.missed(id) != 0
+	return g.runs(id) && (g.missed(id) != 0 || g.mayPassOn(id))
+}
+
+func (g *group) runs(id sim.NodeID) bool { return g.net.Up(id) && !g.net.Paused(id) }
+
+// mayPassOn says whether a cut excuses a node from a message, while it reaches another that has missed it.
+func (g *group) mayPassOn(id sim.NodeID) bool {
+	for number := g.newest(); number > 0; number-- {
+		if g.nodes[id].has(number) || !g.messages[number].excuses(id) {
+			continue
+		}
+		for other := range sim.NodeID(len(g.nodes)) {
+			if !g.nodes[other].has(number) && g.runs(other) && g.missed(other)&(1<<number) != 0 && g.net.VerdictBetween(id, other).Drop == sim.Alive {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // underWay says whether a message that some lack may get further: who is told of it waits, and then asks.

@@ -32,6 +32,8 @@ var Trees = lab.Lab{
 		{Version: 7, Touches: overlaps},
 		// A cut did not excuse the miss of a message that a slowed link or a pause had held up.
 		{Version: 8, Touches: cutsLate},
+		// A run ended while a message was on its way back from beyond a healed cut.
+		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool { return cuts(v, script) && mayComeLate(v, script) }},
 	},
 	Title: lab.Text{En: "A tree that mends itself", Zh: "广播树：会自己修复的树"},
 	Claim: lab.Text{

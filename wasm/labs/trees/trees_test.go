@@ -432,3 +432,13 @@ func TestACutExcusesWhatWasHeldUp(t *testing.T) {
 		}
 	}
 }
+
+// Only nodes that the cut excuses are about to get #1. They pass it on to the sender's side.
+func TestAMessageComesBackOverAHealedCut(t *testing.T) {
+	script := append([]lab.Action{{Do: "slow node to node 20s"}, {At: 1100 * sim.Millisecond, Do: "pause node/0"}}, split...)
+	g := open(t, 1, script, "messages", "6", "crash", "0%")
+	g.run(60 * sim.Second)
+	if check := g.checkAllHear(); !check.Holds() {
+		t.Errorf("at %v: %s", g.net.Now(), check.Detail().En)
+	}
+}
