@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"grapevine/protocols/swim"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -24,7 +25,7 @@ func (g *group) over() bool {
 		return now >= last+max(patience(&g.config, g.n, g.lag), longestSuspicion(&g.config, g.n))
 	}
 	if now >= last+patience(&g.config, g.n, g.lag) {
-		return !g.willFindOut()
+		return !g.willFindOut() && !g.joinsSlowly()
 	}
 	return g.agreed() && !g.anyPaused()
 }
@@ -42,6 +43,22 @@ func (g *group) willFindOut() bool {
 		}
 	}
 	return slices.ContainsFunc(g.misled, func(node sim.NodeID) bool { return !g.net.Paused(node) })
+}
+
+// joinsSlowly says whether a list is on its way over a slowed link, from or to a node that waits
+// for its first one. Such a member is about to raise the first false alarm, or to suffer it.
+func (g *group) joinsSlowly() (some bool) {
+	if g.tally.wrong > 0 {
+		return false
+	}
+	const givesUp = 25 * sim.Second // about when a seed drops a connection that is half open
+	waits := func(node sim.NodeID) bool { return g.joined[node] && g.member(node).asks }
+	g.net.Flights(func(f sim.Flight) bool {
+		some = f.Kind == kindList && f.Why == sim.Alive && (waits(f.To) || waits(f.From) && f.Due-f.Sent < givesUp) &&
+			g.net.VerdictBetween(f.From, f.To).After > 0 && lab.Reaches(g.net, f.From, f.To)
+		return !some
+	})
+	return some
 }
 
 // anyPaused says whether a member holds still. While the lists agree, nobody has noticed that yet.

@@ -41,6 +41,7 @@ type member struct {
 	busy  bool
 	illAt sim.Time // when it was last overloaded
 	inbox []datagram
+	asks  bool   // it has asked to join, and got no list yet
 	next  string // the name under which it joins again once it has gone; "": it stays away
 }
 
@@ -90,6 +91,7 @@ func (m *member) join(h *sim.Host, name string) {
 			seeds = append(seeds, m.group.addrs[i])
 		}
 	}
+	m.asks = true
 	m.swim.Join(int64(h.Now()), seeds...)
 	for i := 1; i < len(seeds) && int(h.Self()) < m.group.n; i++ {
 		m.swim.Join(int64(h.Now()), slices.Concat(seeds[i:], seeds[:i])...)
@@ -235,6 +237,7 @@ func (m *member) tell(h *sim.Host, e *swim.Event) {
 			h.Note(noteRefuses, int64(g.nodeAt(e.Addr)))
 		}
 	case swim.Joined:
+		m.asks = false
 		h.Note(noteJoined, int64(m.swim.Members()))
 	case swim.Gone:
 		g.part(self, m.swim)

@@ -16,7 +16,7 @@ var (
 
 // Membership is the lab gossip/membership: members that find out who is alive.
 var Membership = lab.Lab{
-	ID: "gossip/membership", Version: 9, SameSince: 1, Older: []lab.OldDefault{{Version: 6, Setting: lab.Setting{Name: "insert", Value: "false"}}},
+	ID: "gossip/membership", Version: 10, SameSince: 1, Older: []lab.OldDefault{{Version: 6, Setting: lab.Setting{Name: "insert", Value: "false"}}},
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: outlasts}, {Version: 3, Touches: misjudged}, {Version: 3, Touches: missesNews}, {Version: 4, Touches: rejoins},
 		// A member that came back asked only one seed.
@@ -29,6 +29,10 @@ var Membership = lab.Lab{
 		{Version: 6, Touches: comeAndGo},
 		{Version: 8, Touches: overloadsAgain},
 		{Version: 9, Touches: renames},
+		// A run ended while a join was on its way over a slowed link.
+		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
+			return lab.Mentions("slow")(v, script) && (lab.Mentions(" join")(v, script) || lab.Mentions("restart")(v, script))
+		}},
 	},
 	Title: lab.Text{En: "Who is alive?", Zh: "成员管理：谁还在？"},
 	Claim: lab.Text{

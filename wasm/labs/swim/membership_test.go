@@ -224,3 +224,10 @@ func TestSecondOverloadReadsAsLate(t *testing.T) {
 		t.Error("of these two links of version 7, just the one with a second overload is to get a notice")
 	}
 }
+
+func TestASlowJoinIsAwaited(t *testing.T) {
+	p := play(t, 1, []lab.Action{{Do: "slow newcomer to member 20s"}, {At: sim.Second, Do: "send newcomer/0 join"}}, nil, "n", "8")
+	if alarm := p.Checks()[0]; alarm.State != lab.Failed {
+		t.Errorf("the run ends at %v, before the group hears of the newcomer", p.Now())
+	}
+}
