@@ -150,7 +150,7 @@ func (w *world) arriving() (some bool) {
 	p, kind := &w.plan, kindDeliver
 	if s := w.servers.Member(0); s != nil && p.lane != "" { // forwards does not know a lane's packets
 		kind = messages.LaneMessage
-		some = messages.Arriving(w.net, kind, w.broker(0), w.servers.Host(0), p.givesUp(s.heardAt))
+		some = messages.Arriving(w.net, kind, w.broker(0), w.servers.Host(0), p.givesUp(s.heardAt[0]))
 	}
 	w.eachConsumer(func(i int, c *consumer) {
 		some = some || messages.Arriving(w.net, kind, w.consumerID(i), w.consumers.Host(i), p.givesUp(c.heardAt))

@@ -21,7 +21,7 @@ type server struct {
 	orders [][]string       // those that wait until it serves, or for an earlier import
 	inlets []inlet
 
-	heardAt sim.Time // when bytes last came from the first producer, which is a lane's only one
+	heardAt []sim.Time // when bytes last came from each producer
 }
 
 // timerAgain has a broker begin anew that has asked for it.
@@ -68,8 +68,8 @@ func (w *world) config(member int) rabbitmq.Config {
 }
 
 func (s *server) Data(h *sim.Host, from *sim.Stream) {
-	if from.Peer() == s.w.first {
-		s.heardAt = h.Now()
+	if i := int(from.Peer()) - int(s.w.first); i >= 0 && i < len(s.heardAt) {
+		s.heardAt[i] = h.Now()
 	}
 	s.Process.Data(h, from)
 }

@@ -86,13 +86,41 @@ func (w *world) forwards() (some bool) {
 		some = some || w.runsWithMost(member, b) && len(w.outboxOf(b)) > 0
 	})
 	w.net.Flights(func(f sim.Flight) bool {
-		some = some || (f.Kind == kindPublish || f.Kind == kindForward) && f.Why == sim.Alive && w.net.Up(f.To) && !w.net.Paused(f.To)
+		some = some || f.Kind == kindForward && f.Why == sim.Alive && w.net.Up(f.To) && !w.net.Paused(f.To)
 		return !some
 	})
+	for i := range w.plan.producers {
+		some = some || w.publishFlies(i)
+	}
 	for number := range w.All {
 		if w.fateSoFar(number) == onItsWay {
 			return some || w.firstPending() < len(w.All)
 		}
 	}
 	return false
+}
+
+// publishFlies says whether a packet carries a producer's message to a broker that may still read it.
+func (w *world) publishFlies(producer int) (some bool) {
+	from := w.first + sim.NodeID(producer)
+	w.eachBroker(func(member int, _ *rabbitmq.Broker) {
+		flies, inTime := w.flies(kindPublish, from, w.broker(member), w.servers.Member(member).heardAt[producer])
+		w.servers.Host(member).Streams(func(s *sim.Stream) bool {
+			some = some || flies && inTime && s.Peer() == from && s.State() == "ESTABLISHED"
+			return !some
+		})
+	})
+	return some
+}
+
+// flies says whether a packet of a kind is between two nodes, and whether the receiver, which last
+// heard the sender at heardAt, gets any packet before it gives the connection up.
+func (w *world) flies(kind uint8, from, to sim.NodeID, heardAt sim.Time) (some, inTime bool) {
+	w.net.Flights(func(f sim.Flight) bool {
+		if f.From == from && f.To == to && f.Why == sim.Alive {
+			some, inTime = some || f.Kind == kind, inTime || f.Due <= w.plan.givesUp(heardAt)
+		}
+		return !some || !inTime
+	})
+	return some, inTime && !w.net.Paused(to)
 }

@@ -1,6 +1,10 @@
 package rabbitmq
 
-import "testing"
+import (
+	"testing"
+
+	"grapevine/wasm/sim"
+)
 
 func TestUnconfirmedMessagesAreAwaited(t *testing.T) {
 	// A packet outlasts its producer's connection.
@@ -27,4 +31,11 @@ func TestLossCountsAtTheTimeLimit(t *testing.T) {
 func TestDeliveriesOutlastTheirBroker(t *testing.T) {
 	asked{"exchange=default prefetch=0 persistent=false messages=3 heartbeat=10s work=10ms", "600ms slow broker to consumer 3s; 1.5s crash broker/0",
 		"kept", "3 of 3 messages were worked on", "gone"}.try(t, &Exchanges)
+}
+
+func TestPacketsThatComeTooLateAreNotAwaited(t *testing.T) {
+	p := opened(t, &Exchanges, "messages=4 confirms=false", "600ms slow producer to broker 20s; 1.5s crash producer/0")
+	if playTo(p, sim.Forever); p.Now() > 6*sim.Second {
+		t.Errorf("the run ends at %v, long after the broker has hung up", p.Now())
+	}
 }
