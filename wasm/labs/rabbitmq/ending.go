@@ -28,7 +28,8 @@ func (w *world) over() bool {
 		})
 	})
 	w.eachConsumer(func(_ int, c *consumer) { done = done && len(c.jobs)+len(c.inbox) == 0 && !w.returns(c) })
-	return done && !w.awaitsPromotion() && !w.regroups() && !w.mayBegin(last) && !w.awaitsTakers() && !w.awaitsConsumer() && !w.underWay() && !w.forwards() && !w.arriving()
+	return done && !w.awaitsPromotion() && !w.regroups() && !w.mayBegin(last) && !w.awaitsTakers() && !w.awaitsConsumer() && !w.underWay() && !w.forwards() && !w.arriving() &&
+		!w.awaitsReturn() && !w.awaitsParts()
 }
 
 // hasEnded says that the story is told, that its time is up, or that nothing is left to happen.
@@ -162,6 +163,43 @@ func (w *world) arriving() (some bool) {
 	for number := range w.All {
 		f, b := w.fateSoFar(number), &w.became[number]
 		if f == lost || f == onItsWay && p.lane != "" || f == inQueue && (b.left&^b.read != 0 || !inQueues[number]) {
+			return true
+		}
+	}
+	return false
+}
+
+// awaitsReturn says whether a mandatory message is on its way back to a producer that waits for no confirm.
+func (w *world) awaitsReturn() bool {
+	if !w.plan.mandatory || w.plan.confirms {
+		return false
+	}
+	for i := range w.plan.producers {
+		p, node := w.producers.Member(i), w.first+sim.NodeID(i)
+		if !w.net.Up(node) || !p.isOpen() {
+			continue
+		}
+		flies, comes := w.flies(kindReturn, w.broker(0), node, p.heardAt)
+		if !flies { // it may be sent again
+			comes = lab.UnderWay(w.net, w.broker(0), w.servers.Host(0), func(s *sim.Stream) bool { return s.Peer() == node && s.Unacknowledged() > w.plan.size })
+		}
+		for number := len(w.All) - 1; comes && number >= 0 && w.All[number].Sent >= p.openedAt; number-- {
+			if w.producerOf(number) == node && w.fateSoFar(number) == unroutable {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// awaitsParts says whether packets of a crashed producer may yet complete an order, or bring half of one.
+func (w *world) awaitsParts() bool {
+	for i := range w.plan.producers {
+		p := w.producers.Member(i)
+		if w.plan.together <= 1 || w.Waiting[i] == 0 || p.transacts() && len(p.ending) == 0 || !w.publishFlies(i) {
+			continue
+		}
+		if p.missing > 0 || w.plan.unroutable > 0 || w.plan.rejects || w.isMidOrder(i) {
 			return true
 		}
 	}

@@ -130,11 +130,11 @@ var Exchanges = lab.Lab{
 			shares := v.Choice("exchange") == "default" || v.Int("consumers") > 2 || lab.Mentions(" "+orderConsume+" ")(v, script)
 			return shares && messages.MayHoard(v, v.Bool("ack")) && !isOrWasRun(v, script, hoards, nil)
 		}},
-		// A run ended while a message without a confirm flew from a producer that had stopped or hung up. It counted as lost.
+		// A run ended while a message without a confirm flew from a producer that had stopped or hung up, or back to one. It counted as lost.
 		{Version: 20, Touches: func(v lab.Values, script []lab.Action) bool {
 			return lacksConfirms(v, script) && (isUneven(v, script) || lab.EndedEarly(v, script))
 		}},
-		// A run ended while a slow packet carried a message, which then counted as lost.
+		// A run ended while a slow packet carried a message, which then counted as lost, or was left out of its order.
 		{Version: 20, Touches: messages.MayFlyLong},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
@@ -238,6 +238,7 @@ var Exchanges = lab.Lab{
 		if n := v.Int("length"); n > 0 {
 			set("x-max-length", int64(n))
 			set("x-overflow", v.Choice("overflow"))
+			p.rejects = v.Choice("overflow") == "reject-publish"
 		}
 		if v.Choice("type") != "classic" {
 			set("x-queue-type", "quorum")

@@ -164,6 +164,20 @@ func (w *world) torn() (order int, came []int) {
 	return 0, nil
 }
 
+// isMidOrder says whether the last of a producer's messages that queues have got is followed by more of its order.
+func (w *world) isMidOrder(producer int) bool {
+	next := 0
+	for number := len(w.All) - 1; number >= 0; number-- {
+		if b := &w.became[number]; int(w.All[number].Producer) == producer && b.order > 0 {
+			if b.queues != 0 {
+				return b.order == next
+			}
+			next = b.order
+		}
+	}
+	return false
+}
+
 // checkWhole: nobody makes half an order.
 func (w *world) checkWhole() lab.Check {
 	return lab.Check{Name: "whole", Kind: lab.Finally,

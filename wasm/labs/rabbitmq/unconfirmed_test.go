@@ -39,3 +39,17 @@ func TestPacketsThatComeTooLateAreNotAwaited(t *testing.T) {
 		t.Errorf("the run ends at %v, long after the broker has hung up", p.Now())
 	}
 }
+
+func TestReturnsAndPartsOfOrdersAreAwaited(t *testing.T) {
+	const stray, order = "messages=4 work=10ms confirms=false mandatory=true strays=4 heartbeat=10s", "messages=4 work=10ms together=4"
+	for _, c := range []asked{
+		{stray, "1s cut broker to producer; 6s heal", "routed", "came back", ""},
+		{stray, "1.5s slow broker to producer 3s; 2.2s crash broker", "routed", "came back", ""},
+		{order, "1s slow producer to broker 3s; 1.7s crash producer", "whole", "4 messages were worked on", ""},
+		{order, "450ms slow producer to broker 3s; 1.15s crash producer", "whole", "got only #0 #1", ""},
+		{order + " every=10ms transactions=all strays=4", "450ms slow producer to broker 3s; 1.15s crash producer", "whole", "got only", ""},
+		{order + " every=10ms exchange=default length=1 overflow=reject-publish", "450ms slow producer to broker 3s; 1.15s crash producer", "whole", "got only", ""},
+	} {
+		c.try(t, &Exchanges)
+	}
+}

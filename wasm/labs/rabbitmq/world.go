@@ -30,6 +30,7 @@ type plan struct {
 	diskFirst                     bool // brokers wait for their disks at declares and joins
 	safeHandover                  bool // see rabbitmq.Broker.HandOverSafely
 	mandatory, persistent         bool
+	rejects                       bool     // a full queue refuses messages
 	insists                       bool     // producers publish again what was refused
 	bad                           int      // every nth message cannot be worked on; 0: none
 	requeue                       bool     // such a message is put back into its queue
