@@ -97,11 +97,12 @@ func (w *world) fatesMeanwhile() func(number int) fate {
 		if f == unroutable && w.plan.mandatory {
 			return returning
 		}
-		if f == lost && inHands == nil {
+		mayFinish := f == lost || f == dropped && w.became[number].droppedFor == dropCodes[rabbitmq.Deleted]
+		if mayFinish && inHands == nil {
 			inHands = make([]bool, len(w.All))
 			w.eachInHands(func(number int) { inHands[number] = true })
 		}
-		if f == lost && inHands[number] {
+		if mayFinish && inHands[number] {
 			return inQueue
 		}
 		return f

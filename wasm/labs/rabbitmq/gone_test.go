@@ -29,3 +29,17 @@ func TestNewQueueIsNotTakenForDeletedOne(t *testing.T) {
 		t.Errorf("the new queue's message is %s", fate.En)
 	}
 }
+
+func TestFatesAfterDelete(t *testing.T) {
+	p := opened(t, &Exchanges, "exchange=default work=2s", "1s send producer/0 delete-queue orders")
+	playTo(p, 1500*sim.Millisecond)
+	if fate := p.World.Trace(0).Fate; fate != fateNames[inQueue] {
+		t.Errorf("a message that is being worked on is %s", fate.En)
+	}
+	p = opened(t, &Mirrors, "brokers=5 producers=5 consumers=1 every=300ms from=0s persistent=false recovery=false delay=200ms",
+		"2.3s cut broker/2; 3.8s crash broker/3; 3.8s send producer/0 delete-queue orders; 4.5s heal broker/2; 5s restart broker/3")
+	playTo(p, 8*sim.Second)
+	if fate := p.World.Trace(78).Fate; fate != fateNames[unroutable] {
+		t.Errorf("a confirmed message that no queue got is %s", fate.En)
+	}
+}

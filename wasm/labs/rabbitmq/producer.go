@@ -63,6 +63,9 @@ func (p *producer) settled(h *sim.Host, e amqp.Event) {
 	number, _ := p.w.Number(e.Message.Body)
 	switch e.Kind {
 	case amqp.Confirmed:
+		if b := &p.w.became[number]; b.queues == 0 && p.w.plan.brokers > 1 { // it was forwarded to a queue that is deleted by now
+			b.unroutable = true
+		}
 		p.w.Settle(h.Now(), number, messages.Acked, 0, -1)
 		h.Note(noteConfirmed, int64(number))
 		p.noteIfAllAnswered(h)
