@@ -154,7 +154,8 @@ func (w *world) arriving() (some bool) {
 		some = messages.Arriving(w.net, kind, w.broker(0), w.servers.Host(0), p.givesUp(s.heardAt[0]))
 	}
 	w.eachConsumer(func(i int, c *consumer) {
-		some = some || messages.Arriving(w.net, kind, w.consumerID(i), w.consumers.Host(i), p.givesUp(c.heardAt))
+		some = some || messages.Arriving(w.net, kind, w.consumerID(i), w.consumers.Host(i), p.givesUp(c.heardAt)) &&
+			c.conn != nil && !w.hasAll(w.consumerID(i), c.conn.Stream, w.servers.Host(c.at))
 	})
 	if !some {
 		return false

@@ -106,7 +106,7 @@ func (w *world) publishFlies(producer int) (some bool) {
 	w.eachBroker(func(member int, _ *rabbitmq.Broker) {
 		flies, inTime := w.flies(kindPublish, from, w.broker(member), w.servers.Member(member).heardAt[producer])
 		w.servers.Host(member).Streams(func(s *sim.Stream) bool {
-			some = some || flies && inTime && s.Peer() == from && s.State() == "ESTABLISHED"
+			some = some || flies && inTime && s.Peer() == from && s.State() == "ESTABLISHED" && !w.hasAll(w.broker(member), s, w.producers.Host(producer))
 			return !some
 		})
 	})
@@ -123,4 +123,16 @@ func (w *world) flies(kind uint8, from, to sim.NodeID, heardAt sim.Time) (some, 
 		return !some || !inTime
 	})
 	return some, inTime && !w.net.Paused(to)
+}
+
+// hasAll says whether a node has acknowledged all that a sender wrote to its stream, but for a heartbeat.
+// Packets that still fly there are copies.
+func (w *world) hasAll(node sim.NodeID, s *sim.Stream, sender *sim.Host) (all bool) {
+	if w.net.Up(s.Peer()) {
+		sender.Streams(func(t *sim.Stream) bool {
+			all = t.Peer() == node && t.LocalPort() == s.PeerPort() && t.PeerPort() == s.LocalPort() && t.State() == "ESTABLISHED" && t.Unacknowledged() <= frameOverhead
+			return !all
+		})
+	}
+	return all
 }

@@ -53,3 +53,10 @@ func TestReturnsAndPartsOfOrdersAreAwaited(t *testing.T) {
 		c.try(t, &Exchanges)
 	}
 }
+
+func TestCopiesOfPacketsAreNotAwaited(t *testing.T) {
+	p := opened(t, &Exchanges, "messages=4 ack=false heartbeat=0s", "600ms slow broker to consumer 5s; 1.5s cut consumer/0")
+	if playTo(p, sim.Forever); p.Now() > 9*sim.Second {
+		t.Errorf("the run ends at %v, long after the last delivery", p.Now())
+	}
+}
