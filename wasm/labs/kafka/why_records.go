@@ -198,10 +198,15 @@ func (w *cluster) sentAgain(past *lab.Past, again write) lab.Causes {
 	if first == nil || second == nil {
 		return nil
 	}
-	producer := w.producerOf(again.number)
+	producer, m := w.producerOf(again.number), &w.history.All[again.number]
+	// The request that is acknowledged was the last to be sent: what comes after it is older.
+	if m.Fate == messages.Acked && (m.Settled <= second.At || m.Offset >= 0 && m.Offset < again.offset) {
+		return lab.At(second.At, "an earlier request with #%d comes late: %s has sent another, which has overtaken it", "带着 #%d 的旧请求迟到了：%s 重发的请求赶在了它前面", again.number, w.net.Name(producer)).
+			Because(lab.Or(past.Between(second.Node, producer, m.Sent, second.At), w.slowDisks(past, m.Sent, second.At)))
+	}
 	return lab.At(second.At, "%s has sent #%d again", "%s 重发了 #%d", w.net.Name(producer), again.number).Because(
 		lab.At(first.At, "%s writes it, but no acknowledgement reaches the producer in time", "%s 写下了它，确认却没有按时到达生产者", w.net.Name(first.Node)).
-			Because(lab.Or(past.Between(first.Node, producer, w.history.All[again.number].Sent, second.At), w.slowDisks(past, first.At, second.At))))
+			Because(lab.Or(past.Between(first.Node, producer, m.Sent, second.At), w.slowDisks(past, first.At, second.At))))
 }
 
 // whyUnwritten is why no leader has a record.
