@@ -57,5 +57,8 @@ func (w *calls) inspectCallee(c *callee) []lab.Fact {
 	if w.plan.shows.counter {
 		facts = append(facts, lab.NumberFact(lab.Text{En: "counter", Zh: "计数器"}, int(w.disks[c.member].counter)))
 	}
-	return append(facts, kept)
+	if w.plan.shows.replies {
+		facts = append(facts, kept)
+	}
+	return facts
 }

@@ -335,3 +335,10 @@ func TestACrashKeepsALateAnswer(t *testing.T) {
 		}
 	}
 }
+
+func TestInspectOfAServerWithoutADuplicateTable(t *testing.T) {
+	p := played(t, &Semantics, lab.Settings("clients", "1", "semantics", "at-least-once"), sim.Second)
+	if facts := fmt.Sprintf("%#v", p.World.Inspect(1)); strings.Contains(facts, "duplicate table") {
+		t.Error(facts)
+	}
+}
