@@ -79,9 +79,17 @@ func connectionFact(label lab.Text, p *conn) lab.Fact {
 	}}
 }
 
+var callStates = [...]lab.Text{
+	grpc.Begun:     {En: "request goes on, no answer yet", Zh: "请求未完，还没有应答"},
+	grpc.Asked:     {En: "request complete, no answer yet", Zh: "请求已发完，还没有应答"},
+	grpc.Answering: {En: "request goes on, answer begun", Zh: "请求未完，应答已开始"},
+	grpc.Replying:  {En: "request complete, answer begun", Zh: "请求已发完，应答已开始"},
+	grpc.Over:      {En: "over", Zh: "已结束"},
+}
+
 func callFact(label lab.Text, call *grpc.Call, p *conn) lab.Fact {
 	http := p.grpc.HTTP()
-	return lab.Fact{Label: label, Value: lab.Plain(call.State().String()), Parts: []lab.Fact{
+	return lab.Fact{Label: label, Value: callStates[call.State()], Parts: []lab.Fact{
 		{Label: lab.Text{En: "stream", Zh: "流"}, Value: lab.Plain(http.StreamState(call.Stream()).String())},
 		deadlineFact(sim.Time(call.Deadline)),
 		lab.NumberFact(lab.Text{En: "may send, bytes", Zh: "还能发送（字节）"}, http.SendWindow(call.Stream())),

@@ -328,3 +328,10 @@ func TestCancelBeforeTheFirstConnection(t *testing.T) {
 		t.Error("an older link gets no notice")
 	}
 }
+
+func TestInspectTellsTheStateOfACallInChinese(t *testing.T) {
+	facts := at(t, 490*sim.Millisecond).Inspect(1)
+	if state := facts[len(facts)-1].Value; !strings.Contains(state.Zh, "应答已开始") {
+		t.Errorf("the last call: %v", state)
+	}
+}
