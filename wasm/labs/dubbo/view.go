@@ -165,7 +165,7 @@ func (w *world) say(e *sim.Event) lab.Text {
 	case noteExecutes:
 		return lab.Say("has executed %s", "执行了 %s", order)
 	case noteTwice:
-		return lab.Say("executes %s once more: it had been done already", "又执行了一次 %s：它早已执行过", order)
+		return lab.Say("executes %s once more: it had been done already", "又执行了一次 %s：这份订单早已执行过", order)
 	}
 	return lab.Say("refuses %s: all its threads are busy", "拒绝 %s：线程都在忙", order)
 }
