@@ -116,9 +116,10 @@ func buildMulticast(v lab.Values, seed uint64) (*lab.World, error) {
 	}
 	w := m.world(net)
 	w.End = sim.Time(c.count)*c.interval + c.tail(l)
-	// A script can slow copies beyond that. The run then says that its time was up.
+	// A script can slow copies beyond that. If they are missed, the run says that its time was up.
+	needed := func(f sim.Flight) bool { return f.To > 0 && m.missed(int(f.To), m.messages) > 0 }
 	net.Finished = func() bool {
-		return net.Now() >= w.End && net.Next() > w.End && !comes(net, func(sim.Flight) bool { return true })
+		return net.Now() >= w.End && net.Next() > w.End && (m.checkAllHear().Holds() || !comes(net, needed))
 	}
 	if c.method == "tree" {
 		w.Layout = "tree"

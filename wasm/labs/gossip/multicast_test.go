@@ -140,3 +140,15 @@ func TestMulticastSaysWhenItsTimeWasUp(t *testing.T) {
 		}
 	}
 }
+
+func TestSpareCopiesLeaveNothingUndone(t *testing.T) {
+	for _, script := range [][]lab.Action{
+		{{Do: "slow member/1 to member 60s"}},
+		{{Do: "slow member/1 to member 60s"}, {Do: "cut member/9"}},
+		{{Do: "slow member/1 60s"}, {Do: "crash member/1"}, {At: sim.Second, Do: "restart member/1"}},
+	} {
+		if p := playOut(t, &Multicast, 1, script, "method=flood"); p.CutOff() {
+			t.Errorf("%v: cut off at %v", script, p.Now())
+		}
+	}
+}
