@@ -15,6 +15,7 @@ const forecastSteps = 50_000
 // forecast is what a twin has found.
 type forecast struct {
 	lastAction sim.Time // of its script; a visitor's action makes it stale
+	luck       uint64   // so does other luck
 	lastChange sim.Time
 }
 
@@ -34,11 +35,17 @@ func (w *cluster) outcome() outcome {
 
 // lastChange is by when the outcome of a run at rest has changed for the last time; 0 if it stays.
 func (w *cluster) lastChange() sim.Time {
-	if last := messages.LastAction(w.net); w.forecast == nil || w.forecast.lastAction != last {
+	last, luck := messages.LastAction(w.net), w.net.Seed()
+	if w.forecast == nil || w.forecast.lastAction != last || w.forecast.luck != luck {
 		if w.twin == nil || w.outside != nil || w.net.Steps() >= forecastSteps || w.inDoubtUntil() == 0 {
 			return 0
 		}
-		w.forecast = &forecast{last, w.twin().playBeyond(w.net.Script())}
+		// No twin repeats a trial whose luck has changed. It has no digest to keep, and waits out the doubt.
+		until := w.inDoubtUntil()
+		if twin := w.twin(); twin.net.Seed() == luck {
+			until = twin.playBeyond(w.net.Script())
+		}
+		w.forecast = &forecast{last, luck, until}
 	}
 	return w.forecast.lastChange
 }

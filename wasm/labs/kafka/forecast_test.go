@@ -50,3 +50,19 @@ func TestAnActionOutdatesTheForecast(t *testing.T) {
 		t.Errorf("the run ends at %v, its link at %v", p.Now(), link.Now())
 	}
 }
+
+// The odds play a run on with other luck. Its repeat then comes at another time.
+func TestOtherLuckOutdatesTheForecast(t *testing.T) {
+	p := played(t, &PTP, "4.6s crash consumer/0", "consumers", "3", "records", "2", "every", "100ms", "commit", "never", "delay", "100ms", "jitter", "200ms", "loss", "10%")
+	for luck := range uint64(4) {
+		if err := p.SeekFrom(0); err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Time(14+luck%2)*sim.Second, 1<<20) // before the forecast, or after it
+		p.World.Net.ChangeLuck(luck + 1)
+		p.Advance(sim.Forever, 1<<20)
+		if once := p.Checks()[0]; once.State != lab.Failed {
+			t.Errorf("luck %d: the run ends at %v, before its repeat", luck+1, p.Now())
+		}
+	}
+}
