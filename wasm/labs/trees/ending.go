@@ -84,21 +84,29 @@ func (g *group) grafts(id sim.NodeID) bool {
 
 // lacks says whether a running node needs a message, for itself or to pass it on.
 func (g *group) lacks(id sim.NodeID) bool {
-	return g.runs(id) && (g.missed(id) != 0 || g.mayPassOn(id))
+	if !g.runs(id) {
+		return false
+	}
+	var excused uint64
+	for n, number := &g.nodes[id], g.newest(); number > 0; number-- {
+		switch {
+		case n.has(number):
+		case among(g.messages[number].beyond, id):
+			excused |= 1 << number
+		case number >= n.from:
+			return true
+		}
+	}
+	return excused != 0 && g.mayPassOn(id, excused)
 }
 
 func (g *group) runs(id sim.NodeID) bool { return g.net.Up(id) && !g.net.Paused(id) }
 
-// mayPassOn says whether a cut excuses a node from a message, while it reaches another that has missed it.
-func (g *group) mayPassOn(id sim.NodeID) bool {
-	for number := g.newest(); number > 0; number-- {
-		if g.nodes[id].has(number) || !g.messages[number].excuses(id) {
-			continue
-		}
-		for other := range sim.NodeID(len(g.nodes)) {
-			if !g.nodes[other].has(number) && g.runs(other) && g.missed(other)&(1<<number) != 0 && g.net.VerdictBetween(id, other).Drop == sim.Alive {
-				return true
-			}
+// mayPassOn says whether a node reaches another that has missed one of these messages, given as bits.
+func (g *group) mayPassOn(id sim.NodeID, messages uint64) bool {
+	for other := range sim.NodeID(len(g.nodes)) {
+		if messages&^g.nodes[other].heard != 0 && g.runs(other) && g.missed(other)&messages != 0 && g.net.VerdictBetween(id, other).Drop == sim.Alive {
+			return true
 		}
 	}
 	return false

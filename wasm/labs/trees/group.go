@@ -58,6 +58,7 @@ type broadcast struct {
 	reached int
 	hops    int
 	beyond  []sim.Span // the nodes from which its sender was cut off
+	heldUp  []sim.Span // likewise, but during a silence: the run still waits for what comes to these
 	pruned  bool       // somebody has got it twice
 }
 
@@ -194,22 +195,23 @@ func (g *group) lookAtNetwork() {
 	b := &g.messages[len(g.messages)-1]
 	for _, r := range g.net.Rules() {
 		for _, ends := range [][2]sim.Span{{r.From, r.To}, {r.To, r.From}} {
-			if r.Verdict.Drop != sim.Alive && ends[0].Has(b.sender) && !slices.Contains(b.beyond, ends[1]) && !g.diedOut() {
+			switch {
+			case r.Verdict.Drop == sim.Alive || !ends[0].Has(b.sender) || slices.Contains(b.beyond, ends[1]):
+			case g.net.Now() <= max(b.at, b.spoken)+g.config.silence():
 				b.beyond = append(slices.Clip(b.beyond), ends[1]) // snapshots share the old list
+			case !slices.Contains(b.heldUp, ends[1]) && !g.diedOut():
+				b.heldUp = append(slices.Clip(b.heldUp), ends[1])
 			}
 		}
 	}
 }
 
-// diedOut says whether the latest message spreads no more, so that a new cut keeps it from nobody.
+// diedOut says whether the latest message, now silent, spreads no more, so that a new cut keeps it from nobody.
 // Silence alone does not tell: a slowed link or a pause may hold a packet about it.
 func (g *group) diedOut() bool {
 	b := &g.messages[g.newest()]
 	if b.died > b.spoken {
 		return true
-	}
-	if g.net.Now() <= max(b.at, b.spoken)+g.config.silence() {
-		return false
 	}
 	lacks := func(id sim.NodeID) bool { return g.net.Up(id) && !g.nodes[id].has(g.newest()) }
 	held := false
@@ -252,6 +254,8 @@ func (g *group) missed(id sim.NodeID) (bits uint64) {
 }
 
 // excuses says whether a node was cut off from the message's sender.
-func (b *broadcast) excuses(id sim.NodeID) bool {
-	return slices.ContainsFunc(b.beyond, func(s sim.Span) bool { return s.Has(id) })
+func (b *broadcast) excuses(id sim.NodeID) bool { return among(b.beyond, id) || among(b.heldUp, id) }
+
+func among(spans []sim.Span, id sim.NodeID) bool {
+	return slices.ContainsFunc(spans, func(s sim.Span) bool { return s.Has(id) })
 }

@@ -442,3 +442,12 @@ func TestAMessageComesBackOverAHealedCut(t *testing.T) {
 		t.Errorf("at %v: %s", g.net.Now(), check.Detail().En)
 	}
 }
+
+// The cut would excuse a miss, but the copies that were sent before it still arrive.
+func TestAHeldUpMessageIsAwaitedDespiteACut(t *testing.T) {
+	g := open(t, 2, []lab.Action{{At: 5 * sim.Second, Do: "slow node/0 20s"}, {At: 9 * sim.Second, Do: "cut node/0"}}, "messages", "2")
+	g.run(60 * sim.Second)
+	if !g.nodes[1].has(2) {
+		t.Errorf("the run ends at %v, before #2 has come", g.net.Now())
+	}
+}
