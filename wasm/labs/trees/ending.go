@@ -30,7 +30,7 @@ type awaited struct {
 // allows. It is asked after every event, so it searches only when what it found last no longer holds.
 func (g *group) waits() bool {
 	a, now := &g.awaited, g.net.Now()
-	return a.late.Due > now && g.helps(a.late) || g.grafts(a.grafter) ||
+	return a.late.Due > now && g.helps(a.late, g.lacks) || g.grafts(a.grafter) ||
 		a.twice.Due > now && g.mayRepeat(a.twice) && g.hasAlready(a.twice.To, a.number) ||
 		g.comesLate() || g.comesTwice()
 }
@@ -38,7 +38,7 @@ func (g *group) waits() bool {
 // comesTwice says whether a copy is on its way that will be the first to break the check "once".
 func (g *group) comesTwice() (some bool) {
 	g.net.Flights(func(f sim.Flight) bool {
-		if g.mayRepeat(f) {
+		if g.mayRepeat(f) && g.nodes[f.To].heard != 0 { // Payload searches all packets
 			b, _ := g.net.Payload(f.ID)
 			m, _ := plumtree.Read(b)
 			g.awaited.twice, g.awaited.number, some = f, m.Number, g.hasAlready(f.To, m.Number)
@@ -59,8 +59,13 @@ func (g *group) hasAlready(id sim.NodeID, number plumtree.Number) bool {
 
 // comesLate says whether a running node may still get a message that it has missed.
 func (g *group) comesLate() (some bool) {
+	content := make([]bool, len(g.nodes)) // found to lack nothing: that may take a look at all others
+	lacks := func(id sim.NodeID) bool {
+		content[id] = content[id] || !g.lacks(id)
+		return !content[id]
+	}
 	g.net.Flights(func(f sim.Flight) bool {
-		g.awaited.late, some = f, g.helps(f)
+		g.awaited.late, some = f, g.helps(f, lacks)
 		return !some
 	})
 	for id := sim.NodeID(0); int(id) < len(g.nodes) && !some; id++ {
@@ -70,7 +75,9 @@ func (g *group) comesLate() (some bool) {
 }
 
 // helps says whether a packet may bring a missed message nearer.
-func (g *group) helps(f sim.Flight) bool { return serves(f, g.lacks) && !g.net.Paused(f.To) }
+func (g *group) helps(f sim.Flight, lacks func(sim.NodeID) bool) bool {
+	return serves(f, lacks) && !g.net.Paused(f.To)
+}
 
 // serves says whether a packet brings, announces or asks for a message on behalf of such a node.
 func serves(f sim.Flight, such func(sim.NodeID) bool) bool {
