@@ -21,3 +21,29 @@ func TestMessageOutlastsItsSender(t *testing.T) {
 		}
 	}
 }
+
+func TestGoingBackForgetsAwaitedRecords(t *testing.T) {
+	run := lab.Run{Lab: &Compare, Seed: 1, Settings: lab.Settings("settings", "fast", "messages", "10", "work", "10ms"),
+		Script: []lab.Action{{At: 3260 * sim.Millisecond, Do: "slow kafka-producer/0 9s"}, {At: 3400 * sim.Millisecond, Do: "crash kafka-producer/0"}}}
+	played := func() *lab.Play {
+		p, _, err := lab.Open(run)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<30)
+		return p
+	}
+	p := played()
+	if err := p.SeekFrom(3 * sim.Second); err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(3*sim.Second, 1<<30)
+	if err := p.Act("heal"); err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Forever, 1<<30)
+	run.Script, _ = p.Script()
+	if want := played().Now(); p.Now() != want {
+		t.Errorf("the run ends at %v, and its link at %v", p.Now(), want)
+	}
+}

@@ -32,7 +32,6 @@ type world struct {
 	load  *messages.Load
 	net   *sim.Network
 	end   sim.Time // when the time is up
-	until sim.Time // the run does not end before
 	lanes [len(systems)]*messages.Lane
 	at    []spot         // by role
 	asked *messages.Lane // while a node's state is explained: its lane. whyMessage then asks only that one
@@ -64,9 +63,9 @@ func (w *world) over() bool {
 	}
 	l := w.lanes[0]
 	if _, broker := w.net.Role(l.Roles[1]); len(left(l)) > 0 && l.Expects(w.net, broker.First, 0) {
-		w.until = w.net.Now() + messages.Quiet
+		l.AwaitedUntil = w.net.Now() + messages.Quiet
 	}
-	return w.net.Now() >= w.until
+	return w.net.Now() >= l.AwaitedUntil
 }
 
 // lane is that of a node, and which of its roles the node has: 0 is the producer's, the

@@ -21,6 +21,9 @@ type History struct {
 	Groups  []string
 	ReadsOf []int    // of each group, repetitions included
 	Changed sim.Time // when the last of all this happened
+	// AwaitedUntil is when a slow packet's message has had its time to be read. queue/compare keeps
+	// it here, where the nodes reach it, so that going back restores it.
+	AwaitedUntil sim.Time
 
 	Acked, Failed int
 	Assumed       int // of Acked: their producers asked for no acknowledgement
