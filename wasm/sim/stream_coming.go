@@ -1,12 +1,12 @@
 package sim
 
-// Coming calls visit for each stream that a running node has not closed, with the bytes that packets
-// in flight will let it read. They arrive even if their sender has crashed or been cut off since.
-// Bytes that come after a silence longer than patience are left out; 0: none are.
-func (n *Network) Coming(node NodeID, patience Time, visit func(bytes []byte)) {
+// Coming calls visit for each stream to a peer that a running node has not closed, with the bytes that
+// packets in flight will let it read. They arrive even if the peer has crashed or been cut off since.
+// Nobody stands for any peer. Bytes that come after a silence longer than patience are left out; 0: none are.
+func (n *Network) Coming(peer, node NodeID, patience Time, visit func(bytes []byte)) {
 	if h := n.hostOf(node); h != nil && n.Up(node) && !n.Paused(node) {
 		h.Streams(func(s *Stream) bool {
-			if s.state.hears() && !s.finishing {
+			if s.state.hears() && !s.finishing && (peer == Nobody || peer == s.peer) {
 				visit(s.coming(n, node, patience))
 			}
 			return true

@@ -1,6 +1,7 @@
 package city
 
 import (
+	"bytes"
 	"slices"
 
 	"grapevine/wasm/lab"
@@ -30,19 +31,18 @@ func (w *world) over() bool {
 	}
 	broker, ok := w.trade(w.queue()).(*queue)
 	return ok && packer.parcel == nil && !(w.net.Up(w.queue()) && len(broker.holds()) > 0) && !w.callsLate() &&
-		!w.arriving(roleShop, roleQueue) && !w.arriving(roleQueue, roleWarehouse)
+		!w.arriving(roleShop, roleQueue, "SEND\n") && !w.arriving(roleQueue, roleWarehouse, "MESSAGE\n")
 }
 
-// arriving says whether an order from a node of one role, which has crashed, may still reach the
+// arriving says whether a frame from a node of one role, which has crashed, will still reach the
 // only node of another, before that gives the connection up.
-func (w *world) arriving(from, to int) bool {
+func (w *world) arriving(from, to int, command string) (some bool) {
 	for sender := w.first[from]; sender < w.first[from+1]; sender++ {
-		givesUp := w.hosts[to].Member(0).heardAt[sender] + 2*w.push.Heartbeat
-		if lab.CrashedSince(w.net, sender, 0) && messages.Arriving(w.net, kindMessage, w.first[to], w.hosts[to].Host(0), givesUp) {
-			return true
+		if lab.CrashedSince(w.net, sender, 0) {
+			w.net.Coming(sender, w.first[to], 2*w.push.Heartbeat, func(b []byte) { some = some || bytes.Contains(b, []byte(command)) })
 		}
 	}
-	return false
+	return some
 }
 
 // callsLate says whether a call is on a way that takes longer than its customer waits. The shop

@@ -20,8 +20,6 @@ type node struct {
 	away  bool         // it has left the group
 	opens bool         // it is to open again as soon as it has left
 	trade sim.App
-
-	heardAt []sim.Time // by node of the city: when its bytes last reached the trade
 }
 
 func (n *node) Start(h *sim.Host) {
@@ -144,16 +142,9 @@ func (n *node) of(s *sim.Stream) streams {
 }
 
 func (n *node) Opened(h *sim.Host, s *sim.Stream)   { n.of(s).Opened(h, s) }
+func (n *node) Data(h *sim.Host, s *sim.Stream)     { n.of(s).Data(h, s) }
 func (n *node) Writable(h *sim.Host, s *sim.Stream) { n.of(s).Writable(h, s) }
 func (n *node) Closed(h *sim.Host, s *sim.Stream)   { n.of(s).Closed(h, s) }
-
-func (n *node) Data(h *sim.Host, s *sim.Stream) {
-	whose := n.of(s)
-	if whose != &n.Process && n.w.has(s.Peer()) {
-		n.heardAt[s.Peer()] = h.Now()
-	}
-	whose.Data(h, s)
-}
 
 // Datagram is always for the agent.
 func (n *node) Datagram(h *sim.Host, from sim.NodeID, _, port uint16, b []byte) {

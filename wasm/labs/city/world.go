@@ -113,7 +113,7 @@ func newWorld(p plan, seed uint64) *world {
 }
 
 func (w *world) newNode(role, member int) *node {
-	n := &node{w: w, heardAt: make([]sim.Time, w.first[roles])}
+	n := &node{w: w}
 	switch role {
 	case roleCustomer:
 		n.trade = &customer{node: n, w: w, member: member, order: -1, turn: member}

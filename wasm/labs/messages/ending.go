@@ -16,40 +16,20 @@ func UnderWay(net *sim.Network, node sim.NodeID, h *sim.Host) bool {
 	return lab.UnderWay(net, node, h, func(s *sim.Stream) bool { return s.Unacknowledged() > idleBytes })
 }
 
-// Arriving says whether a packet of a kind has been flying for all of Quiet, to a node that runs and is
-// still connected to its sender. It arrives though the sender has crashed or been cut off since.
-// givesUp is when the node hangs up unless it hears something before.
-func Arriving(net *sim.Network, kind uint8, node sim.NodeID, h *sim.Host, givesUp sim.Time) (some bool) {
-	if h == nil || !net.Up(node) || net.Paused(node) {
-		return false
-	}
-	h.Streams(func(s *sim.Stream) bool {
-		flies, inTime := false, false
-		net.Flights(func(f sim.Flight) bool {
-			if f.From == s.Peer() && f.To == node && f.Why == sim.Alive {
-				flies = flies || f.Kind == kind && f.Sent+Quiet <= net.Now()
-				inTime = inTime || f.Due <= givesUp
-			}
-			return true
-		})
-		some = flies && inTime && s.State() == "ESTABLISHED"
-		return !some
-	})
-	return some
-}
-
-// Expects says whether slow packets will bring a node a whole message, more of one that it has begun
-// to read, or one of some words. The node hangs up after a silence of patience; 0: never.
-func (h *History) Expects(net *sim.Network, node sim.NodeID, patience sim.Time, words ...string) (some bool) {
+// Expects is Brings, but only while a packet to the node is slow enough to outlast Quiet.
+func (h *History) Expects(net *sim.Network, node sim.NodeID, patience sim.Time, words ...string) bool {
 	slow := false
 	net.Flights(func(f sim.Flight) bool {
 		slow = f.To == node && f.Due-f.Sent >= Quiet
 		return !slow
 	})
-	if !slow {
-		return false
-	}
-	net.Coming(node, patience, func(b []byte) {
+	return slow && h.Brings(net, sim.Nobody, node, patience, words...)
+}
+
+// Brings says whether packets in flight will bring a node a whole message, more of one that it has begun
+// to read, or one of some words. See sim.Network.Coming for peer and patience.
+func (h *History) Brings(net *sim.Network, peer, node sim.NodeID, patience sim.Time, words ...string) (some bool) {
+	net.Coming(peer, node, patience, func(b []byte) {
 		some = some || bytes.HasPrefix(bytes.TrimLeft(b, "0123456789"), []byte("."))
 		for _, word := range words {
 			some = some || bytes.Contains(b, []byte(word))

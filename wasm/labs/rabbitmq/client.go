@@ -20,7 +20,6 @@ type client struct {
 	amqp     *amqp.Client
 	timer    driver.Timer
 	openedAt sim.Time // when the broker last took the connection
-	heardAt  sim.Time // when it last sent something
 	// declared says that the broker has the lab's own exchanges and queues: from then on
 	// the visitor may delete them.
 	declared  bool
@@ -95,7 +94,6 @@ func (c *client) Data(h *sim.Host, s *sim.Stream) {
 	if c.conn == nil || c.conn.Stream != s {
 		return
 	}
-	c.heardAt = h.Now()
 	c.conn.Read(h)
 	c.flush(h)
 	if s.EOF() {

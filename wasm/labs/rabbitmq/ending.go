@@ -148,15 +148,9 @@ func (w *world) underWay() (some bool) {
 
 // arriving says whether a slow packet may yet bring a message that would count as gone.
 func (w *world) arriving() (some bool) {
-	p, kind := &w.plan, kindDeliver
-	if s := w.servers.Member(0); s != nil && p.lane != "" { // forwards does not know a lane's packets
-		kind = messages.LaneMessage
-		some = messages.Arriving(w.net, kind, w.broker(0), w.servers.Host(0), p.givesUp(s.heardAt[0]))
-	}
-	w.eachConsumer(func(i int, c *consumer) {
-		some = some || messages.Arriving(w.net, kind, w.consumerID(i), w.consumers.Host(i), p.givesUp(c.heardAt)) &&
-			c.conn != nil && !w.hasAll(w.consumerID(i), c.conn.Stream, w.servers.Host(c.at))
-	})
+	p := &w.plan
+	some = p.lane != "" && w.expectsFrom(0) // forwards leaves lanes out
+	w.eachConsumer(func(i int, _ *consumer) { some = some || w.expects(sim.Nobody, w.consumerID(i)) })
 	if !some {
 		return false
 	}
@@ -180,8 +174,8 @@ func (w *world) awaitsReturn() bool {
 		if !w.net.Up(node) || !p.isOpen() {
 			continue
 		}
-		flies, comes := w.flies(kindReturn, w.broker(0), node, p.heardAt)
-		if !flies { // it may be sent again
+		comes := w.expects(w.broker(0), node)
+		if !comes && !w.Brings(w.net, w.broker(0), node, 0) { // none flies that is too late: it may be sent again
 			comes = lab.UnderWay(w.net, w.broker(0), w.servers.Host(0), func(s *sim.Stream) bool { return s.Peer() == node && s.Unacknowledged() > w.plan.size })
 		}
 		for number := len(w.All) - 1; comes && number >= 0 && w.All[number].Sent >= p.openedAt; number-- {
@@ -197,7 +191,7 @@ func (w *world) awaitsReturn() bool {
 func (w *world) awaitsParts() bool {
 	for i := range w.plan.producers {
 		p := w.producers.Member(i)
-		if w.plan.together <= 1 || w.Waiting[i] == 0 || p.transacts() && len(p.ending) == 0 || !w.publishFlies(i) {
+		if w.plan.together <= 1 || w.Waiting[i] == 0 || p.transacts() && len(p.ending) == 0 || !w.expectsFrom(i) {
 			continue
 		}
 		if p.missing > 0 || w.plan.unroutable > 0 || w.plan.rejects || w.isMidOrder(i) {
@@ -207,12 +201,10 @@ func (w *world) awaitsParts() bool {
 	return false
 }
 
-// givesUp is when a connection ends that has been silent since an instant.
-func (p *plan) givesUp(heardAt sim.Time) sim.Time {
-	if p.heartbeat < sim.Second {
-		return sim.Forever
-	}
-	return heardAt + 2*p.heartbeat
+// expects says whether packets in flight will bring a node a message before it misses two heartbeats.
+func (w *world) expects(peer, node sim.NodeID) bool {
+	beat := w.plan.heartbeat / sim.Second * sim.Second // as AMQP has it
+	return w.Brings(w.net, peer, node, 2*beat)
 }
 
 // mayArrive says whether the bytes that underWay finds may still be messages. Long after the last

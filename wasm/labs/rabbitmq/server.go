@@ -20,8 +20,6 @@ type server struct {
 	starts bool             // it was told to start again
 	orders [][]string       // those that wait until it serves, or for an earlier import
 	inlets []inlet
-
-	heardAt []sim.Time // when bytes last came from each producer
 }
 
 // timerAgain has a broker begin anew that has asked for it.
@@ -65,13 +63,6 @@ func (w *world) config(member int) rabbitmq.Config {
 		c.TickMicros = max(c.TickMicros, tickDelays*c.DelayMicros)
 	}
 	return c
-}
-
-func (s *server) Data(h *sim.Host, from *sim.Stream) {
-	if i := int(from.Peer()) - int(s.w.first); i >= 0 && i < len(s.heardAt) {
-		s.heardAt[i] = h.Now()
-	}
-	s.Process.Data(h, from)
 }
 
 func (s *server) Wake(h *sim.Host, t sim.Timer) {

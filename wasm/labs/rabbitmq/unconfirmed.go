@@ -90,7 +90,7 @@ func (w *world) forwards() (some bool) {
 		return !some
 	})
 	for i := range w.plan.producers {
-		some = some || w.publishFlies(i)
+		some = some || w.expectsFrom(i)
 	}
 	for number := range w.All {
 		if w.fateSoFar(number) == onItsWay {
@@ -100,39 +100,10 @@ func (w *world) forwards() (some bool) {
 	return false
 }
 
-// publishFlies says whether a packet carries a producer's message to a broker that may still read it.
-func (w *world) publishFlies(producer int) (some bool) {
-	from := w.first + sim.NodeID(producer)
-	w.eachBroker(func(member int, _ *rabbitmq.Broker) {
-		flies, inTime := w.flies(kindPublish, from, w.broker(member), w.servers.Member(member).heardAt[producer])
-		w.servers.Host(member).Streams(func(s *sim.Stream) bool {
-			some = some || flies && inTime && s.Peer() == from && s.State() == "ESTABLISHED" && !w.hasAll(w.broker(member), s, w.producers.Host(producer))
-			return !some
-		})
-	})
-	return some
-}
-
-// flies says whether a packet of a kind is between two nodes, and whether the receiver, which last
-// heard the sender at heardAt, gets any packet before it gives the connection up.
-func (w *world) flies(kind uint8, from, to sim.NodeID, heardAt sim.Time) (some, inTime bool) {
-	w.net.Flights(func(f sim.Flight) bool {
-		if f.From == from && f.To == to && f.Why == sim.Alive {
-			some, inTime = some || f.Kind == kind, inTime || f.Due <= w.plan.givesUp(heardAt)
-		}
-		return !some || !inTime
-	})
-	return some, inTime && !w.net.Paused(to)
-}
-
-// hasAll says whether a node has acknowledged all that a sender wrote to its stream, but for a heartbeat.
-// Packets that still fly there are copies.
-func (w *world) hasAll(node sim.NodeID, s *sim.Stream, sender *sim.Host) (all bool) {
-	if w.net.Up(s.Peer()) {
-		sender.Streams(func(t *sim.Stream) bool {
-			all = t.Peer() == node && t.LocalPort() == s.PeerPort() && t.PeerPort() == s.LocalPort() && t.State() == "ESTABLISHED" && t.Unacknowledged() <= frameOverhead
-			return !all
-		})
+// expectsFrom says whether packets in flight will bring some broker a message of a producer.
+func (w *world) expectsFrom(producer int) (some bool) {
+	for member := range w.plan.brokers {
+		some = some || w.expects(w.first+sim.NodeID(producer), w.broker(member))
 	}
-	return all
+	return some
 }

@@ -3,6 +3,7 @@ package rabbitmq
 import (
 	"testing"
 
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -58,5 +59,18 @@ func TestCopiesOfPacketsAreNotAwaited(t *testing.T) {
 	p := opened(t, &Exchanges, "messages=4 ack=false heartbeat=0s", "600ms slow broker to consumer 5s; 1.5s cut consumer/0")
 	if playTo(p, sim.Forever); p.Now() > 9*sim.Second {
 		t.Errorf("the run ends at %v, long after the last delivery", p.Now())
+	}
+}
+
+func TestDeliveryOnLossyLinkIsAwaited(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Exchanges, Seed: 7379,
+		Settings: lab.Settings("messages", "1", "work", "10ms", "size", "20000", "heartbeat", "0s", "loss", "5%", "confirms", "false", "ack", "false"),
+		Script:   []lab.Action{{At: 671 * sim.Millisecond, Do: "slow broker to consumer 5s"}, {At: 1301 * sim.Millisecond, Do: "crash broker"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	playTo(p, sim.Forever)
+	if fate := p.World.Trace(0).Fate; fate != fateNames[workedOn] {
+		t.Errorf("the message is %s", fate.En)
 	}
 }

@@ -110,7 +110,7 @@ func join(net *sim.Network, p plan) *world {
 		w.queue(q.name)
 	}
 	w.producers = sim.NewHosts(p.producers, func(i int) *producer { return &producer{client: client{w: w, vhost: w.vhostOf(i)}, member: i} })
-	w.servers = sim.NewHosts(p.brokers, func(i int) *server { return &server{w: w, member: i, heardAt: make([]sim.Time, p.producers)} })
+	w.servers = sim.NewHosts(p.brokers, func(i int) *server { return &server{w: w, member: i} })
 	w.consumers = sim.NewHosts(p.consumers, func(i int) *consumer { return &consumer{client: client{w: w, vhost: w.vhostOf(i)}, member: i} })
 	marks := lab.TransportMarks(kindTransport)
 	w.producers.Marks, w.servers.Marks, w.consumers.Marks = marks, marks, marks
