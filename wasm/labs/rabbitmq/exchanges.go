@@ -134,7 +134,7 @@ var Exchanges = lab.Lab{
 		{Version: 20, Touches: func(v lab.Values, script []lab.Action) bool {
 			return lacksConfirms(v, script) && (isUneven(v, script) || lab.EndedEarly(v, script))
 		}},
-		// A run ended while a slow packet carried a message, which then counted as lost, or was left out of its order.
+		// A run ended while a slow packet or disk held up a message, which then counted as lost, or was left out of its order.
 		{Version: 20, Touches: messages.MayFlyLong},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},

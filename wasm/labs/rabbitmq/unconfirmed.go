@@ -20,10 +20,10 @@ type inlet struct {
 	window int // with nothing unread; it is larger once the connection is over
 }
 
-// watchUnconfirmed has a broker of a cluster note where messages come in, and where it forwards them.
+// watchUnconfirmed has a broker note where messages come in, and where it forwards them.
 func (s *server) watchUnconfirmed() {
 	w, b, accept := s.w, s.broker, s.Accept
-	if w.plan.confirms || w.plan.brokers == 1 {
+	if w.plan.confirms && w.plan.together <= 1 || w.plan.brokers == 1 && w.outside {
 		return
 	}
 	s.inlets = nil
@@ -57,7 +57,7 @@ func (w *world) firstPending() int {
 	}
 	w.eachBroker(func(member int, b *rabbitmq.Broker) {
 		for _, in := range w.servers.Member(member).inlets {
-			if b.Window(in.conn) < in.window && (w.runsWithMost(member, b) || lab.Reaches(w.net, in.from, w.broker(member))) {
+			if w.plan.brokers > 1 && b.Window(in.conn) < in.window && (w.runsWithMost(member, b) || lab.Reaches(w.net, in.from, w.broker(member))) {
 				find(func(number int) bool { return w.producerOf(number) == in.from && w.All[number].Sent >= in.since })
 			}
 		}
@@ -100,10 +100,15 @@ func (w *world) forwards() (some bool) {
 	return false
 }
 
-// expectsFrom says whether packets in flight will bring some broker a message of a producer.
+// expectsFrom says whether packets in flight will bring some broker a message of a producer, or
+// a lone broker has yet to read what they brought: it waits for its disk after a declare.
 func (w *world) expectsFrom(producer int) (some bool) {
+	from, lone := w.first+sim.NodeID(producer), w.broker(0)
+	if s := w.servers.Member(0); w.plan.brokers == 1 && w.net.Up(lone) && !w.net.Paused(lone) && w.disks.Member(0).BusyUntil() >= w.net.Now() {
+		some = s.serves() && slices.ContainsFunc(s.inlets, func(in inlet) bool { return in.from == from && s.broker.Window(in.conn) < in.window })
+	}
 	for member := range w.plan.brokers {
-		some = some || w.expects(w.first+sim.NodeID(producer), w.broker(member))
+		some = some || w.expects(from, w.broker(member))
 	}
 	return some
 }

@@ -74,3 +74,8 @@ func TestDeliveryOnLossyLinkIsAwaited(t *testing.T) {
 		t.Errorf("the message is %s", fate.En)
 	}
 }
+
+func TestMessagesBehindADeclareAreAwaited(t *testing.T) {
+	asked{"messages=4 every=0s work=10ms size=700 heartbeat=10s confirms=false together=4 strays=2 transactions=all",
+		"0s slow disk broker 1000x; 788ms crash producer", "whole", "got only", ""}.try(t, &Exchanges)
+}
