@@ -24,7 +24,10 @@ func (w *world) checkKept() lab.Check {
 	}
 	claim := lab.Text{En: "Every message that was confirmed is worked on, or lies in a queue.", Zh: "确认过的每条消息，要么被处理了，要么还在队列里。"}
 	unconfirmed := !w.plan.confirms && w.plan.transacting == 0
-	if unconfirmed {
+	mixed := !w.plan.confirms && w.plan.races()
+	if mixed {
+		claim = lab.Text{En: "Every message that was committed, or published outside a transaction, is worked on, or lies in a queue.", Zh: "提交过的和不用事务发布的每条消息，要么被处理了，要么还在队列里。"}
+	} else if unconfirmed {
 		claim = lab.Text{En: "Every message that was published is worked on, or lies in a queue.", Zh: "发布的每条消息，要么被处理了，要么还在队列里。"}
 	}
 	if w.plan.unroutable > 0 {
@@ -45,7 +48,7 @@ func (w *world) checkKept() lab.Check {
 			switch {
 			case n == 0:
 				return w.ended()
-			case allDropped && unconfirmed:
+			case allDropped && (unconfirmed || mixed):
 				return lab.Say("the broker had taken %s and then threw "+them+" away: %d of %s (#%d: %s)", "代理收下了 %s，后来又把它们丢掉：%[3]s 条消息里有 %[2]d 条（#%[4]d：%[5]s）",
 					list, lab.Count(n), lab.Counted(len(w.All), "message"), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
 			case allDropped && all(func(b *became) bool { return b.droppedFor == dropCodes[rabbitmq.TooMany] }):
@@ -55,6 +58,8 @@ func (w *world) checkKept() lab.Check {
 					list, lab.Count(n), lab.Counted(len(w.All), "message"), numbers[n-1], whyDropped[w.became[numbers[n-1]].droppedFor])
 			case !w.plan.confirms && all(func(b *became) bool { return b.left != 0 }):
 				return lab.Say("%d of %s "+were+" delivered without an acknowledgement and "+are+" gone: %s", "%[2]s 条消息有 %[1]d 条不等消费者确认就投递，结果丢了：%[3]s", lab.Count(n), lab.Counted(len(w.All), "message"), list)
+			case mixed:
+				return lab.Say("%d of %s "+are+" gone: %s", "%[2]s 条消息丢了 %[1]d 条：%[3]s", lab.Count(n), lab.Counted(len(w.All), "message"), list)
 			case unconfirmed:
 				return lab.Say("%d of %s "+were+" published without a confirm and "+are+" gone: %s", "%[2]s 条消息有 %[1]d 条没等确认就发布，结果丢了：%[3]s", lab.Count(n), lab.Counted(len(w.All), "message"), list)
 			}

@@ -299,3 +299,9 @@ func TestChineseVerdictsSayNoMoreThanIsCounted(t *testing.T) {
 		}
 	}
 }
+
+func TestKeptClaimsNoConfirmBesideTransactions(t *testing.T) {
+	const mixed = "producers=2 messages=4 confirms=false transactions=first"
+	asked{mixed, "600ms cut producer/1; 1s crash producer/1", "kept", "gone", "confirmed and"}.try(t, &Exchanges)
+	asked{mixed + " length=1 every=10ms", "0s heal", "kept", "had taken", "had confirmed"}.try(t, &Exchanges)
+}
