@@ -22,9 +22,9 @@ func (w *cluster) inspect(node sim.NodeID) (facts []lab.Fact) {
 			break
 		}
 		controller, epoch := b.broker.Controller()
-		active := lab.Say("broker/%d, epoch %d", "broker/%d，纪元 %d", controller, epoch)
-		if controller < 0 {
-			active = lab.Say("none known, epoch %d", "还不知道，纪元 %d", epoch)
+		active := lab.Say("none known, epoch %d", "还不知道，纪元 %d", epoch)
+		if controller >= 0 {
+			active = lab.Say("%s, epoch %d", "%s，纪元 %d", w.net.Name(w.brokerID(int(controller))), epoch)
 		}
 		add(lab.Text{En: "active controller", Zh: "活动控制器"}, active)
 		for _, p := range b.broker.Partitions() {
