@@ -133,3 +133,15 @@ func TestAnOldPauseIsNotWhyALeaderIsReplaced(t *testing.T) {
 		wantCause(t, past.Event(past.Last(nil, lab.Noted(nodeNamed(past, "broker/1"), noteLeads))), want, "paused")
 	}
 }
+
+func TestAProducerGetsThroughUntilItIsCutOff(t *testing.T) {
+	cut := lab.Action{At: 2350 * sim.Millisecond, Do: "cut producer/0"}
+	past := midst(t, &Kafka, "", 3700, cut)
+	causes := past.WhyNode(nodeNamed(past, "producer/0"))
+	wantCause(t, causes, "does not get through", "crashes")
+	for _, c := range causes.Clauses() {
+		if strings.Contains(c.Text.En, "does not get through") && c.At != cut.At {
+			t.Errorf("at %v: %s", c.At, c.Text.En)
+		}
+	}
+}

@@ -283,8 +283,9 @@ func (w *cluster) hinderedAt(past *lab.Past, number int, part int32, until sim.T
 		return nil
 	default:
 		unreached := func(leader sim.NodeID) lab.Causes {
-			return lab.At(m.Sent, "%s does not get through to %s, which it knows as the leader of partition %s", "%[1]s 联系不上它所知的分区 %[3]s 的主副本 %[2]s", w.net.Name(producer), w.net.Name(leader), w.where(int(m.Topic), part)).
-				OnlyBecause(past.Between(producer, leader, m.Sent, until))
+			faults := past.Between(producer, leader, m.Sent, until)
+			return lab.At(max(m.Sent, faults.Latest()), "%s does not get through to %s, which it knows as the leader of partition %s", "%[1]s 联系不上它所知的分区 %[3]s 的主副本 %[2]s", w.net.Name(producer), w.net.Name(leader), w.where(int(m.Topic), part)).
+				OnlyBecause(faults)
 		}
 		// A producer goes on with the former leader until it has asked anew.
 		if former := past.Last(leads, w.ofPartition(at, sim.Nobody, noteLeads)); former != nil && leads.At > m.Sent-w.plan.patience {
