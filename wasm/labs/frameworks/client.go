@@ -17,6 +17,7 @@ type clientNode struct {
 	end       clientEnd
 	conn      *driver.Conn // nil: none
 	open      bool
+	early     int // bytes written before the connection stands: they are sent only if it does
 	kind      uint8
 	order     int  // the one that is under way; -1: none
 	wants     bool // it wants to place one, and cannot yet
@@ -45,7 +46,7 @@ func (c *clientNode) Start(h *sim.Host) {
 func (c *clientNode) dial(h *sim.Host) {
 	c.end = c.framework.client(&c.w.plan)
 	c.conn = &driver.Conn{Machine: c.end, Stream: h.Dial(c.w.server(c.member), c.framework.port), Marks: driver.MarkFunc(c.mark)}
-	c.open, c.kind = false, kindControl
+	c.open, c.early, c.kind = false, 0, kindControl
 	if c.lane.first == 0 {
 		c.lane.dialled = h.Now()
 	}
@@ -54,12 +55,17 @@ func (c *clientNode) dial(h *sim.Host) {
 
 // mark counts what goes out, and says what it is.
 func (c *clientNode) mark(b []byte) (uint8, int) {
-	c.lane.bytes += len(b)
+	if c.open {
+		c.lane.bytes += len(b)
+	} else {
+		c.early += len(b)
+	}
 	return c.kind, len(b)
 }
 
 func (c *clientNode) Opened(h *sim.Host, _ *sim.Stream) {
 	c.open = true
+	c.lane.bytes += c.early
 	c.settle(h)
 }
 

@@ -1,6 +1,8 @@
 package frameworks
 
 import (
+	"slices"
+
 	"grapevine/wasm/lab"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
@@ -8,7 +10,7 @@ import (
 
 // Frameworks is the lab rpc/frameworks.
 var Frameworks = lab.Lab{
-	ID: "rpc/frameworks", Version: 5, SameSince: 1,
+	ID: "rpc/frameworks", Version: 6, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before calls arrived that their clients had given up.
 		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return orders.EndedEarly(v, script, v.Time("timeout")) }},
@@ -20,6 +22,8 @@ var Frameworks = lab.Lab{
 			return orders.HungUntilCrash(v, script, v.Time("timeout")*sim.Time(1+v.Int("retries")))
 		}},
 		{Version: 5, Touches: lab.MayLeaveManyGaps("calls", "retries")},
+		// gRPC's bytes included the prefaces of connections that never stood.
+		{Version: 6, Touches: mayDialInVain},
 	},
 	Title: lab.Text{En: "gRPC, Thrift, Dubbo: one call, three ways", Zh: "gRPC、Thrift、Dubbo：同一个调用，三种做法"},
 	Claim: lab.Text{
@@ -42,10 +46,10 @@ var Frameworks = lab.Lab{
 		{ID: "slow", Label: lab.Text{En: "A slow server", Zh: "服务器很慢"}, Fails: "once", Remedy: "retries=0", Settings: lab.Settings("work", "1500ms", "calls", "2", "think", "4s")},
 		{ID: "slow-once", Label: lab.Text{En: "A slow server, and Dubbo without retries", Zh: "服务器很慢，Dubbo 不重试"}, Measures: []string{"grpc_unjust", "thrift_unjust", "dubbo_unjust"},
 			Settings: lab.Settings("work", "1500ms", "calls", "2", "think", "4s", "retries", "0")},
-		{ID: "crash", Label: lab.Text{En: "All servers crash while they work", Zh: "服务器处理到一半，全部崩溃"}, Measures: []string{"grpc_calls", "thrift_calls", "dubbo_calls"}, Settings: lab.Settings("work", "600ms"),
-			Script: []lab.Action{{At: 700 * sim.Millisecond, Do: "crash server"}, {At: 1200 * sim.Millisecond, Do: "restart server"}}},
+		{ID: "crash", Label: lab.Text{En: "All servers crash while they work", Zh: "服务器处理到一半，全部崩溃"}, Measures: []string{"grpc_calls", "thrift_calls", "dubbo_calls"}, Settings: longWork,
+			Script: crashAtWork},
 		{ID: "lost", Label: lab.Text{En: "The answers do not come through", Zh: "应答传不回来"}, Fails: "once", Remedy: "retries=0",
-			Script: []lab.Action{{At: 500 * sim.Millisecond, Do: "cut server to client"}, {At: 4 * sim.Second, Do: "heal"}}},
+			Script: answersLost},
 		{ID: "many", Label: lab.Text{En: "A thousand small calls", Zh: "一千次小调用"}, Measures: []string{"grpc_bytes", "thrift_bytes", "dubbo_bytes"}, Settings: lab.Settings("calls", "1000", "think", "0s", "work", "1ms", "delay", "1ms")},
 	},
 	States: states, Signs: signs, Kinds: kinds, Layout: "pairs", SpeedPermille: 250,
@@ -54,6 +58,22 @@ var Frameworks = lab.Lab{
 		p := plan{calls: v.Int("calls"), retries: v.Int("retries"), think: v.Time("think"), work: v.Time("work"), timeout: v.Time("timeout"), link: lab.Physics(v)}
 		return newWorld(p, seed).world(), nil
 	},
+}
+
+// What the presets with faults are made of.
+var (
+	longWork    = lab.Settings("work", "600ms")
+	crashAtWork = []lab.Action{{At: 700 * sim.Millisecond, Do: "crash server"}, {At: 1200 * sim.Millisecond, Do: "restart server"}}
+	answersLost = []lab.Action{{At: 500 * sim.Millisecond, Do: "cut server to client"}, {At: 4 * sim.Second, Do: "heal"}}
+)
+
+// mayDialInVain reports whether a client may dial and get no connection. In the presets none does.
+func mayDialInVain(v lab.Values, script []lab.Action) bool {
+	if lab.IsRun(v, script, longWork, crashAtWork) || lab.IsRun(v, script, nil, answersLost) {
+		return false
+	}
+	link := lab.Physics(v)
+	return link.Loss > 0 || link.Delay+link.Jitter > 5*sim.Second || slices.ContainsFunc(script, func(a lab.Action) bool { return sim.IsFault(a.Do) })
 }
 
 // givesUpMany reports whether a client may give up over 250 calls.

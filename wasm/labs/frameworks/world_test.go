@@ -80,3 +80,20 @@ func TestAnOrderUnderWayLowersNoBytes(t *testing.T) {
 		t.Errorf("an order takes %d bytes, expected 116", got)
 	}
 }
+
+// gRPC writes its preface as soon as it dials. If the connection never stands, that is never sent.
+func TestDiallingInVainCostsNoBytes(t *testing.T) {
+	each := func(restart sim.Time) string {
+		script := []lab.Action{{At: sim.Millisecond, Do: "crash server"}, {At: restart, Do: "restart server"}}
+		p, _, err := lab.Open(lab.Run{Lab: &Frameworks, Seed: 1, Scripted: true, Script: script})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for p.Advance(sim.Forever, 1<<20) == sim.Budget {
+		}
+		return p.World.Card(0).Rows[1].Cells[0].Text.En
+	}
+	if got, want := each(40*sim.Second), each(2*sim.Millisecond); got != want {
+		t.Errorf("an order takes %s bytes at a server that comes late, expected %s as at one that is there", got, want)
+	}
+}
