@@ -13,6 +13,7 @@ import (
 
 var signs = []lab.Sign{
 	{Cell: lab.Cell{Color: lab.Blue, Look: lab.Hatched}, Label: lab.Text{En: "waits for an answer; ×2: the second attempt", Zh: "在等应答；×2：第二次尝试"}},
+	{Cell: lab.Cell{Color: lab.Blue, Look: lab.Faded}, Label: lab.Text{En: "the call is open, but the program waits no longer", Zh: "调用未返回，但程序已不再等它"}},
 	{Cell: lab.Cell{Color: lab.Orange, Look: lab.Lit}, Label: lab.Text{En: "a thread works on it", Zh: "线程正在处理"}},
 	{Cell: orders.CellTwice, Label: lab.Text{En: "executed more than once", Zh: "执行了不止一次"}},
 	{Cell: lab.Cell{Color: lab.Pink, Look: lab.Crossed}, Label: lab.Text{En: "failed for its consumer, or no connection", Zh: "对服务消费者来说失败了，或者没有连接"}},
@@ -32,7 +33,7 @@ func (w *world) card(node sim.NodeID) lab.Card {
 }
 
 func (w *world) consumerRows(c *consumer) []lab.Row {
-	open := lab.Row{Label: lab.Text{En: "waits for", Zh: "在等"}}
+	open := lab.Row{Label: lab.Text{En: "calls", Zh: "调用"}}
 	for _, o := range c.open {
 		if len(open.Cells) == lab.MaxCardCells {
 			open.More++
@@ -42,7 +43,11 @@ func (w *world) consumerRows(c *consumer) []lab.Row {
 		if o.attempt > 0 {
 			text += fmt.Sprintf(" ×%d", o.attempt+1)
 		}
-		open.Cells = append(open.Cells, lab.Cell{Text: lab.Plain(text), Color: lab.Blue, Look: lab.Hatched})
+		look := lab.Hatched
+		if w.book.All[o.order].Fate != orders.Open { // the slower call of forking, or a retry of failback
+			look = lab.Faded
+		}
+		open.Cells = append(open.Cells, lab.Cell{Text: lab.Plain(text), Color: lab.Blue, Look: look})
 	}
 	told := lab.Row{Label: lab.Text{En: "result", Zh: "结果"}, Form: lab.Tail, Room: min(w.plan.calls, shownResults), Sample: lab.Plain("#24")}
 	for _, n := range c.last {

@@ -2,7 +2,9 @@ package dubbo
 
 import (
 	"math"
+	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -163,5 +165,29 @@ func TestFailedProviderIsCrossedOut(t *testing.T) {
 	w := played(t, nil, "providers", "1", "slow", "1", "calls", "1", "cluster", "failfast")
 	if cell := w.Card(0).Rows[2].Cells[1]; cell.Text.En != "calls: 1" || cell.Look != lab.Crossed {
 		t.Errorf("the list has %+v, expected one call, crossed out", cell)
+	}
+}
+
+// A call that outlasts its order does not look like one for which the program waits.
+func TestCallsOfFinishedOrdersAreFaded(t *testing.T) {
+	for _, strategy := range []string{"forking", "failback"} {
+		p, _, err := lab.Open(lab.Run{Lab: &Dubbo, Seed: 1, Scripted: true, Settings: lab.Settings("cluster", strategy, "slow", "1", "consumers", "1", "calls", "8")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		seen := false
+		for p.Advance(sim.Forever, 5) == sim.Budget {
+			rows := p.World.Card(0).Rows
+			for _, call := range rows[0].Cells {
+				order, _, _ := strings.Cut(call.Text.En, " ")
+				over := slices.ContainsFunc(rows[1].Cells, func(result lab.Cell) bool { return result.Text.En == order })
+				if seen = seen || over; over != (call.Look == lab.Faded) {
+					t.Fatalf("%s at %v: %s has a result: %v, and its call is %+v", strategy, p.Now(), order, over, call)
+				}
+			}
+		}
+		if !seen {
+			t.Errorf("%s: no call has outlasted its order", strategy)
+		}
 	}
 }
