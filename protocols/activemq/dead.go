@@ -2,10 +2,7 @@ package activemq
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
-
-	"grapevine/protocols/stomp"
 )
 
 // deadLetters is where messages go that were refused or have expired, if they are
@@ -38,12 +35,9 @@ func (b *Broker) deadLetter(m *message, cause string) *message {
 	}
 	d := *m
 	d.to, d.original, d.refs, d.number, d.left = deadLetters, m.to.String(), 0, 0, nil
-	d.properties = slices.Clone(m.properties)
-	if _, ok := m.property("originalExpiration"); !ok {
-		d.properties = append(d.properties, stomp.Header{Name: "originalExpiration", Value: strconv.FormatInt(m.expires, 10)})
-	}
+	d.setProperty("originalExpiration", strconv.FormatInt(m.expires, 10))
 	if cause != "" {
-		d.properties = append(d.properties, stomp.Header{Name: "dlqDeliveryFailureCause", Value: cause})
+		d.setProperty("dlqDeliveryFailureCause", cause)
 	}
 	d.expires = 0
 	return &d

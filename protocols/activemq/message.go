@@ -127,6 +127,12 @@ func (m *message) property(name string) (string, bool) {
 	return "", false
 }
 
+// setProperty adds or replaces one, in a new list: copies of a message share the old one.
+func (m *message) setProperty(name, value string) {
+	others := slices.DeleteFunc(slices.Clone(m.properties), func(h stomp.Header) bool { return h.Name == name })
+	m.properties = append(others, stomp.Header{Name: name, Value: value})
+}
+
 // frame writes an entry as its subscriber gets it.
 func (c *conn) frame(e *entry, s *subscription) *stomp.Frame {
 	f := &stomp.Frame{Command: "MESSAGE", Body: e.body}
@@ -161,7 +167,9 @@ func (c *conn) frame(e *entry, s *subscription) *stomp.Frame {
 	} else {
 		add("reply-to", e.replyHeader)
 	}
-	add("original-destination", e.original)
+	if _, sent := e.property("original-destination"); !sent { // as in ActiveMQ, the sender's own wins
+		add("original-destination", e.original)
+	}
 	if e.isBytes {
 		f.Add("content-length", strconv.Itoa(len(e.body)))
 	}
