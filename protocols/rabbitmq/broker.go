@@ -26,7 +26,7 @@ type Broker struct {
 	vhosts    map[string]*vhost
 	queues    map[uint64]*queue // by number
 	lastQueue uint64
-	deleted   bool           // a queue with a log has been, here or at another node: see numbers.go
+	deleted   bool           // some node has deleted a quorum queue or a stream: see numbers.go
 	names     uint64         // made so far, of queues and consumers
 	processes []*process     // in the order in which they were made
 	due       int64          // no process, and no member of a quorum queue, has something to do before

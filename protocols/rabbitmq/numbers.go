@@ -14,8 +14,8 @@ type queuesNumbered struct{ Last uint64 }
 func (*queuesNumbered) ID() amqp.ID                       { return ownClass | 29 }
 func (m *queuesNumbered) Arguments(see func(string, any)) { see("last", &m.Last) }
 
-// keepsNumbers says whether this node does so. Without Guests it begins when such a queue is
-// deleted, so that other runs keep their digests.
+// keepsNumbers says whether this node stores and tells the highest number. Without Guests it
+// begins when a quorum queue or a stream is deleted, so that other runs keep their digests.
 func (b *Broker) keepsNumbers() bool { return b.config.Guests || b.deleted }
 
 func (b *Broker) noteNumbers(m *queuesNumbered) {
