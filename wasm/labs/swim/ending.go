@@ -45,20 +45,31 @@ func (g *group) willFindOut() bool {
 	return slices.ContainsFunc(g.misled, func(node sim.NodeID) bool { return !g.net.Paused(node) })
 }
 
-// joinsSlowly says whether a list is on its way over a slowed link, from or to a node that waits
-// for its first one. Such a member is about to raise the first false alarm, or to suffer it.
+// joinsSlowly says whether a node that waits for its first list is getting through over a slowed
+// link. Such a member is about to raise the first false alarm, or to suffer it.
 func (g *group) joinsSlowly() (some bool) {
 	if g.tally.wrong > 0 {
 		return false
 	}
-	const givesUp = 25 * sim.Second // about when a seed drops a connection that is half open
-	waits := func(node sim.NodeID) bool { return g.joined[node] && g.member(node).asks }
 	g.net.Flights(func(f sim.Flight) bool {
-		some = f.Kind == kindList && f.Why == sim.Alive && (waits(f.To) || waits(f.From) && f.Due-f.Sent < givesUp) &&
-			g.net.VerdictBetween(f.From, f.To).After > 0 && lab.Reaches(g.net, f.From, f.To)
+		some = f.Why == sim.Alive && g.advancesSlowJoin(f) && lab.Reaches(g.net, f.From, f.To)
 		return !some
 	})
 	return some
+}
+
+// advancesSlowJoin says whether a packet is a list of such a join, or part of its handshake, and in time.
+func (g *group) advancesSlowJoin(f sim.Flight) bool {
+	const givesUp = (1 + 2 + 4 + 8 + 16) * sim.Second // when either end drops a half-open connection, by sim.DefaultLimits
+	waits := func(node sim.NodeID) bool { return g.joined[node] && g.member(node).asks }
+	if !waits(f.From) && !waits(f.To) {
+		return false
+	}
+	there, back := g.net.VerdictBetween(f.From, f.To).After, g.net.VerdictBetween(f.To, f.From).After
+	if f.Kind == kindList {
+		return there > 0 && (waits(f.To) || f.Due-f.Sent < givesUp)
+	}
+	return f.Kind == kindStream && g.joined[f.From] && g.joined[f.To] && there > 0 && there+back+2*g.link.Delay < givesUp
 }
 
 // anyPaused says whether a member holds still. While the lists agree, nobody has noticed that yet.

@@ -231,3 +231,13 @@ func TestASlowJoinIsAwaited(t *testing.T) {
 		t.Errorf("the run ends at %v, before the group hears of the newcomer", p.Now())
 	}
 }
+
+func TestASlowHandshakeIsAwaitedIfItCanSucceed(t *testing.T) {
+	for delay, want := range map[string]lab.CheckState{"11s": lab.Failed, "13s": lab.Failed, "16s": lab.Held} {
+		script := []lab.Action{{Do: "slow newcomer/0 " + delay}, {At: sim.Second, Do: "send newcomer/0 join"}}
+		p := play(t, 1, script, nil, "n", "8", "period", "500ms", "timeout", "200ms")
+		if got := p.Checks()[0].State; got != want || want == lab.Held && p.CutOff() {
+			t.Errorf("slowed by %s, the run ends at %v, and no-false-alarm has %v", delay, p.Now(), got)
+		}
+	}
+}
