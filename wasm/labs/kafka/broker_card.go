@@ -127,7 +127,7 @@ func logRows(w *cluster, b *brokerNode) []lab.Row {
 	var rows []lab.Row
 	own, others := b.placed(lab.MaxCardRows / 2)
 	for _, p := range own {
-		rows = append(rows, w.replicaRow(b, &p, stripCells, false), w.segmentRow(b.broker.Log(p.Topic, p.Part)))
+		rows = append(rows, w.replicaRow(b, &p, stripCells, false), w.segmentRow(b, &p))
 	}
 	// A place for each that is to come.
 	for most := (int(w.plan.settings.Partitions) + w.plan.brokers - 1) / w.plan.brokers; len(others) == 0 && len(rows) < min(2*most, lab.MaxCardRows-1); {

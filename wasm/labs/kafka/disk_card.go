@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"grapevine/protocols/kafka/broker"
-	"grapevine/protocols/kafka/log"
 	"grapevine/protocols/kafka/table"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -130,7 +129,7 @@ func segmentRows(w *cluster, b *brokerNode) []lab.Row {
 			tail.Cells = append(tail.Cells, cell)
 			tail.More--
 		}
-		segments = w.segmentRow(b.broker.Log(topic, p.Part))
+		segments = w.segmentRow(b, &p)
 	}
 	place := func(file string, offset int64) int { return w.logZone(b, file, offset) }
 	rows := []lab.Row{tail, segments, w.diskRow(d, place), w.deviceRow(d)}
@@ -168,7 +167,8 @@ var segmentsLabel = lab.Text{En: "segments from", Zh: "日志段的起点"}
 
 // segmentRow shows a log's files: how full each is, and the one that grows; and
 // whether there were others before them.
-func (w *cluster) segmentRow(l *log.Log) lab.Row {
+func (w *cluster) segmentRow(b *brokerNode, p *broker.PartitionState) lab.Row {
+	l := b.broker.Log(p.Topic, p.Part)
 	row := lab.Row{Label: segmentsLabel, Form: lab.Tail}
 	if l == nil {
 		return row
@@ -181,6 +181,9 @@ func (w *cluster) segmentRow(l *log.Log) lab.Row {
 		cell := lab.Cell{Text: lab.Plain(fmt.Sprint(s.Base)), Color: lab.Blue}
 		if i == min(len(segments), tailCells)-1 {
 			cell.Look, cell.Color = lab.Lit, lab.Orange
+			if w.down(b) { // what was only in memory is gone
+				s.Bytes, _ = w.disks.Member(b.member).Size(fmt.Sprintf("%s-%d/%020d.log", p.Topic, p.Part, s.Base))
+			}
 			cell.Value, cell.Max = min(s.Bytes, segmentBytes), max(segmentBytes, 1)
 		}
 		row.Cells = append(row.Cells, cell)

@@ -134,3 +134,11 @@ func TestTheGroupsCardShowsTheLogEnd(t *testing.T) {
 		}
 	}
 }
+
+func TestACrashEmptiesTheSegmentThatWasOnlyInMemory(t *testing.T) {
+	past := midst(t, &Disk, "power", 510)
+	segments := past.World().Remains(nodeNamed(past, "broker/0")).Rows[1]
+	if got := segments.Cells[len(segments.Cells)-1].Value; got != 0 {
+		t.Errorf("the segment is drawn with %d bytes", got)
+	}
+}
