@@ -19,3 +19,18 @@ func TestControllerHasItsNodesName(t *testing.T) {
 		t.Errorf("the controller is %s", said)
 	}
 }
+
+func TestInspectNamesNoBrokerWithoutItsLane(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &Compare, Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(3*sim.Second, 1<<20)
+	for node := range sim.NodeID(p.World.Net.Nodes()) {
+		for _, f := range p.World.Inspect(node) {
+			if strings.Contains(" "+f.Value.En, " broker/") {
+				t.Errorf("%s: %s", p.World.Net.Name(node), f.Value.En)
+			}
+		}
+	}
+}

@@ -12,7 +12,7 @@ func (w *world) inspect(node sim.NodeID) (facts []lab.Fact) {
 	session := func(c *client) {
 		at := lab.Plain("-")
 		if c.isOpen() {
-			at = lab.Say("to broker/%d", "连到 broker/%d", c.at)
+			at = lab.Say("to %s", "连到 %s", w.net.Name(w.broker(c.at)))
 		}
 		facts = append(facts, lab.Fact{Label: lab.Text{En: "connection", Zh: "连接"}, Value: at})
 		if c.closedFor != "" {
