@@ -26,6 +26,11 @@ func Reaches(net *sim.Network, a, b sim.NodeID) bool {
 	return !Severed(net, a, b, net.Now(), net.Now())
 }
 
+// Arrives says whether a packet is not lost on its way, and its receiver runs now.
+func Arrives(net *sim.Network, f sim.Flight) bool {
+	return f.Why == sim.Alive && net.Up(f.To) && !net.Paused(f.To)
+}
+
 // CrashedSince says whether a node has been down at any instant from one until now: what it had
 // then in its memory alone is gone.
 func CrashedSince(net *sim.Network, node sim.NodeID, at sim.Time) bool {

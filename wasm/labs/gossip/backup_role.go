@@ -266,7 +266,7 @@ func (b *backupRole) over(net *sim.Network) bool {
 // valueComes reports whether a packet on its way changes a value. It is asked after every
 // event, so it searches only when the packet that it found last is no longer such a one.
 func (b *backupRole) valueComes(net *sim.Network) bool {
-	if b.awaited.Due > net.Now() && arrives(net, b.awaited) && b.changesValue(b.awaited, b.awaitedPayload) {
+	if b.awaited.Due > net.Now() && lab.Arrives(net, b.awaited) && b.changesValue(b.awaited, b.awaitedPayload) {
 		return true
 	}
 	return comes(net, func(f sim.Flight) bool {
@@ -301,14 +301,10 @@ func (b *backupRole) changesValue(f sim.Flight, payload []byte) bool {
 // comes reports whether such a packet is on its way to a node that runs, or has waited there during a pause.
 func comes(net *sim.Network, such func(sim.Flight) bool) (some bool) {
 	net.Flights(func(f sim.Flight) bool {
-		some = arrives(net, f) && such(f)
+		some = lab.Arrives(net, f) && such(f)
 		return !some
 	})
 	return some
-}
-
-func arrives(net *sim.Network, f sim.Flight) bool {
-	return f.Why == sim.Alive && net.Up(f.To) && !net.Paused(f.To)
 }
 
 // Accepts takes "write", "write VALUE" and "delete".

@@ -86,7 +86,7 @@ func (w *world) forwards() (some bool) {
 		some = some || w.runsWithMost(member, b) && len(w.outboxOf(b)) > 0
 	})
 	w.net.Flights(func(f sim.Flight) bool {
-		some = some || f.Kind == kindForward && f.Why == sim.Alive && w.net.Up(f.To) && !w.net.Paused(f.To)
+		some = some || f.Kind == kindForward && lab.Arrives(w.net, f)
 		return !some
 	})
 	for i := range w.plan.producers {

@@ -5,6 +5,7 @@ import (
 
 	"grapevine/protocols/machine"
 	"grapevine/protocols/plumtree"
+	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
 
@@ -49,7 +50,7 @@ func (g *group) comesTwice() (some bool) {
 }
 
 func (g *group) mayRepeat(f sim.Flight) bool {
-	return g.repeats == 0 && f.Kind == kindMessage && f.Why == sim.Alive && g.net.Up(f.To) && !g.net.Paused(f.To)
+	return g.repeats == 0 && f.Kind == kindMessage && lab.Arrives(g.net, f)
 }
 
 // hasAlready says whether a node has got a message along a tree that was ready.
@@ -59,10 +60,10 @@ func (g *group) hasAlready(id sim.NodeID, number plumtree.Number) bool {
 
 // comesLate says whether a running node may still get a message that it has missed.
 func (g *group) comesLate() (some bool) {
-	content := make([]bool, len(g.nodes)) // found to lack nothing: that may take a look at all others
+	lacksNothing := make([]bool, len(g.nodes)) // remembered: finding out may take a look at all others
 	lacks := func(id sim.NodeID) bool {
-		content[id] = content[id] || !g.lacks(id)
-		return !content[id]
+		lacksNothing[id] = lacksNothing[id] || !g.lacks(id)
+		return !lacksNothing[id]
 	}
 	g.net.Flights(func(f sim.Flight) bool {
 		g.awaited.late, some = f, g.helps(f, lacks)
