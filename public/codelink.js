@@ -25,6 +25,9 @@ export function withProgram(link, packed) {
   return `${lab}?${[...parts, `do=${[program + packed, ...others].join(";")}`].join("&")}`;
 }
 
+/** @param {string} link */
+export const labOf = (link) => link.split("?")[0];
+
 /** The code in a link, packed; "" if it has none. */
 export const linked = (link = location.hash) => link.split(program)[1]?.split(/[;&]/)[0] ?? "";
 

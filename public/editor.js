@@ -3,7 +3,7 @@
 
 import { Transaction } from "@codemirror/state";
 import { EditorView } from "codemirror";
-import { changesCode, linked, pack, programsIn, withProgram } from "./codelink.js";
+import { changesCode, labOf, linked, pack, programsIn, withProgram } from "./codelink.js";
 import { encodeCommand } from "./draw/commands.js";
 import { decode, frameName } from "./draw/frames.js";
 import { say } from "./draw/language.js";
@@ -15,6 +15,7 @@ import { button, make, write } from "./element.js";
 import { choose, copyLink, save } from "./handover.js";
 import { hunt } from "./hunt.js";
 import { forMaelstrom } from "./maelstrom.js";
+import { isOn } from "./query.js";
 import { reference } from "./reference.js";
 import { lineIn, Said } from "./said.js";
 import { isSwitch, markedSwitches, switchTo } from "./switches.js";
@@ -263,6 +264,7 @@ export class Editor {
 
   async run() {
     if (this.isOpening() && labOf(location.hash.slice(1)) !== this.lab) return; // this code is not for the lab on its way
+    if (isOn("locked") && this.source !== this.runs) return this.tell(words.locked, 0);
     this.mine = this.sent = true;
     this.runs = this.source;
     this.verdict = words.running;
@@ -295,6 +297,3 @@ function action(look, text, act) {
   watchTheme(() => write(made, say(text)));
   return made;
 }
-
-/** @param {string} link */
-const labOf = (link) => link.split("?")[0];

@@ -4,8 +4,9 @@ import "codemirror"; // before there is a document: it would look into it
 import { encodeCommand } from "./draw/commands.js";
 import { decode } from "./draw/frames.js";
 
-Object.assign(globalThis, { document: { adoptedStyleSheets: [] }, window: { CSSStyleSheet: class { replaceSync() {} } } });
+Object.assign(globalThis, { location: {}, document: { adoptedStyleSheets: [] }, window: { CSSStyleSheet: class { replaceSync() {} } } });
 const { Editor } = await import("./editor.js");
+const { query } = await import("./query.js");
 
 test("after a file is imported, the editor asks once what runs, and keeps what was typed", () => {
   /** @type {string[]} */
@@ -41,4 +42,19 @@ test("Run gives no code to another lab that is on its way", async () => {
   const editor = Object.assign(Object.create(Editor.prototype), { lab: "own/echo", isOpening: () => true, drafts: {}, view: { state: { doc: "typed" } }, tell() {} });
   await editor.run();
   assert.equal(location.hash, "#own/log");
+});
+
+test("a locked run's verdict is not told of code that it has refused", async (t) => {
+  query.set("locked", "");
+  t.after(() => query.delete("locked"));
+  const link = "own/echo?program=answer";
+  Object.assign(globalThis, { location: { hash: `#${link}` }, parent: window });
+  let told = "";
+  const editor = Object.assign(Object.create(Editor.prototype), {
+    runs: "the answer", isOpening: () => false, drafts: {}, view: { state: { doc: "typed" } }, said: { propose() {} },
+    tell: (/** @type {{en: string}} */ text) => (told = text.en),
+  });
+  await editor.run();
+  editor.judge({ link, finished: true });
+  assert.match(told, /locked/);
 });
