@@ -244,8 +244,12 @@ func sequenceRows(w *cluster, b *brokerNode) []lab.Row {
 			if w.plan.settings.Partitions > 1 {
 				key = fmt.Sprintf("%d: %s", p.Part, key)
 			}
+			last := place(int64(producer.LastSequence))
+			if b.end(&p) < p.End { // a crash took the log's end: the next life reads the numbers from the rest
+				last = "?"
+			}
 			if len(known.Cells) < lab.MaxCardCells-1 {
-				known.Cells = append(known.Cells, lab.Cell{Text: lab.Plain(key)}, lab.Cell{Text: lab.Plain(place(int64(producer.LastSequence)))})
+				known.Cells = append(known.Cells, lab.Cell{Text: lab.Plain(key)}, lab.Cell{Text: lab.Plain(last)})
 			} else {
 				known.More += 2
 			}
