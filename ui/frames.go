@@ -119,6 +119,10 @@ func updateFrame(m Model, frame Msg) (Model, []Effect) {
 		if m.Answer == nil {
 			m.forgetWhy()
 		}
+		if m.Opening {
+			m.Hunt.Why = nil // a lock shows the old run again, and these are not its causes
+		}
+		m.Narration = "" // it may tell of what was refused; the notice is read out
 		m.notify(frame.Text)
 		m.Opening, m.Asked, m.GoesOn = false, nil, false
 	}
