@@ -197,7 +197,7 @@ export class Editor {
     const wrong = this.sent && lab === this.lab && (notices ?? []).find(lineIn);
     this.sent = false;
     if (wrong) {
-      this.runs = ""; // the nodes have some other code
+      this.runs = "\r"; // the nodes have some other code; unlike "", this is never the editor's text
       const told = (/** @type {"en" | "zh"} */ lang) => wrong[lang].slice(wrong[lang].search(/line \d+ of|代码第/)) + words.draft[lang];
       this.tell({ en: told("en"), zh: told("zh") }, lineIn(wrong));
       return;

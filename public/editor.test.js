@@ -58,3 +58,14 @@ test("a locked run's verdict is not told of code that it has refused", async (t)
   editor.judge({ link, finished: true });
   assert.match(told, /locked/);
 });
+
+test("an editor that is emptied after refused code is not told the verdict of the lab's own", () => {
+  let told = "";
+  const editor = Object.assign(Object.create(Editor.prototype), {
+    lab: "own/echo", sent: true, verdict: {}, view: { state: { doc: "" } }, said: { propose() {} },
+    tell: (/** @type {{en: string}} */ text) => (told = text.en),
+  });
+  editor.opened({ lab: "own/echo", about: { file: "node.js" }, notices: [{ en: "line 1 of the code", zh: "代码第 1 行" }] });
+  editor.judge({ link: "own/echo", finished: true });
+  assert.match(told, /^line 1/);
+});
