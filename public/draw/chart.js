@@ -74,7 +74,7 @@ export class Chart {
     const w = this.host.clientWidth;
     const h = this.host.clientHeight;
     const dpr = window.devicePixelRatio || 1;
-    if (w < 40 || h < 40) return; // folded away
+    if (w < 40 || h < 40) return c.clearRect(0, 0, canvas.width / dpr, canvas.height / dpr); // folded away, or the legend has its room
     sizeCanvas(canvas, w, h, dpr);
     c.setTransform(dpr, 0, 0, dpr, 0, 0);
     c.clearRect(0, 0, w + 1, h + 1);

@@ -52,6 +52,18 @@ func TestLegendLeavesRoom(t *testing.T) {
 	}
 }
 
+// TestUnfoldedLegendStaysOffTheChart: on a desktop the two share a column.
+func TestUnfoldedLegendStaysOffTheChart(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#rpc/dubbo?t=1s", browser.View{Width: 1366, Height: 768})
+	tab.Click("#legend .signs")
+	tab.Wait(`document.querySelector("#legend .signs").ariaExpanded === "true"`)
+	tab.Script(`String(document.querySelector("#legend").scrollTop = 1000)`)
+	const overlap = `Math.round(document.querySelector("#legend .packets").getBoundingClientRect().bottom - document.querySelector("#chart").getBoundingClientRect().top)`
+	if pixels := browser.Eval[int](tab, overlap); pixels > 0 {
+		t.Errorf("the legend reaches %d pixels into the chart", pixels)
+	}
+}
+
 // TestPanelsOnASmallPhonesSide: the sequence view and the curves have room, and the playback stays in its own.
 func TestPanelsOnASmallPhonesSide(t *testing.T) {
 	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#queue/kafka-replicas?t=10s", browser.View{Width: 667, Height: 375, Phone: true})
