@@ -32,23 +32,31 @@ func (w *world) card(node sim.NodeID) lab.Card {
 	return lab.Card{}
 }
 
-func (w *world) consumerRows(c *consumer) []lab.Row {
-	open := lab.Row{Label: lab.Text{En: "calls", Zh: "调用"}}
-	for _, o := range c.open {
-		if len(open.Cells) == lab.MaxCardCells {
-			open.More++
-			continue
+// callsRow shows a consumer's open calls. Those that the program waits for come first, since a narrow card shows few.
+func (w *world) callsRow(c *consumer) lab.Row {
+	row := lab.Row{Label: lab.Text{En: "calls", Zh: "调用"}}
+	add := func(awaited bool, look lab.Look) {
+		for _, o := range c.open {
+			if len(row.Cells) == lab.MaxCardCells {
+				return
+			}
+			if awaited != (w.book.All[o.order].Fate == orders.Open) {
+				continue
+			}
+			text := orders.Name(o.order)
+			if o.attempt > 0 {
+				text += fmt.Sprintf(" ×%d", o.attempt+1)
+			}
+			row.Cells = append(row.Cells, lab.Cell{Text: lab.Plain(text), Color: lab.Blue, Look: look})
 		}
-		text := orders.Name(o.order)
-		if o.attempt > 0 {
-			text += fmt.Sprintf(" ×%d", o.attempt+1)
-		}
-		look := lab.Hatched
-		if w.book.All[o.order].Fate != orders.Open { // the slower call of forking, or a retry of failback
-			look = lab.Faded
-		}
-		open.Cells = append(open.Cells, lab.Cell{Text: lab.Plain(text), Color: lab.Blue, Look: look})
 	}
+	add(true, lab.Hatched)
+	add(false, lab.Faded) // the slower call of forking, or a retry of failback
+	row.More = len(c.open) - len(row.Cells)
+	return row
+}
+
+func (w *world) consumerRows(c *consumer) []lab.Row {
 	told := lab.Row{Label: lab.Text{En: "result", Zh: "结果"}, Form: lab.Tail, Room: min(w.plan.calls, shownResults), Sample: lab.Plain("#24")}
 	for _, n := range c.last {
 		told.Cells = append(told.Cells, w.book.ResultCell(n))
@@ -69,7 +77,7 @@ func (w *world) consumerRows(c *consumer) []lab.Row {
 		}
 		list.Cells = append(list.Cells, lab.Cell{Text: lab.Plain(p.ID)}, calls)
 	}
-	return []lab.Row{open, told, list}
+	return []lab.Row{w.callsRow(c), told, list}
 }
 
 // registryRows show the list, each entry with what is left of its lease.

@@ -178,7 +178,10 @@ func TestCallsOfFinishedOrdersAreFaded(t *testing.T) {
 		seen := false
 		for p.Advance(sim.Forever, 5) == sim.Budget {
 			rows := p.World.Card(0).Rows
-			for _, call := range rows[0].Cells {
+			for i, call := range rows[0].Cells {
+				if i > 0 && call.Look != lab.Faded && rows[0].Cells[i-1].Look == lab.Faded {
+					t.Fatalf("%s at %v: %s is awaited, and stands behind a faded call", strategy, p.Now(), call.Text.En)
+				}
 				order, _, _ := strings.Cut(call.Text.En, " ")
 				over := slices.ContainsFunc(rows[1].Cells, func(result lab.Cell) bool { return result.Text.En == order })
 				if seen = seen || over; over != (call.Look == lab.Faded) {
