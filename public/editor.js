@@ -197,7 +197,7 @@ export class Editor {
     const wrong = this.sent && lab === this.lab && (notices ?? []).find(lineIn);
     this.sent = false;
     if (wrong) {
-      this.runs = "\r"; // the nodes have some other code; unlike "", this is never the editor's text
+      this.runs = "\r"; // the nodes have some other code. No typed text equals this: CodeMirror turns \r into \n
       const told = (/** @type {"en" | "zh"} */ lang) => wrong[lang].slice(wrong[lang].search(/line \d+ of|代码第/)) + words.draft[lang];
       this.tell({ en: told("en"), zh: told("zh") }, lineIn(wrong));
       return;
@@ -279,7 +279,7 @@ export class Editor {
 
   /** Copies what a student hands in: in a course there is no panel with links. */
   async hand() {
-    if (this.source !== this.runs) return this.tell(words.notCopied, 0);
+    if (this.source !== this.runs) return this.tell(isOn("locked") ? words.notCopiedLocked : words.notCopied, 0);
     this.tell(await copyLink());
   }
 

@@ -57,6 +57,8 @@ test("a locked run's verdict is not told of code that it has refused", async (t)
   await editor.run();
   editor.judge({ link, finished: true });
   assert.match(told, /locked/);
+  await editor.hand();
+  assert.match(told, /^Not copied.*locked/);
 });
 
 test("an editor that is emptied after refused code is not told the verdict of the lab's own", () => {
