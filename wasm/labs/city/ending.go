@@ -50,7 +50,7 @@ func (w *world) arriving(from, to int, command string) (some bool) {
 // has crashed counts too, if it may have an order packed twice.
 func (w *world) callsLate() (some bool) {
 	w.net.Flights(func(f sim.Flight) bool {
-		if takes := f.Due - f.Sent; f.Kind == kindCall && f.Why == sim.Alive && orders.Runs(w.net, f.To) {
+		if takes := f.Due - f.Sent; f.Kind == kindCall && lab.Arrives(w.net, f) {
 			some = takes > w.plan.timeout || takes >= messages.Quiet && slices.ContainsFunc(w.book.All, func(o orders.Order) bool {
 				return o.Client == int(f.From) && o.Sent > 1 && o.Executed < 2 && (o.Fate == orders.Open || o.Fate == orders.Gone && o.Ended >= f.Sent)
 			})

@@ -6,7 +6,6 @@ import (
 	"grapevine/protocols/field"
 	"grapevine/protocols/rpc/codec"
 	"grapevine/wasm/lab"
-	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/sim"
 )
 
@@ -142,7 +141,7 @@ func (w *world) over() bool {
 	}
 	comes := false
 	w.net.Flights(func(f sim.Flight) bool {
-		if f.Kind == kindOrder && f.Why == sim.Alive && orders.Runs(w.net, f.To) {
+		if f.Kind == kindOrder && lab.Arrives(w.net, f) {
 			o := w.order(int(f.From), w.pairs[f.From].sentBy(f.ID))
 			comes = o != nil && !o.read
 		}

@@ -28,7 +28,7 @@ func Coming[C, S sim.App](net *sim.Network, clients *sim.Hosts[C], servers *sim.
 	}
 	// A packet outlives its stream. What has waited for a paused server is among these.
 	net.Flights(func(f sim.Flight) bool {
-		some = callers.Has(f.From) && slices.Contains(kinds, f.Kind) && f.Why == sim.Alive && Runs(net, f.To)
+		some = callers.Has(f.From) && slices.Contains(kinds, f.Kind) && lab.Arrives(net, f)
 		return !some
 	})
 	return some
