@@ -34,7 +34,7 @@ func (w *world) card(node sim.NodeID) lab.Card {
 
 // callsRow shows a consumer's open calls. Those that the program waits for come first, since a narrow card shows few.
 func (w *world) callsRow(c *consumer) lab.Row {
-	row := lab.Row{Label: lab.Text{En: "calls", Zh: "调用"}}
+	row := lab.Row{Label: lab.Text{En: "open calls", Zh: "未返回的调用"}}
 	add := func(awaited bool, look lab.Look) {
 		for _, o := range c.open {
 			if len(row.Cells) == lab.MaxCardCells {
