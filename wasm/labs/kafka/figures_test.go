@@ -142,3 +142,11 @@ func TestACrashEmptiesTheSegmentThatWasOnlyInMemory(t *testing.T) {
 		t.Errorf("the segment is drawn with %d bytes", got)
 	}
 }
+
+func TestACrashLeavesTheSegmentThatWasOnTheDisk(t *testing.T) {
+	past := midst(t, &Kafka, "", 3700, lab.Action{At: 3600 * sim.Millisecond, Do: "crash broker/0"})
+	segments := past.World().Remains(nodeNamed(past, "broker/0")).Rows[1]
+	if segments.Label != segmentsLabel || segments.Cells[len(segments.Cells)-1].Value == 0 {
+		t.Errorf("expected a segment with bytes, got %+v", segments)
+	}
+}
