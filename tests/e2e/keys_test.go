@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -27,7 +28,9 @@ func TestSpacePlays(t *testing.T) {
 	space("a click on a button")
 	tab.Wait(`document.querySelector("#all-params").ariaExpanded === "true"`)
 	tab.Click("#param-check")
-	run.Until("checks signatures", func(s api.Status) bool { return s.Now > 0 && s.Link != "" && fragment(tab) == s.Link })
+	run.Until("checks signatures", func(s api.Status) bool {
+		return s.Now > 0 && strings.Contains(s.Link, "check=true") && fragment(tab) == s.Link
+	})
 	space("a click on a switch")
 	tab.Wait(`document.querySelector("#param-check").checked`)
 	tab.Focus("#param-tables")
