@@ -34,7 +34,10 @@ func (ch *channel) consumeReplies(m *amqp.BasicConsume) *amqp.Error {
 		ch.reply.tag = b.madeUp("ctag")
 	}
 	b.names++
-	ch.reply.address = fmt.Sprintf("%s.%d.%d.%d.%d.%d", replyTo, b.self, ch.conn.id, ch.number, ch.life, b.names)
+	// The counts begin again after a restart, while persistent questions keep their
+	// addresses. The time tells the new ones from those.
+	unique := uint64(b.config.Wall(b.now))<<20 + b.names
+	ch.reply.address = fmt.Sprintf("%s.%d.%d.%d.%d.%d", replyTo, b.self, ch.conn.id, ch.number, ch.life, unique)
 	if !m.NoWait {
 		ch.conn.say(ch.number, &amqp.BasicConsumeOk{ConsumerTag: ch.reply.tag})
 	}
