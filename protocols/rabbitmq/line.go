@@ -2,7 +2,7 @@ package rabbitmq
 
 import "slices"
 
-// line is what waits in a line, and goes from its front. It keeps its memory, unless
+// line is a first-in, first-out list. When it is empty it keeps its memory, unless
 // that is much.
 type line[T any] struct {
 	items []T

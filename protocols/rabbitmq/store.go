@@ -132,7 +132,7 @@ func (b *Broker) handed(p *process, e *entry) {
 	}
 }
 
-// returned is of quorum queues alone.
+// returned does nothing here: only quorum queues record that an entry came back.
 func (b *Broker) returned(*process, *entry, uint64) {}
 
 // forgotten counts an entry that is no more.
