@@ -40,7 +40,7 @@ func (w *world) callsRow(c *consumer) lab.Row {
 			if len(row.Cells) == lab.MaxCardCells {
 				return
 			}
-			if awaited != (w.book.All[o.order].Fate == orders.Open) {
+			if awaited != c.awaits(o) {
 				continue
 			}
 			text := orders.Name(o.order)
@@ -51,7 +51,7 @@ func (w *world) callsRow(c *consumer) lab.Row {
 		}
 	}
 	add(true, lab.Hatched)
-	add(false, lab.Faded) // the slower call of forking, or a retry of failback
+	add(false, lab.Faded)
 	row.More = len(c.open) - len(row.Cells)
 	return row
 }

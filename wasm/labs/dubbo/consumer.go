@@ -48,6 +48,10 @@ type openCall struct {
 	sent     sim.Time
 }
 
+// awaits says whether the program waits for a call. It does not for the slower call of forking, or
+// for a retry of failback.
+func (c *consumer) awaits(o openCall) bool { return c.w.book.All[o.order].Fate == orders.Open }
+
 // Timers of a consumer.
 const (
 	timerOrder = driver.TimersOwn + iota

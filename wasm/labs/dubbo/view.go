@@ -1,6 +1,8 @@
 package dubbo
 
 import (
+	"slices"
+
 	"grapevine/protocols/dubbo"
 	"grapevine/protocols/dubbo/triple"
 	"grapevine/protocols/field"
@@ -102,7 +104,7 @@ func (w *world) state(node sim.NodeID) uint8 {
 	switch {
 	case c != nil && len(c.cluster.Providers()) == 0, p != nil && p.listing.Standing() != registry.Listed:
 		return orders.Apart
-	case c != nil && len(c.open) > 0:
+	case c != nil && slices.ContainsFunc(c.open, c.awaits):
 		return orders.Waits
 	case p != nil && p.busy > 0:
 		return orders.Works

@@ -296,7 +296,8 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, since *sim.Event) lab.C
 	c, _, p := w.split(node)
 	switch state, now := w.state(node), past.Now(); {
 	case state == orders.Waits:
-		return orders.Awaits(c.open[0].order, c.open[0].sent, w.call(past, c.open[0], now).Unanswered())
+		oldest := c.open[slices.IndexFunc(c.open, c.awaits)]
+		return orders.Awaits(oldest.order, oldest.sent, w.call(past, oldest, now).Unanswered())
 	case state == orders.Works:
 		return past.Event(past.Last(nil, lab.Noted(node, noteStarts)))
 	case state == orders.Apart && c != nil:

@@ -194,3 +194,30 @@ func TestCallsOfFinishedOrdersAreFaded(t *testing.T) {
 		}
 	}
 }
+
+// A consumer's state and "Why?" agree with its card: it does not wait for a faded call.
+func TestConsumerWaitsOnlyForUnfinishedOrders(t *testing.T) {
+	for _, strategy := range []string{"forking", "failback"} {
+		p, _, err := lab.Open(lab.Run{Lab: &Dubbo, Seed: 1, Scripted: true, Settings: lab.Settings("cluster", strategy, "slow", "1", "consumers", "1", "calls", "8")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for at := sim.Time(0); at < 8*sim.Second; at += 130 * sim.Millisecond {
+			p.Advance(at, 1<<20)
+			calls := p.World.Card(0).Rows[0].Cells
+			awaited := len(calls) > 0 && calls[0].Look != lab.Faded
+			if waits := p.World.State(0) == orders.Waits; waits != awaited {
+				t.Errorf("%s at %v: it waits: %v, expected %v", strategy, at, waits, awaited)
+			}
+			if !awaited {
+				continue
+			}
+			past := p.Recall(at)
+			past.Advance(1 << 20)
+			order, _, _ := strings.Cut(calls[0].Text.En, " ")
+			if got, want := past.WhyNode(0)[0].Text.En, "it waits for the answer to "+order; got != want {
+				t.Errorf("%s at %v: %q, expected %q", strategy, at, got, want)
+			}
+		}
+	}
+}
