@@ -108,7 +108,7 @@ func (w *world) somewhere(n int) (is bool) {
 		}
 	}
 	w.net.Flights(func(f sim.Flight) bool {
-		is = f.Kind == kindMessage && f.To == w.queue() && !w.net.Up(f.From)
+		is = f.Kind == kindMessage && f.To == w.queue() && lab.CrashedSince(w.net, f.From, f.Sent)
 		return !is
 	})
 	broker, ok := w.trade(w.queue()).(*queue)
