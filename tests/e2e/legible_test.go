@@ -62,6 +62,20 @@ func TestUnfoldedLegendStaysOffTheChart(t *testing.T) {
 	if pixels := browser.Eval[int](tab, overlap); pixels > 0 {
 		t.Errorf("the legend reaches %d pixels into the chart", pixels)
 	}
+	if height := browser.Eval[int](tab, `document.querySelector("#chart").offsetHeight`); height < 120 {
+		t.Errorf("the legend leaves the chart %d pixels, expected at least 120", height)
+	}
+}
+
+// TestLegendScrollsInALowWindow: even folded it is taller than the stage there, and its button comes last.
+func TestLegendScrollsInALowWindow(t *testing.T) {
+	tab := chromium(t).OpenView(browser.Serve(t)+"?lang=en#queue/kafka-replicas?t=1s", browser.View{Width: 1366, Height: 420})
+	tab.Wait(`document.querySelector("#legend .signs")`)
+	tab.Script(`String(document.querySelector("#legend").scrollTop = 1000)`)
+	const below = `Math.round(document.querySelector("#legend .signs").getBoundingClientRect().bottom - document.querySelector("#centre").getBoundingClientRect().bottom)`
+	if pixels := browser.Eval[int](tab, below); pixels > 0 {
+		t.Errorf("the legend's button ends %d pixels below the stage", pixels)
+	}
 }
 
 // TestPanelsOnASmallPhonesSide: the sequence view and the curves have room, and the playback stays in its own.
