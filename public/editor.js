@@ -73,6 +73,7 @@ export class Editor {
           if (!this.showing) this.keep(update);
           const changed = this.drafts.isKept ? words.changed : words.notKept;
           this.tell(this.source === this.runs ? words.running : changed);
+          if (this.status && !this.showing && !this.sent && !this.wanted) this.judge(decode(this.status), true);
         }),
       ],
     });
@@ -122,10 +123,9 @@ export class Editor {
   hear(bytes) {
     const frame = frameName(bytes);
     if (frame === "file" && this.wanted) {
-      const { bytes: source } = decode(bytes);
       this.wanted = false;
       const before = this.runs;
-      const text = new TextDecoder().decode(source);
+      const text = new TextDecoder().decode(decode(bytes).bytes);
       this.runs = linked(this.link) ? text : inOneLanguage(text); // a visitor's comments stay as they are
       if (!this.mine) this.begin();
       else if (this.runs !== before && this.runs !== this.source) this.offer();
@@ -221,17 +221,18 @@ export class Editor {
   /**
    * Tells what the run has shown of its code: a mistake in it, or else the first check that fails.
    * @param {{link: string, finished: boolean, checks?: {name: string, state: string, detail: import("./draw/frames.js").Text}[]}} status
+   * @param {boolean} [edited] an edit has wiped the verdict: it is told again, and the cursor stays
    */
-  judge({ link, finished, checks = [] }) {
+  judge({ link, finished, checks = [] }, edited = false) {
     if (this.source !== this.runs) return;
     const failed = changesCode(link) ? null : checks.filter(({ state }) => state === "failed"); // null: other code may be to blame
     const worst = failed?.find(({ name }) => name === "no-mistake") ?? failed?.[0];
     const verdict = failed ? worst?.detail ?? (finished ? words.held : words.running) : words.mixed;
-    if (verdict.en === this.verdict.en) return;
+    if (!edited && verdict.en === this.verdict.en) return;
     const line = lineIn(verdict);
     const known = line === lineIn(this.verdict); // more nodes have met it
     this.verdict = verdict;
-    this.tell(verdict, worst && (known ? 0 : line ?? 0));
+    this.tell(verdict, worst && (known || edited ? 0 : line ?? 0));
     if (verdict === words.held) this.said.propose(words.hunt, hunt);
   }
 
