@@ -54,7 +54,7 @@ func (w *world) producerRows(p *producer) []lab.Row {
 		switch b := &w.became[number]; {
 		case b.refused:
 			cell.Color, cell.Look = signReject.Cell.Color, signReject.Cell.Look
-		case w.isBuried(b):
+		case w.isBuried(number):
 			cell.Color = signDead.Cell.Color
 		case b.discarded || over && !waits && w.isLost(number):
 			cell.Color, cell.Look = signLost.Cell.Color, signLost.Cell.Look

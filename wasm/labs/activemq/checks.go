@@ -13,15 +13,33 @@ import (
 // nor put into the dead letter queue.
 func (w *world) isLost(number int) bool {
 	m, b := &w.All[number], &w.became[number]
-	return m.Fate == messages.Acked && !b.mistake && !w.isBuried(b) && w.Missing(m) > 0
+	return m.Fate == messages.Acked && !b.mistake && !w.isBuried(number) && w.Missing(m) > 0
 }
 
-// isBuried says whether a message lies in the dead letter queue, which a broker without a store forgets.
-func (w *world) isBuried(b *became) bool {
-	return b.buried > 0 && (w.plan.store || !lab.CrashedSince(w.net, w.broker(), b.buried))
+// isBuried says whether a message lies in the dead letter queue. A crash leaves only those that the disk has.
+func (w *world) isBuried(number int) bool {
+	s, at := w.servers.Member(0), w.became[number].buried
+	switch {
+	case at == 0:
+		return false
+	case w.net.Up(w.broker()):
+		return at >= s.born
+	}
+	_, kept := slices.BinarySearch(s.buriedOnDisk(), number)
+	return kept
 }
 
-// lost are the numbers of all such messages.
+// buried is how many messages lie there.
+func (w *world) buried() (n int) {
+	for number := range w.became {
+		if w.isBuried(number) {
+			n++
+		}
+	}
+	return n
+}
+
+// lost are the numbers of the messages for which isLost holds.
 func (w *world) lost() (numbers []int) {
 	for i := range w.All {
 		if w.isLost(i) {
@@ -116,7 +134,7 @@ func (w *world) ended() lab.Text {
 		text = lab.Say(lab.Plural(done, "every subscriber got %d message", "every subscriber got all %d messages"),
 			"每个订阅者都收到全部 %d 条消息", lab.Count(done))
 	}
-	text = and(text, w.count(w.isBuried), ", %d went to the dead letter queue", "，%d 条进了死信队列")
+	text = and(text, w.buried(), ", %d went to the dead letter queue", "，%d 条进了死信队列")
 	text = and(text, w.count(func(b *became) bool { return b.refused }), ", the broker refused %d", "，%d 条被拒绝")
 	return and(text, w.unheard(), ", %d got no receipt", "，%d 条没有收到回执")
 }
@@ -135,7 +153,7 @@ func (w *world) done() (n int) {
 // producer knows.
 func (w *world) unheard() (n int) {
 	for i := range w.All {
-		if m := &w.All[i]; m.Fate != messages.Acked && !w.became[i].refused && !w.isBuried(&w.became[i]) && w.Missing(m) > 0 {
+		if m := &w.All[i]; m.Fate != messages.Acked && !w.became[i].refused && !w.isBuried(i) && w.Missing(m) > 0 {
 			n++
 		}
 	}

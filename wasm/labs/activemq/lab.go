@@ -10,7 +10,7 @@ import (
 
 // ActiveMQ is the lab queue/activemq.
 var ActiveMQ = lab.Lab{
-	ID: "queue/activemq", Version: 12, SameSince: 1,
+	ID: "queue/activemq", Version: 13, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A consumer got nothing of what waited behind the broker's page of 200 messages.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("producers")*v.Int("messages") > 200 }},
@@ -77,6 +77,10 @@ var ActiveMQ = lab.Lab{
 		}},
 		// A run ended while a slow packet carried a message, which then counted as lost.
 		{Version: 12, Touches: messages.MayFlyLong},
+		// A message seemed to be among the dead letters, though the broker had crashed before the disk had it there.
+		{Version: 13, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Int("refuse") > 0 && v.Bool("persistent") && v.Bool("store") && lab.Mentions("crash broker")(v, script)
+		}},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{

@@ -11,7 +11,7 @@ func (w *world) metrics() []lab.Metric {
 		return lab.Metric{Name: name, Label: lab.Text{En: en, Zh: zh}, Value: float64(n)}
 	}
 	return slices.Concat(w.Sending(), w.Reading(), []lab.Metric{
-		number("buried", "in the dead letter queue", "死信队列里的消息", w.count(w.isBuried)),
+		number("buried", "in the dead letter queue", "死信队列里的消息", w.buried()),
 		number("discarded", "thrown away", "被丢掉的消息", w.count(func(b *became) bool { return b.discarded })),
 		number("refused", "refused by the broker", "被代理拒绝的消息", w.count(func(b *became) bool { return b.refused })),
 	})

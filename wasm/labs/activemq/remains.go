@@ -24,6 +24,14 @@ func (s *server) heir() *activemq.Broker {
 	return s.next
 }
 
+// buriedOnDisk are the numbers of the heir's dead letters, in order.
+func (s *server) buriedOnDisk() []int {
+	if s.buried == nil && s.heir() != nil {
+		s.buried = s.w.numbers(s.heir().Queue(deadLetters))
+	}
+	return s.buried
+}
+
 // holder is the broker whose messages are still there: the one that is up, or what
 // the disk will make of it.
 func (w *world) holder() *activemq.Broker {
@@ -173,7 +181,7 @@ func (w *world) awaiting(c *consumer) (kept, missed []int) {
 		if w.plan.durable { // what is late, or waits for room, is going to be kept
 			came = b.taken
 		}
-		if came && m.ReadBy[group] == 0 && !w.isBuried(b) {
+		if came && m.ReadBy[group] == 0 && !w.isBuried(number) {
 			missed = append(missed, number)
 		}
 	}

@@ -17,6 +17,7 @@ type server struct {
 	w       *world
 	broker  *activemq.Broker // nil: its disk cannot be used
 	next    *activemq.Broker // see heir
+	buried  []int            // see buriedOnDisk
 	readers []reader
 	born    sim.Time
 	begun   bool // Start has returned: events no longer come from reading the disk

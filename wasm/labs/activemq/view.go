@@ -79,7 +79,7 @@ func (w *world) trace(number int) lab.Trace {
 	switch m, b := &w.All[number], &w.became[number]; {
 	case b.mistake:
 		t.Fate = lab.Text{En: "goes nowhere: it names no destination", Zh: "哪儿也去不了：它没有写目的地"}
-	case w.isBuried(b):
+	case w.isBuried(number):
 		t.Fate = lab.Text{En: "among the dead letters", Zh: "成了死信"}
 	case b.discarded:
 		t.Fate = lab.Text{En: "thrown away by the broker", Zh: "被代理丢掉"}

@@ -101,7 +101,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 		return past.Event(w.about(past, nil, number, noteDone))
 	case m.Fate == messages.Failed && m.Done == 0:
 		return w.whyGivenUp(past, number)
-	case b.buried > 0 && !w.isBuried(b):
+	case b.buried > 0 && !w.isBuried(number):
 		return lab.All(past.Event(w.about(past, nil, number, noteBuried)), w.forgotten(past, number, b.buried))
 	case b.buried > 0:
 		return past.Event(w.about(past, nil, number, noteBuried))
@@ -244,6 +244,9 @@ func (w *world) forgotten(past *lab.Past, number int, came sim.Time) lab.Causes 
 	memory := lab.At(came, "the broker keeps #%d in its memory only", "代理只把 #%d 放在内存里", number).
 		OnlyBecause(lab.If(!w.plan.persistent, messages.Setting(past, "persistent")), lab.If(!w.plan.store, past.Setting("store")))
 	late := lab.At(came, "the broker takes #%d, and does not get it onto its disk in time", "代理收下 #%d，却没来得及落盘", number).Because(w.unsynced(past))
+	if w.became[number].buried > 0 {
+		late = lab.At(came, "the broker does not get the dead letter #%d onto its disk in time", "死信 #%d 没来得及落盘", number).Because(past.SlowDisk(w.broker(), came, came))
+	}
 	return lab.If(crash != nil, lab.Or(memory, late), crash)
 }
 
@@ -455,7 +458,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 
 // whyKept is why the broker has a message; nil if all for whom it has kept it have worked on it.
 func (w *world) whyKept(past *lab.Past, number int) (causes lab.Causes) {
-	if w.became[number].buried > 0 {
+	if w.isBuried(number) {
 		return past.Event(w.about(past, nil, number, noteBuried))
 	}
 	w.readers(func(_ sim.NodeID, c *consumer) {

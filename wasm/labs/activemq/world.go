@@ -78,7 +78,7 @@ type became struct {
 	refused   bool     // the broker has got it, and refused it for that
 	blamed    bool     // its producer knows that it was refused
 	taken     bool     // the broker has put it into a queue, or kept it for a durable subscriber
-	buried    sim.Time // when it was put into the dead letter queue; 0: never
+	buried    sim.Time // when it was put into the dead letter queue, or last found there at a restart; 0: never
 	bad       bool     // a reader could not work on it
 	discarded bool     // the broker has thrown it away, and kept no dead letter
 	answers   int      // how many answers to it the broker has queued

@@ -9,7 +9,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 20, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
+	ID: "queue/rabbitmq", Version: 21, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -136,6 +136,10 @@ var Exchanges = lab.Lab{
 		}},
 		// A run ended while a slow packet or disk held up a message, which then counted as lost, or was left out of its order.
 		{Version: 20, Touches: messages.MayFlyLong},
+		// A message seemed to be among the dead letters, though the broker had crashed before the disk had it there.
+		{Version: 21, Touches: func(v lab.Values, script []lab.Action) bool {
+			return (v.Bool("dead") || lab.Mentions("dead")(v, script)) && v.Bool("persistent") && lab.Mentions("crash broker")(v, script)
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

@@ -71,13 +71,14 @@ func (w *world) fates() func(number int) fate {
 	if !ended && w.net.Now() < w.length() {
 		return w.fatesMeanwhile()
 	}
+	fateOf := w.fatesAfterCrashes()
 	if p := &w.plan; !p.noAck && p.confirms && p.persistent || !ended {
-		return w.fateSoFar
+		return fateOf
 	}
 	inHands, inQueues := w.whereabouts()
 	pending := w.firstPending()
 	return func(number int) fate {
-		f, b, acked := w.fateSoFar(number), &w.became[number], w.All[number].Fate == messages.Acked
+		f, b, acked := fateOf(number), &w.became[number], w.All[number].Fate == messages.Acked
 		switch {
 		case inHands[number], f == onItsWay && number >= pending:
 		case f == inQueue && b.left&^b.read != 0, f == onItsWay && acked && !w.plan.confirms:
@@ -87,6 +88,51 @@ func (w *world) fates() func(number int) fate {
 		}
 		return f
 	}
+}
+
+// fatesAfterCrashes is fateSoFar, except for dead letters that were not on the disk when their broker
+// crashed: these went back to their queue, or are lost.
+func (w *world) fatesAfterCrashes() func(number int) fate {
+	var buried, inHands, inQueues []bool // looked for only once a dead letter has met a crash
+	return func(number int) fate {
+		f, b := w.fateSoFar(number), &w.became[number]
+		if f != dead || !w.metCrash(b) || w.holder(0) == nil {
+			return f
+		}
+		if buried == nil {
+			buried = w.deadLetters(w.holder(0))
+			inHands, inQueues = w.whereabouts()
+		}
+		switch {
+		case buried[number], b.left&^b.queues != 0: // or a consumer has taken it from there
+			return dead
+		case b.queues != 0 && b.queues&^b.read == 0:
+			return workedOn
+		case inHands[number], inQueues[number]:
+			return inQueue
+		}
+		return lost
+	}
+}
+
+// deadLetters says of each message whether a broker has it among the dead letters.
+// A queue whose log is not read yet may have any.
+func (w *world) deadLetters(b *rabbitmq.Broker) []bool {
+	has := make([]bool, len(w.All))
+	w.eachQueue(b, func(vhost string, q *rabbitmq.QueueState) {
+		if q.Name != deadQueue {
+			return
+		}
+		if q.Unread {
+			has = slices.Repeat([]bool{true}, len(has))
+		}
+		for _, m := range b.Queue(vhost, q.Name) {
+			if number, ok := w.Number(m.Body); ok {
+				has[number] = true
+			}
+		}
+	})
+	return has
 }
 
 // fatesMeanwhile calls no message gone that may yet come back to its producer, or that a consumer may yet finish.
@@ -185,7 +231,7 @@ func (w *world) fateSoFar(number int) fate {
 	switch {
 	case b.loss != nil:
 		return lost
-	case b.dead > 0 && w.isForgotten(b):
+	case b.dead > 0 && !w.plan.persistent && w.metCrash(b):
 		return lost
 	case b.dead > 0 && !b.isDroppedUnread():
 		return dead
@@ -220,10 +266,10 @@ func (b *became) enters(queue uint64, again bool) {
 // One that has missed an acknowledgement may do so with a message that is done.
 func (b *became) isDroppedUnread() bool { return b.dropped&^b.read != 0 }
 
-// isForgotten says whether a dead letter has gone with the memory of a broker that has no mirror.
-func (w *world) isForgotten(b *became) bool {
+// metCrash says whether a broker that has no mirror has crashed while it had a dead letter.
+func (w *world) metCrash(b *became) bool {
 	taken := b.dropped != 0 || b.read&^b.queues != 0 // a visitor has had the dead letters deleted, or consumed
-	return !w.plan.persistent && w.plan.brokers == 1 && !taken && lab.CrashedSince(w.net, w.broker(0), b.dead)
+	return w.plan.brokers == 1 && !taken && lab.CrashedSince(w.net, w.broker(0), b.dead)
 }
 
 // anyQueued says whether a queue has ever got a message.

@@ -1,0 +1,27 @@
+package labs
+
+import "testing"
+
+// A crash takes back a dead letter that the disk does not have yet, and leaves the others.
+func TestDeadLettersAfterACrash(t *testing.T) {
+	const (
+		active = "queue/activemq refuse=3 receipts=false messages=3\n"
+		rabbit = "queue/rabbitmq exchange=default bad=3 dead=true work=10ms messages=3 confirms=false\n"
+		back   = "\n8s restart broker/0"
+		gone   = "kept failed: 1 of 3 messages was published without a confirm and is gone: #2"
+	)
+	wantTold(t, [][2]string{
+		{active + "1.880001s crash broker/0" + back, "worked-on failed: nobody ever finished 1 of 3 messages: #2"},
+		{active + "1.880001s crash broker/0", "buried=0"},
+		{active + "2s crash broker/0", "buried=1"},
+		{active + "8s crash broker/0" + back, "buried=1"},
+		{rabbit + "1.41s crash broker/0" + back, gone},
+		{rabbit + "1.41s crash broker/0", gone},
+		{rabbit + "7s crash broker/0", "dead=1"},
+		{rabbit + "8s crash broker/0" + back, "dead=1"},
+		{rabbit + "7s crash broker/0" + back + "\n9s send broker/0 stop", "dead=1"},
+		{"queue/rabbitmq exchange=default bad=3 dead=true\n2s crash broker/0", "#2 in its queue, or in a consumer's hands"},
+		{"queue/rabbitmq exchange=default bad=1 dead=true ack=false length=1 messages=3 consumers=1\n0s crash consumer/0\n7s crash broker/0" + back +
+			"\n8s restart consumer/0\n10s send consumer/0 consume dead%20letters", "lost=0"},
+	})
+}
