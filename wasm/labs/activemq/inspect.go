@@ -18,7 +18,7 @@ func (w *world) inspect(node sim.NodeID) (facts []lab.Fact) {
 	switch {
 	case p != nil:
 		session(&p.client)
-		add("messages sent", "已发送的消息", w.Made[p.member]+w.Ordered[p.member])
+		add("messages sent", "已发送的消息", w.SentBy(p.member))
 	case s != nil && s.broker != nil:
 		for _, q := range s.broker.Queues() {
 			facts = append(facts, lab.Fact{Label: lab.Plain(q.Name),

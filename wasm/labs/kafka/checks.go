@@ -194,7 +194,7 @@ func (w *cluster) whenCutShort(c lab.Check) lab.Check {
 		for i := range w.plan.producers {
 			if s := w.producers.Member(i); s != nil && s.why != nil {
 				why := s.whyStopped()
-				stopped := lab.Say("%s has stopped after %d of %s: ", "%[1]s 要发 %[3]s 条记录，发了 %[2]d 条就停了：", w.net.Name(w.producerID(i)), lab.Count(l.Made[i]-w.unplanned[i]), lab.Counted(w.plan.records, "record"))
+				stopped := lab.Say("%s has stopped after %d of %s: ", "%[1]s 要发 %[3]s 条记录，发了 %[2]d 条就停了：", w.net.Name(w.producerID(i)), lab.Count(l.Made[i]), lab.Counted(w.plan.records, "record"))
 				return lab.Text{En: stopped.En + why.En, Zh: stopped.Zh + why.Zh}
 			}
 		}

@@ -34,7 +34,6 @@ type cluster struct {
 	tableDisks *sim.Disks
 	inTxn      []txnRecords // of the producers
 	txnEnded   sim.Time     // when a producer last heard the end of a transaction; 0: never
-	unplanned  []int        // records that each of them has made beyond the plan
 
 	unfenced []bool        // by broker: it has been unfenced at least once
 	lives    []*brokerNode // of each broker, the last one that has begun
@@ -73,7 +72,7 @@ func join(net *sim.Network, p plan) *cluster {
 		p.lengthenTimeouts()
 	}
 	w := &cluster{plan: p, net: net, first: sim.NodeID(net.Nodes()), history: newHistory(p.producers, p.size), unfenced: make([]bool, p.brokers),
-		lives: make([]*brokerNode, p.brokers), inTxn: make([]txnRecords, p.producers), unplanned: make([]int, p.producers)}
+		lives: make([]*brokerNode, p.brokers), inTxn: make([]txnRecords, p.producers)}
 	w.producers = sim.NewHosts(p.producers, func(i int) *producerNode { return &producerNode{w: w, member: i} })
 	w.brokers = sim.NewHosts(p.brokers, func(i int) *brokerNode { return &brokerNode{w: w, member: i} })
 	w.consumers = sim.NewHosts(p.consumers, func(i int) *consumerNode {

@@ -63,7 +63,7 @@ func (s *producerNode) facts() []lab.Fact {
 		pending = unsentLabel
 	}
 	facts := []lab.Fact{
-		lab.NumberFact(lab.Text{En: "records made", Zh: "已产生的记录"}, s.w.history.Made[s.member]),
+		lab.NumberFact(lab.Text{En: "records made", Zh: "已产生的记录"}, s.w.history.SentBy(s.member)),
 		lab.NumberFact(pending, s.producer.Pending()),
 	}
 	if id, epoch := s.producer.Identity(); id >= 0 {

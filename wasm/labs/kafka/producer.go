@@ -84,7 +84,7 @@ func (s *producerNode) work(h *sim.Host) {
 			s.extra--
 			if s.more > 0 {
 				s.more--
-				s.w.unplanned[s.member]++
+				s.w.history.Unplanned(s.member)
 			}
 		case p.every > 0:
 			s.due = false
@@ -98,7 +98,7 @@ func (s *producerNode) madeAll() bool {
 	if w := s.w; w.outside != nil && w.race != nil { // at the bridge no end of the run stops a race
 		return w.race.over()
 	}
-	return s.w.history.Made[s.member]-s.w.unplanned[s.member] >= s.w.plan.records
+	return s.w.history.Made[s.member] >= s.w.plan.records
 }
 
 // done says whether nothing more is to be expected of the producer.
@@ -122,11 +122,11 @@ func (s *producerNode) make(h *sim.Host) {
 	p, l := &s.w.plan, &s.w.history
 	which := -1
 	if p.keys > 0 {
-		if which = l.Made[s.member] % p.keys; !p.inTurn {
+		if which = l.SentBy(s.member) % p.keys; !p.inTurn {
 			which = h.Ctx().Intn(p.keys)
 		}
 	}
-	topic := l.Made[s.member] % len(p.topics)
+	topic := l.SentBy(s.member) % len(p.topics)
 	if p.table {
 		topic = s.member
 	}

@@ -87,7 +87,7 @@ func (h *History) SentRow(producer int) lab.Row {
 		}
 		row.Cells = append(row.Cells, Cell(number, color, look))
 	}
-	row.More = h.sentBy(producer) - len(row.Cells)
+	row.More = h.SentBy(producer) - len(row.Cells)
 	if row.More > 0 {
 		row.Room--
 	}
@@ -98,13 +98,14 @@ func (h *History) SentRow(producer int) lab.Row {
 // ones takes the place of one, so that the card does not grow.
 func (h *History) LastOf(producer int) []int {
 	numbers := h.Last(func(m *Message) bool { return int(m.Producer) == producer })
-	if len(numbers) == Shown && h.sentBy(producer) > Shown {
+	if len(numbers) == Shown && h.SentBy(producer) > Shown {
 		return numbers[1:]
 	}
 	return numbers
 }
 
-func (h *History) sentBy(producer int) int { return h.Made[producer] + h.Ordered[producer] }
+// SentBy is how many messages a producer has made, by its plan and by order.
+func (h *History) SentBy(producer int) int { return h.Made[producer] + h.Ordered[producer] }
 
 // CrossedRow shows the last of some messages that are gone, or will never be read.
 func CrossedRow(label lab.Text, numbers []int) lab.Row {

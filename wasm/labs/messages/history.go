@@ -111,7 +111,7 @@ func (h *History) Begin(now sim.Time, producer, key, topic int) int {
 	return len(h.All) - 1
 }
 
-// Unplanned has a producer's next message, which a visitor has ordered, count in Ordered and not in Made.
+// Unplanned has a producer's message, which a visitor has ordered, count in Ordered and not in Made.
 func (h *History) Unplanned(producer int) {
 	h.Made[producer]--
 	h.Ordered[producer]++

@@ -118,7 +118,7 @@ func roleIn(q *rabbitmq.QueueState, member int, up bool) lab.Text {
 		return lab.Text{En: "has no copy", Zh: "没有副本"}
 	case q.Kind != "classic" && (!up || q.Unread):
 		return onDisk
-	case q.Kind != "classic" && q.Leader == member && (q.Serves || !up): // else it has yet to be elected
+	case q.Kind != "classic" && q.Leader == member && q.Serves: // else it has yet to be elected
 		return lab.Text{En: "leader", Zh: "主副本"}
 	case q.Kind != "classic":
 		return lab.Text{En: "follower", Zh: "次级副本"}

@@ -22,7 +22,7 @@ func (w *world) inspect(node sim.NodeID) (facts []lab.Fact) {
 	switch {
 	case p != nil:
 		session(&p.client)
-		add("messages published", "已发布的消息", w.Made[p.member]+w.Ordered[p.member])
+		add("messages published", "已发布的消息", w.SentBy(p.member))
 		add("not confirmed yet", "尚未确认的消息", w.Waiting[p.member])
 	case s != nil && s.broker != nil:
 		w.eachQueue(s.broker, func(vhost string, q *rabbitmq.QueueState) {
