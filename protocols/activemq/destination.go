@@ -168,7 +168,16 @@ func (d destination) isPattern() bool {
 // matches says whether a pattern is for a destination: "*" stands for one word
 // between dots, ">" for all that follow, or none.
 func (d destination) matches(other destination) bool {
-	return d.topic == other.topic && d.temporary == other.temporary && (d.name == other.name || matchWords(d.name, other.name))
+	return d.topic == other.topic && d.temporary == other.temporary && (d.name == other.name || matchWords(withoutTail(d.name), other.name))
+}
+
+// withoutTail cuts off the words after ">". ActiveMQ ignores them too, but unless they are
+// all ">" it misses the destinations that are made after the subscription.
+func withoutTail(pattern string) string {
+	if i := strings.Index(pattern, ".>."); i >= 0 {
+		return pattern[:i+len(".>")]
+	}
+	return pattern
 }
 
 func matchWords(pattern, name string) bool {
