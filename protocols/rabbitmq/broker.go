@@ -78,6 +78,9 @@ func New(now int64, config Config, disk Disk) (*Broker, error) {
 	if len(b.nodes) > 1 {
 		b.lastConn = Conn(now) << 16 // others may remember connections of former lives
 	}
+	if config.Guests { // other runs keep their digests
+		b.sent, b.tokens = b.posted, b.posted // others may still answer dead letters and proposals of former lives
+	}
 	for _, name := range config.VirtualHosts {
 		b.vhosts[name] = newVhost(name)
 	}
