@@ -27,6 +27,7 @@ type Broker struct {
 	clientID string
 	disk     log.Disk
 	now      int64 // of the latest call
+	idDate   int64 // see DateIDs
 	events   []Event
 	told     int // of events
 	stats    Stats
@@ -124,7 +125,8 @@ func New(now int64, config Config, disk log.Disk) (*Broker, error) {
 	}
 	b.image = b.node.Image()
 	b.groups = group.New(group.Config{
-		Rand: config.Rand, Wall: config.Wall, Partitions: s.OffsetsPartitions, Exists: b.exists,
+		Rand: func() uint64 { return config.Rand() ^ uint64(b.idDate) },
+		Wall: config.Wall, Partitions: s.OffsetsPartitions, Exists: b.exists,
 		InitialDelayMicros: s.GroupInitialDelayMicros, MinSessionMicros: s.GroupMinSessionMicros,
 	})
 	b.offsetsPartitions, b.txnPartitions = s.OffsetsPartitions, s.TxnPartitions
@@ -133,6 +135,14 @@ func New(now int64, config Config, disk log.Disk) (*Broker, error) {
 	b.keeper.retention = now + s.RetentionCheckMicros
 	b.settle(now)
 	return b, nil
+}
+
+// DateIDs makes new topic, member and producer IDs depend on a date, in ms since 1970. Call it
+// right after New if clients may have known an earlier cluster with the same Config.Rand:
+// the IDs that they still hold would otherwise be given out again.
+func (b *Broker) DateIDs(ms int64) {
+	b.idDate = ms
+	b.node.DateIDs(ms)
 }
 
 func (b *Broker) exists(topic string, partition int32) bool {

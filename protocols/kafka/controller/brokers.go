@@ -195,7 +195,7 @@ func (a *active) allocateProducerIDs(r *kmsg.AllocateProducerIDsRequest) kmsg.Re
 	if resp.ErrorCode = brokerError(a.image.Broker(r.BrokerID), r.BrokerEpoch); resp.ErrorCode != 0 {
 		return resp
 	}
-	first := a.image.NextProducerID()
+	first := max(a.image.NextProducerID(), a.n.idDate*idBlock)
 	a.add(&meta.SetProducerIDs{Broker: r.BrokerID, Epoch: r.BrokerEpoch, Next: first + idBlock})
 	resp.ProducerIDStart, resp.ProducerIDLen = first, idBlock
 	return resp

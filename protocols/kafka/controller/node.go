@@ -84,6 +84,7 @@ type Event struct {
 type Node struct {
 	c      Config
 	now    int64
+	idDate int64 // see DateIDs
 	quorum *quorum.Node
 	image  meta.Image // what is committed
 	bad    error      // the first record that made no sense
@@ -115,6 +116,10 @@ func New(now int64, c Config, disk log.Disk) (*Node, error) {
 	n.settle()
 	return n, nil
 }
+
+// DateIDs makes new topic and producer IDs depend on a date, in ms since 1970, so that they
+// differ from those of an earlier cluster with the same Config.Rand.
+func (n *Node) DateIDs(ms int64) { n.idDate = ms }
 
 // Handles says whether Handle answers requests of this API. Of Fetch it takes
 // only what IsMetadataFetch says.

@@ -143,7 +143,7 @@ func (a *active) partitions() int {
 // newID draws a topic's ID. Kafka reserves 0, for none, and 1, for the metadata log.
 func (a *active) newID() (id meta.ID) {
 	for id == (meta.ID{}) || id == quorum.TopicID || a.image.TopicByID(id) != nil {
-		high, low := a.n.c.Rand(), a.n.c.Rand()
+		high, low := a.n.c.Rand()^uint64(a.n.idDate), a.n.c.Rand()
 		for i := range 8 {
 			id[i], id[8+i] = byte(high>>(8*i)), byte(low>>(8*i))
 		}
