@@ -131,15 +131,32 @@ func (w *world) leftUndone(c *consumer) lab.Text {
 	return lab.Text{}
 }
 
+// answers is how many answers to each message the broker has queued or, if it is down, its disk has kept.
+func (w *world) answers() []int {
+	counts := make([]int, len(w.All))
+	if w.net.Up(w.broker()) { // those count too that a program outside has consumed
+		for number := range counts {
+			counts[number] = w.became[number].answers
+		}
+	} else if b := w.holder(); b != nil {
+		for _, m := range b.Queue(answersName) {
+			if number, ok := w.Number(m.Body); ok {
+				counts[number]++
+			}
+		}
+	}
+	return counts
+}
+
 // misanswered are the messages with several answers, with one though they are not done, and with none though they are.
 func (w *world) misanswered() (twice, refused, missing []int) {
-	for number := range w.became {
-		switch b, done := &w.became[number], w.Missing(&w.All[number]) == 0; {
-		case b.answers > 1:
+	for number, n := range w.answers() {
+		switch done := w.Missing(&w.All[number]) == 0; {
+		case n > 1:
 			twice = append(twice, number)
-		case b.answers == 1 && !done:
+		case n == 1 && !done:
 			refused = append(refused, number)
-		case b.answers == 0 && done:
+		case n == 0 && done:
 			missing = append(missing, number)
 		}
 	}
@@ -161,7 +178,7 @@ func (w *world) checkAnswered() lab.Check {
 			switch twice, refused, missing := w.misanswered(); {
 			case len(twice) > 0:
 				often := lab.Text{En: "twice", Zh: "两次"}
-				if slices.ContainsFunc(twice, func(number int) bool { return w.became[number].answers > 2 }) {
+				if slices.Max(w.answers()) > 2 {
 					often = lab.Text{En: "more than once", Zh: "不止一次"}
 				}
 				return sayOf(twice, "answered "+often.En+": the broker kept the first answer, but without an ACK it delivered again", "应答了"+often.Zh+"：第一次的应答已经生效，确认却没有，代理于是重新投递")

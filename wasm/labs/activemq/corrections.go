@@ -1,6 +1,10 @@
 package activemq
 
-import "grapevine/wasm/lab"
+import (
+	"strings"
+
+	"grapevine/wasm/lab"
+)
 
 // For the labs' Corrections: which runs each of them may have changed.
 
@@ -18,4 +22,15 @@ func mostBytes(count, size int) int64 { return 2 * int64(count) * int64(size+102
 // partsFromBroker is the Touches of the versions since which a client resets the connection to a broker that stays silent.
 func partsFromBroker(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions("cut")(v, script) || lab.Mentions("crash broker")(v, script) || lab.Mentions("pause broker")(v, script)
+}
+
+// leavesBrokerDown says whether no restart follows the broker's last crash.
+func leavesBrokerDown(script []lab.Action) bool {
+	var last lab.Action
+	for _, a := range script {
+		if a.At >= last.At && (strings.Contains(a.Do, "crash broker") || strings.Contains(a.Do, "restart broker")) {
+			last = a
+		}
+	}
+	return strings.Contains(last.Do, "crash")
 }

@@ -81,6 +81,10 @@ var ActiveMQ = lab.Lab{
 		{Version: 13, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Int("refuse") > 0 && v.Bool("persistent") && v.Bool("store") && lab.Mentions("crash broker")(v, script)
 		}},
+		// Answers that a crash had cost still counted while the broker was down.
+		{Version: 13, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("answers") != "none" && leavesBrokerDown(script)
+		}},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{

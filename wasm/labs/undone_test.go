@@ -25,3 +25,17 @@ func TestDeadLettersAfterACrash(t *testing.T) {
 			"\n8s restart consumer/0\n10s send consumer/0 consume dead%20letters", "lost=0"},
 	})
 }
+
+// Answers count as the disk has them, whether or not their broker comes back.
+func TestAnswersAfterACrash(t *testing.T) {
+	const (
+		run  = "queue/activemq messages=2 answers=transaction"
+		gone = "answered failed: #0 #1 were worked on, and the broker has no answer"
+	)
+	wantTold(t, [][2]string{
+		{run + " persistent=false\n4s crash broker/0", gone},
+		{run + " persistent=false\n4s crash broker/0\n5s restart broker/0", gone},
+		{run + " store=false\n4s crash broker/0", gone},
+		{run + "\n4s crash broker/0", "answered held: 2 messages were answered, each once"},
+	})
+}
