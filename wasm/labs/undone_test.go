@@ -39,3 +39,20 @@ func TestAnswersAfterACrash(t *testing.T) {
 		{run + "\n4s crash broker/0", "answered held: 2 messages were answered, each once"},
 	})
 }
+
+// A crash takes back that a queue has dropped, given away or taken a message, unless the disk has that.
+func TestQueuesAfterACrash(t *testing.T) {
+	const (
+		full  = "queue/rabbitmq exchange=default messages=2 length=1\n0s crash consumer\n"
+		given = "queue/rabbitmq exchange=default messages=2 ack=false consumers=1 work=5s\n0s crash consumer\n2s restart consumer\n"
+	)
+	wantTold(t, [][2]string{
+		{full + "900.001ms crash broker/0", "kept held: 0 of 2 messages were worked on, 1 lies in a queue, 1 has not arrived"},
+		{full + "900.001ms crash broker/0\n1s crash producer\n2s restart broker/0", "dropped=0"},
+		{full + "900.001ms crash broker/0\n2s restart broker/0", "dropped=1"},
+		{full + "2s crash broker/0", "dropped=1"},
+		{"queue/rabbitmq ttl=2s prefetch=4 consumers=1\n3.044s crash broker/0", "#1 thrown away by its queue"},
+		{given + "2.5s crash broker/0\n3s crash consumer", "lost=0"},
+		{given + "3s crash consumer\n9s crash broker/0", "lost=2"},
+	})
+}

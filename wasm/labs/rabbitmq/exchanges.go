@@ -136,9 +136,11 @@ var Exchanges = lab.Lab{
 		}},
 		// A run ended while a slow packet or disk held up a message, which then counted as lost, or was left out of its order.
 		{Version: 20, Touches: messages.MayFlyLong},
-		// A message seemed to be among the dead letters, though the broker had crashed before the disk had it there.
+		// A message seemed to be among the dead letters, thrown away or given away, though the broker had crashed before the disk had that.
 		{Version: 21, Touches: func(v lab.Values, script []lab.Action) bool {
-			return (v.Bool("dead") || lab.Mentions("dead")(v, script)) && v.Bool("persistent") && lab.Mentions("crash broker")(v, script)
+			bySetting := v.Bool("dead") || v.Int("length") > 0 || v.Int("bad") > 0 || !v.Bool("ack")
+			byOrder := lab.Mentions("dead")(v, script) || lab.Mentions("delete-queue")(v, script) || lab.Mentions(orderImport)(v, script)
+			return (bySetting || byOrder) && v.Bool("persistent") && lab.Mentions("crash broker")(v, script)
 		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},

@@ -71,68 +71,23 @@ func (w *world) fates() func(number int) fate {
 	if !ended && w.net.Now() < w.length() {
 		return w.fatesMeanwhile()
 	}
-	fateOf := w.fatesAfterCrashes()
+	after := w.aftermath()
 	if p := &w.plan; !p.noAck && p.confirms && p.persistent || !ended {
-		return fateOf
+		return after.fate
 	}
 	inHands, inQueues := w.whereabouts()
 	pending := w.firstPending()
 	return func(number int) fate {
-		f, b, acked := fateOf(number), &w.became[number], w.All[number].Fate == messages.Acked
+		f, b, acked := after.fate(number), &w.became[number], w.All[number].Fate == messages.Acked
 		switch {
 		case inHands[number], f == onItsWay && number >= pending:
-		case f == inQueue && b.left&^b.read != 0, f == onItsWay && acked && !w.plan.confirms:
+		case f == inQueue && b.left&^b.read&^after.holders(number) != 0, f == onItsWay && acked && !w.plan.confirms:
 			return vanished
 		case f == inQueue && acked && !(w.plan.persistent && w.plan.confirms) && !inQueues[number]:
 			return lost
 		}
 		return f
 	}
-}
-
-// fatesAfterCrashes is fateSoFar, except for dead letters that were not on the disk when their broker
-// crashed: these went back to their queue, or are lost.
-func (w *world) fatesAfterCrashes() func(number int) fate {
-	var buried, inHands, inQueues []bool // looked for only once a dead letter has met a crash
-	return func(number int) fate {
-		f, b := w.fateSoFar(number), &w.became[number]
-		if f != dead || !w.metCrash(b) || w.holder(0) == nil {
-			return f
-		}
-		if buried == nil {
-			buried = w.deadLetters(w.holder(0))
-			inHands, inQueues = w.whereabouts()
-		}
-		switch {
-		case buried[number], b.left&^b.queues != 0: // or a consumer has taken it from there
-			return dead
-		case b.queues != 0 && b.queues&^b.read == 0:
-			return workedOn
-		case inHands[number], inQueues[number]:
-			return inQueue
-		}
-		return lost
-	}
-}
-
-// deadLetters says of each message whether a broker has it among the dead letters.
-// A queue whose log is not read yet may have any.
-func (w *world) deadLetters(b *rabbitmq.Broker) []bool {
-	has := make([]bool, len(w.All))
-	w.eachQueue(b, func(vhost string, q *rabbitmq.QueueState) {
-		if q.Name != deadQueue {
-			return
-		}
-		if q.Unread {
-			has = slices.Repeat([]bool{true}, len(has))
-		}
-		for _, m := range b.Queue(vhost, q.Name) {
-			if number, ok := w.Number(m.Body); ok {
-				has[number] = true
-			}
-		}
-	})
-	return has
 }
 
 // fatesMeanwhile calls no message gone that may yet come back to its producer, or that a consumer may yet finish.
@@ -226,8 +181,9 @@ func (w *world) isGivenAway(number int) bool {
 }
 
 // fateSoFar is what the steps say that a message has taken.
-func (w *world) fateSoFar(number int) fate {
-	m, b := &w.All[number], &w.became[number]
+func (w *world) fateSoFar(number int) fate { return w.fateBy(&w.All[number], &w.became[number]) }
+
+func (w *world) fateBy(m *messages.Message, b *became) fate {
 	switch {
 	case b.loss != nil:
 		return lost

@@ -112,7 +112,7 @@ func (w *world) whyMessage(past *lab.Past, number int) lab.Causes {
 			return w.whyRounds(past, number)
 		}
 		return last(noteDropped)
-	case vanished:
+	case onItsWay, vanished:
 		if w.became[number].queues != 0 {
 			return w.whyUnworked(past, number)
 		}
