@@ -36,9 +36,15 @@ func (w *world) silent() (numbers []int) {
 		}
 	}
 	for n := range w.book.All {
-		if o := &w.book.All[n]; o.Fate == orders.Placed && (w.became[n].failed || o.Executed == 0 && lost[w.plan.serverOf(o.Client)]) {
+		o := &w.book.All[n]
+		if o.Fate == orders.Placed && (w.became[n].failed || w.plan.rate && o.Executed == 0 && (lost[w.plan.serverOf(o.Client)] || w.toFormerLife(n))) {
 			numbers = append(numbers, int(orders.Number(n)))
 		}
 	}
 	return numbers
+}
+
+// toFormerLife says whether an order's server has restarted since the order's connection opened.
+func (w *world) toFormerLife(n int) bool {
+	return w.servers.Member(w.plan.serverOf(w.book.All[n].Client)).started > w.became[n].opened
 }

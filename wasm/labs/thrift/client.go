@@ -19,7 +19,8 @@ type clientNode struct {
 	member  int
 	conn    *driver.Conn // nil: none
 	machine *thrift.Client
-	open    bool // the connection stands
+	open    bool     // the connection stands
+	opened  sim.Time // since when
 	kind    uint8
 	order   int  // the one that waits for its answer; -1: none
 	wants   bool // the program wants to call, and has no connection
@@ -75,7 +76,7 @@ func (c *clientNode) mark(b []byte) (uint8, int) {
 }
 
 func (c *clientNode) Opened(h *sim.Host, _ *sim.Stream) {
-	c.open = true
+	c.open, c.opened = true, h.Now()
 	if c.wants {
 		c.wants = false
 		c.call(h)
@@ -149,6 +150,7 @@ func (c *clientNode) call(h *sim.Host) {
 	n, order := w.begin(now, c.member)
 	c.order, c.kind = n, kindCall
 	w.book.Send(n)
+	w.became[n].opened = c.opened
 	o := thrift.Options{TimeoutMicros: int64(w.plan.timeout)}
 	var err error
 	switch {

@@ -10,7 +10,7 @@ import (
 
 // Thrift is the lab rpc/thrift.
 var Thrift = lab.Lab{
-	ID: "rpc/thrift", Version: 6, SameSince: 1,
+	ID: "rpc/thrift", Version: 7, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended while a server worked, if another one was down.
 		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return v.Int("servers") > 1 && len(script) > 0 }},
@@ -31,6 +31,10 @@ var Thrift = lab.Lab{
 		// Oneway calls to a crashed server did not count as lost while a call to another was unacknowledged.
 		{Version: 6, Touches: func(v lab.Values, script []lab.Action) bool {
 			return v.Choice("function") == "rate" && lab.Mentions("crash server")(v, script)
+		}},
+		// Oneway calls that a crash had taken did not count as lost after the restart, while others might still be executed.
+		{Version: 7, Touches: func(v lab.Values, script []lab.Action) bool {
+			return v.Choice("function") == "rate" && lab.Mentions("restart")(v, script)
 		}},
 	},
 	Title: lab.Text{En: "Thrift: one interface, several protocols", Zh: "Thrift：一个接口，多种协议"},

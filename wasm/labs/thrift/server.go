@@ -17,6 +17,7 @@ type serverNode struct {
 	sim.Idle
 	w       *world
 	member  int
+	started sim.Time       // when this life began
 	threads []*thread      // one that is over is used again
 	store   services.Store // for programs outside
 	all     services.Processor
@@ -49,6 +50,7 @@ const timerWork = driver.TimersOwn
 const shownOrders = 12
 
 func (k *serverNode) Start(h *sim.Host) {
+	k.started = h.Now()
 	k.all = offered(&k.store)
 	h.Listen(k.w.plan.port(k.member))
 }

@@ -55,11 +55,12 @@ type world struct {
 // became is what this lab knows of an order beside what the book has. It has no pointers:
 // each seek would follow those of all orders.
 type became struct {
-	nth    int   // of its client's calls, from 1
-	failed bool  // a server could not do it
-	wrong  bool  // what came was the answer to another call
-	answer int32 // whose receipt came; -1: none
-	why    int32 // what the client was told, by its place in world.told
+	nth    int      // of its client's calls, from 1
+	failed bool     // a server could not do it
+	wrong  bool     // what came was the answer to another call
+	answer int32    // whose receipt came; -1: none
+	why    int32    // what the client was told, by its place in world.told
+	opened sim.Time // when the connection opened that carried it
 }
 
 // tally counts what happened.

@@ -224,3 +224,21 @@ func TestLateAnswersAreInTheCurve(t *testing.T) {
 		t.Errorf("%d bytes with a late answer, expected %d as with one in time", got, want)
 	}
 }
+
+// A paused server may still execute the calls that wait for it, but not those sent to its former life.
+func TestLostInACrashStaysLostAfterTheRestart(t *testing.T) {
+	crash := []lab.Action{{At: sim.Second, Do: "crash server"}, {At: 1100 * sim.Millisecond, Do: "restart server"}}
+	for _, pause := range []sim.Time{2500 * sim.Millisecond, 5 * sim.Second} {
+		p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Script: append(crash, lab.Action{At: pause, Do: "pause server"}),
+			Settings: lab.Settings("function", "rate", "clients", "1", "servers", "1")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		for _, s := range p.Checks() {
+			if s.Check.Name == "known" && (s.State != lab.Failed || !strings.HasSuffix(s.Detail.En, "2 (#4 #5)")) {
+				t.Errorf("paused at %v: known has %v: %q, expected it to fail for #4 and #5", pause, s.State, s.Detail.En)
+			}
+		}
+	}
+}
