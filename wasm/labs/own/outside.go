@@ -304,9 +304,9 @@ func (w *world) everybody() string {
 
 // Blame notes what is wrong with a node's program. The check no-mistake fails at once.
 func (o *Outside) Blame(node int, what string) {
-	o.w.net.Do(o.Node(node), func(ctx *sim.Ctx) {
-		ctx.Note(noteMistake, o.w.keep(lab.Plain(what)))
-		o.w.mistakes.add(lab.Plain(o.Name(node) + " " + what))
-		ctx.After(0, 0) // checks are asked after an event
-	})
+	o.w.net.Do(o.Node(node), func(ctx *sim.Ctx) { ctx.Note(noteMistake, o.w.keep(lab.Plain(what))) })
+	o.w.mistakes.add(lab.Plain(o.Name(node) + " " + what))
+	if askChecks := o.w.net.AfterEvent; askChecks != nil { // no event may follow: the node can be paused
+		askChecks()
+	}
 }

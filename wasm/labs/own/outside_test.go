@@ -307,3 +307,18 @@ func TestHeldReadWithoutAnAnswer(t *testing.T) {
 		t.Errorf("missed %+v, expected the held read", missed)
 	}
 }
+
+// A program's end may be noticed only after the script has paused its node.
+func TestBlameWhilePaused(t *testing.T) {
+	o := NewOutside(&echoLab.Lab, &inbox{})
+	p, _, err := lab.Open(lab.Run{Lab: o.Lab, Seed: 1, Once: true, Script: []lab.Action{{At: 1, Do: "pause n/0"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Advance(sim.Millisecond, 1<<20)
+	o.Blame(0, "ended by itself")
+	p.Advance(sim.Millisecond, 1<<20)
+	if !slices.ContainsFunc(p.Checks(), func(c lab.Standing) bool { return c.State == lab.Failed && c.Detail.En == "n0 ended by itself" }) {
+		t.Error("no check has failed for it")
+	}
+}
