@@ -52,8 +52,9 @@ func mayHaveHalves(_ lab.Values, script []lab.Action) bool {
 	return hasCode(script, []string{`fromCharCode|fromCodePoint|\\u|[\x{FFFD}-\x{10FFFF}]`})
 }
 
-// mayOmitValue is the Touches of the correction by which the services take a missing value, from or to for null.
-func mayOmitValue(_ lab.Values, script []lab.Action) bool { return hasCode(script, []string{`-kv\b`}) }
+// mayAskService is the Touches of two corrections to the services: they take a missing value, from or to
+// for null, and later they send an error in the place of an answer that is too long.
+func mayAskService(_ lab.Values, script []lab.Action) bool { return hasCode(script, []string{`-kv\b`}) }
 
 // mayParseWithNull is the Touches of the correction to JSON.parse(text, null), which threw.
 func mayParseWithNull(_ lab.Values, script []lab.Action) bool {

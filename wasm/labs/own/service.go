@@ -54,7 +54,15 @@ func (s *service) Deliver(ctx *sim.Ctx, p sim.Packet) {
 	if over := s.w.plan.overwrites; over != nil {
 		over.hear(s, ctx.Now(), m.Src, m.Body, answer)
 	}
-	_ = s.w.send(ctx, kindService, m.Src, maelstrom.With(answer, "in_reply_to", maelstrom.ID(m.Body))) // the sender exists
+	reply := func(body []byte) error {
+		return s.w.send(ctx, kindService, m.Src, maelstrom.With(body, "in_reply_to", maelstrom.ID(m.Body)))
+	}
+	// An answer can be too long though its request was not: that to a cas quotes two values.
+	if err := reply(answer); err != nil {
+		short := maelstrom.Error{Code: maelstrom.Crash}
+		_ = json.Unmarshal(answer, &short) // an error keeps its code
+		_ = reply(maelstrom.Fail(short.Code, "the whole answer cannot be sent: "+err.Error()))
+	}
 }
 
 // has reports whether a key has that value now.

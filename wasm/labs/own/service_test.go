@@ -107,3 +107,18 @@ func TestLostUnderAnotherSpelling(t *testing.T) {
 		}
 	}
 }
+
+// A request that fits gets an answer, also where escapes make the whole one too long.
+func TestAnswerTooLong(t *testing.T) {
+	asking := func(value, request string, code int) verdict {
+		return verdict{lab: registerLab, settings: "nodes 1", code: program("register.answer") + fmt.Sprintf(`
+const long = %s;
+let told;
+rpc("lin-kv", { type: "write", key: "long", value: long }).then(() => rpc("lin-kv", { key: "long", %s })).catch((e) => (told = e.code));
+after(400, () => { if (told !== %d) throw new Error("told " + told); });`, value, request, code)}
+	}
+	expect(t, map[string]verdict{
+		"cas":  asking(`Array(6000).fill("a")`, `type: "cas", from: long.slice(1), to: long`, 22),
+		"read": asking(`"<".repeat(20000)`, `type: "read"`, 13),
+	})
+}

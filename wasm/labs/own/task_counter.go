@@ -91,17 +91,18 @@ func (t *counter) checks() []lab.Check {
 
 var counterLab = newLab(lab.Lab{
 	ID: "own/counter", Title: lab.Text{En: "Your own: a counter", Zh: "自己写：计数器"},
-	Version: 10, SameSince: 3, // seq-kv answered otherwise than Maelstrom's in all runs of the older ones
+	Version: 11, SameSince: 3, // seq-kv answered otherwise than Maelstrom's in all runs of the older ones
 	Corrections: []lab.Correction{
 		{Version: 4, Touches: mayBeMisread},
 		{Version: 5, Touches: lab.Mentions("program")}, // reads before the last passed without a number
 		{Version: 6, Touches: lab.Mentions("program")}, // the service took a key with its fields in another order for another key
 		{Version: 7, Touches: mayMisreadChainOrHole},
 		{Version: 7, Touches: mayHaveHalves},
-		{Version: 8, Touches: mayOmitValue},
+		{Version: 8, Touches: mayAskService},
 		{Version: 9, Touches: mayParseWithNull},
 		{Version: 10, Touches: mayHaveHalves},
 		{Version: 10, Touches: mayAskInTwoLives("counter")},
+		{Version: 11, Touches: mayAskService},
 	},
 	Claim: lab.Text{En: "Three nodes count together. They have a service, seq-kv, that keeps values for them, and may answer from the past.", Zh: "三个节点一起计数。服务 seq-kv 替它们保存数据，但读到的可能是旧值。"},
 	Presets: []lab.Preset{

@@ -407,7 +407,7 @@ func mayBeBehind(v lab.Values, script []lab.Action) bool {
 
 var logLab = newLab(lab.Lab{
 	ID: "own/log", Title: lab.Text{En: "Your own: a log, like Kafka's", Zh: "自己写：像 Kafka 那样的日志"},
-	Version: 12, SameSince: 1,
+	Version: 13, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: runsAnswer},              // the answer tried again for longer than a client waits
 		{Version: 3, Touches: mayGoUnread},             // all checks held where the logs were not read to their end
@@ -419,10 +419,11 @@ var logLab = newLab(lab.Lab{
 		{Version: 8, Touches: lab.Mentions("program")}, // the service took a key with its fields in another order for another key
 		{Version: 9, Touches: mayMisreadChainOrHole},
 		{Version: 9, Touches: mayHaveHalves},
-		{Version: 10, Touches: mayOmitValue},
+		{Version: 10, Touches: mayAskService},
 		{Version: 11, Touches: mayParseWithNull},
 		{Version: 12, Touches: mayHaveHalves},
 		{Version: 12, Touches: mayAskInTwoLives("log")},
+		{Version: 13, Touches: mayAskService},
 	},
 	Claim: lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
 	Presets: []lab.Preset{

@@ -134,7 +134,7 @@ func (t *register) checks() []lab.Check {
 
 var registerLab = newLab(lab.Lab{
 	ID: "own/register", Title: lab.Text{En: "Your own: a linearizable register", Zh: "自己写：线性一致的寄存器"},
-	Version: 9, SameSince: 1,
+	Version: 10, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: lab.Mentions("program")}, // code that read -1 from a key without a value passed
 		{Version: 2, Touches: mayAskNothing},
@@ -143,10 +143,11 @@ var registerLab = newLab(lab.Lab{
 		{Version: 5, Touches: lab.Mentions("program")}, // the service took a key with its fields in another order for another key
 		{Version: 6, Touches: mayMisreadChainOrHole},
 		{Version: 6, Touches: mayHaveHalves},
-		{Version: 7, Touches: mayOmitValue},
+		{Version: 7, Touches: mayAskService},
 		{Version: 8, Touches: mayParseWithNull},
 		{Version: 9, Touches: mayHaveHalves},
 		{Version: 9, Touches: mayAskInTwoLives("register")},
+		{Version: 10, Touches: mayAskService},
 	},
 	Claim: lab.Text{En: "Three nodes keep values, and clients must not notice that there are three: whoever asks gets the newest.", Zh: "三个节点保存数据，却不能让客户端察觉有三个：谁来读，都是最新的值。"},
 	Presets: []lab.Preset{

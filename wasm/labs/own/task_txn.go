@@ -210,7 +210,7 @@ func (t *transactions) checks() []lab.Check {
 
 var transactionsLab = newLab(lab.Lab{
 	ID: "own/transactions", Title: lab.Text{En: "Your own: transactions", Zh: "自己写：事务"},
-	Version: 10, SameSince: 1,
+	Version: 11, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Code that keeps nothing passed.
 		{Version: 2, Touches: mayKeepNothing},
@@ -222,10 +222,11 @@ var transactionsLab = newLab(lab.Lab{
 		{Version: 6, Touches: lab.Mentions("program")}, // the service took a key with its fields in another order for another key
 		{Version: 7, Touches: mayMisreadChainOrHole},
 		{Version: 7, Touches: mayHaveHalves},
-		{Version: 8, Touches: mayOmitValue},
+		{Version: 8, Touches: mayAskService},
 		{Version: 9, Touches: mayParseWithNull},
 		{Version: 10, Touches: mayHaveHalves},
 		{Version: 10, Touches: mayAskInTwoLives("transactions")},
+		{Version: 11, Touches: mayAskService},
 	},
 	Claim: lab.Text{En: "Requests read and write several values at a time, and no other may see them half done.", Zh: "一次请求要读写好几个值，别的请求不能看到做了一半的结果。"},
 	Presets: []lab.Preset{
