@@ -50,7 +50,7 @@ func (t *counter) told(o *op) {
 	}
 	legible := o.fate == answered && o.read(&is) && is.Value != nil
 	if o.number > 0 && (legible || o.fate != answered) {
-		return // while there is something on its way, any value that was once true will do
+		return // before the end, any whole number will do
 	}
 	if legible && t.wrong.count == 0 {
 		t.short, t.over = *is.Value < t.sum, *is.Value > t.sum+t.maybe

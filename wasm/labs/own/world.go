@@ -16,7 +16,7 @@ import (
 type plan struct {
 	nodes, clients, ops int
 	every, timeout      sim.Time
-	calm                sim.Time // from the last answer until the nodes are asked what they have
+	calm                sim.Time // from the sending of the last request until the nodes are asked what they have
 	links               [][]int  // by node: its neighbours, told by a message; nil: none is sent
 	link                sim.Link
 	source              string // of the code, if the script has none
