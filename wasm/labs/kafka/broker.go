@@ -49,6 +49,9 @@ func (b *brokerNode) Start(h *sim.Host) {
 		h.Note(noteBroken, 0)
 		return
 	}
+	if b.w.outside != nil { // programs outside may still hold IDs from an earlier bridge with this seed
+		b.broker.DateIDs(b.w.date.Wall(0))
+	}
 	b.Process = driver.Process[wire.Conn]{Machine: machine.FromKafka(b.broker), Accept: b.accept, Window: b.broker.Window, Settle: b.settle, MarksOf: b.w.marksOf(h.Self())}
 	b.allowHalfClose()
 	h.Listen(insidePort)

@@ -107,3 +107,19 @@ func TestRaceBrokersOutlastAStallAtTheBridge(t *testing.T) {
 	}
 	w.Net.Advance(7*sim.Second, 1<<30)
 }
+
+// Programs that outlive a bridge fetch by the topic IDs that it gave them.
+func TestNextBridgeHasOtherIDs(t *testing.T) {
+	topicID := func(began string) [16]byte {
+		w := newCluster(1, plan{brokers: 1, producers: 1, topics: []string{"t"}, records: 1, size: 10, disk: sim.SolidState(), end: 60 * sim.Second})
+		w.bridged([]string{"127.0.0.1:1"})
+		if err := w.net.OnSet(lab.Began, began, false); err != nil {
+			t.Fatal(err)
+		}
+		w.net.Advance(5*sim.Second, 1<<30)
+		return w.lives[0].broker.Image().Topics()[0].ID
+	}
+	if id := topicID("1797572382000"); id == topicID("1797572383000") {
+		t.Errorf("both bridges give out the topic ID %x", id)
+	}
+}
