@@ -1,6 +1,7 @@
 package activemq
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -45,8 +46,8 @@ var numbers = map[string]func(m *message) (int64, width){
 
 var headers = map[string]func(m *message) (string, bool){
 	"JMSMessageID":     func(m *message) (string, bool) { return m.id, true },
-	"JMSCorrelationID": func(m *message) (string, bool) { return m.correlation, m.correlation != "" },
-	"JMSType":          func(m *message) (string, bool) { return m.kind, m.kind != "" },
+	"JMSCorrelationID": func(m *message) (string, bool) { return m.orEmpty(m.correlation, "correlation-id") },
+	"JMSType":          func(m *message) (string, bool) { return m.orEmpty(m.kind, "type") },
 	"JMSReplyTo":       func(m *message) (string, bool) { return m.reply.key(), m.reply.name != "" },
 	"JMSDestination":   func(m *message) (string, bool) { return m.to.key(), true },
 	"JMSXGroupID":      func(m *message) (string, bool) { return m.group, m.group != "" },
@@ -58,7 +59,16 @@ var headers = map[string]func(m *message) (string, bool){
 	},
 }
 
+// orEmpty returns a field, and whether its header was sent. An empty one is among the properties: see kept.
+func (m *message) orEmpty(field, name string) (string, bool) {
+	_, empty := m.property(name)
+	return field, field != "" || empty
+}
+
 func header(name string) value {
+	if slices.Contains(kept, name) { // selectors know these only by their JMS names
+		return func(*message) any { return nil }
+	}
 	if name == "JMSRedelivered" {
 		return func(m *message) any { return m.cameBack > 0 }
 	}
