@@ -21,7 +21,7 @@ func Coming[C, S sim.App](net *sim.Network, clients *sim.Hosts[C], servers *sim.
 	for client := sim.NodeID(0); callers.Has(client); client++ {
 		if lab.UnderWay(net, client, clients.Host(int(client)), func(s *sim.Stream) bool {
 			_, role := net.Role(net.RoleOf(s.Peer()))
-			return s.Unacknowledged() > IdleBytes && knows(servers.Host(int(s.Peer()-role.First)), client, s.LocalPort())
+			return s.Unacknowledged() > IdleBytes && Knows(servers.Host(int(s.Peer()-role.First)), client, s.LocalPort())
 		}) {
 			return true
 		}
@@ -34,8 +34,8 @@ func Coming[C, S sim.App](net *sim.Network, clients *sim.Hosts[C], servers *sim.
 	return some
 }
 
-// knows says whether a server has the other end of a client's stream: after a restart it has not.
-func knows(server *sim.Host, client sim.NodeID, port uint16) (found bool) {
+// Knows says whether a server has the other end of a client's stream: after a restart it has not.
+func Knows(server *sim.Host, client sim.NodeID, port uint16) (found bool) {
 	server.Streams(func(s *sim.Stream) bool {
 		found = s.Peer() == client && s.PeerPort() == port
 		return !found

@@ -20,7 +20,7 @@ type clientNode struct {
 	conn    *driver.Conn // nil: none
 	machine *thrift.Client
 	open    bool     // the connection stands
-	opened  sim.Time // since when
+	opened  sim.Time // since when; 0: since before the server's restart
 	kind    uint8
 	order   int  // the one that waits for its answer; -1: none
 	wants   bool // the program wants to call, and has no connection
@@ -75,8 +75,11 @@ func (c *clientNode) mark(b []byte) (uint8, int) {
 	return c.kind, len(b)
 }
 
-func (c *clientNode) Opened(h *sim.Host, _ *sim.Stream) {
+func (c *clientNode) Opened(h *sim.Host, s *sim.Stream) {
 	c.open, c.opened = true, h.Now()
+	if !orders.Knows(c.w.servers.Host(c.w.plan.serverOf(c.member)), h.Self(), s.LocalPort()) {
+		c.opened = 0 // a former life of the server has accepted it
+	}
 	if c.wants {
 		c.wants = false
 		c.call(h)

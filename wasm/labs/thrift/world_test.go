@@ -242,3 +242,20 @@ func TestLostInACrashStaysLostAfterTheRestart(t *testing.T) {
 		}
 	}
 }
+
+// The server's SYN ACK is under way from 60 to 120 ms, so the connection opens after the restart.
+func TestRestartDuringTheHandshake(t *testing.T) {
+	for at, want := range map[sim.Time]bool{30 * sim.Millisecond: false, 90 * sim.Millisecond: true} {
+		script := []lab.Action{{At: at, Do: "crash server"}, {At: at + sim.Millisecond, Do: "restart server"}, {At: 150 * sim.Millisecond, Do: "pause server"}}
+		p, _, err := lab.Open(lab.Run{Lab: &Thrift, Seed: 1, Script: script, Settings: lab.Settings("function", "rate", "clients", "1", "servers", "1")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Advance(sim.Forever, 1<<20)
+		for _, s := range p.Checks() {
+			if lost := s.State == lab.Failed; s.Check.Name == "known" && lost != want {
+				t.Errorf("crashed at %v: calls count as lost: %v, expected %v", at, lost, want)
+			}
+		}
+	}
+}
