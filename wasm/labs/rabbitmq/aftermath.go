@@ -12,13 +12,22 @@ import (
 // the steps which were not on its disk, though became still has them.
 type aftermath struct {
 	w                 *world
+	events            uint64   // how many the run had when this was found
 	queues            []uint64 // those that have each message, by their numbers; nil: there was no such crash
 	buried            []bool   // it is among the dead letters, or may be: their log is not read yet
 	inHands, inQueues []bool   // see whereabouts
 }
 
+// aftermath searches the queues only if something has happened since it last did: every producer's card asks.
 func (w *world) aftermath() *aftermath {
-	a := &aftermath{w: w}
+	if w.after == nil || w.after.events != w.net.Journal.Total() || w.outside {
+		w.after = w.findAftermath()
+	}
+	return w.after
+}
+
+func (w *world) findAftermath() *aftermath {
+	a := &aftermath{w: w, events: w.net.Journal.Total()}
 	if w.plan.brokers > 1 || !lab.CrashedSince(w.net, w.broker(0), 0) || w.holder(0) == nil {
 		return a
 	}

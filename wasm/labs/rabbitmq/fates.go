@@ -75,7 +75,10 @@ func (w *world) fates() func(number int) fate {
 	if p := &w.plan; !p.noAck && p.confirms && p.persistent || !ended {
 		return after.fate
 	}
-	inHands, inQueues := w.whereabouts()
+	inHands, inQueues := after.inHands, after.inQueues
+	if after.queues == nil {
+		inHands, inQueues = w.whereabouts()
+	}
 	pending := w.firstPending()
 	return func(number int) fate {
 		f, b, acked := after.fate(number), &w.became[number], w.All[number].Fate == messages.Acked

@@ -67,6 +67,7 @@ type world struct {
 	messages.History
 	push          messages.Push
 	became        []became        // of each message, beside what the History says
+	after         *aftermath      // the latest that was asked for
 	queues        []string        // all that there ever were, by their numbers
 	troubles      []string        // why brokers have closed channels, each reason once
 	removed       []removal       // written only for "Why?", as the trail is
