@@ -84,3 +84,15 @@ func renames(v lab.Values, script []lab.Action) bool {
 	has := func(words string) bool { return lab.Mentions(words)(v, script) }
 	return has(" join ") && (has(" leave") || has("restart "))
 }
+
+// movesAfterCrash reports whether a node may come or go while the news of a crash spreads. Version 10
+// then did not always measure when all knew. The lab's own script leaves time for that on a good network.
+func movesAfterCrash(v lab.Values, script []lab.Action) bool {
+	has := func(words string) bool { return lab.Mentions(words)(v, script) }
+	if len(script) == 0 {
+		c := configOf(v)
+		return lingers(v, script) || c.SuspicionMult == 0 || longestSuspicion(&c, v.Int("n")) > 15*v.Time("period")
+	}
+	return has("crash member") && slices.ContainsFunc([]string{" join", " leave", "restart"}, has) &&
+		!lab.IsRun(v, script, nil, oldName) && !lab.IsRun(v, script, lab.Settings("reclaim", "2s"), oldName)
+}

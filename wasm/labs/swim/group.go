@@ -47,6 +47,8 @@ type memberTally struct {
 	fellAt                       sim.Time   // the latest crash of a member
 	fell                         sim.NodeID // sim.Nobody: none has
 	suspected, declared, known   sim.Time   // how long after it
+	unlisted                     sim.Time   // stands in for known: see timeUnlisting
+	lister                       int        // the member that was last found to list the crashed one
 	served                       sim.Time   // for load: the sum of the instants at which members went, less the sum of those at which they came
 }
 
@@ -102,7 +104,7 @@ func (r memberHosts) Crash(i int) {
 		g.part(node, m.swim)
 		if int(node) < g.n {
 			g.tally.fell, g.tally.fellAt = node, g.net.Now()
-			g.tally.suspected, g.tally.declared, g.tally.known = 0, 0, 0
+			g.tally.suspected, g.tally.declared, g.tally.known, g.tally.unlisted = 0, 0, 0, 0
 		}
 	}
 }
@@ -114,6 +116,9 @@ func (g *group) part(node sim.NodeID, s *swim.Member) {
 	g.running--
 	g.tally.served += g.net.Now()
 	g.change()
+	if g.tally.unlisted == 0 {
+		g.timeUnlisting()
+	}
 }
 
 // change notes that a list has changed, or that somebody is gone.
@@ -215,6 +220,25 @@ func (g *group) opinion(h *sim.Host, e *swim.Event, own bool) {
 		t.known = h.Now() - t.fellAt
 		h.Note(noteAllKnow, int64(node))
 	}
+	if crashed && e.Is == swim.Faulty && e.Was.Here() {
+		g.timeUnlisting()
+	}
+}
+
+// timeUnlisting takes the time if nobody lists the crashed member any more. Not all may ever take it
+// for faulty: one who joins meanwhile is not told of it, and the last who lists it may go.
+func (g *group) timeUnlisting() {
+	t := &g.tally
+	if t.declared == 0 || t.known != 0 || g.net.Up(t.fell) || g.seen[t.fell].faulty == 0 {
+		return
+	}
+	for range g.joined { // from where the last search stopped: each of thousands asks
+		if g.joined[t.lister] && g.listsAny(sim.NodeID(t.lister), []int{int(t.fell)}) {
+			return
+		}
+		t.lister = (t.lister + 1) % len(g.joined)
+	}
+	t.unlisted = g.net.Now() - t.fellAt
 }
 
 // illPeriods is how long after a trouble its consequences may still come to light.

@@ -10,13 +10,14 @@ import (
 
 // The scripts of two presets.
 var (
-	halves = []lab.Action{{At: 2 * sim.Second, Do: "cut member/0-14 member/15-29"}, {At: 25 * sim.Second, Do: "heal"}}
-	noUDP  = []lab.Action{{At: 2 * sim.Second, Do: "cut udp member/7"}, {At: 8 * sim.Second, Do: "send newcomer/0 join"}}
+	halves  = []lab.Action{{At: 2 * sim.Second, Do: "cut member/0-14 member/15-29"}, {At: 25 * sim.Second, Do: "heal"}}
+	noUDP   = []lab.Action{{At: 2 * sim.Second, Do: "cut udp member/7"}, {At: 8 * sim.Second, Do: "send newcomer/0 join"}}
+	oldName = []lab.Action{{At: 500 * sim.Millisecond, Do: "crash member/7"}, {At: 16 * sim.Second, Do: "send newcomer/0 join member/7"}}
 )
 
 // Membership is the lab gossip/membership: members that find out who is alive.
 var Membership = lab.Lab{
-	ID: "gossip/membership", Version: 10, SameSince: 1, Older: []lab.OldDefault{{Version: 6, Setting: lab.Setting{Name: "insert", Value: "false"}}},
+	ID: "gossip/membership", Version: 11, SameSince: 1, Older: []lab.OldDefault{{Version: 6, Setting: lab.Setting{Name: "insert", Value: "false"}}},
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: outlasts}, {Version: 3, Touches: misjudged}, {Version: 3, Touches: missesNews}, {Version: 4, Touches: rejoins},
 		// A member that came back asked only one seed.
@@ -33,6 +34,7 @@ var Membership = lab.Lab{
 		{Version: 10, Touches: func(v lab.Values, script []lab.Action) bool {
 			return lab.Mentions("slow")(v, script) && (lab.Mentions(" join")(v, script) || lab.Mentions("restart")(v, script))
 		}},
+		{Version: 11, Touches: movesAfterCrash},
 	},
 	Title: lab.Text{En: "Who is alive?", Zh: "成员管理：谁还在？"},
 	Claim: lab.Text{
@@ -91,7 +93,7 @@ var Membership = lab.Lab{
 			Settings: lab.Settings("tcp", "true"), Script: noUDP,
 			Fails: "one-list", Remedy: "exchange=5s"},
 		{ID: "name", Label: lab.Text{En: "An old name from a new address", Zh: "旧名称，新地址"},
-			Script: []lab.Action{{At: 500 * sim.Millisecond, Do: "crash member/7"}, {At: 16 * sim.Second, Do: "send newcomer/0 join member/7"}},
+			Script: oldName,
 			Fails:  "one-list", Remedy: "reclaim=2s"},
 		{ID: "thousand", Label: lab.Text{En: "A thousand members, found as soon", Zh: "一千个成员，发现得一样快"}, Measures: []string{"suspected"},
 			Settings: lab.Settings("n", "1000"), Script: []lab.Action{{At: 500 * sim.Millisecond, Do: "crash member/500"}}},

@@ -241,3 +241,26 @@ func TestASlowHandshakeIsAwaitedIfItCanSucceed(t *testing.T) {
 		}
 	}
 }
+
+// One who joins after a crash was declared never hears of it, and one who goes need not any more.
+func TestKnownByAllWhileMembersComeAndGo(t *testing.T) {
+	metric := func(p *lab.Play, name string) float64 {
+		all := p.World.Metrics()
+		return all[slices.IndexFunc(all, func(m lab.Metric) bool { return m.Name == name })].Value
+	}
+	crash := lab.Action{At: sim.Second, Do: "crash member/7"}
+	for seed := range uint64(6) {
+		declared := crash.At + sim.Time(metric(play(t, seed, []lab.Action{crash}, nil), "declared"))
+		p := play(t, seed, []lab.Action{crash, {At: declared + 100*sim.Millisecond, Do: "send newcomer/0 join"}, {At: 30 * sim.Second, Do: "restart member/7"}}, nil)
+		if known := metric(p, "known"); !(known > metric(p, "declared")) {
+			t.Errorf("seed %d, a join just after the declaration: known is %v", seed, known)
+		}
+	}
+	script := []lab.Action{{Do: "send newcomer/0 join"}, crash, {At: 2 * sim.Second, Do: "pause newcomer/0"}, {At: 21 * sim.Second, Do: "crash newcomer/0"}}
+	if known := metric(play(t, 1, script, nil), "known"); known != float64(20*sim.Second) {
+		t.Errorf("the last to list it goes after 20s: known is %v", known)
+	}
+	if known := metric(play(t, 1, script[:3], nil), "known"); known > 0 {
+		t.Errorf("a paused member still lists it: known is %v", known)
+	}
+}

@@ -1,6 +1,8 @@
 package swim
 
 import (
+	"cmp"
+
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
 )
@@ -11,7 +13,7 @@ func (g *group) metrics() []lab.Metric {
 	return append([]lab.Metric{
 		{Name: "suspected", Label: lab.Text{En: "crash to first suspicion", Zh: "从崩溃到首次被怀疑"}, Value: lab.Measured(t.suspected), Unit: "us"},
 		{Name: "declared", Label: lab.Text{En: "crash to declared faulty", Zh: "从崩溃到确认故障"}, Value: lab.Measured(t.declared), Unit: "us"},
-		{Name: "known", Label: lab.Text{En: "crash to known by all", Zh: "从崩溃到所有成员得知"}, Value: lab.Measured(t.known), Unit: "us"},
+		{Name: "known", Label: lab.Text{En: "crash to known by all", Zh: "从崩溃到所有成员得知"}, Value: lab.Measured(cmp.Or(t.known, t.unlisted)), Unit: "us"},
 		{Name: "suspicions", Label: lab.Text{En: "suspicions", Zh: "怀疑次数"}, Value: float64(t.suspicions)},
 		{Name: "refuted", Label: lab.Text{En: "objections", Zh: "反驳次数"}, Value: float64(t.refuted)},
 		{Name: "wrong", Label: lab.Text{En: "healthy, and declared faulty", Zh: "健康却被确认故障的次数"}, Value: float64(t.wrong)},
