@@ -7,17 +7,16 @@ import { changesCode, labOf, linked, pack, programsIn, withProgram } from "./cod
 import { encodeCommand } from "./draw/commands.js";
 import { decode, frameName } from "./draw/frames.js";
 import { say } from "./draw/language.js";
-import { watchTheme } from "./draw/theme.js";
 import { draftsOf } from "./drafts.js";
 import "./editorstyle.js";
 import { inOneLanguage, words } from "./editorwords.js";
-import { button, make, write } from "./element.js";
+import { make } from "./element.js";
 import { choose, copyLink, save } from "./handover.js";
 import { hunt } from "./hunt.js";
 import { forMaelstrom } from "./maelstrom.js";
 import { isOn } from "./query.js";
 import { reference } from "./reference.js";
-import { lineIn, Said } from "./said.js";
+import { action, lineIn, Said } from "./said.js";
 import { isSwitch, markedSwitches, switchTo } from "./switches.js";
 import { typing } from "./typing.js";
 
@@ -73,7 +72,7 @@ export class Editor {
           if (!this.showing) this.keep(update);
           const changed = this.drafts.isKept ? words.changed : words.notKept;
           this.tell(this.source === this.runs ? words.running : changed);
-          if (this.status && !this.showing && !this.sent && !this.wanted) this.judge(decode(this.status), true);
+          if (!this.showing) this.judgeAgain();
         }),
       ],
     });
@@ -185,6 +184,12 @@ export class Editor {
     this.mine = true;
     this.show(text);
     if (text !== this.runs) this.offer();
+    else this.judgeAgain();
+  }
+
+  /** Repeats the verdict after the text has changed, unless the latest status may be about other code. */
+  judgeAgain() {
+    if (this.status && !this.sent && !this.wanted && this.source === this.runs) this.judge(decode(this.status), true);
   }
 
   /** @param {any} opened */
@@ -266,13 +271,15 @@ export class Editor {
   async run() {
     if (this.isOpening() && labOf(location.hash.slice(1)) !== this.lab) return; // this code is not for the lab on its way
     if (isOn("locked") && this.source !== this.runs) return this.tell(words.locked, 0);
-    this.mine = this.sent = true;
+    this.mine = true;
     this.runs = this.source;
     this.verdict = words.running;
     const packed = await pack(this.runs);
     if (this.source === this.drafts.text) this.drafts.write(this.source, packed, false);
     const link = withProgram(location.hash.slice(1), packed);
-    if (`#${link}` === location.hash) document.getElementById("restart")?.click();
+    const same = `#${link}` === location.hash;
+    this.sent ||= !same; // a restart opens no run
+    if (same) document.getElementById("restart")?.click();
     else if (parent !== window) location.replace(`#${link}`); // a frame adds nothing to the history of the page around it
     else location.hash = link;
     this.tell(words.running);
@@ -290,11 +297,4 @@ export class Editor {
     if (insert.includes("\uFFFD")) this.tell(words.garbled, 0);
     else if (!this.yours.hidden && this.drafts.isKept) this.tell(words.opened);
   }
-}
-
-/** A button that stays, and so follows the page's language. @param {string} look @param {import("./draw/frames.js").Text} text @param {() => unknown} act */
-function action(look, text, act) {
-  const made = button(look, act, say(text));
-  watchTheme(() => write(made, say(text)));
-  return made;
 }

@@ -71,3 +71,23 @@ test("an editor that is emptied after refused code is not told the verdict of th
   editor.judge({ link: "own/echo", finished: true });
   assert.match(told, /^line 1/);
 });
+
+test("the verdict comes back with the code that runs, also after Run was pressed twice", async () => {
+  Object.assign(globalThis, { location: { hash: "#own/echo" }, parent: window });
+  Object.assign(document, { getElementById: () => null });
+  let told = "";
+  const editor = Object.assign(Object.create(Editor.prototype), {
+    isOpening: () => false, drafts: { beside: () => "typed", returnTo() {} }, view: { state: { doc: "typed" } }, said: { propose() {} },
+    status: encodeCommand({ link: "own/echo", finished: true }),
+    tell: (/** @type {{en: string}} */ text) => (told = text.en),
+  });
+  await editor.run();
+  location.hash = `#${location.hash}`; // as a browser has it
+  await editor.run();
+  editor.bringBack();
+  assert.doesNotMatch(told, /holds/, "the status is still that of the run before");
+  editor.sent = false; // the run has opened
+  await editor.run();
+  editor.bringBack();
+  assert.match(told, /every check holds/);
+});

@@ -1,4 +1,4 @@
-// The editor's line above the code. It keeps its words in both languages, and so follows the page's.
+// The editor's line and buttons above the code. They keep their words in both languages, and so follow the page's.
 
 import { say } from "./draw/language.js";
 import { watchTheme } from "./draw/theme.js";
@@ -39,4 +39,11 @@ export class Said {
 export function lineIn(text) {
   const found = /\bline (\d+)/.exec(text.en);
   return found ? Number(found[1]) : undefined;
+}
+
+/** A button that stays, and so follows the page's language. @param {string} look @param {Text} text @param {() => unknown} act */
+export function action(look, text, act) {
+  const made = button(look, act, say(text));
+  watchTheme(() => write(made, say(text)));
+  return made;
 }
