@@ -1,6 +1,7 @@
 package activemq
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -31,6 +32,17 @@ func (m *message) setByJMS(h stomp.Header) (set bool, err error) {
 		return false, nil
 	}
 	return true, err
+}
+
+// keepEmptyByJMS lets a field's JMS header, if one was sent, decide whether the field is
+// among the properties as an empty one: see kept.
+func (m *message) keepEmptyByJMS(f *stomp.Frame, jmsName, name string) {
+	switch value, sent := f.Look(jmsName); {
+	case value != "":
+		m.properties = slices.DeleteFunc(m.properties, func(h stomp.Header) bool { return h.Name == name })
+	case sent:
+		m.setProperty(name, "")
+	}
 }
 
 // parseJMSDestination reads "topic://news". All else is a queue's name as it stands,

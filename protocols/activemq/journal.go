@@ -312,11 +312,14 @@ func (m *message) stored() *stomp.Frame {
 		{Name: "priority", Value: strconv.Itoa(m.priority)}, {Name: "timestamp", Value: strconv.FormatInt(m.timestamp, 10)},
 		{Name: "expires", Value: strconv.FormatInt(m.expires, 10)},
 		{Name: "correlation-id", Value: m.correlation}, {Name: "type", Value: m.kind}, {Name: "reply-to", Value: m.replyHeader},
-		{Name: "original-destination", Value: m.original}, {Name: "group", Value: m.group},
+		{Name: "original-destination", Value: m.original},
 	} {
 		if h.Value != "" {
 			f.Headers = append(f.Headers, h)
 		}
+	}
+	if m.hasGroup {
+		f.Add("group", m.group)
 	}
 	if m.reply.name != "" {
 		f.Add("reply", m.reply.key())

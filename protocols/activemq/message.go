@@ -23,6 +23,7 @@ type message struct {
 	sequence                       int64          // in its group: see queue.go
 	reply                          destination    // where answers go; else replyHeader stands as it is
 	properties                     []stomp.Header `image:"fixed"` // see wasm/sim/image
+	hasGroup                       bool           // "" is a group, too
 	isBytes                        bool           // it came with a content-length, and leaves with one
 	body                           []byte         `image:"fixed"`
 	isEnd                          bool           // no message, but the mark behind the last one of a queue's browser
@@ -93,7 +94,7 @@ func (c *conn) newMessage(now int64, f *stomp.Frame) (*message, error) {
 	m.priority = int(max(0, min(priority, 9)))
 	m.correlation = f.Get("correlation-id")
 	m.kind = f.Get("type")
-	m.group = f.Get("JMSXGroupID")
+	m.group, m.hasGroup = f.Look("JMSXGroupID")
 	if reply, ok := f.Look("reply-to"); ok {
 		m.replyHeader = reply
 		if strings.HasPrefix(reply, "/") {
@@ -114,6 +115,8 @@ func (c *conn) newMessage(now int64, f *stomp.Frame) (*message, error) {
 			m.properties = append(m.properties, h)
 		}
 	}
+	m.keepEmptyByJMS(f, "JMSCorrelationID", "correlation-id")
+	m.keepEmptyByJMS(f, "JMSType", "type")
 	return m, nil
 }
 

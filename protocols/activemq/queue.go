@@ -216,7 +216,7 @@ func (q *queue) choose(e *entry) *subscription {
 		if q.only != nil && s != q.only || !s.hasRoom() || !s.matches(e.selectable()) {
 			continue
 		}
-		if e.group != "" && !q.joins(e, s) {
+		if e.hasGroup && !q.joins(e, s) {
 			continue
 		}
 		if len(q.subs) > 1 && s != q.only {

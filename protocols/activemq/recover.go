@@ -117,8 +117,9 @@ func (r *reading) end(number, who uint64) {
 func restored(f *stomp.Frame, n uint64) *message {
 	m := &message{
 		number: n, id: f.Get("message-id"), to: parseKey(f.Get("destination")), original: f.Get("original-destination"), persistent: true,
-		correlation: f.Get("correlation-id"), kind: f.Get("type"), replyHeader: f.Get("reply-to"), group: f.Get("group"), isBytes: f.Get("bytes") != "", body: f.Body,
+		correlation: f.Get("correlation-id"), kind: f.Get("type"), replyHeader: f.Get("reply-to"), isBytes: f.Get("bytes") != "", body: f.Body,
 	}
+	m.group, m.hasGroup = f.Look("group")
 	m.priority, _ = strconv.Atoi(f.Get("priority"))
 	m.timestamp, _ = strconv.ParseInt(f.Get("timestamp"), 10, 64)
 	m.expires, _ = strconv.ParseInt(f.Get("expires"), 10, 64)

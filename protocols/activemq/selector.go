@@ -50,7 +50,7 @@ var headers = map[string]func(m *message) (string, bool){
 	"JMSType":          func(m *message) (string, bool) { return m.orEmpty(m.kind, "type") },
 	"JMSReplyTo":       func(m *message) (string, bool) { return m.reply.key(), m.reply.name != "" },
 	"JMSDestination":   func(m *message) (string, bool) { return m.to.key(), true },
-	"JMSXGroupID":      func(m *message) (string, bool) { return m.group, m.group != "" },
+	"JMSXGroupID":      func(m *message) (string, bool) { return m.group, m.hasGroup },
 	"JMSDeliveryMode": func(m *message) (string, bool) {
 		if m.persistent {
 			return "PERSISTENT", true
