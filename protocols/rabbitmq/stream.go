@@ -51,7 +51,7 @@ func (ch *channel) streamBeginning(q *queue, m *amqp.BasicConsume) (begin []uint
 	case nil:
 		return []uint64{atNext, 0}, nil
 	case amqp.Time:
-		micros := (b.config.Wall(b.now)-int64(v)*1000)*1000 + b.now%1000 // ago
+		micros := (b.config.Wall(b.now)-int64(min(v, maxSeconds))*1000)*1000 + b.now%1000 // ago
 		return []uint64{atTime, uint64(max(b.now-micros, 0))}, nil
 	case string:
 		if at := slices.Index([]string{"next", "first", "last"}, v); at >= 0 {
@@ -75,6 +75,9 @@ func (q *queue) noConsumerArgument(name string) *amqp.Error {
 	return amqp.Errorf(amqp.PreconditionFailed, "invalid arg '%s' for queue '%s' in vhost '%s' of queue type rabbit_%s_queue", name, q.name, q.vhost.name, q.settings.kind)
 }
 
+// maxSeconds stands for any longer time, whose microseconds might overflow: about 35,000 years.
+const maxSeconds = 1 << 40
+
 // interval reads a time like "7D".
 func interval(text string) (micros int64, ok bool) {
 	if text == "" {
@@ -82,7 +85,7 @@ func interval(text string) (micros int64, ok bool) {
 	}
 	seconds := map[byte]int64{'Y': 365 * 86400, 'M': 30 * 86400, 'D': 86400, 'h': 3600, 'm': 60, 's': 1}[text[len(text)-1]]
 	n, err := strconv.ParseUint(text[:len(text)-1], 10, 31)
-	return int64(n) * seconds * 1_000_000, err == nil && seconds > 0
+	return min(int64(n)*seconds, maxSeconds) * 1_000_000, err == nil && seconds > 0
 }
 
 // begins is the first message for a new consumer.
