@@ -45,8 +45,8 @@ func alike(a, b any) bool {
 	return ok && x == y
 }
 
-// matches is how headers are compared: any numbers with one another, and texts with
-// bytes.
+// matches is how headers are compared: any numbers with one another, texts with
+// bytes, and an empty table with an empty array.
 func matches(a, b any) bool {
 	if x, ok := exactly(a); ok {
 		y, ok := exactly(b)
@@ -56,7 +56,12 @@ func matches(a, b any) bool {
 		y, ok := textOf(b)
 		return ok && x == y
 	}
-	return sameValue(a, b)
+	return sameValue(a, b) || isEmptyList(a) && isEmptyList(b)
+}
+
+// isEmptyList says whether a value is [] in RabbitMQ's Erlang.
+func isEmptyList(value any) bool {
+	return sameValue(value, amqp.Table{}) || sameValue(value, amqp.Array{})
 }
 
 func textOf(value any) (s string, ok bool) {
