@@ -70,6 +70,7 @@ func (g *group) unanswered(past *lab.Past, e *sim.Event) lab.Causes {
 	if gone := past.Last(e, lab.Noted(node, noteGone, noteJoined)); gone != nil && gone.Code == noteGone {
 		direct = lab.All(direct, past.Told(gone))
 	}
+	direct = lab.Or(g.staysOut(past, node, asks.At-timeout), direct)
 	if direct == nil && 2*(g.link.Delay+g.link.Jitter) > timeout {
 		direct = lab.At(0, "there and back can take longer than it waits", "一来一回可能比它等的时间还长").
 			Because(lab.If(g.link.Delay >= g.link.Jitter, past.Setting("delay")), lab.If(g.link.Delay < g.link.Jitter, past.Setting("jitter")), past.Setting("timeout"))
@@ -114,7 +115,7 @@ func (g *group) unrefuted(past *lab.Past, number int, member sim.NodeID, incarna
 	if objects := past.Last(nil, objection); objects != nil {
 		anew, since = lab.At(objects.At, "%s objects, but is suspected anew after that", "%s 反驳了，之后却再次被怀疑", g.net.Name(s.node)), objects.At
 	}
-	if stopped := past.Stopped(s.node, until, until); stopped != nil {
+	if stopped := lab.Or(past.Stopped(s.node, until, until), g.staysOut(past, s.node, until)); stopped != nil {
 		return lab.All(anew, lab.At(0, "%s cannot object", "%s 无法反驳", g.net.Name(s.node)).Because(stopped))
 	}
 	return lab.All(anew, lab.At(0, "%s has not heard that it is suspected, so it does not object", "%s 不知道自己被怀疑，也就没有反驳", g.net.Name(s.node)).
@@ -193,6 +194,19 @@ func (g *group) joins(past *lab.Past, node sim.NodeID, before *sim.Event) *sim.E
 		restarts := e.Node == node && e.Kind == sim.KindStart && e.Value > 0
 		return restarts || isOrder(e) && slices.Contains(past.Action(e).Args(), "join") && !g.isIn(past, node, e)
 	})
+}
+
+// staysOut says so if at an instant the newcomer has restarted and not joined since. The first members rejoin by themselves.
+func (g *group) staysOut(past *lab.Past, node sim.NodeID, at sim.Time) lab.Causes {
+	if int(node) < g.n {
+		return nil
+	}
+	set := g.joins(past, node, past.First(nil, func(e *sim.Event) bool { return e.At > at }))
+	if set == nil || set.Kind != sim.KindStart {
+		return nil
+	}
+	return lab.At(set.At, "%s restarts, and is no member until it is told to join", "%s 重启了，要等到让它加入才是成员", g.net.Name(node)).
+		Because(past.LastCrash(node, set.At))
 }
 
 // isIn says whether a node is a member at an event, and has not said goodbye. It then ignores the order to join.
@@ -276,10 +290,10 @@ func (g *group) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 		_, deaf := g.deafTo(node)
 		return past.Rules(node, deaf, now, now, "cut udp")
 	case stateOutside:
-		if gone := past.Last(nil, lab.Noted(node, noteGone)); gone != nil {
+		if gone := past.LastInLife(nil, node, noteGone); gone != nil {
 			return past.Event(gone)
 		}
-		return lab.At(0, "it has not been told to join", "还没有让它加入")
+		return lab.Or(g.staysOut(past, node, now), lab.At(0, "it has not been told to join", "还没有让它加入"))
 	case stateFine:
 		if number == 0 {
 			return lab.At(0, "nobody has been suspected yet", "还没有成员被怀疑过")
