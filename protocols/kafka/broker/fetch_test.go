@@ -66,7 +66,7 @@ func TestFetchKeepsToItsLimits(t *testing.T) {
 // followers copy and its consumers get; compressed ones, too.
 func TestLargeRecords(t *testing.T) {
 	c := start(t, kafkatest.Config{Brokers: 2, Settings: quick})
-	create(t, c, 2, "t", 1, 2, "max.message.bytes", "30000000", "min.insync.replicas", "2", "cleanup.policy", "compact")
+	create(t, c, 2, "t", 1, 2, "max.message.bytes", "2147483647", "min.insync.replicas", "2", "cleanup.policy", "compact")
 	node := leader(c, 2, "t", 0)
 	value := strings.Repeat("grape", 4_000_000)
 	for i, codec := range []batch.Codec{batch.None, batch.Snappy} {

@@ -30,6 +30,10 @@ type configured struct {
 // their producers made them.
 var codecs = map[string]batch.Codec{"uncompressed": batch.None, "gzip": batch.Gzip, "snappy": batch.Snappy, "lz4": batch.LZ4, "zstd": batch.Zstd}
 
+// requestBytes is Kafka's socket.request.max.bytes. No batch is larger, whatever its topic
+// allows: it must fit into an answer to a follower.
+const requestBytes = 100 << 20
+
 func (b *Broker) readConfig(topic string) log.Config {
 	setting := func(name string) string { return b.node.TopicSetting(topic, name) }
 	number := func(name string) int64 {
@@ -45,7 +49,7 @@ func (b *Broker) readConfig(topic string) log.Config {
 		JitterMicros:       span("segment.jitter.ms"),
 		IndexIntervalBytes: max(number("index.interval.bytes"), 1),
 		IndexBytes:         number("segment.index.bytes"),
-		MaxBatchBytes:      max(int(number("max.message.bytes")), 1),
+		MaxBatchBytes:      min(max(int(number("max.message.bytes")), 1), requestBytes),
 
 		RetentionBytes:  limit(number("retention.bytes")),
 		RetentionMicros: span("retention.ms"),

@@ -10,11 +10,9 @@ const (
 
 // Reasons for what is not taken.
 const (
-	requestBytes = 100 << 20
-	whyRequest   = "a request may have no more (socket.request.max.bytes)"
-	whyThrottle  = "nothing is throttled"
-	whyLevel     = "each way of compression has one level"
-	whyTiers     = "there is no tiered storage"
+	whyThrottle = "nothing is throttled"
+	whyLevel    = "each way of compression has one level"
+	whyTiers    = "there is no tiered storage"
 )
 
 // Kafka's entries of topics, with its defaults and ranges. Each acts, as
@@ -41,7 +39,7 @@ var topicKeys = []Key{
 		Doc: "Which leaders throttle in a reassignment."},
 	{Name: "max.compaction.lag.ms", Type: Long, Default: maxLongText, Broker: "log.cleaner.max.compaction.lag.ms", min: 1, max: maxLong,
 		Doc: "How long a record may wait for compaction, however little is new."},
-	{Name: "max.message.bytes", Type: Int, Default: "1048588", Broker: "message.max.bytes", max: requestBytes, why: whyRequest,
+	{Name: "max.message.bytes", Type: Int, Default: "1048588", Broker: "message.max.bytes", max: maxInt,
 		Doc: "The biggest batch that is taken, as compressed."},
 	{Name: "message.timestamp.after.max.ms", Type: Long, Default: "3600000", Broker: "log.message.timestamp.after.max.ms", max: maxLong,
 		Doc: "How far a record's timestamp may lie in the broker's future."},
@@ -145,7 +143,7 @@ var brokerKeys = []Key{
 	{Name: "log.roll.ms", Type: Long, Default: "604800000", min: 1, max: maxLong, Doc: "Default of topics' segment.ms."},
 	{Name: "log.segment.bytes", Type: Int, Default: "1073741824", min: 14, max: maxInt, Doc: "Default of topics' segment.bytes."},
 	{Name: "log.segment.delete.delay.ms", Type: Long, Default: "60000", max: maxLong, Doc: "Default of topics' file.delete.delay.ms."},
-	{Name: "message.max.bytes", Type: Int, Default: "1048588", max: requestBytes, why: whyRequest, Doc: "Default of topics' max.message.bytes."},
+	{Name: "message.max.bytes", Type: Int, Default: "1048588", max: maxInt, Doc: "Default of topics' max.message.bytes."},
 	{Name: "min.insync.replicas", Type: Int, Default: "1", Common: true, min: 1, max: maxInt, Doc: "Default of topics' min.insync.replicas."},
 	{Name: "node.id", Type: Int, Default: "-1", Fixed: true, min: 0, max: maxInt, Doc: "The number of this node."},
 	{Name: "num.partitions", Type: Int, Default: "1", Fixed: true, min: 1, max: maxInt,

@@ -182,7 +182,7 @@ func TestKeys(t *testing.T) {
 		{"min.cleanable.dirty.ratio", "1.1", ""}, {"min.cleanable.dirty.ratio", "2e0", ""}, {"min.cleanable.dirty.ratio", "1e999", ""}, {"min.cleanable.dirty.ratio", "-0.5", ""},
 		{"min.cleanable.dirty.ratio", "NaN", ""}, {"min.cleanable.dirty.ratio", "", ""}, {"min.cleanable.dirty.ratio", ".", ""},
 		{"compression.type", " zstd", "zstd"}, {"compression.type", "lzma", ""}, {"compression.type", "ZSTD", ""},
-		{"max.message.bytes", "104857600", "104857600"}, {"max.message.bytes", "104857601", ""},
+		{"max.message.bytes", "2147483647", "2147483647"}, {"max.message.bytes", "2147483648", ""},
 		{"remote.storage.enable", "False", "false"}, {"remote.storage.enable", "true", ""}, {"compression.zstd.level", "3", "3"}, {"compression.zstd.level", "4", ""},
 	} {
 		if normal, err := FindKey(TopicKind, c.name).Normal(c.value); normal != c.normal || (err == nil) != (c.normal != "") {
