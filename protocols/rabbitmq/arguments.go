@@ -76,8 +76,6 @@ const (
 	// maxMillis is RabbitMQ's limit for times: ten years.
 	maxMillis     = 10 * 365 * 24 * 3600 * 1000
 	maxPriorities = 255
-	// maxGroupSize is that of a quorum queue.
-	maxGroupSize = 64
 	// segmentBytes is the size of a stream's segments where none is given: RabbitMQ's are of
 	// 500 MB, on a disk.
 	segmentBytes    = 1 << 20
@@ -131,7 +129,7 @@ var queueArguments = []argument{
 	{"x-queue-leader-locator", quorumQueue | streamQueue, func(s *settings, value any) string {
 		return oneOf(&s.place, value, leaderLocators, "is neither client-local nor balanced")
 	}},
-	{"x-quorum-initial-group-size", quorumQueue, func(s *settings, value any) string { return number(&s.groupSize, value, 1, maxGroupSize, 1) }},
+	{"x-quorum-initial-group-size", quorumQueue, func(s *settings, value any) string { return number(&s.groupSize, value, 1, math.MaxInt64, 1) }},
 	{"x-delivery-limit", quorumQueue, func(s *settings, value any) string {
 		ok := false
 		if s.deliveryLimit, ok = amqp.Integer(value); !ok {

@@ -3,6 +3,7 @@ package rabbitmq
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"grapevine/protocols/amqp"
 )
@@ -84,8 +85,12 @@ func interval(text string) (micros int64, ok bool) {
 		return 0, false
 	}
 	seconds := map[byte]int64{'Y': 365 * 86400, 'M': 30 * 86400, 'D': 86400, 'h': 3600, 'm': 60, 's': 1}[text[len(text)-1]]
-	n, err := strconv.ParseUint(text[:len(text)-1], 10, 31)
-	return min(int64(n)*seconds, maxSeconds) * 1_000_000, err == nil && seconds > 0
+	digits := text[:len(text)-1]
+	if seconds == 0 || digits == "" || strings.Trim(digits, "0123456789") != "" {
+		return 0, false
+	}
+	n, _ := strconv.ParseInt(digits, 10, 64) // the largest, if it is out of range
+	return min(n, maxSeconds/seconds) * seconds * 1_000_000, true
 }
 
 // begins is the first message for a new consumer.
