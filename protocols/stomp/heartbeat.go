@@ -14,8 +14,8 @@ type HeartBeat struct{ SendMillis, WantMillis int64 }
 
 func (h HeartBeat) String() string { return fmt.Sprintf("%d,%d", h.SendMillis, h.WantMillis) }
 
-// maxHeartBeatMillis keeps sums of times in 64 bits: a hundred years.
-const maxHeartBeatMillis = 100 * 365 * 24 * 3600 * 1000
+// maxHeartBeatMillis stands for any longer time, and keeps sums of times in 64 bits: fifty years.
+const maxHeartBeatMillis = 50 * 365 * 24 * 3600 * 1000
 
 // ParseHeartBeat reads the header; without it there are none.
 func ParseHeartBeat(s string) (h HeartBeat, err error) {
@@ -28,10 +28,10 @@ func ParseHeartBeat(s string) (h HeartBeat, err error) {
 		to   *int64
 	}{{send, &h.SendMillis}, {want, &h.WantMillis}} {
 		n, err := strconv.ParseInt(strings.TrimSpace(part.text), 10, 64)
-		if !ok || err != nil || n < 0 || n > maxHeartBeatMillis {
+		if !ok || err != nil || n < 0 {
 			return HeartBeat{}, fmt.Errorf("stomp: the heart-beat %q is not two numbers of milliseconds", s)
 		}
-		*part.to = n
+		*part.to = min(n, maxHeartBeatMillis)
 	}
 	return h, nil
 }
