@@ -25,7 +25,7 @@ func (m *message) setByJMS(h stomp.Header) (set bool, err error) {
 		m.timestamp, err = strconv.ParseInt(h.Value, 10, 64)
 	case "JMSPriority":
 		m.priority, err = strconv.Atoi(h.Value)
-		m.priority = max(0, min(m.priority, 9))
+		m.priority = jmsPriority(m.priority)
 	case "JMSDeliveryMode":
 		m.persistent, err = isPersistentMode(h.Value)
 	default:
@@ -33,6 +33,9 @@ func (m *message) setByJMS(h stomp.Header) (set bool, err error) {
 	}
 	return true, err
 }
+
+// jmsPriority brings a priority into 0 to 9. ActiveMQ first cuts it to a signed byte: 255 is the lowest.
+func jmsPriority(n int) int { return max(0, min(int(int8(n)), 9)) }
 
 // keepEmptyByJMS lets a field's JMS header, if one was sent, decide whether the field is
 // among the properties as an empty one: see kept.

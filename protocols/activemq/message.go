@@ -91,7 +91,7 @@ func (c *conn) newMessage(now int64, f *stomp.Frame) (*message, error) {
 	if err != nil {
 		return nil, errAbrupt
 	}
-	m.priority = int(max(0, min(priority, 9)))
+	m.priority = jmsPriority(int(priority))
 	m.correlation = f.Get("correlation-id")
 	m.kind = f.Get("type")
 	m.group, m.hasGroup = f.Look("JMSXGroupID")

@@ -36,3 +36,18 @@ func TestWhatIsBehindAnExpiredPage(t *testing.T) {
 		t.Errorf("the consumer gets %q, expected the message", got)
 	}
 }
+
+// A prefetch beyond Java's int leaves the default in force, as with ActiveMQ 5.17.2.
+func TestLargestPrefetch(t *testing.T) {
+	for prefetch, want := range map[string]int{"2147483647": 1100, "4294967295": 1000} {
+		v := &virtual{now: 1}
+		v.start()
+		v.Open("a")
+		v.Write("a", []byte("CONNECT\naccept-version:1.2\n\n\x00SUBSCRIBE\nid:1\nack:client\nactivemq.prefetchSize:"+prefetch+"\ndestination:/queue/q\n\n\x00"+
+			strings.Repeat("SEND\ndestination:/queue/q\n\nx\x00", 1100)))
+		got, _ := v.Read("a", 0)
+		if n := bytes.Count(got, []byte("MESSAGE\n")); n != want {
+			t.Errorf("prefetch %s: %d messages came, expected %d", prefetch, n, want)
+		}
+	}
+}

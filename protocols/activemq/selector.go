@@ -145,11 +145,14 @@ type width uint8
 const (
 	bits32 width = iota
 	bits64
+	beyond64
 	withPoint
 )
 
 func parseDecimal(s string) (d decimal, ok bool) {
-	if _, err := strconv.ParseInt(s, 10, 32); err != nil {
+	if n, err := strconv.ParseInt(s, 10, 64); err != nil {
+		d.width = beyond64
+	} else if n != int64(int32(n)) {
 		d.width = bits64
 	}
 	if s, d.negative = strings.CutPrefix(s, "-"); !d.negative {

@@ -126,7 +126,8 @@ func (b *Broker) onSubscribe(now int64, c *conn, f *stomp.Frame) (int64, error) 
 	return done, nil
 }
 
-// read takes what ActiveMQ's own headers ask for. A value that is none is passed over.
+// read takes what ActiveMQ's own headers ask for. A value that is none, or too large for
+// ActiveMQ's field, is passed over.
 func (s *subscription) read(config *Config, f *stomp.Frame, isDurable bool) {
 	s.prefetch = config.QueuePrefetch
 	if isDurable {
@@ -134,11 +135,11 @@ func (s *subscription) read(config *Config, f *stomp.Frame, isDurable bool) {
 	} else if s.to[0].topic {
 		s.prefetch = config.TopicPrefetch
 	}
-	if n, err := strconv.Atoi(f.Get("activemq.prefetchSize")); err == nil && n >= 0 {
-		s.prefetch = n
+	if n, err := strconv.ParseInt(f.Get("activemq.prefetchSize"), 10, 32); err == nil && n >= 0 {
+		s.prefetch = int(n)
 	}
-	if n, err := strconv.Atoi(f.Get("activemq.priority")); err == nil {
-		s.priority = n
+	if n, err := strconv.ParseInt(f.Get("activemq.priority"), 10, 8); err == nil {
+		s.priority = int(n)
 	}
 	s.exclusive = strings.EqualFold(f.Get("activemq.exclusive"), "true")
 	s.noLocal = strings.EqualFold(f.Get("activemq.noLocal"), "true")
