@@ -78,7 +78,7 @@ func (c *Conn) called(e http2.Event) {
 	}
 	switch micros, ok := parseTimeout(timeout); {
 	case timeout != "" && !ok:
-		status = Errorf(Internal, "grpc-timeout %q: expected at most %d digits and one of the units H, M, S, m, u, n", timeout, maxTimeoutDigits)
+		status = Errorf(Internal, "grpc-timeout %q: expected digits and one of the units H, M, S, m, u, n", timeout)
 	case timeout != "":
 		call.Deadline = c.now + micros
 	}

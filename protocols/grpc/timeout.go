@@ -10,8 +10,11 @@ var units = [...]struct {
 	{'n', 1}, {'u', 1_000}, {'m', 1_000_000}, {'S', 1_000_000_000}, {'M', 60_000_000_000}, {'H', 3_600_000_000_000},
 }
 
-// maxTimeoutDigits is how many digits the number may have.
+// maxTimeoutDigits is how many digits gRPC's specification allows the number.
 const maxTimeoutDigits = 8
+
+// maxTimeoutMicros is the most that they can say, 99999999H. Ten times as much fits an int64.
+const maxTimeoutMicros = 99_999_999 * 3_600_000_000
 
 // formatTimeout writes a time in microseconds, at least 1, in the finest unit
 // by which it fits, rounded up: the server must not give up before the client.
@@ -28,9 +31,11 @@ func formatTimeout(micros int64) string {
 	return "99999999H"
 }
 
-// parseTimeout reads grpc-timeout as microseconds, rounded up.
+// parseTimeout reads grpc-timeout as microseconds, rounded up. It takes any number of digits,
+// since Dubbo's clients and grpclib keep their unit however long the time is. What would
+// overflow is cut, to 11 years or more.
 func parseTimeout(s string) (micros int64, ok bool) {
-	if len(s) < 2 || len(s) > maxTimeoutDigits+1 {
+	if len(s) < 2 {
 		return 0, false
 	}
 	n := int64(0)
@@ -38,7 +43,7 @@ func parseTimeout(s string) (micros int64, ok bool) {
 		if c < '0' || c > '9' {
 			return 0, false
 		}
-		n = n*10 + int64(c-'0')
+		n = min(n*10+int64(c-'0'), maxTimeoutMicros)
 	}
 	for _, u := range units {
 		if u.name != s[len(s)-1] {
@@ -47,7 +52,8 @@ func parseTimeout(s string) (micros int64, ok bool) {
 		if u.nanos < 1000 {
 			return (n + 999) / 1000, true
 		}
-		return n * (u.nanos / 1000), true // at most 3.6e17
+		per := u.nanos / 1000
+		return min(n, maxTimeoutMicros/per) * per, true
 	}
 	return 0, false
 }

@@ -10,6 +10,20 @@ import (
 	"grapevine/protocols/http2"
 )
 
+// Clients write more than eight digits, above all for "for ever".
+func TestLongTimeout(t *testing.T) {
+	const longest = 99_999_999 * 3_600_000_000
+	for text, micros := range map[string]int64{
+		"5000000000n": 5_000_000, "2147483647m": 2_147_483_647_000, "0000000001S": 1_000_000,
+		"99999999H": longest, "100000000H": longest, "9223372036854775807u": longest, "18446744073709551617S": longest,
+		"9223372036854775807n": longest / 1000,
+	} {
+		if got, ok := parseTimeout(text); got != micros || !ok {
+			t.Errorf("%q is read as %d, %v; expected %d", text, got, ok, micros)
+		}
+	}
+}
+
 // A timeout is written in at most eight digits, and never shortened.
 func TestTimeout(t *testing.T) {
 	for _, c := range []struct {
@@ -33,7 +47,7 @@ func TestTimeout(t *testing.T) {
 			t.Errorf("%q is read as %d, %v; expected %d", text, got, ok, micros)
 		}
 	}
-	for _, text := range []string{"", "1", "S", "1s", "-1S", "1.5S", "123456789S", " 1S", "1 S"} {
+	for _, text := range []string{"", "1", "S", "1s", "-1S", "1.5S", "99999999999999999999.5S", " 1S", "1 S"} {
 		if got, ok := parseTimeout(text); ok {
 			t.Errorf("%q is read as %d", text, got)
 		}
