@@ -96,9 +96,15 @@ func demo(call *dubbo.Invocation) (r dubbo.Result, ok bool) {
 // greeted is the field that the examples' requests have, or else an object's only one, beside the class that Java's tools add.
 // Without a field it is the empty text, which a .proto's messages leave out or call null; false: there are several others.
 func greeted(object hessian.Value) (hessian.Value, bool) {
-	for _, field := range [...]string{"name", "sentence"} {
+	known := []string{"name", "sentence"}
+	for _, field := range known {
 		if value := object.Get(field); !value.IsNull() {
 			return value, true
+		}
+	}
+	for i := 0; i < len(object.Items); i += 2 {
+		if slices.Contains(known, object.Items[i].Text) { // it is null, and no other field stands in for it
+			return hessian.Text(""), true
 		}
 	}
 	value, found := hessian.Text(""), false

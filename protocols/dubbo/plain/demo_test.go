@@ -75,6 +75,8 @@ func TestGreetings(t *testing.T) {
 	for _, c := range []struct{ kind, body, want string }{
 		{"proto", "", "\x0a\x06Hello "},
 		{"json", `{"name":null}`, `{"greeting":"Hello "}`},
+		{"json", `{"name":null,"age":0}`, `{"greeting":"Hello "}`},
+		{"json", `{"a":1,"b":2,"name":null}`, `{"greeting":"Hello "}`},
 		{"json", `{}`, `{"greeting":"Hello "}`},
 		{"json", `{"class":"greet.GreetRequest","name":"me"}`, `{"greeting":"Hello me"}`},
 		{"json", `["a","b"]`, `{"message":"Greet of greet.GreetService takes one text, or an object with one","status":"404"}`},
