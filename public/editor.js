@@ -135,10 +135,7 @@ export class Editor {
       this.fresh = false;
       return true;
     }
-    if (frame === "opened") {
-      const opened = decode(bytes);
-      this.due = () => this.opened(opened);
-    }
+    if (frame === "opened") this.due = () => this.opened(decode(bytes));
     if (this.due) {
       if (this.isOpening()) return false; // a run that is only passed through: the next one would answer what is asked of it
       const { due } = this;
@@ -189,7 +186,7 @@ export class Editor {
 
   /** Repeats the verdict after the text has changed, unless the latest status may be about other code. */
   judgeAgain() {
-    if (this.status && !this.sent && !this.wanted && this.source === this.runs) this.judge(decode(this.status), true);
+    if (this.status && !this.wanted && this.source === this.runs) this.judge(decode(this.status), true);
   }
 
   /** @param {any} opened */
@@ -229,7 +226,7 @@ export class Editor {
    * @param {boolean} [edited] an edit has wiped the verdict: it is told again, and the cursor stays
    */
   judge({ link, finished, checks = [] }, edited = false) {
-    if (this.source !== this.runs) return;
+    if (this.sent || this.source !== this.runs) return;
     const failed = changesCode(link) ? null : checks.filter(({ state }) => state === "failed"); // null: other code may be to blame
     const worst = failed?.find(({ name }) => name === "no-mistake") ?? failed?.[0];
     const verdict = failed ? worst?.detail ?? (finished ? words.held : words.running) : words.mixed;
@@ -269,20 +266,21 @@ export class Editor {
   }
 
   async run() {
+    const { source } = this;
+    const packed = await pack(source); // first: meanwhile the old run goes on, and the visitor may type
     if (this.isOpening() && labOf(location.hash.slice(1)) !== this.lab) return; // this code is not for the lab on its way
-    if (isOn("locked") && this.source !== this.runs) return this.tell(words.locked, 0);
+    if (isOn("locked") && source !== this.runs) return this.tell(words.locked, 0);
     this.mine = true;
-    this.runs = this.source;
+    this.runs = source;
     this.verdict = words.running;
-    const packed = await pack(this.runs);
     if (this.source === this.drafts.text) this.drafts.write(this.source, packed, false);
     const link = withProgram(location.hash.slice(1), packed);
     const same = `#${link}` === location.hash;
-    this.sent ||= !same; // a restart opens no run
+    this.sent ||= !same && !isOn("locked"); // a restart opens no run, nor does a locked page
     if (same) document.getElementById("restart")?.click();
     else if (parent !== window) location.replace(`#${link}`); // a frame adds nothing to the history of the page around it
     else location.hash = link;
-    this.tell(words.running);
+    this.tell(this.source === source ? words.running : words.changed);
   }
 
   /** Copies what a student hands in: in a course there is no panel with links. */

@@ -91,3 +91,45 @@ test("the verdict comes back with the code that runs, also after Run was pressed
   editor.bringBack();
   assert.match(told, /every check holds/);
 });
+
+/** An editor whose text is not what runs, and all that it tells. */
+function edited() {
+  Object.assign(globalThis, { location: { hash: "#own/echo" }, parent: window });
+  /** @type {string[]} */
+  const told = [];
+  const editor = Object.assign(Object.create(Editor.prototype), {
+    runs: "older", isOpening: () => false, drafts: {}, view: { state: { doc: "typed" } }, said: { propose() {} },
+    tell: (/** @type {{en: string}} */ text) => told.push(text.en),
+  });
+  return { editor, told };
+}
+
+const finished = encodeCommand({ frame: "status", link: "own/echo", finished: true });
+
+test("between Run and the new run, the verdict of the old one is not told", async () => {
+  const { editor, told } = edited();
+  const packing = editor.run();
+  editor.hear(finished);
+  await packing;
+  editor.hear(finished);
+  assert.deepEqual(told, ["All nodes run this code."]);
+});
+
+test("what is typed just after Run is not said to run", async () => {
+  const { editor, told } = edited();
+  const packing = editor.run();
+  editor.view.state.doc = "typed on";
+  await packing;
+  assert.equal(editor.runs, "typed");
+  assert.match(told.join(), /^Changed/);
+});
+
+test("after Run in a locked run, its own code is still judged", async (t) => {
+  query.set("locked", "");
+  t.after(() => query.delete("locked"));
+  const { editor, told } = edited();
+  editor.runs = "typed";
+  await editor.run();
+  editor.hear(finished);
+  assert.match(told.join(), /every check holds/);
+});
