@@ -84,7 +84,7 @@ func (b *Broker) formsApart(s *settings) bool {
 			return false
 		}
 	}
-	return !b.config.Guests && b.running == only(b.self) && s.kind == "quorum" && int(s.groupSize) >= len(b.nodes)
+	return !b.config.Guests && b.running == only(b.self) && s.kind == "quorum" && s.groupSize >= int64(len(b.nodes))
 }
 
 // makeApart has the other sides make such a queue too.

@@ -85,7 +85,7 @@ const defaultGroupSize = 3
 
 // otherMembers are those of a new quorum queue besides the first: the next ones of among.
 func (b *Broker) otherMembers(first int, s *settings, among nodeSet) (others []int) {
-	for i := 1; i < len(b.nodes) && 1+len(others) < int(s.groupSize); i++ {
+	for i := 1; i < len(b.nodes) && int64(1+len(others)) < s.groupSize; i++ {
 		if node := (first + i) % len(b.nodes); among.has(node) {
 			others = append(others, node)
 		}
@@ -95,7 +95,7 @@ func (b *Broker) otherMembers(first int, s *settings, among nodeSet) (others []i
 
 // candidates are the nodes that may be members of a new quorum queue.
 func (b *Broker) candidates(s *settings) nodeSet {
-	if b.isStrict(s.kind) && b.running.size() >= int(s.groupSize) {
+	if b.isStrict(s.kind) && int64(b.running.size()) >= s.groupSize {
 		return b.running
 	}
 	return anyNode
