@@ -10,8 +10,8 @@ import (
 
 // known is what a file has of a sweep.
 type known struct {
-	runs uint64
-	held bool // no check failed in them
+	runs   uint64
+	failed *played // the first of them in which a check failed; nil for none
 }
 
 // goOn opens the file of -out and takes in what an earlier sweep has left
@@ -41,7 +41,6 @@ func (s *sweep) take(file *os.File) (k known, whole int64, err error) {
 	if info, err := file.Stat(); err != nil || !info.Mode().IsRegular() {
 		return k, 0, errors.Join(err, errors.New("expected the name of a file; without -out the lines go to standard output"))
 	}
-	k.held = true
 	var longest *played
 	lines := scanLines(file)
 	for number := 1; lines.Scan(); number++ {
@@ -65,7 +64,9 @@ func (s *sweep) take(file *os.File) (k known, whole int64, err error) {
 		if longest == nil || p.TimeUS > longest.TimeUS {
 			longest = p
 		}
-		k.held = k.held && p.held()
+		if k.failed == nil && !p.held() {
+			k.failed = p
+		}
 		k.runs++
 		whole += int64(len(line))
 	}

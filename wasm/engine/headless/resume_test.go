@@ -15,7 +15,9 @@ import (
 func TestOutGoesOn(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "lines")
 	line := failing + " n=60 -seeds 1..12 -json"
-	status, want, _ := run(t, line)
+	status, want, complaints := run(t, line)
+	_, complaints, _ = strings.Cut(complaints, "a check failed")
+	firstFailure, _, _ := strings.Cut(complaints, "\n")
 	if status != someFailed {
 		t.Fatalf("status %d, expected a check to fail", status)
 	}
@@ -28,6 +30,9 @@ func TestOutGoesOn(t *testing.T) {
 		got, err := os.ReadFile(file)
 		if err != nil || status != someFailed || out != "" || string(got) != want {
 			t.Errorf("cut at %d: status %d, %v, %s\n%s\nexpected\n%s", cut, status, err, problems, got, want)
+		}
+		if strings.Count(problems, firstFailure) != 1 {
+			t.Errorf("cut at %d: expected %q once in\n%s", cut, firstFailure, problems)
 		}
 	}
 }

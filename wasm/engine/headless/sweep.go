@@ -69,12 +69,13 @@ func sweepSeeds(l *lab.Lab, r *request, out *bufio.Writer, problems io.Writer) i
 		fmt.Fprintf(problems, "run: -out %s: %v\n", r.out, err)
 		return wrongUsage
 	}
-	status := allHeld
-	if !has.held {
-		status = someFailed
-	}
 	if has.runs > 0 {
 		fmt.Fprintf(problems, "run: %s has %d of %d seeds already\n", r.out, has.runs, r.last-s.origin+1)
+	}
+	status := allHeld
+	if has.failed != nil {
+		s.complainOf(problems, has.failed)
+		status = someFailed
 	}
 	if has.runs <= r.last-s.origin {
 		status = max(status, s.carryOut(bufio.NewWriter(file), problems))
@@ -112,13 +113,19 @@ func (s *sweep) carryOut(out *bufio.Writer, problems io.Writer) int {
 		if err := out.Flush(); err != nil {
 			return written(status, out.Flush, problems)
 		}
-		s.run.Seed = p.Seed
-		s.complain(problems, &p.report, s.run, sim.Time(p.TimeUS) < s.until)
+		s.complainOf(problems, p)
 		if !p.held() {
 			status = someFailed
 		}
 	}
 	return status
+}
+
+// complainOf is complain for a run of which there is only the line.
+func (s *sweep) complainOf(problems io.Writer, p *played) {
+	run := s.run
+	run.Seed = p.Seed
+	s.complain(problems, &p.report, run, sim.Time(p.TimeUS) < s.until)
 }
 
 // playHere is the player on this machine.
