@@ -66,6 +66,8 @@ func parse(args []string) (request, error) {
 		return r, fmt.Errorf("-shiviz %s: the journal is written on this machine; leave -at out", r.shiviz)
 	case r.at != "" && r.pcap != "":
 		return r, fmt.Errorf("-pcap %s: packets are captured on this machine; leave -at out", r.pcap)
+	case r.at != "" && r.csv:
+		return r, fmt.Errorf("-at %s: a host sends no table; give -json in place of -csv, or leave -at out", r.at)
 	case r.at != "" && !r.json && !r.digest:
 		return r, fmt.Errorf("-at %s: a host sends no text for people; add -json, or -digest", r.at)
 	}

@@ -84,7 +84,7 @@ func hostAddress(s string) (*url.URL, error) {
 		return nil, fmt.Errorf("-at %s: others on the way could read the key; expected https://, or http:// for this machine alone", api.Shorten(s))
 	}
 	u.RawQuery, u.Fragment = "", ""
-	u.Path = strings.TrimRight(u.Path, "/")
+	u.Path = strings.TrimRight(strings.TrimSuffix(u.Path, "/index.html"), "/")
 	return u, nil
 }
 

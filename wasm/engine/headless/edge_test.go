@@ -350,6 +350,7 @@ func TestHostAddress(t *testing.T) {
 		"https://me:secret@example.org":                "the address has a password in it",
 		"example.org":                                  "expected a host's address",
 		"example.org:443":                              "expected a host's address",
+		"https://example.org/labs/index.html#gossip/x": "https://example.org/labs",
 		"ftp://example.org":                            "expected a host's address",
 		"":                                             "expected a host's address",
 	} {
@@ -357,5 +358,14 @@ func TestHostAddress(t *testing.T) {
 		if err == nil && u.String() != want || err != nil && (!strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "secret")) {
 			t.Errorf("%q: %v, %v; expected %s", given, u, err, want)
 		}
+	}
+}
+
+// Who is told to add -json to -csv meets the next refusal.
+func TestAtRefusesATable(t *testing.T) {
+	t.Setenv(keyVariable, "key")
+	_, err := parse([]string{"gossip/rumor", "-csv", "-at", "http://localhost"})
+	if err == nil || !strings.Contains(err.Error(), "-json in place of -csv") {
+		t.Errorf("got %v", err)
 	}
 }
