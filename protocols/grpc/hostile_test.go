@@ -99,6 +99,8 @@ func TestBadRequests(t *testing.T) {
 		{"json", with(request, "content-type", "application/json"), "{}", "415/, This is a gRPC server", ""},
 		{"no type", with(request, "content-type", ""), "", "415/, This is a gRPC server", ""},
 		{"timeout", with(request, "grpc-timeout", "soon"), "", "200/13", ""},
+		{"no time left", with(request, "grpc-timeout", "0m"), "\x00\x00\x00\x00\x02hi", "200/4", ""},
+		{"hardly any time", with(request, "grpc-timeout", "1n"), "", "200/0", "start /s/m, half-closed"},
 		{"base64", with(request, "k-bin", "?"), "", "200/13", ""},
 		{"encoding", with(request, "grpc-encoding", "snappy"), "\x01\x00\x00\x00\x01x", "200/12", ""},
 		{"flag without encoding", request, "\x01\x00\x00\x00\x01x", "200/13", "start /s/m, cancelled INTERNAL"},

@@ -79,6 +79,8 @@ func (c *Conn) called(e http2.Event) {
 	switch micros, ok := parseTimeout(timeout); {
 	case timeout != "" && !ok:
 		status = Errorf(Internal, "grpc-timeout %q: expected digits and one of the units H, M, S, m, u, n", timeout)
+	case ok && micros == 0: // a quick method would answer before the next Tick
+		status = Errorf(DeadlineExceeded, "the deadline is over")
 	case timeout != "":
 		call.Deadline = c.now + micros
 	}
