@@ -245,7 +245,15 @@ func (l *amqpLine) redeclare(queue string, messages int) error {
 
 // consume starts a consumer that has to acknowledge.
 func (l *amqpLine) consume(queue string) error {
-	return l.ask(l.on, &amqp.BasicConsume{Queue: queue, ConsumerTag: "judge"}, &amqp.BasicConsumeOk{ConsumerTag: "judge"})
+	want := &amqp.BasicConsumeOk{ConsumerTag: "judge"}
+	if err := l.do(l.on, &amqp.BasicConsume{Queue: queue, ConsumerTag: want.ConsumerTag}); err != nil {
+		return err
+	}
+	got, _, err := await(l, l.on, want)
+	if err == nil && got.ConsumerTag != want.ConsumerTag {
+		return l.wrong(l.on, want, "basic.consume-ok names the consumer %q, expected %q, as basic.consume did: clients match deliveries by it", got.ConsumerTag, want.ConsumerTag)
+	}
+	return err
 }
 
 // consumer is a new connection that consumes.

@@ -44,7 +44,7 @@ func (a *amqpServer) properties() error {
 		if err != nil {
 			return when("messages with properties were published", err)
 		}
-		if said := otherProperties(msg.Properties, want); said != "" {
+		if said := otherProperties(msg.Properties, want, all[0].Headers); said != "" {
 			right := amqp.AppendMessage(nil, l.on, got, &amqp.Message{Properties: want.Encode(), Body: msg.Body}, l.frameMax)
 			return l.beside(right, "message %d of %d %s", i+1, len(all), said)
 		}
@@ -53,13 +53,13 @@ func (a *amqpServer) properties() error {
 }
 
 // otherProperties says how those that came differ from those that were published; empty: they do
-// not. A server may add headers of its own, and put them into another order.
-func otherProperties(came []byte, want amqp.Properties) string {
+// not. Only headers named in known are compared, in any order: a server may add its own.
+func otherProperties(came []byte, want amqp.Properties, known amqp.Table) string {
 	got, err := amqp.ReadProperties(came)
 	if err != nil {
 		return "has properties that cannot be read: " + plain(err)
 	}
-	has, wants := spelled(got, want.Headers), spelled(want, want.Headers)
+	has, wants := spelled(got, known), spelled(want, known)
 	for i := range wants {
 		if has[i] != wants[i] {
 			return fmt.Sprintf("comes with %s, and was published with %s", has[i], wants[i])

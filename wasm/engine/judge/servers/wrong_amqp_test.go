@@ -52,6 +52,7 @@ func oneMessageAtATime() relay {
 const publish, channelClose, connectionClose = "\x00\x3c\x00\x28", "\x00\x14\x00\x28", "\x00\x0a\x00\x32"
 
 func TestWrongPropertiesAndChannels(t *testing.T) {
+	var headers amqp.Table
 	var replyTo string
 	judged(t, "amqp", amqpSize, "queue/rabbitmq", []string{"messages=1", "delay=0s"}, []wrong{
 		{name: "no properties", stage: "properties", relay: withProperties(func(p *amqp.Properties) { *p = amqp.Properties{} }),
@@ -60,6 +61,8 @@ func TestWrongPropertiesAndChannels(t *testing.T) {
 			words: []string{`comes with no header cups, and was published with header cups "2"`}},
 		{name: "those of the message before", stage: "properties", relay: withProperties(func(p *amqp.Properties) { replyTo = max(replyTo, p.ReplyTo); p.ReplyTo = replyTo }),
 			words: []string{`Message 2 of 3 comes with reply-to "the-counter", and was published with no reply-to`}},
+		{name: "the headers of the message before", stage: "properties", relay: withProperties(func(p *amqp.Properties) { headers = append(headers, p.Headers...); p.Headers = headers }),
+			words: []string{`Message 2 of 3 comes with header cups "2", and was published with no header cups`}},
 		{name: "answers on channel 1", stage: "two-channels", relay: relay{says: onChannel1(func([]byte) bool { return true })},
 			words: []string{"A second channel is opened: channel.open-ok came on channel 1, expected channel.open-ok on channel 2"}},
 		{name: "delivers on channel 1", stage: "two-channels", relay: relay{says: onChannel1(func(b []byte) bool { return b[0] != 1 || isMethod(b, deliver) })},
@@ -115,6 +118,8 @@ func TestWrongTagsAndBodies(t *testing.T) {
 			words: []string{`only the second, and closed its connection: "a black tea" came, expected "a green tea" or "a white tea"`}},
 		{name: "acknowledges all up to the tag", silent: true, stage: "lost", relay: relay{asks: changed(ack, func(b []byte) { b[multiple] = 1 })},
 			words: []string{"only the second, and closed its connection: nothing came within 5s"}},
+		{name: "confirms another consumer", stage: "deliver", relay: relay{says: replaced("\x00\x3c\x00\x15\x05judge", "\x00\x3c\x00\x15\x05ctag1")},
+			words: []string{`basic.consume-ok names the consumer "ctag1", expected "judge"`}},
 		{name: "bodies as text", stage: "sizes", relay: relay{asks: asText},
 			words: []string{`has the body "\x00???", expected "\x00\xce\xff\x80"`}},
 		{name: "for neither consumer", silent: true, stage: "deliver", relay: relay{asks: forNobody()},
