@@ -2,6 +2,7 @@ package servers
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"time"
 
@@ -211,9 +212,9 @@ func (k *kafkaServer) commitAt(offset int64) error {
 	if err := l.namesPartition(b, &b.Topics[0].Topic, nil, &b.Topics[0].Partitions[0].Partition); err != nil {
 		return err
 	}
-	if got := &b.Topics[0].Partitions[0]; got.ErrorCode != 0 || got.Offset != offset {
-		code, came := got.ErrorCode, got.Offset
-		got.ErrorCode, got.Offset = 0, offset
+	got := &b.Topics[0].Partitions[0]
+	if code, came := cmp.Or(b.ErrorCode, got.ErrorCode), got.Offset; code != 0 || came != offset {
+		b.ErrorCode, got.ErrorCode, got.Offset = 0, 0, offset
 		return l.wrong(b, "OffsetFetch says offset %d with error %d, expected offset %d, which the group has committed last", came, code, offset)
 	}
 	l.conn.Close()

@@ -2,6 +2,7 @@ package servers
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"time"
@@ -121,8 +122,8 @@ func (k *kafkaServer) returned(l *kafkaLine, answer kmsg.Response, first int) er
 	if err := l.namesPartition(a, &a.Topics[0].Topic, &a.Topics[0].TopicID, &p.Partition); err != nil {
 		return err
 	}
-	got, code := p.RecordBatches, p.ErrorCode
-	p.RecordBatches, p.ErrorCode = want, 0
+	got, code := p.RecordBatches, cmp.Or(a.ErrorCode, p.ErrorCode)
+	p.RecordBatches, a.ErrorCode, p.ErrorCode = want, 0, 0
 	if code != 0 {
 		return l.wrong(a, "Fetch is answered with error %d, expected 0", code)
 	}
@@ -288,6 +289,10 @@ func (k *kafkaServer) inVain(l *kafkaLine) error {
 	a, err := ask[*kmsg.FetchResponse](l, r)
 	if err != nil {
 		return when(situation, err)
+	}
+	if code := a.ErrorCode; code != 0 {
+		a.ErrorCode = 0
+		return l.wrong(a, "%s: it is answered with error %d, expected 0", situation, code)
 	}
 	if len(a.Topics) > 0 && len(a.Topics[0].Partitions) > 0 {
 		if p := &a.Topics[0].Partitions[0]; p.ErrorCode != 0 || len(p.RecordBatches) > 0 {

@@ -127,6 +127,15 @@ func TestWrongKafka(t *testing.T) {
 				return wire.AppendRequest(nil, 1, "judge", r)
 			}},
 			words: []string{"cannot be read as one of version 0, in which it was asked", "It has the fields of version 4: look at the request's api_version", "api_keys count nothing 1"}},
+		{name: "an error for the whole Fetch", stage: "fetch", relay: answers(func(r *kmsg.FetchResponse) { r.ErrorCode = 70 }),
+			words: []string{"Fetch is answered with error 70, expected 0"}},
+		{name: "an error for the whole empty Fetch", stage: "long-poll", relay: answers(func(r *kmsg.FetchResponse) {
+			if len(r.Topics[0].Partitions[0].RecordBatches) == 0 {
+				r.ErrorCode, r.Topics = 7, nil
+			}
+		}), words: []string{"no record is written: it is answered with error 7, expected 0"}},
+		{name: "an error for the whole OffsetFetch", stage: "commit", relay: answers(func(r *kmsg.OffsetFetchResponse) { r.ErrorCode = 69 }),
+			words: []string{"OffsetFetch says offset 1 with error 69"}},
 		{name: "order", stage: "pipeline", relay: swapped(),
 			words: []string{"has the correlation id 2, expected 1", "answers come in the order of the requests"}},
 		{name: "another port", stage: "metadata", // the relay's own fault
