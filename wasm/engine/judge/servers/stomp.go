@@ -342,15 +342,21 @@ func (s *stompServer) lostBehindAck() error {
 	if l, err = s.from(queue, "auto"); err != nil {
 		return err
 	}
+	const situation = "a client got three messages, and acknowledged only the first before its connection broke"
 	for len(rest) > 0 {
-		f, err := l.hear(fmt.Sprintf("MESSAGE with the body %q", rest[0]))
+		expected := fmt.Sprintf("MESSAGE with the body %q", rest[0])
+		f, err := l.hear(expected)
 		if err != nil {
-			return when("a client got three messages, and acknowledged only the first before its connection broke", err)
+			return when(situation, err)
 		}
 		if string(f.Body) == first {
 			return l.fault("the message that was acknowledged came again, expected only the two behind it")
 		}
-		rest = slices.DeleteFunc(rest, func(body string) bool { return body == string(f.Body) })
+		i := slices.Index(rest, string(f.Body))
+		if i < 0 {
+			return when(situation, l.fault("%s with the body %s came, expected %s", f.Command, quoted(string(f.Body)), expected))
+		}
+		rest = slices.Delete(rest, i, i+1)
 	}
 	return nil
 }

@@ -124,6 +124,18 @@ func acksAll() relay {
 	}, asks: func(b []byte) []byte { return replaced("ACK\n", "ACK\nid:"+latest+"\n")(b) }}
 }
 
+// repeats is a server that, when the message with these words comes again, sends it twice.
+func repeats(words string) relay {
+	times := 0
+	return relay{says: func(b []byte) []byte {
+		if !bytes.Contains(b, []byte(words)) {
+			return b
+		}
+		times++
+		return bytes.Repeat(b, times)
+	}}
+}
+
 func TestWrongSTOMP(t *testing.T) {
 	judged(t, "stomp", stompSize, "queue/activemq", []string{"messages=1", "delay=0s"}, []wrong{
 		{name: "version", stage: "connect", relay: relay{says: replaced("version:1.2", "version:1.9")},
@@ -152,6 +164,8 @@ func TestWrongSTOMP(t *testing.T) {
 			words: []string{"Neither of two consumers of a queue got its message within 5s"}},
 		{name: "no acknowledgement of one of three", stage: "lost", relay: relay{asks: replaced("ACK\n", "SEND\ndestination:/queue/nowhere\n")},
 			words: []string{"The message that was acknowledged came again"}},
+		{name: "given back twice", stage: "lost", relay: repeats("three teas"),
+			words: []string{`MESSAGE with the body "three teas" came, expected MESSAGE with the body "four teas"`}},
 		{name: "no ack:auto", stage: "ack", relay: relay{asks: replaced("ack:auto", "ack:client")},
 			words: []string{"A message that was sent to a subscriber with ack:auto came again"}},
 		{name: "not again to one who waits", silent: true, stage: "lost", relay: onlyTwice("two teas"),
