@@ -416,8 +416,8 @@ func (s *stompServer) nonsense() error {
 		return err
 	}
 	f, err := l.hear("ERROR")
-	if l.closed != nil {
-		return nil
+	if l.closed != nil { // as it also is when the server has died
+		return when("a client sent the unknown command BREW, and the next one comes", s.greets())
 	}
 	if err != nil {
 		if l.sendAndAwait(frame("SEND", "two teas", "destination", s.queue())) == nil {

@@ -1,6 +1,8 @@
 package servers
 
 import (
+	"bufio"
+	"net"
 	"strings"
 	"testing"
 
@@ -58,5 +60,33 @@ func TestSpacesBehindAHeadersColon(t *testing.T) {
 				t.Errorf("expected %s in %s", c.want, said)
 			}
 		})
+	}
+}
+
+// A server that dies of an unknown command ends the connection too, and has not passed by that.
+func TestDeathByAnUnknownCommand(t *testing.T) {
+	t.Parallel()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	go func() {
+		for alive := true; ; alive = false { // it keeps its port, which another test might get
+			conn, err := l.Accept()
+			if err != nil {
+				return
+			}
+			if alive {
+				frames := bufio.NewReader(conn)
+				frames.ReadString(0)
+				conn.Write([]byte("CONNECTED\nversion:1.2\n\n\x00"))
+				frames.ReadString(0)
+			}
+			conn.Close()
+		}
+	}()
+	if status, said := run(t, "stomp", l.Addr().String(), "-stage", "error", "-wait", "1m"); status != failed || !strings.Contains(said, "the unknown command BREW") {
+		t.Errorf("status %d: %s", status, said)
 	}
 }
