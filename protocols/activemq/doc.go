@@ -50,7 +50,7 @@
 //	handover.go                               a CONNECT that waits for its client-id
 //	drain.go                                  the last frames of a client that writes no more
 //	message.go, jms.go, destination.go        headers and names; unheeded.go those without effect
-//	selector.go, selector_parse.go            which messages a consumer wants
+//	selector.go, selector_parse.go            which messages a consumer wants; selector_number.go reads their numbers
 //	recover.go                                reading the journal after a restart
 //
 // Left out, of what ActiveMQ does over STOMP: advisory messages, transformations of

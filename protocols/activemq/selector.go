@@ -15,8 +15,8 @@ import (
 // with 10; nor can a number beyond 32 bits. That, and that text has no greater and smaller,
 // is ActiveMQ's choice.
 //
-// Left out, and refused: functions such as REGEX, comments, literals such as 1e3 and 10L,
-// and arithmetic, which ActiveMQ takes and then fails at, as text cannot be multiplied.
+// Left out, and refused: functions such as REGEX, comments, and arithmetic, which
+// ActiveMQ takes and then fails at, as text cannot be multiplied.
 type selector struct{ value value }
 
 func (s *selector) matches(m *message) bool { return s == nil || s.value(m) == true }
@@ -130,92 +130,6 @@ func compare(a, b any) (order int, ok bool) {
 		}
 	}
 	return 0, false
-}
-
-// decimal is a number as it was written, without zeros that say nothing.
-type decimal struct {
-	negative       bool
-	whole, decimal string
-	width          width
-}
-
-// width is the kind of a number. Each holds those before it.
-type width uint8
-
-const (
-	bits32 width = iota
-	bits64
-	beyond64
-	withPoint
-)
-
-func parseDecimal(s string) (d decimal, ok bool) {
-	if n, err := strconv.ParseInt(s, 10, 64); err != nil {
-		d.width = beyond64
-	} else if n != int64(int32(n)) {
-		d.width = bits64
-	}
-	if s, d.negative = strings.CutPrefix(s, "-"); !d.negative {
-		s = strings.TrimPrefix(s, "+")
-	}
-	whole, part, hasPoint := strings.Cut(s, ".")
-	if whole+part == "" || strings.Trim(whole+part, "0123456789") != "" {
-		return decimal{}, false
-	}
-	d.whole, d.decimal = strings.TrimLeft(whole, "0"), strings.TrimRight(part, "0")
-	if hasPoint {
-		d.width = withPoint
-	}
-	d.negative = d.negative && d.whole+d.decimal != ""
-	return d, true
-}
-
-// maxExponent lies beyond that of any double.
-const maxExponent = 400
-
-// parseDouble also reads the forms that Java's Double.valueOf takes, such as 1.0E7, 12.5f and
-// Infinity. It keeps all digits, where Java rounds.
-func parseDouble(s string) (decimal, bool) {
-	switch s {
-	case "Infinity", "+Infinity", "NaN": // Double.compareTo puts NaN above all
-		s = "1e400"
-	case "-Infinity":
-		s = "-1e400"
-	}
-	if last := len(s) - 1; last > 0 && strings.IndexByte("fFdD", s[last]) >= 0 {
-		s = s[:last]
-	}
-	number, exponent, hasExponent := strings.Cut(strings.ToLower(s), "e")
-	d, ok := parseDecimal(number)
-	if !hasExponent {
-		return d, ok
-	}
-	shift, err := strconv.ParseInt(exponent, 10, 64)
-	zeros := strings.Repeat("0", maxExponent)
-	all := zeros + d.whole + d.decimal + zeros
-	point := len(zeros) + len(d.whole) + int(min(max(shift, -maxExponent), maxExponent))
-	d.whole, d.decimal = strings.TrimLeft(all[:point], "0"), strings.TrimRight(all[point:], "0")
-	return d, ok && err == nil
-}
-
-func (d decimal) compare(other decimal) int {
-	if d.negative != other.negative {
-		if d.negative {
-			return -1
-		}
-		return 1
-	}
-	order := len(d.whole) - len(other.whole)
-	if order == 0 {
-		order = strings.Compare(d.whole, other.whole)
-	}
-	if order == 0 {
-		order = strings.Compare(d.decimal, other.decimal)
-	}
-	if d.negative {
-		return -order
-	}
-	return order
 }
 
 // like says whether text fits a pattern of LIKE: "%" for any text, "_" for one

@@ -46,6 +46,10 @@ func isWord(c byte) bool {
 	return c == '_' || c == '$' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= 0x80
 }
 
+func continuesNumber(last, c byte) bool {
+	return isWord(c) || c == '.' || (c == '+' || c == '-') && (last == 'e' || last == 'E')
+}
+
 func (p *parser) next() {
 	p.text = strings.TrimLeft(p.text, " \t\r\n")
 	p.token = ""
@@ -59,7 +63,7 @@ func (p *parser) next() {
 		p.quoted()
 		return
 	case c >= '0' && c <= '9' || c == '.':
-		for n < len(p.text) && (isWord(p.text[n]) || p.text[n] == '.') {
+		for n < len(p.text) && continuesNumber(p.text[n-1], p.text[n]) {
 			n++
 		}
 		p.kind = digits
@@ -71,7 +75,7 @@ func (p *parser) next() {
 	case strings.HasPrefix(p.text, "<>"), strings.HasPrefix(p.text, "<="), strings.HasPrefix(p.text, ">="):
 		n = 2
 		p.kind = sign
-	case strings.IndexByte("=<>(),-", c) >= 0:
+	case strings.IndexByte("=<>(),-+", c) >= 0:
 		p.kind = sign
 	default:
 		p.fail()
@@ -350,23 +354,26 @@ func (p *parser) operand(depth int) expression {
 		return literal(true, aCondition)
 	case p.take("FALSE"):
 		return literal(false, aCondition)
-	}
-	sign := ""
-	if p.take("-") {
-		sign = "-"
-	}
-	kind, token := p.kind, p.token
-	switch d, isNumber := parseDecimal(sign + token); {
-	case kind == digits && isNumber:
+	case p.take("-"):
+		return literal(p.number().negated(), aNumber)
+	case p.take("+"), p.kind == digits:
+		return literal(p.number(), aNumber)
+	case p.kind == quoted:
+		return literal(p.quotedText(), aText)
+	case p.kind == word && !p.isWord("NULL"):
+		name := p.token
 		p.next()
-		return literal(d, aNumber)
-	case kind == quoted && sign == "":
-		p.next()
-		return literal(token, aText)
-	case kind == word && sign == "" && !p.isWord("NULL"):
-		p.next()
-		return expression{header(token), aHeader}
+		return expression{header(name), aHeader}
 	}
 	p.fail()
 	return literal(nil, aHeader)
+}
+
+func (p *parser) number() decimal {
+	d, ok := parseLiteral(p.token)
+	if p.kind != digits || !ok {
+		p.fail()
+	}
+	p.next()
+	return d
 }
