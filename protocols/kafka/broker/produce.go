@@ -198,7 +198,7 @@ func (b *Broker) checkBatch(p *partition, records []byte) (mistimed bool, _ *ker
 	case size > p.maxBatchBytes:
 		return false, kerr.MessageTooLarge
 	}
-	b.reader.Limits.MaxBatchBytes = max(batch.DefaultLimits.MaxBatchBytes, p.maxBatchBytes)
+	b.reader.Limits.MaxBatchBytes = p.maxUnpackedBytes()
 	latest, err := b.reader.Latest(records)
 	if err == nil {
 		return latest != h.MaxTimestamp && !h.LogAppendTime(), nil // but for the CRC, which is the log's to check
@@ -210,6 +210,11 @@ func (b *Broker) checkBatch(p *partition, records []byte) (mistimed bool, _ *ker
 		return false, kerr.MessageTooLarge
 	}
 	return false, kerr.InvalidRecord
+}
+
+// maxUnpackedBytes limits a batch's records once decompressed: they are checked in one piece.
+func (p *partition) maxUnpackedBytes() int {
+	return max(batch.DefaultLimits.MaxBatchBytes, p.maxBatchBytes)
 }
 
 // append appends what was produced, or a marker, as the leader.

@@ -16,6 +16,9 @@ func (b *Broker) refuse(now int64, p *partition, records []byte, err error, slot
 	text := ""
 	switch h, _, broken := batch.Peek(records); {
 	case broken != nil:
+	case err == error(kerr.MessageTooLarge) && h.Bytes <= p.maxBatchBytes:
+		text = fmt.Sprintf("A batch of %d bytes grows too large for topic %s, which takes up to %d once decompressed and %d in its compression.type: see max.message.bytes",
+			h.Bytes, p.topic, p.maxUnpackedBytes(), p.maxBatchBytes)
 	case err == error(kerr.MessageTooLarge):
 		text = fmt.Sprintf("A batch of %d bytes came, and topic %s takes up to %d: see max.message.bytes", h.Bytes, p.topic, p.maxBatchBytes)
 	case err == error(kerr.InvalidRecord), err == error(kerr.InvalidTimestamp):

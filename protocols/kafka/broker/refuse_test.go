@@ -183,3 +183,31 @@ func TestNoNamesAskForAllSettings(t *testing.T) {
 		t.Errorf("%d settings are described, expected all %d", got, all)
 	}
 }
+
+// A batch that is small enough as it came is told which size was too large.
+func TestWhyABatchIsTooLarge(t *testing.T) {
+	c := start(t, kafkatest.Config{Brokers: 1, Settings: quick})
+	create(t, c, 1, "t", 1, 1, "compression.type", "uncompressed")
+	for _, x := range []struct {
+		codec batch.Codec
+		bytes int
+		want  string
+	}{
+		{batch.None, 2 << 20, "came, and topic t takes up to 1048588"},
+		{batch.Snappy, 2 << 20, "1048588 in its compression.type"},
+		{batch.Snappy, 17 << 20, "16777216 once decompressed"},
+	} {
+		var b batch.Builder
+		b.Add(kafkatest.Wall(c.Now), nil, make([]byte, x.bytes), nil)
+		o := batch.NoProducer
+		o.Codec = x.codec
+		answer, err := c.Ask(0, produceTo("t", 0, 1, b.Append(nil, o)))
+		why := produced(t, answer, err).ErrorMessage
+		if why == nil {
+			t.Fatalf("%d bytes, %v: no reason came", x.bytes, x.codec)
+		}
+		if !strings.Contains(*why, x.want) {
+			t.Errorf("%q, expected %q in it", *why, x.want)
+		}
+	}
+}
