@@ -27,23 +27,26 @@
     if (value instanceof Promise) return "Promise";
     if (value instanceof Error) return `${brief(own(value, "name") ?? own(getPrototypeOf(value), "name") ?? "Error")}: ${brief(own(value, "message") ?? "")}`;
     if (depth > 2) return "…";
-    const list = cells(value, depth + 1);
-    return isArray(value) ? `[${list.join(", ")}]` : `{${list.join(", ")}}`;
+    const { size, cells } = contents(value, depth + 1);
+    const list = (size > cells.length ? "…, " : "") + cells.join(", ");
+    return isArray(value) ? `[${list}]` : `{${list}}`;
   };
 
   const own = (object, key) => getOwnPropertyDescriptor(object, key)?.value;
 
-  /** What is in an array, a set, a map or an object: the last ones. Going through it counts as work. */
-  const cells = (value, depth) => {
+  /** How many items an array, a set, a map or an object has, and the last ones. Going through it counts as work. */
+  const contents = (value, depth) => {
     const found = [];
+    let all = isArray(value) ? value : found;
     if (value instanceof Map) apply(eachOfMap, value, [(v, k) => found.push(`${brief(k, depth)}: ${brief(v, depth)}`)]);
     else if (value instanceof Set) apply(eachOfSet, value, [(v) => found.push(brief(v, depth))]);
     else if (isArray(value)) for (let i = Math.max(0, value.length - maxCells); i < value.length; i++) found.push(brief(own(value, i), depth));
-    else for (const key of host.made(keys(value)).slice(-maxCells)) found.push(`${key}: ${brief(own(value, key), depth)}`);
-    return host.made(found).slice(-maxCells);
+    else {
+      all = host.made(keys(value));
+      for (const key of all.slice(-maxCells)) found.push(`${key}: ${brief(own(value, key), depth)}`);
+    }
+    return { size: all.length, cells: host.made(found).slice(-maxCells) };
   };
-
-  const sizeOf = (value) => (value instanceof Map || value instanceof Set ? value.size : isArray(value) ? value.length : keys(value).length);
 
   const send = (to, body) => post(to, body);
   // Two calls deep: that decides how many questions an endless recursion asks, and so the digest of its link.
@@ -108,7 +111,7 @@
     look: (state) => stringify(keys(state).map((name) => {
       const value = own(state, name);
       const many = value !== null && typeof value === "object" && !(value instanceof Promise || value instanceof Error);
-      return { name, size: many ? sizeOf(value) : 1, cells: many ? cells(value, 1) : [brief(value)] };
+      return many ? { name, ...contents(value, 1) } : { name, size: 1, cells: [brief(value)] };
     })),
     /** A body that the host does not read itself. */
     read(text) {

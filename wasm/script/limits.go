@@ -69,7 +69,10 @@ func (r *Realm) log(c goja.FunctionCall) goja.Value {
 		return nil
 	}
 	text := []rune(steady(c.Argument(0).String()))
-	r.at.host.Log(string(text[:min(len(text), maxLogChars)]))
+	if len(text) > maxLogChars {
+		text = append(text[:maxLogChars], '…')
+	}
+	r.at.host.Log(string(text))
 	return nil
 }
 

@@ -159,6 +159,24 @@ func TestState(t *testing.T) {
 	}
 }
 
+// A list that is shown from its second item on must not look as if it had lost the first.
+func TestOmissionsAreMarked(t *testing.T) {
+	for _, value := range []string{"a", "new Set(a)", "new Map(a.entries())", "{ ...a }"} {
+		for items, marks := range map[int]int{40: 0, 41: 1} {
+			node, _ := begin(t, fmt.Sprintf("const a = [...Array(%d).keys()]; state.x = [%s]; state.y = state.x[0]", items, value))
+			rows := node.State()
+			if strings.Count(rows[0].Cells[0], "…, 1") != marks || rows[1].Size != items || len(rows[1].Cells) != 40 {
+				t.Errorf("%s of %d items: %v", value, items, rows)
+			}
+		}
+	}
+	_, h := begin(t, `log([...Array(50).keys()]); log("7".repeat(200)); log("7".repeat(201))`)
+	whole := "log " + strings.Repeat("7", 200)
+	if !strings.HasPrefix(h.said[0], "log […, 10, 11") || h.said[1] != whole || h.said[2] != whole+"…" {
+		t.Errorf("notes: %q", h.said)
+	}
+}
+
 func TestMistakes(t *testing.T) {
 	for source, want := range map[string]Mistake{
 		"on('x'":             {1, "Unexpected end of input"},
