@@ -20,3 +20,17 @@ export function sizeCanvas(canvas, w, h, dpr) {
   if (canvas.width !== width) canvas.width = width;
   if (canvas.height !== height) canvas.height = height;
 }
+
+/**
+ * Calls back when a host's size in device pixels changes. Zoom, or a move to another
+ * screen, does that to an embed of a fixed size without any resize.
+ * @param {HTMLElement} host @param {() => void} changed
+ */
+export function watchSize(host, changed) {
+  new ResizeObserver(changed).observe(host);
+  const watchRatio = () => matchMedia(`(resolution: ${window.devicePixelRatio}dppx)`).addEventListener("change", () => {
+    watchRatio();
+    changed();
+  }, { once: true });
+  watchRatio();
+}

@@ -2,7 +2,7 @@
 // dashed. Their names stand above, each behind a piece of its line: beside the
 // lines' ends, long ones would be cut off or squeeze the curves.
 
-import { canvasIn, sizeCanvas } from "./canvas.js";
+import { canvasIn, sizeCanvas, watchSize } from "./canvas.js";
 import { say } from "./language.js";
 import { fit, useFont } from "./texts.js";
 import { readTheme, watchTheme } from "./theme.js";
@@ -33,7 +33,7 @@ export class Chart {
       this.#name();
       this.invalidate();
     });
-    new ResizeObserver(() => this.invalidate()).observe(host);
+    watchSize(host, () => this.invalidate());
   }
 
   clear() {

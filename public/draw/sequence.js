@@ -2,7 +2,7 @@
 // or a few of a crowd have; time runs down, packets slant from lane to lane. All of it comes
 // from the journal; nothing is known of the future. Fetched when its panel first opens.
 
-import { canvasIn, sizeCanvas } from "./canvas.js";
+import { canvasIn, sizeCanvas, watchSize } from "./canvas.js";
 import { say } from "./language.js";
 import { describePassage, nodeName } from "./names.js";
 import { fold, placeAt, unfold } from "./sequencedense.js";
@@ -78,7 +78,7 @@ export class SequenceView {
     this.theme = readTheme();
     watchTheme(() => this.#restyle());
     this.#restyle();
-    new ResizeObserver(() => this.invalidate()).observe(host);
+    watchSize(host, () => this.invalidate());
     this.hands = handle(this.canvas, { zoom: (steps, y) => this.#zoom(steps, y), drag: (by) => this.#drag(by), rest: () => (this.held = null) });
     this.canvas.addEventListener("click", (e) => this.#click(e));
     this.canvas.addEventListener("pointermove", (e) => this.#point(e));

@@ -8,7 +8,7 @@ function atOneInstant() {
   const Observer = class { observe() {} };
   Object.assign(globalThis, {
     document: { documentElement: { lang: "en" }, createElement: () => canvas }, getComputedStyle: () => ({ getPropertyValue: () => "" }),
-    MutationObserver: Observer, ResizeObserver: Observer, matchMedia: () => new EventTarget(), requestAnimationFrame() {},
+    window: {}, MutationObserver: Observer, ResizeObserver: Observer, matchMedia: () => new EventTarget(), requestAnimationFrame() {},
   });
   /** @type {[string, number][]} */
   const asked = [];

@@ -2,7 +2,7 @@
 // it by itself: a frame is drawn when a picture, the visitor's hand, the theme
 // or the size has changed, and never otherwise.
 
-import { canvasIn, sizeCanvas } from "./canvas.js";
+import { canvasIn, sizeCanvas, watchSize } from "./canvas.js";
 import { Cards } from "./cards.js";
 import { Deaths, nearestFlight } from "./flights.js";
 import { Field } from "./field.js";
@@ -80,7 +80,7 @@ export class Stage {
     this.moved = false; // a picture worth calling the first has been drawn
     this.counts = { framesDrawn: 0, framesReceived: 0, lastDrawMs: 0 };
     this.motion = matchMedia("(prefers-reduced-motion: reduce)");
-    new ResizeObserver(() => this.resize()).observe(host);
+    watchSize(host, () => this.resize());
     watchTheme(() => this.restyle());
     this.canvas.addEventListener("contextrestored", () => this.restyle());
     listen(this.canvas, this);
