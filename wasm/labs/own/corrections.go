@@ -72,6 +72,11 @@ func mayAskInTwoLives(task string) func(lab.Values, []lab.Action) bool {
 	}
 }
 
+// codeNames gives the Touches of a correction that concerns only code with this word in it.
+func codeNames(word string) func(lab.Values, []lab.Action) bool {
+	return func(_ lab.Values, script []lab.Action) bool { return hasCode(script, []string{word}) }
+}
+
 // hasCode reports whether a script has a program with all the parts of one of the patterns.
 func hasCode(script []lab.Action, patterns ...[]string) bool {
 	return slices.ContainsFunc(script, func(a lab.Action) bool {

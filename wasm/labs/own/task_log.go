@@ -366,7 +366,8 @@ func (t *logs) look(o *op, key string, from int, list [][2]int, atEnd bool) {
 		if r.known > o.began && len(list) > 0 && s.skips(r.offset) {
 			t.lost.show(o, s.skipped(key, r), o.number, r.message)
 		}
-		skipped := r.offset >= from && r.known <= o.began && (r.offset <= last || atEnd)
+		// A poll from 0 asks for the whole log, also for what was put below 0.
+		skipped := max(r.offset, 0) >= from && r.known <= o.began && (r.offset <= last || atEnd)
 		if skipped && !slices.ContainsFunc(list, func(entry [2]int) bool { return entry[0] == r.offset }) {
 			t.lost.show(o, lab.Say("n/%d does not have #%d, which was taken at offset %d of log %s", "n/%d 没有 #%d，它已写入日志 %[4]s 的偏移量 %[3]d", o.node, r.message, r.offset, key), r.message)
 		}
@@ -407,7 +408,7 @@ func mayBeBehind(v lab.Values, script []lab.Action) bool {
 
 var logLab = newLab(lab.Lab{
 	ID: "own/log", Title: lab.Text{En: "Your own: a log, like Kafka's", Zh: "自己写：像 Kafka 那样的日志"},
-	Version: 13, SameSince: 1,
+	Version: 14, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: runsAnswer},              // the answer tried again for longer than a client waits
 		{Version: 3, Touches: mayGoUnread},             // all checks held where the logs were not read to their end
@@ -424,6 +425,7 @@ var logLab = newLab(lab.Lab{
 		{Version: 12, Touches: mayHaveHalves},
 		{Version: 12, Touches: mayAskInTwoLives("log")},
 		{Version: 13, Touches: mayAskService},
+		{Version: 14, Touches: codeNames("offset")}, // code passed that put messages below offset 0, where no poll gets them
 	},
 	Claim: lab.Text{En: "Two nodes keep logs together: each message gets an offset, and who reads from there on misses nothing. The service lin-kv helps.", Zh: "两个节点一起保存日志：每条消息有一个偏移量，从那里往后读，一条不漏。服务 lin-kv 可以帮忙。"},
 	Presets: []lab.Preset{
