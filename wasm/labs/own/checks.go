@@ -90,7 +90,8 @@ func (w *world) onlyRefused() *op {
 			return nil
 		case o.fate == answered:
 			succeeded[a.Type], ready[o.node] = true, true
-		case ready[o.node] && slices.Contains([]maelstrom.Code{maelstrom.NotSupported, maelstrom.Malformed, maelstrom.Crash}, o.code):
+		case ready[o.node] && a.Type == "read" && o.code == maelstrom.Precondition, // a read has none
+			ready[o.node] && slices.Contains([]maelstrom.Code{maelstrom.NotSupported, maelstrom.Malformed, maelstrom.Crash}, o.code):
 			broken = append(broken, o)
 		}
 	}

@@ -424,6 +424,8 @@ func TestRegisterOnlyRefuses(t *testing.T) {
 	const one, swaps = "nodes 1 ops 200", `type === "cas" && has[b.key] === b.from`
 	expect(t, map[string]verdict{
 		"no value":      {lab: registerLab, settings: one, code: breaks(`type === "read" && b.key in has`, "13"), want: "served: no read was done"},
+		"only refusals": {lab: registerLab, settings: one, code: breaks(`type === "read" && b.key in has`, "22"), want: "served: no read was done"},
+		"busy":          {lab: registerLab, settings: one, code: breaks(`type === "read" && b.key in has`, "11")},
 		"no swap":       {lab: registerLab, settings: one, code: breaks(swaps, "10"), want: "served: no cas was done"},
 		"now and then":  {lab: registerLab, settings: one, code: breaks("Math.random() < 0.2", "13")},
 		"not yet ready": {lab: registerLab, settings: one, code: breaks("now() < 1500 || "+swaps, "now() < 1500 ? 13 : 11")},
