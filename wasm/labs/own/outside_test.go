@@ -142,6 +142,26 @@ func TestSilenceProvesNothing(t *testing.T) {
 	}
 }
 
+// A read must leave the node as it was: its list neither taken away nor grown, its lock not held.
+func TestSecondRead(t *testing.T) {
+	list := func(messages string) string { return `{"type":"read_ok","messages":[` + messages + `]}` }
+	for second, want := range map[string]string{list("1"): "", list(""): "all", list("1,1"): "once", "": "answered"} {
+		reads := map[int]int{}
+		got := playOutside(t, broadcastLab, nil, lab.Settings("ops", "1"), func(_ sim.Time, node int, kind string) string {
+			if kind == "broadcast" {
+				return `{"type":"broadcast_ok"}`
+			}
+			if reads[node]++; node == 1 && reads[node] > 1 {
+				return second
+			}
+			return list("1")
+		})
+		if got != want {
+			t.Errorf("the second read gets %q: %q failed, expected %q", second, got, want)
+		}
+	}
+}
+
 // Reads make a program outside late, so it gets few. That changes no verdict: here 25 nodes list
 // each of 200 messages some time after it was sent, and say nothing to one another.
 func TestLatencyOutside(t *testing.T) {
@@ -156,7 +176,7 @@ func TestLatencyOutside(t *testing.T) {
 		{200 * sim.Millisecond, 700 * sim.Millisecond, maxLatency, 3 * messages},
 	} {
 		var sent []sim.Time
-		reads := -nodes // not those at the end
+		reads := -2 * nodes // not those at the end
 		settings := lab.Settings("nodes", "25", "clients", "25", "ops", "200", "every", "20ms", maxLatency, "600ms")
 		got := playOutside(t, broadcastLab, nil, settings, func(now sim.Time, node int, kind string) string {
 			if kind == "broadcast" {
