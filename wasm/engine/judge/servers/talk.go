@@ -30,6 +30,14 @@ type talk struct {
 	answered bool // since the last time that something was said
 }
 
+// Limits for a server that writes in an endless loop.
+const (
+	mostKept  = 32 << 20 // bytes of one connection
+	mostNamed = 1 << 20  // the fields of more take gigabytes
+)
+
+var errFlood = errors.New("too many bytes")
+
 // say sends bytes. That the server has hung up shows when its answer is waited for,
 // which may have come before.
 func (t *talk) say(b []byte) error {
@@ -64,6 +72,8 @@ func (t *talk) more(what string) error {
 	switch {
 	case got && time.Now().Before(t.until):
 		return nil
+	case err == errFlood:
+		return &fault{text: fmt.Sprintf("the server writes without end, more than %d MiB so far, expected %s", mostKept>>20, what), sent: t.sent, came: t.came[len(t.came)-shownBytes:]}
 	case err != nil:
 		return t.fault("the server ended the connection, expected %s", what)
 	case len(t.came) > t.begin:
@@ -76,6 +86,9 @@ func (t *talk) more(what string) error {
 func (t *talk) listen(wait time.Duration) (got bool, err error) {
 	if t.closed != nil {
 		return false, t.closed
+	}
+	if len(t.came) > mostKept {
+		return false, errFlood
 	}
 	b := make([]byte, 64<<10)
 	t.conn.SetReadDeadline(time.Now().Add(wait))
@@ -104,6 +117,9 @@ func (t *talk) soon(came func() bool) bool {
 	}
 	return true
 }
+
+// pause gives the server a moment for what has no answer.
+func (t *talk) pause() { time.Sleep(t.moment(200 * time.Millisecond)) }
 
 // next begins to look at the answer that follows.
 func (t *talk) next() {
@@ -139,7 +155,7 @@ func (t *talk) fault(format string, args ...any) error {
 func (t *talk) beside(want []byte, format string, args ...any) error {
 	f := &fault{text: fmt.Sprintf(format, args...), sent: t.sent, came: t.answer()}
 	switch {
-	case t.dissect == nil:
+	case t.dissect == nil || len(t.came) > mostNamed:
 		return f
 	case len(f.came) == 0:
 		f.rows = compare(leaves(t.meant(f.sent), f.sent, 0), nil)

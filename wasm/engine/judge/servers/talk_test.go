@@ -45,3 +45,35 @@ func TestJudgesAtOneServerTakeDifferentNames(t *testing.T) {
 		}
 	}
 }
+
+// endless is the address of a server that writes until its one client hangs up.
+func endless(t *testing.T, next func() []byte) string {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { l.Close() })
+	go func() {
+		if conn, err := l.Accept(); err == nil {
+			defer conn.Close()
+			for err == nil {
+				_, err = conn.Write(next())
+			}
+		}
+	}()
+	return l.Addr().String()
+}
+
+func TestAFloodIsNotKept(t *testing.T) {
+	t.Parallel()
+	beats, writes := []byte(strings.Repeat("\n", 1<<20)), 0
+	at := endless(t, func() []byte {
+		if writes++; writes > 40 { // so that a judge without a limit does not take all memory
+			return []byte("CONNECTED\n\n\x00")
+		}
+		return beats
+	})
+	if status, said := run(t, "stomp", at, "-stage", "connect", "-wait", "1m"); status != failed || !strings.Contains(said, "writes without end") {
+		t.Errorf("status %d: %s", status, said)
+	}
+}
