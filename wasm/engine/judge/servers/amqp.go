@@ -265,47 +265,6 @@ func (a *amqpServer) consumer(queue string) (*amqpLine, error) {
 	return l, err
 }
 
-// message waits for a delivery from a queue, and checks its body and its flag redelivered.
-func (l *amqpLine) message(queue, body string, redelivered bool) error {
-	_, _, err := l.delivery(queue, body, redelivered)
-	return err
-}
-
-// delivery is message, and returns what came.
-func (l *amqpLine) delivery(queue, body string, redelivered bool) (*amqp.BasicDeliver, *amqp.Message, error) {
-	before := l.tags[l.on]
-	want := &amqp.BasicDeliver{ConsumerTag: "judge", DeliveryTag: before + 1, Redelivered: redelivered, RoutingKey: queue}
-	got, msg, err := await(l, l.on, want)
-	if err != nil {
-		return nil, nil, err
-	}
-	l.tags[l.on] = got.DeliveryTag
-	right := *got
-	wrong := func(format string, args ...any) error {
-		return l.beside(amqp.AppendMessage(nil, l.on, &right, &amqp.Message{Properties: msg.Properties, Body: []byte(body)}, l.frameMax), format, args...)
-	}
-	switch {
-	case got.ConsumerTag != want.ConsumerTag || got.RoutingKey != queue:
-		right.ConsumerTag, right.RoutingKey = want.ConsumerTag, queue
-		err = wrong("basic.deliver is for the consumer %q and has the routing key %q, expected %q and %q", got.ConsumerTag, got.RoutingKey, want.ConsumerTag, queue)
-	case got.Exchange != "":
-		right.Exchange = ""
-		err = wrong(`basic.deliver names the exchange %q, expected "": the default exchange has no name`, got.Exchange)
-	case string(msg.Body) != body:
-		err = wrong("the message has the body %s, expected %s", quoted(string(msg.Body)), quoted(body))
-	case got.DeliveryTag == 0 || got.DeliveryTag == before:
-		right.DeliveryTag = want.DeliveryTag
-		err = wrong("basic.deliver has the delivery-tag %d, expected %d: each delivery on a channel has its own, from 1 on, by which basic.ack names it", got.DeliveryTag, want.DeliveryTag)
-	case redelivered && !got.Redelivered:
-		right.Redelivered = true
-		err = wrong("the message came again, and basic.deliver does not say that it is redelivered")
-	case !redelivered && got.Redelivered:
-		right.Redelivered = false
-		err = wrong("the message's basic.deliver says that it is redelivered, and nobody has had it before")
-	}
-	return got, msg, err
-}
-
 func quoted(s string) string {
 	if len(s) > 40 {
 		return fmt.Sprintf("%q... of %d bytes", s[:20], len(s))
@@ -365,7 +324,7 @@ func (a *amqpServer) deliver() error {
 	if err := publisher.put(queue, forOne); err != nil {
 		return err
 	}
-	return onlyOneGets(consumer.talk, other.talk)
+	return a.onlyOneGets(queue, consumer, other)
 }
 
 func (a *amqpServer) sizes() error {

@@ -8,7 +8,7 @@ import (
 
 // acknowledge sends basic.ack for the last delivery.
 func (l *amqpLine) acknowledge() error {
-	return l.do(l.on, &amqp.BasicAck{DeliveryTag: l.tags[l.on]})
+	return l.do(l.on, &amqp.BasicAck{DeliveryTag: l.lastTag()})
 }
 
 // following calls get to wait for the next delivery, while the last one is not acknowledged. A server
@@ -69,7 +69,7 @@ func (a *amqpServer) isEmpty(queue string) error {
 	if err := l.consume(queue); err != nil {
 		return err
 	}
-	return l.inAnyOrder(next)
+	return l.takes(queue, next)
 }
 
 func (a *amqpServer) lost() error {
@@ -95,11 +95,14 @@ func (a *amqpServer) lost() error {
 	if err != nil {
 		return err
 	}
-	if waiting.gets("two teas") {
+	if waiting.gets() {
 		return waiting.fault(stillHeld)
 	}
 	l.conn.Close()
 	if err := waiting.message(queue, "two teas", true); err != nil {
+		return when(whileWaited, err)
+	}
+	if err := noMore(waiting); err != nil {
 		return when(whileWaited, err)
 	}
 	if err := a.outOfTurn(); err != nil {
@@ -119,7 +122,7 @@ func (a *amqpServer) outOfTurn() error {
 	if err := a.following(l, func() error { return l.message(queue, second, false) }); err != nil || a.oneByOne {
 		return err // who gets one at a time cannot acknowledge out of turn
 	}
-	ack := &amqp.BasicAck{DeliveryTag: l.tags[l.on]}
+	ack := &amqp.BasicAck{DeliveryTag: l.lastTag()}
 	if err := l.message(queue, third, false); err != nil {
 		return err
 	}
@@ -130,7 +133,7 @@ func (a *amqpServer) outOfTurn() error {
 		return err
 	}
 	if l, err = a.consumer(queue); err == nil {
-		err = l.inAnyOrder(first, third)
+		err = l.again(queue, first, third)
 	}
 	return when("a consumer got three messages, acknowledged only the second, and closed its connection", err)
 }
@@ -157,7 +160,7 @@ func (a *amqpServer) othersKeep() error {
 	// by a server that has tried the other consumer first.
 	err = stays.say(amqp.AppendMessage(nil, stays.on, &amqp.BasicPublish{RoutingKey: queue}, &amqp.Message{Body: []byte(next)}, stays.frameMax))
 	if err == nil {
-		err = stays.inAnyOrder(next)
+		err = stays.takes(queue, next)
 	}
 	return when("a consumer held a message while another consumer of the queue came and went", err)
 }

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
-	"slices"
-	"strings"
 
 	"grapevine/protocols/amqp"
 )
@@ -16,11 +14,11 @@ type amqpLine struct {
 	reader     amqp.Reader
 	fed        int // how much of what came the reader has
 	channels   [otherChannel + 1]amqp.Assembler
-	frameMax   int                      // as connection.tune-ok says
-	tags       [otherChannel + 1]uint64 // of each channel's last delivery
-	on         uint16                   // the channel that publishes and consumes
-	channelMax uint16                   // as connection.tune says; 0: any
-	opened     uint16                   // the highest one
+	frameMax   int                        // as connection.tune-ok says
+	tags       [otherChannel + 1][]uint64 // of each channel's deliveries
+	on         uint16                     // the channel that publishes and consumes
+	channelMax uint16                     // as connection.tune says; 0: any
+	opened     uint16                     // the highest one
 }
 
 func (l *amqpLine) do(channel uint16, m amqp.Method) error {
@@ -145,20 +143,4 @@ func (l *amqpLine) bye() error {
 	err := l.ask(0, &amqp.ConnectionClose{Closing: amqp.Closing{ReplyCode: amqp.ReplySuccess, ReplyText: "bye"}}, &amqp.ConnectionCloseOk{})
 	l.conn.Close()
 	return err
-}
-
-// inAnyOrder waits for the deliveries of messages with these bodies.
-func (l *amqpLine) inAnyOrder(bodies ...string) error {
-	for len(bodies) > 0 {
-		_, msg, err := await(l, l.on, &amqp.BasicDeliver{})
-		if err != nil {
-			return err
-		}
-		i := slices.Index(bodies, string(msg.Body))
-		if i < 0 {
-			return l.fault(`%s came, expected "%s"`, quoted(string(msg.Body)), strings.Join(bodies, `" or "`))
-		}
-		bodies = slices.Delete(bodies, i, i+1)
-	}
-	return nil
 }

@@ -162,21 +162,48 @@ func (s *stompServer) from(queue, mode string) (*stompLine, error) {
 	if err != nil {
 		return nil, err
 	}
+	l.mode = mode
 	return l, l.send(frame("SUBSCRIBE", "", "id", "mine", "destination", queue, "ack", mode))
 }
 
 // message waits for one of a queue.
 func (l *stompLine) message(queue, body string) (stomp.Frame, error) {
+	f, err := l.hear("MESSAGE with destination:" + queue)
+	if err != nil {
+		return f, err
+	}
+	return f, l.isMessage(f, queue, body)
+}
+
+// isMessage checks the frame that came last.
+func (l *stompLine) isMessage(f stomp.Frame, queue, body string) error {
 	want := frame("MESSAGE", body, "destination", queue)
 	if l.reader.Version > stomp.V10 {
 		want.Add("subscription", "mine")
 	}
-	f, err := l.expect(want)
-	if err == nil && f.Get("message-id") == "" {
-		f.Add("message-id", "1")
-		return f, l.wrong(&f, "MESSAGE lacks the header message-id, by which clients tell messages apart")
+	if _, err := l.match(f, want, "MESSAGE with destination:"+queue); err != nil {
+		return err
 	}
-	return f, err
+	id := f.Get("message-id")
+	switch {
+	case id == "":
+		f.Add("message-id", "1")
+		return l.wrong(&f, "MESSAGE lacks the header message-id, by which clients tell messages apart")
+	case slices.Contains(l.ids, id):
+		return l.fault("MESSAGE has the message-id %s of an earlier one, expected one of its own: clients tell messages apart by it", id)
+	case l.mode == "client" && l.reader.Version >= stomp.V12 && f.Get("ack") == "":
+		f.Add("ack", "1")
+		return l.wrong(&f, "MESSAGE lacks the header ack, by which a client of version 1.2 acknowledges it")
+	}
+	l.ids = append(l.ids, id)
+	return nil
+}
+
+func (l *stompLine) gets() bool { return l.sees("MESSAGE") }
+
+func (l *stompLine) takes(queue, body string) error {
+	_, err := l.message(queue, body)
+	return err
 }
 
 func (s *stompServer) subscribe() error {
@@ -188,33 +215,26 @@ func (s *stompServer) subscribe() error {
 	if err != nil {
 		return err
 	}
-	seen := map[string]bool{}
 	for _, body := range bodies {
-		m, err := l.message(queue, body)
-		if err != nil {
+		if err := l.takes(queue, body); err != nil {
 			return err
 		}
-		id := m.Get("message-id")
-		if seen[id] {
-			return l.fault("MESSAGE has the message-id %s of an earlier one, expected one of its own: clients tell messages apart by it", id)
-		}
-		seen[id] = true
 	}
 	if err := s.put(queue, "a late tea"); err != nil {
 		return err
 	}
-	if _, err := l.message(queue, "a late tea"); err != nil {
+	if err := l.takes(queue, "a late tea"); err != nil {
 		return when("a message was sent while a client was subscribed", err)
 	}
 	other, err := s.from(queue, "auto")
 	if err != nil {
 		return err
 	}
-	other.soon(func() bool { return false }) // SUBSCRIBE has no answer: a moment for the server to take it, before the message comes
+	other.pause() // for the server to take SUBSCRIBE, before the message comes
 	if err := s.put(queue, forOne); err != nil {
 		return err
 	}
-	return onlyOneGets(l.talk, other.talk)
+	return s.onlyOneGets(queue, l, other)
 }
 
 func (s *stompServer) length() error {
@@ -229,8 +249,7 @@ func (s *stompServer) length() error {
 	if l, err = s.from(queue, "auto"); err != nil {
 		return err
 	}
-	_, err = l.message(queue, body)
-	return err
+	return l.takes(queue, body)
 }
 
 // acknowledge names a message as its version does.
@@ -238,12 +257,7 @@ func (l *stompLine) acknowledge(m *stomp.Frame) error {
 	if l.reader.Version < stomp.V12 {
 		return l.sendAndAwait(frame("ACK", "", "message-id", m.Get("message-id"), "subscription", "mine"))
 	}
-	id := m.Get("ack")
-	if id == "" {
-		m.Add("ack", "1")
-		return l.wrong(m, "MESSAGE lacks the header ack, by which a client of version 1.2 acknowledges it")
-	}
-	return l.sendAndAwait(frame("ACK", "", "id", id))
+	return l.sendAndAwait(frame("ACK", "", "id", m.Get("ack")))
 }
 
 func (s *stompServer) ack() error {
@@ -269,14 +283,14 @@ func (s *stompServer) ack() error {
 	if l, err = s.from(queue, "auto"); err != nil {
 		return err
 	}
-	if _, err := l.message(queue, "the second tea"); err != nil {
+	if err := l.takes(queue, "the second tea"); err != nil {
 		return when("the first message was acknowledged, and its client is gone", err)
 	}
 	l.conn.Close()
 	if l, err = s.from(queue, "auto"); err != nil {
 		return err
 	}
-	if l.gets("the second tea") {
+	if l.sees("the second tea") {
 		return l.fault("a message that was sent to a subscriber with ack:auto came again when that one was gone, expected it to count as acknowledged")
 	}
 	return nil
@@ -291,25 +305,28 @@ func (s *stompServer) lost() error {
 	if err != nil {
 		return err
 	}
-	if _, err := l.message(queue, "two teas"); err != nil {
+	if err := l.takes(queue, "two teas"); err != nil {
 		return err
 	}
 	l.conn.Close()
 	if l, err = s.from(queue, "client"); err != nil {
 		return err
 	}
-	if _, err := l.message(queue, "two teas"); err != nil {
+	if err := l.takes(queue, "two teas"); err != nil {
 		return when("a client got a message, and its connection broke before it acknowledged it", err)
 	}
 	waiting, err := s.from(queue, "client")
 	if err != nil {
 		return err
 	}
-	if waiting.gets("two teas") {
+	if waiting.gets() {
 		return waiting.fault(stillHeld)
 	}
 	l.conn.Close()
-	if _, err := waiting.message(queue, "two teas"); err != nil {
+	if err := waiting.takes(queue, "two teas"); err != nil {
+		return when(whileWaited, err)
+	}
+	if err := noMore(waiting); err != nil {
 		return when(whileWaited, err)
 	}
 	return s.lostBehindAck()
@@ -327,11 +344,14 @@ func (s *stompServer) lostBehindAck() error {
 		return err
 	}
 	m, err := l.message(queue, first)
-	if err != nil || !l.gets(rest[1]) { // a server may wait for the ACK before it sends more
+	if err != nil {
 		return err
 	}
 	for _, body := range rest {
-		if _, err := l.message(queue, body); err != nil {
+		if !l.gets() { // a server may wait for the ACK before it sends more
+			return nil
+		}
+		if err := l.takes(queue, body); err != nil {
 			return err
 		}
 	}
@@ -356,9 +376,12 @@ func (s *stompServer) lostBehindAck() error {
 		if i < 0 {
 			return when(situation, l.fault("%s with the body %s came, expected %s", f.Command, quoted(string(f.Body)), expected))
 		}
+		if err := l.isMessage(f, queue, rest[i]); err != nil {
+			return when(situation, err)
+		}
 		rest = slices.Delete(rest, i, i+1)
 	}
-	return nil
+	return when(situation, noMore(l))
 }
 
 func (s *stompServer) heartBeat() error {
@@ -405,8 +428,6 @@ func (l *stompLine) beats(agreed time.Duration) error {
 	}
 }
 
-// nonsense expects the connection's end, or an ERROR, after which only version 1.2 makes the end
-// a duty. The specification also lets a server pass the frame over, and go on.
 func (s *stompServer) nonsense() error {
 	l, _, err := s.connect("0,0")
 	if err != nil {
@@ -415,9 +436,19 @@ func (s *stompServer) nonsense() error {
 	if err := l.send(frame("BREW", "two teas")); err != nil {
 		return err
 	}
+	if err := s.refuses(l); err != nil {
+		return err
+	}
+	l.pause() // a server that dies ends the connection too, and may listen a little longer
+	return when("a client sent the unknown command BREW, and the next one comes", s.greets())
+}
+
+// refuses expects the connection's end, or an ERROR, after which only version 1.2 makes the end
+// a duty. The specification also lets a server pass the frame over, and go on.
+func (s *stompServer) refuses(l *stompLine) error {
 	f, err := l.hear("ERROR")
-	if l.closed != nil { // as it also is when the server has died
-		return when("a client sent the unknown command BREW, and the next one comes", s.greets())
+	if l.closed != nil {
+		return nil
 	}
 	if err != nil {
 		if l.sendAndAwait(frame("SEND", "two teas", "destination", s.queue())) == nil {
@@ -432,7 +463,9 @@ func (s *stompServer) nonsense() error {
 		return nil
 	}
 	for until := time.Now().Add(s.wait); time.Now().Before(until); {
-		if _, err := l.listen(time.Until(until)); err != nil {
+		if _, err := l.listen(time.Until(until)); err == errFlood {
+			return l.fault("after ERROR the server writes without end, expected it to end the connection")
+		} else if err != nil {
 			return nil
 		}
 	}

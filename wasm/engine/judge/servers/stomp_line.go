@@ -14,6 +14,8 @@ type stompLine struct {
 	reader   stomp.Reader
 	fed      int // how much of what came the reader has
 	receipts int
+	mode     string   // its subscription's header ack
+	ids      []string // of the messages that it has got
 }
 
 func headers(pairs ...string) (list []stomp.Header) {
@@ -89,6 +91,11 @@ func (l *stompLine) expect(want *stomp.Frame) (stomp.Frame, error) {
 	if err != nil {
 		return got, err
 	}
+	return l.match(got, want, name)
+}
+
+// match checks the frame that came last. name is what a fault calls the expected one.
+func (l *stompLine) match(got stomp.Frame, want *stomp.Frame, name string) (stomp.Frame, error) {
 	if got.Command != want.Command {
 		text := got.Command
 		if message := got.Get("message"); message != "" {

@@ -66,6 +66,11 @@ func TestSpacesBehindAHeadersColon(t *testing.T) {
 // A server that dies of an unknown command ends the connection too, and has not passed by that.
 func TestDeathByAnUnknownCommand(t *testing.T) {
 	t.Parallel()
+	diesSaying(t, "")
+	diesSaying(t, "ERROR\n\n\x00")
+}
+
+func diesSaying(t *testing.T, lastWords string) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -82,6 +87,7 @@ func TestDeathByAnUnknownCommand(t *testing.T) {
 				frames.ReadString(0)
 				conn.Write([]byte("CONNECTED\nversion:1.2\n\n\x00"))
 				frames.ReadString(0)
+				conn.Write([]byte(lastWords))
 			}
 			conn.Close()
 		}

@@ -156,7 +156,7 @@ func TestWrongSTOMP(t *testing.T) {
 			words: []string{"A message was sent while a client was subscribed: nothing came within 5s"}},
 		{name: "no acknowledgement", stage: "ack", relay: relay{asks: replaced("ACK\n", "SEND\ndestination:/queue/nowhere\n")},
 			words: []string{`The first message was acknowledged, and its client is gone: MESSAGE has the body "the first tea", expected "the second tea"`}},
-		{name: "forgotten message", silent: true, stage: "lost", relay: relay{asks: replaced("ack:client", "ack:auto")},
+		{name: "forgotten message", silent: true, stage: "lost", relay: relay{asks: replaced("ack:client", "ack:auto"), says: replaced("MESSAGE\n", "MESSAGE\nack:1\n")},
 			words: []string{"A client got a message, and its connection broke before it acknowledged it: nothing came within 5s, expected MESSAGE with destination:/queue/judge-"}},
 		{name: "a queue as a topic", stage: "subscribe", relay: doubled("a tea for one", 1),
 			words: []string{"Both consumers of a queue got the same message, expected only one of them to"}},
