@@ -3,6 +3,7 @@ package servers
 import (
 	"encoding/binary"
 	"fmt"
+	"strings"
 	"time"
 
 	"grapevine/protocols/grpc"
@@ -107,15 +108,17 @@ func (g *grpcServer) shake() (*talk, error) {
 	return t, t.acknowledged(frameSettings, "", "the acknowledgement of the client's SETTINGS")
 }
 
-// acknowledged waits for a frame that answers one of ours. A few others may come before.
+// acknowledged waits for a frame that answers one of ours. Others may come before.
 func (t *talk) acknowledged(want byte, payload, what string) error {
-	for range 100 {
+	for until := time.Now().Add(t.wait); time.Now().Before(until); {
 		kind, flags, got, err := t.frame(what)
 		switch {
 		case err != nil:
 			return err
 		case kind == frameGoAway:
 			return t.beside(http2Frame(want, flagAck, payload), "the server ends the connection by GOAWAY, expected %s", what)
+		case kind == want && binary.BigEndian.Uint32(t.answer()[5:])<<1 != 0: // the highest bit is reserved
+			return t.beside(http2Frame(kind, flags, string(got)), "the frame names a stream, expected stream 0: SETTINGS and PING belong to the connection")
 		case kind == want && flags&flagAck != 0 && string(got) != payload:
 			return t.beside(http2Frame(want, flagAck, payload), "the answer has other bytes than the question, expected %s", what)
 		case kind == want && flags&flagAck != 0:
@@ -194,6 +197,9 @@ func (g *grpcServer) unimplemented() error {
 	// HTTP's 404 passes too: clients read it as UNIMPLEMENTED, and a right server behind a web router sends it.
 	if err == nil && status.Code != grpc.Unimplemented {
 		err = l.status(grpc.Unimplemented, "a call of the method /judge.None/None, which is none, ends with %v, expected 12 (UNIMPLEMENTED)", said(status))
+	}
+	if err == nil && l.header(":status") == "200" && !strings.HasPrefix(l.header("content-type"), "application/grpc") {
+		err = marked(l.fault("the answer lacks the content-type application/grpc, which an error needs too: without it grpc-go does not read the status"), "content-type", "application/grpc")
 	}
 	return err
 }
