@@ -104,8 +104,6 @@ func apiVersions(version int16) *kmsg.ApiVersionsRequest {
 	return r
 }
 
-const errUnsupported = 35
-
 // askVersions asks which requests the server knows, once.
 func (k *kafkaServer) askVersions() error {
 	if k.offered != nil {
@@ -205,6 +203,11 @@ func (k *kafkaServer) flexible() error {
 	if code := a.ErrorCode; code != 0 || len(a.ApiKeys) != len(k.offered) {
 		return l.wrong(example, "ApiVersions of version %d is answered with error %d and %d requests, expected the %d of version 0", r.Version, code, len(a.ApiKeys), len(k.offered))
 	}
+	for _, got := range a.ApiKeys {
+		if want, ok := k.offered[got.ApiKey]; !ok || got.MinVersion != want.MinVersion || got.MaxVersion != want.MaxVersion {
+			return l.wrong(example, "ApiVersions of version %d offers key %d in versions %s, expected the same offers as in version 0", r.Version, got.ApiKey, span(got.MinVersion, got.MaxVersion))
+		}
+	}
 	return nil
 }
 
@@ -285,7 +288,10 @@ func (k *kafkaServer) metadata() error {
 		return l.wrong(m, "Metadata names no broker, expected your server")
 	}
 	b := &m.Brokers[max(0, slices.IndexFunc(m.Brokers, func(b kmsg.MetadataResponseBroker) bool { return b.Port == port }))]
-	return l.leadsHere(m, &b.Host, &b.Port)
+	if err := l.leadsHere(m, &b.Host, &b.Port); err != nil {
+		return err
+	}
+	return l.answeredOnce()
 }
 
 func (k *kafkaServer) hostAndPort() (string, int32) {

@@ -3,31 +3,9 @@ package servers
 import (
 	"bytes"
 	"cmp"
-	"slices"
-	"time"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
-
-// Error codes. By the first four, a leader or a coordinator asks a client to come again.
-const (
-	errNotLeader    = 6
-	errLoading      = 14
-	errNotAvailable = 15
-	errNotHere      = 16
-	errGeneration   = 22
-	errNeedsID      = 79
-)
-
-// patiently asks until the answer's error is none of those that pass by themselves.
-func patiently[R kmsg.Response](k *kafkaServer, l *kafkaLine, r kmsg.Request, code func(R) int16) (R, error) {
-	for until := time.Now().Add(k.wait); ; time.Sleep(50 * time.Millisecond) {
-		a, err := ask[R](l, r)
-		if err != nil || !slices.Contains([]int16{errNotLeader, errLoading, errNotAvailable, errNotHere}, code(a)) || time.Now().After(until) {
-			return a, err
-		}
-	}
-}
 
 func (k *kafkaServer) findCoordinator() error {
 	r := kmsg.NewPtrFindCoordinatorRequest()
@@ -36,7 +14,7 @@ func (k *kafkaServer) findCoordinator() error {
 	if err != nil {
 		return err
 	}
-	a, err := patiently(k, l, r, func(a *kmsg.FindCoordinatorResponse) int16 { return a.ErrorCode })
+	a, err := ask[*kmsg.FindCoordinatorResponse](l, r)
 	if err != nil {
 		return err
 	}
@@ -61,19 +39,19 @@ func (k *kafkaServer) join() error {
 	group := k.fresh()
 	if find := kmsg.NewPtrFindCoordinatorRequest(); k.speak(find) == nil { // some make the group's home then
 		find.CoordinatorKey = group
-		if _, err := patiently(k, l, find, func(a *kmsg.FindCoordinatorResponse) int16 { return a.ErrorCode }); err != nil {
+		if _, err := ask[*kmsg.FindCoordinatorResponse](l, find); err != nil {
 			return err
 		}
 	}
 	p := kmsg.NewJoinGroupRequestProtocol()
-	p.Name, p.Metadata = protocol, []byte("judge")
+	subscription := kmsg.ConsumerMemberMetadata{Topics: []string{cmp.Or(k.topic, group)}} // a server may read it
+	p.Name, p.Metadata = protocol, subscription.AppendTo(nil)
 	r.Group, r.ProtocolType, r.Protocols = group, "consumer", append(r.Protocols, p)
 	r.SessionTimeoutMillis, r.RebalanceTimeoutMillis = 30_000, 30_000
-	code := func(a *kmsg.JoinGroupResponse) int16 { return a.ErrorCode }
-	a, err := patiently(k, l, r, code)
+	a, err := ask[*kmsg.JoinGroupResponse](l, r)
 	if err == nil && a.ErrorCode == errNeedsID { // since version 4 a member gets its id first
 		r.MemberID = a.MemberID
-		a, err = patiently(k, l, r, code)
+		a, err = ask[*kmsg.JoinGroupResponse](l, r)
 	}
 	if err != nil {
 		return err
@@ -90,9 +68,16 @@ func (k *kafkaServer) join() error {
 		a.ErrorCode, a.LeaderID, a.Protocol, a.Members = 0, a.MemberID, &name, append(a.Members[:0], m)
 		return l.wrong(a, "JoinGroup of a group's first member is answered with error %d, expected that the member leads the group, and gets the list of members with what they said", came)
 	}
+	if a.SkipAssignment || differs(a.ProtocolType, r.ProtocolType) {
+		a.SkipAssignment, a.ProtocolType = false, &r.ProtocolType
+		return l.wrong(a, "JoinGroup names another protocol type than its request, or tells the leader of a new group to skip the assignment")
+	}
 	k.group, k.member, k.generation = group, a.MemberID, a.Generation
-	return nil
+	return l.answeredOnce()
 }
+
+// differs is for a field that may be null.
+func differs(got *string, want string) bool { return got != nil && *got != want }
 
 func (k *kafkaServer) sync() error {
 	if k.synced {
@@ -106,7 +91,8 @@ func (k *kafkaServer) sync() error {
 	if err != nil {
 		return err
 	}
-	kind, protocol, plan := "consumer", "range", []byte("partition 0 is yours")
+	assignment := kmsg.ConsumerMemberAssignment{Topics: []kmsg.ConsumerMemberAssignmentTopic{{Topic: cmp.Or(k.topic, k.group), Partitions: []int32{0}}}}
+	kind, protocol, plan := "consumer", "range", assignment.AppendTo(nil)
 	m := kmsg.NewSyncGroupRequestGroupAssignment()
 	m.MemberID, m.MemberAssignment = k.member, plan
 	r.Group, r.MemberID, r.Generation, r.GroupAssignment = k.group, k.member, k.generation, append(r.GroupAssignment, m)
@@ -119,8 +105,12 @@ func (k *kafkaServer) sync() error {
 		a.ErrorCode, a.MemberAssignment = 0, plan
 		return l.wrong(a, "SyncGroup is answered with error %d, expected 0 and what the leader has assigned to this member, as it came", code)
 	}
+	if differs(a.ProtocolType, kind) || differs(a.Protocol, protocol) {
+		a.ProtocolType, a.Protocol = &kind, &protocol
+		return l.wrong(a, "SyncGroup names another protocol than the group's, expected the type %q and the name %q", kind, protocol)
+	}
 	k.synced = true
-	return nil
+	return l.answeredOnce()
 }
 
 func (k *kafkaServer) heartbeat() error {
@@ -191,12 +181,15 @@ func (k *kafkaServer) commitAt(offset int64) error {
 	if len(a.Topics) != 1 || len(a.Topics[0].Partitions) != 1 {
 		return l.fault("OffsetCommit for one partition is not answered with one")
 	}
-	if err := l.namesPartition(a, &a.Topics[0].Topic, nil, &a.Topics[0].Partitions[0].Partition); err != nil {
+	if err := k.namesPartition(l, a, &a.Topics[0].Topic, nil, &a.Topics[0].Partitions[0].Partition); err != nil {
 		return err
 	}
 	if code := a.Topics[0].Partitions[0].ErrorCode; code != 0 {
 		a.Topics[0].Partitions[0].ErrorCode = 0
 		return l.wrong(a, "OffsetCommit is answered with error %d, expected 0", code)
+	}
+	if err := l.answeredOnce(); err != nil {
+		return err
 	}
 	l.conn.Close()
 	if l, err = k.connect(); err != nil {
@@ -209,13 +202,16 @@ func (k *kafkaServer) commitAt(offset int64) error {
 	if len(b.Topics) != 1 || len(b.Topics[0].Partitions) != 1 {
 		return l.fault("OffsetFetch of one partition is not answered with one")
 	}
-	if err := l.namesPartition(b, &b.Topics[0].Topic, nil, &b.Topics[0].Partitions[0].Partition); err != nil {
+	if err := k.namesPartition(l, b, &b.Topics[0].Topic, nil, &b.Topics[0].Partitions[0].Partition); err != nil {
 		return err
 	}
 	got := &b.Topics[0].Partitions[0]
 	if code, came := cmp.Or(b.ErrorCode, got.ErrorCode), got.Offset; code != 0 || came != offset {
 		b.ErrorCode, got.ErrorCode, got.Offset = 0, 0, offset
 		return l.wrong(b, "OffsetFetch says offset %d with error %d, expected offset %d, which the group has committed last", came, code, offset)
+	}
+	if err := l.answeredOnce(); err != nil {
+		return err
 	}
 	l.conn.Close()
 	return nil

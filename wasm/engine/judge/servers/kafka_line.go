@@ -71,13 +71,28 @@ func (l *kafkaLine) ask(r kmsg.Request) (kmsg.Response, error) {
 	return l.hear(id, r)
 }
 
+// ask asks, as clients do, until the answer's error is none of those that pass by themselves.
 func ask[R kmsg.Response](l *kafkaLine, r kmsg.Request) (R, error) {
-	answer, err := l.ask(r)
-	if err != nil {
-		var none R
-		return none, err
+	for until := time.Now().Add(l.wait); ; time.Sleep(50 * time.Millisecond) {
+		answer, err := l.ask(r)
+		if err != nil {
+			var none R
+			return none, err
+		}
+		if !comeAgain(answer) || time.Now().After(until) {
+			return answer.(R), nil
+		}
 	}
-	return answer.(R), nil
+}
+
+// answeredOnce sees that nothing follows the last answer: a client would take it for the next one.
+func (l *kafkaLine) answeredOnce() error {
+	name := wire.Find(l.asked[l.last].Key()).Name
+	_, err := l.ask(apiVersions(0))
+	if l.closed != nil && len(l.answer()) == 0 { // clients connect anew
+		return nil
+	}
+	return when(name+" was answered, and another request follows on its connection", err)
 }
 
 const (

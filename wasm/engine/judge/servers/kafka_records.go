@@ -35,12 +35,7 @@ func (k *kafkaServer) produce(values ...string) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	a, err := patiently(k, l, r, func(a *kmsg.ProduceResponse) int16 { // a new topic's leader may not be ready
-		if len(a.Topics) == 0 || len(a.Topics[0].Partitions) == 0 {
-			return 0
-		}
-		return a.Topics[0].Partitions[0].ErrorCode
-	})
+	a, err := ask[*kmsg.ProduceResponse](l, r)
 	if err != nil {
 		return 0, err
 	}
@@ -52,7 +47,7 @@ func (k *kafkaServer) produce(values ...string) (int, error) {
 		return 0, l.wrong(a, "Produce to one partition is not answered with one")
 	}
 	got := &a.Topics[0].Partitions[0]
-	if err := l.namesPartition(a, &a.Topics[0].Topic, &a.Topics[0].TopicID, &got.Partition); err != nil {
+	if err := k.namesPartition(l, a, &a.Topics[0].Topic, &a.Topics[0].TopicID, &got.Partition); err != nil {
 		return 0, err
 	}
 	if code := got.ErrorCode; code != 0 {
@@ -69,20 +64,20 @@ func (k *kafkaServer) produce(values ...string) (int, error) {
 	batch.SetOffset(records, k.next, -1)
 	k.next += int64(len(values))
 	k.batches = append(k.batches, records)
-	return len(k.batches) - 1, nil
+	return len(k.batches) - 1, l.answeredOnce()
 }
 
 // namesPartition checks that an answer speaks of the judge's partition. By its version, one
 // to Produce or Fetch has either the topic's name or its id; the id of others is nil.
-func (l *kafkaLine) namesPartition(a kmsg.Response, topic *string, id *[16]byte, partition *int32) error {
-	named := *topic == l.k.topic
+func (k *kafkaServer) namesPartition(l *kafkaLine, a kmsg.Response, topic *string, id *[16]byte, partition *int32) error {
+	named := *topic == k.topic
 	if id != nil && a.GetVersion() > newest[a.Key()] {
-		named, *id = *id == l.k.id, l.k.id
+		named, *id = *id == k.id, k.id
 	}
 	if named && *partition == 0 {
 		return nil
 	}
-	*topic, *partition = l.k.topic, 0
+	*topic, *partition = k.topic, 0
 	return l.wrong(a, "the answer to %s does not name the topic and the partition of its request: clients look for their part by these", wire.Find(a.Key()).Name)
 }
 
@@ -119,7 +114,7 @@ func (k *kafkaServer) returned(l *kafkaLine, answer kmsg.Response, first int) er
 		return l.wrong(a, "Fetch of one partition is not answered with one")
 	}
 	p := &a.Topics[0].Partitions[0]
-	if err := l.namesPartition(a, &a.Topics[0].Topic, &a.Topics[0].TopicID, &p.Partition); err != nil {
+	if err := k.namesPartition(l, a, &a.Topics[0].Topic, &a.Topics[0].TopicID, &p.Partition); err != nil {
 		return err
 	}
 	got, code := p.RecordBatches, cmp.Or(a.ErrorCode, p.ErrorCode)
@@ -152,9 +147,24 @@ func (k *kafkaServer) returned(l *kafkaLine, answer kmsg.Response, first int) er
 		p.RecordBatches = all
 		return l.wrong(a, "behind its first batch Fetch returns something else than the batches that follow it in the partition, each with its own base offset")
 	}
+	p.RecordBatches = got
+	return k.marks(l, a)
+}
+
+// marks checks what an answer to Fetch says of its partition, beside the records.
+func (k *kafkaServer) marks(l *kafkaLine, a *kmsg.FetchResponse) error {
+	p := &a.Topics[0].Partitions[0]
 	if mark := p.HighWatermark; mark != k.next {
-		p.HighWatermark, p.RecordBatches = k.next, got
+		p.HighWatermark = k.next
 		return l.wrong(a, "Fetch says that the high watermark is %d, expected %d, the offset of the next record: by it consumers know how far behind they are", mark, k.next)
+	}
+	if stable := p.LastStableOffset; stable != k.next && stable != -1 { // -1: not known
+		p.LastStableOffset = k.next
+		return l.wrong(a, "Fetch says that the last stable offset is %d, expected %d, the high watermark, as no transaction is open: by it consumers find the partition's end", stable, k.next)
+	}
+	if replica := p.PreferredReadReplica; replica != -1 {
+		p.PreferredReadReplica = -1
+		return l.wrong(a, "Fetch names the preferred read replica %d, expected -1 for none: clients drop the records, and ask that broker", replica)
 	}
 	return nil
 }
@@ -169,7 +179,7 @@ func (k *kafkaServer) readBack(offset int64, first int) error {
 	if err != nil {
 		return err
 	}
-	a, err := l.ask(r)
+	a, err := ask[*kmsg.FetchResponse](l, r)
 	if err != nil {
 		return err
 	}
@@ -206,14 +216,13 @@ func (k *kafkaServer) goOn() error {
 }
 
 func (k *kafkaServer) unknownTopic() error {
-	const unknownTopic, unknownID = 3, 100
 	r, err := k.fetch(k.fresh(), [16]byte{1, 2, 3}, 0, 0)
 	if err != nil {
 		return err
 	}
-	want := int16(unknownTopic)
+	want := int16(errUnknownTopic)
 	if r.Version > newest[fetchKey] {
-		want = unknownID
+		want = errUnknownID
 	}
 	l, err := k.connect()
 	if err != nil {
@@ -236,6 +245,10 @@ func (k *kafkaServer) unknownTopic() error {
 			code := p.ErrorCode
 			p.ErrorCode = want
 			return l.wrong(a, "Fetch of a topic that is none is answered with error %d, expected %d", code, want)
+		}
+		none, t := kafkaServer{topic: r.Topics[0].Topic, id: r.Topics[0].TopicID}, &a.Topics[0]
+		if err := none.namesPartition(l, a, &t.Topic, &t.TopicID, &t.Partitions[0].Partition); err != nil {
+			return err
 		}
 	}
 	_, err = l.ask(apiVersions(0))
@@ -269,6 +282,9 @@ func (k *kafkaServer) longPoll() error {
 		return err
 	}
 	a, err := l.hear(id, r)
+	if err == nil && comeAgain(a) {
+		a, err = ask[*kmsg.FetchResponse](l, r)
+	}
 	if err != nil {
 		return when("a record was written while a Fetch waited for it", err)
 	}
@@ -299,6 +315,11 @@ func (k *kafkaServer) inVain(l *kafkaLine) error {
 			p.ErrorCode, p.RecordBatches = 0, []byte{}
 			return l.wrong(a, "%s: expected an answer without an error and without records", situation)
 		}
+		t := &a.Topics[0]
+		if err := k.namesPartition(l, a, &t.Topic, &t.TopicID, &t.Partitions[0].Partition); err != nil {
+			return when(situation, err)
+		}
+		return when(situation, k.marks(l, a))
 	}
 	return nil
 }
@@ -350,7 +371,7 @@ func (k *kafkaServer) listOffsets() error {
 			return l.fault("ListOffsets of one partition is not answered with one")
 		}
 		got := &a.Topics[0].Partitions[0]
-		if err := l.namesPartition(a, &a.Topics[0].Topic, nil, &got.Partition); err != nil {
+		if err := k.namesPartition(l, a, &a.Topics[0].Topic, nil, &got.Partition); err != nil {
 			return err
 		}
 		offset := got.Offset
