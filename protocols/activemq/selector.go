@@ -15,6 +15,8 @@ import (
 // with 10; nor can a number beyond 32 bits. That, and that text has no greater and smaller,
 // is ActiveMQ's choice.
 //
+// TRUE = flag means flag = TRUE. ActiveMQ 5.17 fails at the former, and delivers nothing.
+//
 // Left out, and refused: functions such as REGEX, comments, and arithmetic, which
 // ActiveMQ takes and then fails at, as text cannot be multiplied.
 type selector struct{ value value }
@@ -133,20 +135,24 @@ func compare(a, b any) (order int, ok bool) {
 }
 
 // like says whether text fits a pattern of LIKE: "%" for any text, "_" for one
-// letter; what stands behind escape stands for itself.
+// letter; behind escape, these two and escape stand for themselves. As in ActiveMQ,
+// it escapes nothing else.
 func like(text, pattern []rune, escape rune) bool {
+	escapes := func(p int) bool {
+		return escape != 0 && pattern[p] == escape && p+1 < len(pattern) && slices.Contains([]rune{'%', '_', escape}, pattern[p+1])
+	}
 	// Where to go back to when the text does not fit: the last "%".
 	star, from := -1, 0
 	t, p := 0, 0
 	for t < len(text) {
-		if p < len(pattern) && pattern[p] == '%' && pattern[p] != escape {
+		if p < len(pattern) && pattern[p] == '%' && !escapes(p) {
 			star, from = p, t
 			p++
 			continue
 		}
 		if p < len(pattern) {
 			at := p
-			isEscaped := escape != 0 && pattern[p] == escape && p+1 < len(pattern)
+			isEscaped := escapes(p)
 			if isEscaped {
 				at++
 			}
@@ -161,7 +167,7 @@ func like(text, pattern []rune, escape rune) bool {
 		from++
 		t, p = from, star+1
 	}
-	for p < len(pattern) && pattern[p] == '%' && pattern[p] != escape {
+	for p < len(pattern) && pattern[p] == '%' && !escapes(p) {
 		p++
 	}
 	return p == len(pattern)
