@@ -18,7 +18,7 @@ func (w *world) wantsAnswers() bool { return w.availability == nil || w.plan.pro
 
 // told hears of a request that is over.
 func (a *availability) told(w *world, o *op) {
-	if o.fate != answered && w.excused(o) {
+	if o.fate != answered && w.excused(o) || o.fate == answered && w.clients.second { // second reads would pad the share
 		return
 	}
 	a.judged++

@@ -18,6 +18,7 @@ type clients struct {
 	each   []client
 	busy   int      // that wait for an answer
 	ending int      // the node whose turn it is at the end
+	second bool     // the second reads have begun: see second_read.go
 	done   bool     // all is asked
 	heard  []bool   // by node: it has answered the last that it was asked at the end
 	rounds int      // how often all nodes were asked since one has last answered
@@ -167,6 +168,11 @@ func (r *clients) askLast(ctx *sim.Ctx, c *client, before *op) {
 		ctx.After(sim.Second, timerLast)
 		return
 	}
+	if r.readsAgain() {
+		r.ending, r.second = 0, true
+		r.askLast(ctx, c, nil)
+		return
+	}
 	w.giveUpProbes()
 	r.done = true
 }
@@ -238,6 +244,9 @@ func (r *clients) end(ctx *sim.Ctx, c *client, f fate) {
 	if o.number > 0 {
 		r.w.ops[o.number-1] = *o
 		ctx.Note([...]uint16{answered: noteAnswer, refused: noteRefused, unknown: noteSilence}[f], int64(o.number))
+	}
+	if r.second && (r.w.excused(o) || !r.mayReadAgain(o.node)) {
+		return // the first read stands
 	}
 	silent := f == unknown && o.answer == nil && !r.w.excused(o) && !r.w.mayWait(o)
 	if silent && r.first.En == "" {

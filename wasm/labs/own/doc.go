@@ -12,6 +12,7 @@
 //	patience.go      how the first client waits for a fault to end before it asks the nodes
 //	outside.go       programs for Maelstrom itself in the nodes' place: ./build.sh judge
 //	parcels.go       their messages that fit no packet
+//	second_read.go   their second read at the end of a broadcast
 //	task.go          what a task is; task_*.go: each with its rules and its lab
 //	checks.go        the checks that tasks share; form.go: what an answer may hold
 //	availability.go  how many requests have to succeed

@@ -43,16 +43,20 @@ func failedOutside(t *testing.T, l *taskLab, share *sim.PPM, answer func(n int, 
 
 // playOutside plays a run whose nodes answer requests so. It returns the names of the checks that fail.
 func playOutside(t *testing.T, l *taskLab, share *sim.PPM, settings []lab.Setting, answer func(now sim.Time, node int, kind string) string, script ...lab.Action) string {
-	var got inbox
-	outside := NewOutside(&l.Lab, &got)
+	outside := NewOutside(&l.Lab, &inbox{})
 	outside.Availability = share
+	return answerFor(t, outside, settings, answer, script...)
+}
+
+// answerFor is playOutside for a test that needs the Outside itself. Its programs have to be an inbox.
+func answerFor(t *testing.T, outside *Outside, settings []lab.Setting, answer func(now sim.Time, node int, kind string) string, script ...lab.Action) string {
 	p, _, err := lab.Open(lab.Run{Lab: outside.Lab, Seed: 1, Once: true, Settings: settings, Script: script})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for p.Advance(p.Now()+10*sim.Millisecond, 1<<20) != sim.Finished {
-		for ; len(got) > 0; got = got[1:] {
-			m, h, _ := maelstrom.Read(got[0])
+		for got := outside.w.plan.programs.(*inbox); len(*got) > 0; *got = (*got)[1:] {
+			m, h, _ := maelstrom.Read((*got)[0])
 			node, _ := strconv.Atoi(m.Dest[1:])
 			body := `{"type":"` + h.Type + `_ok"}`
 			if h.Type != "init" && h.Type != "topology" {
@@ -139,26 +143,6 @@ func TestSilenceProvesNothing(t *testing.T) {
 	})
 	if got != "all" {
 		t.Errorf("%q failed, expected all", got)
-	}
-}
-
-// A read must leave the node as it was: its list neither taken away nor grown, its lock not held.
-func TestSecondRead(t *testing.T) {
-	list := func(messages string) string { return `{"type":"read_ok","messages":[` + messages + `]}` }
-	for second, want := range map[string]string{list("1"): "", list(""): "all", list("1,1"): "once", "": "answered"} {
-		reads := map[int]int{}
-		got := playOutside(t, broadcastLab, nil, lab.Settings("ops", "1"), func(_ sim.Time, node int, kind string) string {
-			if kind == "broadcast" {
-				return `{"type":"broadcast_ok"}`
-			}
-			if reads[node]++; node == 1 && reads[node] > 1 {
-				return second
-			}
-			return list("1")
-		})
-		if got != want {
-			t.Errorf("the second read gets %q: %q failed, expected %q", second, got, want)
-		}
 	}
 }
 

@@ -18,7 +18,6 @@ type broadcast struct {
 	mute  fault    // nodes that do not say what they have, or say what cannot be
 	lost  fault    // messages that a node does not have
 	more  fault    // messages that a node has more than once
-	again bool     // the latest read is its node's second
 }
 
 // listed is what a node has, in order.
@@ -42,11 +41,9 @@ func (t *broadcast) ask(number, _ int, _ func(int) int) any {
 	return message{"broadcast", number}
 }
 
-// last reads each node, and a program outside twice: Maelstrom reads all the time, so it finds a read
-// that empties the list or keeps a lock. Where a fault could take the second read, the first has to do.
-func (t *broadcast) last(_ int, before *op) any {
-	t.again = before != nil && !t.again && t.w.plan.programs != nil && t.mute.count+t.lost.count+t.more.count == 0 && !t.w.excused(before)
-	if before != nil && !t.again {
+func (t *broadcast) last(node int, before *op) any {
+	wrong := t.mute.count+t.lost.count+t.more.count > 0
+	if r := t.w.clients; before != nil || r.second && (wrong || !r.mayReadAgain(node)) {
 		return nil
 	}
 	return onlyType{"read"}
@@ -63,8 +60,7 @@ func (t *broadcast) told(o *op) {
 	if o.answer == nil {
 		return // the check "answered" tells who is to blame
 	}
-	if t.again {
-		t.lists = t.lists[:len(t.lists)-1]
+	if t.w.clients.second {
 		defer t.blameSecondRead()
 	}
 	if o.fate != answered || !o.read(&has) || has.Messages == nil {
@@ -89,19 +85,13 @@ func (t *broadcast) told(o *op) {
 			t.lost.show(o, lab.Say("n/%d does not have #%d", "n/%d 没有 #%d", o.node, i+1), i+1)
 		}
 	}
+	if t.w.clients.second {
+		return // nodes are compared with one another by their first reads
+	}
 	t.lists = append(t.lists, list)
 	for i, sent := range t.sent {
 		if asked := &t.w.ops[i]; !sent && (asked.answer != nil || !t.w.excused(asked)) { // else it may only just have come to its node
 			t.allOrNone(i + 1)
-		}
-	}
-}
-
-// blameSecondRead adds to the faults that the node's first read had none.
-func (t *broadcast) blameSecondRead() {
-	for _, f := range []*fault{&t.mute, &t.lost, &t.more} {
-		if f.count > 0 {
-			f.first = joined(lab.Text{En: "when it is read again, ", Zh: "再读一次时，"}, f.first)
 		}
 	}
 }

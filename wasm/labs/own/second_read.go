@@ -1,0 +1,28 @@
+package own
+
+import "grapevine/wasm/lab"
+
+// Maelstrom reads a broadcast's nodes all the time, so it finds a read that empties the list or keeps a lock.
+// To find those too, c/0 reads programs outside a second time, when all have been read once.
+// That must cost right programs nothing: the messages that it causes do not count, nor does a read that meets a fault.
+
+// readsAgain reports whether the second reads begin now.
+func (r *clients) readsAgain() bool {
+	_, isBroadcast := r.w.task.(*broadcast)
+	return isBroadcast && r.w.plan.programs != nil && !r.second && r.w.ends != nil
+}
+
+// mayReadAgain reports whether a node's second read can be judged: it has answered the first, and
+// nothing since the first reads began may have kept it from a service or from other nodes.
+func (r *clients) mayReadAgain(node int) bool {
+	return r.heard[node] && r.w.plan.link.Loss == 0 && !r.w.hinderedSince(r.w.ends[0].began)
+}
+
+// blameSecondRead adds to the faults that the node's first read had none.
+func (t *broadcast) blameSecondRead() {
+	for _, f := range []*fault{&t.mute, &t.lost, &t.more} {
+		if f.count > 0 {
+			f.first = joined(lab.Text{En: "when it is read again, ", Zh: "再读一次时，"}, f.first)
+		}
+	}
+}
