@@ -11,7 +11,7 @@ type race struct {
 	w      *cluster
 	length sim.Time
 	batch  int
-	first  [2]sim.Time // when each of the producers had its first acknowledgement; 0: not yet
+	began  [2]sim.Time // when each of the producers had its first acknowledgement; 0: not yet
 	before [2]int      // the records of that one: they were written before the clock began
 	setUp  [2]sim.Time // how long each side's disks had worked by then
 
@@ -20,6 +20,12 @@ type race struct {
 	want, found []byte // buffers for a row: the check looks at thousands
 }
 
+// The two producers, by where they write.
+const (
+	toLog = iota
+	toTable
+)
+
 // acked is how many of a producer's records count as written.
 func (r *race) acked(producer int) int { return r.w.history.acks[producer] }
 
@@ -27,9 +33,9 @@ func (r *race) acked(producer int) int { return r.w.history.acks[producer] }
 func (r *race) hearsAck(producer int) {
 	now := r.w.net.Now()
 	if r.acked(producer) == 1 {
-		r.first[producer], r.setUp[producer] = now, r.worked(producer)
+		r.began[producer], r.setUp[producer] = now, r.worked(producer)
 	}
-	if now == r.first[producer] {
+	if now == r.began[producer] {
 		r.before[producer] = min(r.acked(producer), r.batch)
 	}
 	if r.acked(producer) <= r.w.plan.window {
@@ -37,16 +43,13 @@ func (r *race) hearsAck(producer int) {
 	}
 }
 
-// began is when a producer's first record was acknowledged; 0: it was not yet.
-func (r *race) began(producer int) sim.Time { return r.first[producer] }
-
-// timed is how many of a producer's records were written since then.
+// timed is how many of a producer's records were written since its clock began.
 func (r *race) timed(producer int) int { return r.acked(producer) - r.before[producer] }
 
 // rate is how fast a producer gets records written. Batches are acknowledged whole, so
 // it holds from one to the next, until that one is overdue.
 func (r *race) rate(producer int) rate {
-	began := r.began(producer)
+	began := r.began[producer]
 	if began == 0 || r.w.net.Now() <= began {
 		return 0
 	}
@@ -75,11 +78,11 @@ func (r *race) windowRate(producer int) rate {
 
 // over says that both have written for long enough, and nobody is down.
 func (r *race) over() bool {
-	began := max(r.began(0), r.began(1))
-	if r.batch > 1 && min(r.timed(0), r.timed(1)) == 0 { // one batch may take longer than the race
+	began := max(r.began[toLog], r.began[toTable])
+	if r.batch > 1 && min(r.timed(toLog), r.timed(toTable)) == 0 { // one batch may take longer than the race
 		return false
 	}
-	return r.began(0) > 0 && r.began(1) > 0 && r.w.net.Now() >= began+r.length && r.w.allLed()
+	return r.began[toLog] > 0 && r.began[toTable] > 0 && r.w.net.Now() >= began+r.length && r.w.allLed()
 }
 
 func (r *race) world() *lab.World {
@@ -88,8 +91,8 @@ func (r *race) world() *lab.World {
 	world := w.world(r.checkTenTimes(), r.checkOnDisk())
 	tableDisk := w.tableDisks.Member(0)
 	world.Curves = []lab.Curve{
-		{ID: "log", Label: lab.Text{En: "records in the log", Zh: "日志里的记录"}, Color: lab.Orange, Measure: func() int64 { return int64(r.acked(0)) }},
-		{ID: "table", Label: lab.Text{En: "records in the table", Zh: "表里的记录"}, Color: lab.Pink, Measure: func() int64 { return int64(r.acked(1)) }},
+		{ID: "log", Label: lab.Text{En: "records in the log", Zh: "日志里的记录"}, Color: lab.Orange, Measure: func() int64 { return int64(r.acked(toLog)) }},
+		{ID: "table", Label: lab.Text{En: "records in the table", Zh: "表里的记录"}, Color: lab.Pink, Measure: func() int64 { return int64(r.acked(toTable)) }},
 		{ID: "log-moves", Label: lab.Text{En: "moves of the log's head", Zh: "日志一方磁头移动"}, Color: lab.Blue, Measure: func() int64 { return int64(r.logStats().Seeks) }},
 		{ID: "table-moves", Label: lab.Text{En: "moves of the table's head", Zh: "表一方磁头移动"}, Color: lab.Yellow, Measure: func() int64 { return int64(tableDisk.Begun().Seeks) }},
 	}
@@ -138,9 +141,9 @@ func (r *race) state(node sim.NodeID) uint8 {
 func (r *race) checkTenTimes() lab.Check {
 	return lab.Check{Name: "ten-times", Kind: lab.Finally,
 		Claim: lab.Text{En: "The log takes ten times as many records a second as the table, or more.", Zh: "日志每秒写入的记录，至少是表的十倍。"},
-		Holds: func() bool { return r.rate(0) > 0 && r.rate(0) >= 10*r.rate(1) },
+		Holds: func() bool { return r.rate(toLog) > 0 && r.rate(toLog) >= 10*r.rate(toTable) },
 		Detail: func() lab.Text {
-			return lab.Say("records a second: the log takes %v, the table %v", "日志每秒写入 %v 条，表每秒写入 %v 条", r.rate(0), r.rate(1))
+			return lab.Say("records a second: the log takes %v, the table %v", "日志每秒写入 %v 条，表每秒写入 %v 条", r.rate(toLog), r.rate(toTable))
 		}}
 }
 

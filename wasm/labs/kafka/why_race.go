@@ -22,15 +22,15 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 		}
 		return lab.All(lab.At(0, "records are acknowledged that are only in the page cache", "记录还只在页缓存里就得到了确认").Because(past.Setting("sync"), past.Setting("cache")), stopped)
 	}
-	inLog, inTable := int64(r.acked(0)), int64(r.acked(1))
-	faults := lab.All(w.apart(past, w.producerID(0), 0, now), w.slowDisks(past, 0, now))
+	inLog, inTable := int64(r.acked(toLog)), int64(r.acked(toTable))
+	faults := lab.All(w.apart(past, w.producerID(toLog), 0, now), w.slowDisks(past, 0, now))
 	if inLog == 0 || inTable == 0 {
 		return lab.At(0, "not both have begun to write yet", "双方还没有都开始写").Because(faults)
 	}
 	log, table := r.logStats(), w.tableDisks.Member(0).Stats()
 	var causes lab.Causes
 	brokers := w.plan.brokers
-	busy := min(int(r.busy(0))*brokers/min(brokers, int(w.plan.settings.Partitions)), 100) // of the disks that have a partition
+	busy := min(int(r.busy(toLog))*brokers/min(brokers, int(w.plan.settings.Partitions)), 100) // of the disks that have a partition
 	cached := w.plan.disk.CacheBytes > 0 && !w.plan.settings.FlushEach
 	if cached && log.Throttlings == 0 && log.ReadBytes == 0 {
 		busy = 0 // nobody waits for what they do
@@ -71,7 +71,7 @@ func (r *race) whyCheck(past *lab.Past, name string) lab.Causes {
 			eased = lab.All(eased, past.Setting("cache"))
 		}
 		causes = lab.All(causes, lab.At(0, "writing all over costs the table little: its disk works %v for a record", "随机写没让表吃什么亏：每条记录磁盘只忙 %v", each).Because(eased))
-	} else if moves := rateOf(1, w.plan.disk.Seek); cached && r.rate(1) > moves && r.rate(0) >= 10*moves {
+	} else if moves := rateOf(1, w.plan.disk.Seek); cached && r.rate(toTable) > moves && r.rate(toLog) >= 10*moves {
 		causes = lab.All(causes, lab.At(0, "the table takes more rows than its head can go to: they wait in the page cache", "表收下的行比磁头写得过来的还多：它们先留在页缓存里").Because(past.Setting("cache")))
 	}
 	if causes = lab.All(lab.At(0, "the log's writing is held up", "日志的写入被耽误了").OnlyBecause(faults), causes); causes == nil || far {

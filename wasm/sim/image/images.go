@@ -77,8 +77,8 @@ func (m *Images) Bytes() int {
 func (m *Images) Work() int { return m.work }
 
 const (
-	objectWork = 500 // of meeting an object
-	entryWork  = 1500
+	objectWork = 500  // of meeting an object
+	entryWork  = 1500 // of reading a map's entry
 )
 
 func (m *Images) visitAll(loading ID) {
@@ -110,7 +110,7 @@ type (
 	face struct{ word, data unsafe.Pointer }
 )
 
-// follow visits what a link names that lies at some place.
+// follow visits the memory that the link at an address leads to.
 func (m *Images) follow(at unsafe.Pointer, l *link) {
 	switch l.kind {
 	case toPointer:

@@ -10,14 +10,14 @@ import (
 type plan struct {
 	of     reflect.Type
 	size   uintptr // 0: its values are left alone
-	salt   uint64
-	bare   bool   // there is no pointer in it: it is bytes
-	direct bool   // an interface holds the value, not its address
-	links  []link // to be followed
-	parts  []link // the fields that are kept, where they are met one by one
-	row    int    // an array's length: it is met as a row of elem
-	key    *plan  // of a map
-	elem   *plan
+	salt   uint64  // hashed with an address, so that types at one place get different slots
+	bare   bool    // there is no pointer in it: it is bytes
+	direct bool    // an interface holds the value, not its address
+	links  []link  // to be followed
+	parts  []link  // the fields that are kept, where they are met one by one
+	row    int     // an array's length: it is met as a row of elem
+	key    *plan   // of a map
+	elem   *plan   // of a map or an array
 	spare  entries // to read maps into
 }
 
@@ -155,8 +155,8 @@ func (s *plans) behind(at unsafe.Pointer, as *plan) *plan {
 
 // isRuntime says that a type is the business of Go's runtime.
 func isRuntime(t reflect.Type) bool {
-	room, _, _ := strings.Cut(t.PkgPath(), "/")
-	return room == "reflect" || room == "internal" || room == "sync" || room == "runtime"
+	top, _, _ := strings.Cut(t.PkgPath(), "/")
+	return top == "reflect" || top == "internal" || top == "sync" || top == "runtime"
 }
 
 // direct says that an interface holds a type's values themselves, not their addresses.
