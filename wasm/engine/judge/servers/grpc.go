@@ -3,7 +3,6 @@ package servers
 import (
 	"encoding/binary"
 	"fmt"
-	"strings"
 	"time"
 
 	"grapevine/protocols/grpc"
@@ -181,6 +180,7 @@ func (g *grpcServer) plain(message grpc.Raw) error {
 
 func (g *grpcServer) call() error { return g.plain(grpc.Raw(nil)) }
 
+// unimplemented does not ask for a content-type: grpclib, a stock server, sends none here.
 func (g *grpcServer) unimplemented() error {
 	l, err := g.connect(grpc.Config{})
 	if err != nil {
@@ -197,9 +197,6 @@ func (g *grpcServer) unimplemented() error {
 	// HTTP's 404 passes too: clients read it as UNIMPLEMENTED, and a right server behind a web router sends it.
 	if err == nil && status.Code != grpc.Unimplemented {
 		err = l.status(grpc.Unimplemented, "a call of the method /judge.None/None, which is none, ends with %v, expected 12 (UNIMPLEMENTED)", said(status))
-	}
-	if err == nil && l.header(":status") == "200" && !strings.HasPrefix(l.header("content-type"), "application/grpc") {
-		err = marked(l.fault("the answer lacks the content-type application/grpc, which an error needs too: without it grpc-go does not read the status"), "content-type", "application/grpc")
 	}
 	return err
 }

@@ -252,17 +252,6 @@ func marked(err error, name, want string) error {
 	return err
 }
 
-// header is the first header field of that name on the connection; empty: there is none.
-func (l *grpcLine) header(name string) string {
-	b := l.came[:min(len(l.came), mostNamed)]
-	for _, f := range leaves(l.dissect(b), b, 0) {
-		if f.name == name {
-			return uncompressed(f.value)
-		}
-	}
-	return ""
-}
-
 // uncompressed is a header field's value without the note on how it was compressed.
 func uncompressed(value string) string {
 	value, _, _ = strings.Cut(value, " (literal")
