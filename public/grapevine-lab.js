@@ -134,9 +134,10 @@ class GrapevineLab extends Base {
   }
 
   /** Shows what stands inside the element, if the page's policy forbids the frame. @param {SecurityPolicyViolationEvent} violation */
-  #yield({ blockedURI, effectiveDirective }) {
+  #yield({ blockedURI, effectiveDirective, disposition }) {
+    if (disposition === "report") return; // Content-Security-Policy-Report-Only blocks nothing
     const origin = this.frame && new URL(this.frame.src).origin;
-    if (!origin || !this.shadowRoot || effectiveDirective !== "frame-src" || !blockedURI.startsWith(origin)) return;
+    if (!origin || !this.shadowRoot || effectiveDirective !== "frame-src" || !`${blockedURI}/`.startsWith(`${origin}/`)) return;
     this.frame = null;
     this.outbox.close();
     const inside = document.createElement("slot");

@@ -228,3 +228,17 @@ test("a frame that has loaded an error page is replaced, and a slow one is not",
     assert.deepEqual(told, ["run"]);
   }
 });
+
+test("the lab gives way only to a policy that has blocked its own site", async () => {
+  for (const { disposition, blockedURI, stays } of [
+    { disposition: "report", blockedURI: "https://example.org", stays: true },
+    { disposition: "enforce", blockedURI: "https://example.org:8443", stays: true },
+    { disposition: "enforce", blockedURI: "https://example.org", stays: false },
+    { disposition: "enforce", blockedURI: "https://example.org/embed.html", stays: false },
+  ]) {
+    const { lab } = await inPage();
+    lab.play();
+    lab.handleEvent({ type: "securitypolicyviolation", effectiveDirective: "frame-src", disposition, blockedURI });
+    assert.equal(lab.frame !== null, stays, `${disposition} ${blockedURI}`);
+  }
+});
