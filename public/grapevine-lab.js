@@ -185,7 +185,10 @@ class GrapevineLab extends Base {
       { rootMargin: "400px" },
     );
     this.near.observe(this);
-    this.ownerDocument.addEventListener("DOMContentLoaded", () => this.#unclosed() && this.render(), { once: true });
+    // Once the event has passed, its listener would keep a removed element in memory.
+    if (this.ownerDocument.readyState === "loading") {
+      this.ownerDocument.addEventListener("DOMContentLoaded", () => this.#unclosed() && this.render(), { once: true });
+    }
     this.wanted ||= this.outbox.waiting.length > 0;
     this.render();
   }

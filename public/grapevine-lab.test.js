@@ -115,7 +115,7 @@ async function inPage() {
   function createElement() {
     const /** @type {string[]} */ told = [];
     const contentWindow = { postMessage: (/** @type {any} */ { action }) => told.push(action) };
-    frames.push({ told, contentWindow, setAttribute: nothing, addEventListener: (/** @type {string} */ _, /** @type {any} */ load) => (frames.at(-1).load = load) });
+    frames.push({ told, contentWindow, append: nothing, setAttribute: nothing, addEventListener: (/** @type {string} */ _, /** @type {any} */ load) => (frames.at(-1).load = load) });
     return frames.at(-1);
   }
   /** @type {any} */
@@ -240,5 +240,15 @@ test("the lab gives way only to a policy that has blocked its own site", async (
     lab.play();
     lab.handleEvent({ type: "securitypolicyviolation", effectiveDirective: "frame-src", disposition, blockedURI });
     assert.equal(lab.frame !== null, stays, `${disposition} ${blockedURI}`);
+  }
+});
+
+test("only a document that is still being parsed holds on to the element", async () => {
+  for (const readyState of ["loading", "interactive", "complete"]) {
+    const { lab } = await inPage();
+    let held = false;
+    Object.assign(lab.ownerDocument, { readyState, addEventListener: () => (held = true) });
+    lab.connectedCallback();
+    assert.equal(held, readyState === "loading", readyState);
   }
 });
