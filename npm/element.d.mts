@@ -13,10 +13,19 @@ export interface GrapevineLabEvents {
   answer: { question: number; of: number; text: string; choice: string; right: boolean };
   finished: { link: string; ok: boolean; checks: { name: string; ok: boolean; detail: string }[] };
   link: { link: string };
-  error: { message: string };
+  /** Page Up or Page Down was pressed in the lab. */
+  key: { key: string };
+  /** Something failed, or what `about` names could not be read. */
+  error: { message: string; about?: "run" | "message" | "link" };
 }
 
-export interface GrapevineLab extends HTMLElement {
+/** Each attribute is a property, too. It reads as the attribute's text; false and null remove the attribute. */
+export type GrapevineLabProperties = Partial<Record<
+  "lab" | "params" | "seed" | "version" | "script" | "start" | "theme" | "autoplay" | "show" | "locked" | "height" | "base",
+  string | number | boolean | null
+>>;
+
+export interface GrapevineLab extends HTMLElement, GrapevineLabProperties {
   play(): void;
   pause(): void;
   /** Goes to an instant of the run, in seconds. */

@@ -109,6 +109,10 @@ test("a program gets a run as an object, and its editor knows what is in it", ()
   writeFileSync(path.join(fromFile, "course.tsx"), `
     import "grapevine/element";
     export const course = () => <grapevine-lab lab="gossip/rumor" seed={7} theme="dark" autoplay />;
+    const lab = document.createElement("grapevine-lab");
+    lab.seed = 8;
+    lab.addEventListener("key", ({ detail }) => detail.key);
+    lab.addEventListener("error", ({ detail }) => detail.about);
   `);
   must(fromFile, "node", path.join(checkout, "node_modules/typescript/bin/tsc"), "--strict", "--target", "es2022", "--module", "nodenext", "--jsx", "preserve", "program.mts", "course.tsx");
   const [seed, k, script, checked, seeds, wrong] = JSON.parse(must(fromFile, "node", "program.mjs"));
