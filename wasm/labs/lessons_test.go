@@ -133,6 +133,12 @@ func TestFaultsLessonShowsAPacketAheadOfTheCut(t *testing.T) {
 	}
 }
 
+func TestFaultsLessonShowsRoundsAgainstNodes(t *testing.T) {
+	const calm = "gossip/faults crash=0% loss=0% cut=0s "
+	mustLink(t, "gossip-faults", "?n=10000#measures")
+	wantTold(t, [][2]string{{calm + "n=1000", "rounds=16"}, {calm + "n=10000", "rounds=22"}})
+}
+
 // A link behind '#' names a lab. With a panel's name alone, it throws the student out of the run.
 func TestLessonsLinkToLabs(t *testing.T) {
 	files, err := filepath.Glob("../../public/lessons/*/*.md")
