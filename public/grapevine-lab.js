@@ -136,8 +136,10 @@ class GrapevineLab extends Base {
   /** Shows what stands inside the element, if the page's policy forbids the frame. @param {SecurityPolicyViolationEvent} violation */
   #yield({ blockedURI, effectiveDirective, disposition }) {
     if (disposition === "report") return; // Content-Security-Policy-Report-Only blocks nothing
-    const origin = this.frame && new URL(this.frame.src).origin;
-    if (!origin || !this.shadowRoot || effectiveDirective !== "frame-src" || !`${blockedURI}/`.startsWith(`${origin}/`)) return;
+    if (!this.frame || !this.shadowRoot || effectiveDirective !== "frame-src") return;
+    // It may be another frame of the same site. Browsers name the blocked address, or only its origin.
+    const { origin, pathname } = new URL(this.frame.src);
+    if (this.outbox.ready || ![origin, `${origin}/`, origin + pathname].includes(blockedURI.split(/[?#]/)[0])) return;
     this.frame = null;
     this.outbox.close();
     const inside = document.createElement("slot");

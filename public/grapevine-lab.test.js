@@ -229,15 +229,19 @@ test("a frame that has loaded an error page is replaced, and a slow one is not",
   }
 });
 
-test("the lab gives way only to a policy that has blocked its own site", async () => {
-  for (const { disposition, blockedURI, stays } of [
+test("the lab gives way only to a policy that has blocked its own frame", async () => {
+  for (const { disposition, blockedURI, stays, ready } of [
     { disposition: "report", blockedURI: "https://example.org", stays: true },
     { disposition: "enforce", blockedURI: "https://example.org:8443", stays: true },
     { disposition: "enforce", blockedURI: "https://example.org", stays: false },
     { disposition: "enforce", blockedURI: "https://example.org/embed.html", stays: false },
+    { disposition: "enforce", blockedURI: "https://example.org/embed.html?lang=en", stays: false },
+    { disposition: "enforce", blockedURI: "https://example.org/login", stays: true },
+    { disposition: "enforce", blockedURI: "https://example.org", ready: true, stays: true },
   ]) {
-    const { lab } = await inPage();
+    const { lab, tell } = await inPage();
     lab.play();
+    if (ready) tell("ready");
     lab.handleEvent({ type: "securitypolicyviolation", effectiveDirective: "frame-src", disposition, blockedURI });
     assert.equal(lab.frame !== null, stays, `${disposition} ${blockedURI}`);
   }
