@@ -128,7 +128,8 @@ async function keep([page, ...loaded]) {
   const mine = loaded.find(folderOf);
   if (!mine) return; // a page older than the folders: its next visit brings a newer one
   const folder = folderOf(mine);
-  await Promise.all(loaded.map((url) => take(cache, url)));
+  // The page runs without what lies outside its folder: a host's analytics, say, which an extension blocks.
+  await Promise.all(loaded.map((url) => (folderOf(url) ? take(cache, url) : take(cache, url).catch(() => false))));
   const before = await cache.match(page);
   if (before && folderOf(await before.text()) === folder) return;
 

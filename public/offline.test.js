@@ -104,3 +104,14 @@ test("the version before stays whole if the host fails while the next is being k
     assert.deepEqual(deleted, failing === "nothing" ? [`/${old}page-own.wasm`] : [], failing);
   }
 });
+
+test("a page is kept without the host's blocked analytics, but not without a file of its own", async () => {
+  const folder = "/v-0123456789ab/";
+  for (const blocked of ["/stats.js", `${folder}boot.js`]) {
+    const /** @type {string[]} */ kept = [];
+    const cache = { match() {}, keys: () => [], put: (/** @type {string} */ url) => kept.push(url) };
+    const { message } = start({ open: async () => cache }, async (url) => (url === blocked ? Promise.reject(new TypeError("blocked")) : new Response(folder)));
+    await new Promise((waitUntil) => message({ data: ["/", `${folder}boot.js`, "/stats.js"], waitUntil }));
+    assert.equal(kept.includes("/"), blocked === "/stats.js", blocked);
+  }
+});
