@@ -16,7 +16,7 @@ func (w *cluster) checkKept() lab.Check {
 	if w.unconfirmed() {
 		claim = lab.Text{En: "Every record that counts as sent is in its partition's log.", Zh: "凡是算作已发出的记录，都在分区的日志里。"}
 	}
-	if retention := w.plan.settings.RetentionMicros; w.compacts() || retention > 0 && retention < int64(usualRetention) {
+	if retention := w.plan.settings.RetentionMicros; w.compacts() || w.limitsSize() || retention > 0 && retention < int64(usualRetention) {
 		claim = lab.Say("%s Those that the cleanup policy removes do not count.", "%s按清理策略删除的不算在内。", claim)
 	}
 	return lab.Check{Name: "kept", Kind: lab.Finally, Claim: claim,
@@ -29,6 +29,9 @@ func (w *cluster) checkKept() lab.Check {
 				}
 				if s.replaced > 0 {
 					return lab.Say("%d acknowledged records are there; compaction replaced %d more by newer records with the same key", "%d 条已确认的记录都在，另有 %d 条让位给了同键的新记录", lab.Count(s.there), lab.Count(s.replaced))
+				}
+				if s.deleted > 0 && w.limitsSize() {
+					return lab.Say("acknowledged records that are there: %d; deleted as retention by size or time asks: %d", "%d 条已确认的记录都在，另有 %d 条按保留大小或保留时间删除了", lab.Count(s.there), lab.Count(s.deleted))
 				}
 				if s.deleted > 0 {
 					return lab.Say("%d acknowledged records are there, %d were deleted as too old, as retention asks", "%d 条已确认的记录都在，另有 %d 条超过保留时间，按设置删除了", lab.Count(s.there), lab.Count(s.deleted))
@@ -153,7 +156,11 @@ func (w *cluster) checkWatermark() lab.Check {
 
 // checkInTime: nothing is deleted that a group has not read.
 func (w *cluster) checkInTime() lab.Check {
-	return lab.None("read-in-time", lab.Finally, lab.Text{En: "No record is deleted as too old before it was read.", Zh: "没有记录还没读就因过期被删除。"},
+	claim := lab.Text{En: "No record is deleted as too old before it was read.", Zh: "没有记录还没读就因过期被删除。"}
+	if w.limitsSize() {
+		claim = lab.Text{En: "No record is deleted for its log's size or its age before it was read.", Zh: "没有记录还没读就因日志太大或过期被删除。"}
+	}
+	return lab.None("read-in-time", lab.Finally, claim,
 		"records deleted unread: %d", "没读就删除的记录：%d 条", func() int { return len(w.survey().expired) }).
 		Naming(func() string { return lab.Numbers(w.survey().expired) })
 }

@@ -46,9 +46,10 @@ type cluster struct {
 
 	race *race // of queue/kafka-disk; a field, because snapshots do not reach what only closures hold
 
-	asked  bool  // the run is played to answer "why?"
-	unsent []int // if asked: the records that an abort has taken out of their producer's queue
-	lost   []int // the acknowledged records that their partition's latest leader lacks, in order
+	asked  bool   // the run is played to answer "why?"
+	unsent []int  // if asked: the records that an abort has taken out of their producer's queue
+	trims  []trim // if asked: the deletions from logs whose size is limited
+	lost   []int  // the acknowledged records that their partition's latest leader lacks, in order
 
 	outside []client.Address // where the bridge lets programs reach the brokers
 	tell    *lab.World       // this one, for the Tell that a bridge sets

@@ -13,7 +13,7 @@
 //	broker.go    the nodes, with producer.go, consumer.go and table.go
 //	client.go    joins a client to its node; transaction.go: a producer's transactions; disk.go: a broker's disk
 //	frames.go    finds the frames on a connection; kinds.go and marks.go name their packets; talk.go dissects them
-//	writes.go    where leaders have put records
+//	writes.go    where leaders have put records; retention.go: why they have deleted them
 //	history.go   what became of each record; members.go: who was in each generation of a group
 //	look.go      reads logs without changing the run; survey.go: what they hold; leaders.go: who leads them
 //	remains.go   what a crash leaves; losses.go: the acknowledged records that it has cost

@@ -74,8 +74,10 @@ var Kafka = lab.Lab{
 			lab.Text{En: "When the consumers begin, counted from the start of the run. Nobody begins before the cluster is up.", Zh: "消费者何时开始，从运行开始算起。集群启动之前，谁都不会开始。"}),
 		lab.SpanParam("retention", usualRetention, 3600*sim.Second, lab.Text{En: "Retention", Zh: "保留时间"},
 			lab.Text{En: "How long after its last record a segment of a log is deleted, read or not, full or not.", Zh: "日志段从它的最后一条记录算起保留多久；到时就删除，不管有没有人读过，也不管是否写满。"}),
+		lab.IntParam("retention-bytes", 0, 0, 100_000_000, lab.Text{En: "Retention size", Zh: "保留大小"},
+			lab.Text{En: "A partition's oldest segment is deleted, read or not, if at least this many bytes are left without it. Only whole segments go, so choose a small segment size too. Compaction ignores it. 0: no limit (Kafka's -1).", Zh: "分区去掉最旧的日志段后，如果至少还剩这么多字节，就删除这一段，不管有没有人读过。只能整段删除，所以日志段大小也要调小。压实时不起作用。0 表示不限（相当于 Kafka 的 -1）。"}),
 		{Name: "cleanup", Kind: lab.Choice, Label: lab.Text{En: "Cleanup policy", Zh: "清理策略"},
-			Help: lab.Text{En: "What makes room in a log: segments are deleted when they are too old, or closed ones are compacted, so that only the latest record of each key stays.", Zh: "日志怎样腾出空间：段到期就删除；或者把写满的段压实，每个键只留最新的一条。"},
+			Help: lab.Text{En: "What makes room in a log: segments are deleted when they are too old or the log is too large, or closed ones are compacted, so that only the latest record of each key stays.", Zh: "日志怎样腾出空间：段到期或日志太大，就删除旧的段；或者把写满的段压实，每个键只留最新的一条。"},
 			Choices: []lab.Option{
 				{Value: "delete", Label: lab.Text{En: "delete what is old", Zh: "删除旧的"}},
 				{Value: "compact", Label: lab.Text{En: "compact: the latest of each key", Zh: "压实：每个键留最新"}},
@@ -114,6 +116,7 @@ func buildKafka(v lab.Values, seed uint64) (*lab.World, error) {
 	settings := quickBroker(broker.Settings{
 		Partitions: int32(v.Int("partitions")), OffsetsReplication: int16(v.Int("own-replicas")), SegmentBytes: int32(v.Int("segment")),
 		RetentionMicros: int64(max(v.Time("retention"), sim.Millisecond)), RetentionCheckMicros: int64(sim.Second), CleanupPolicy: v.Choice("cleanup"),
+		RetentionBytes: int64(v.Int("retention-bytes")),
 	})
 	produce := client.ProducerConfig{Acks: client.AcksAll, Idempotent: true, LingerMicros: int64(v.Time("linger")), BatchBytes: v.Int("batch"), Codec: codecOf(v)}
 	switch v.Choice("partitioner") {

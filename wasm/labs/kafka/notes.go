@@ -105,6 +105,7 @@ func (w *cluster) told(h *sim.Host, member int, e *broker.Event) {
 		p := w.history.partition(topic, e.Part)
 		p.start = max(p.start, e.To)
 		say(noteStarted, e.To)
+		w.trimmed(member, e)
 	case broker.Refused:
 		say(noteRefused, int64(len(e.Replicas)))
 	case broker.Repeated:

@@ -43,7 +43,10 @@ func (w *cluster) bridged(addresses []string) {
 	// Programs choose their records' timestamps, so these stay for Kafka's 7 days, not for the lab's minutes.
 	s := &w.plan.settings
 	if s.RetentionMicros == int64(usualRetention) && s.SegmentBytes == usualSegment {
-		s.RetentionMicros, s.SegmentBytes = 0, 0
+		s.RetentionMicros = 0
+		if !w.limitsSize() { // a segment of Kafka's 1 GiB would outgrow every limit
+			s.SegmentBytes = 0
+		}
 	}
 }
 

@@ -10,15 +10,15 @@ import (
 type survey struct {
 	step         uint64 // of the network
 	there        int    // acknowledged records that are at their offset
-	lost         int    // that are not, and were not deleted as too old
+	lost         int    // that are not, and were not deleted by retention
 	firstLost    int
 	away         int          // of the lost: their partition has no leader, so nobody can read them
 	vanished     []int        // records that a group has read, where something else is now, or nothing
 	vanishedAway int          // of those: their partition has no leader
 	copies       []int        // records that a log has once more, for each further time
 	replaced     int          // that compaction took away: later ones with their keys are there
-	deleted      int          // that were deleted as too old, read or not
-	expired      []int        // acknowledged records that were deleted as too old before a group had read them
+	deleted      int          // that were deleted by retention, read or not
+	expired      []int        // acknowledged records that were deleted by retention before a group had read them
 	leaderless   []string     // partitions
 	unheld       []int        // where producers ask for no acknowledgement: the lost records, but for stranded ones
 	held         map[int]bool // likewise: the records in the logs; nil if some log has deleted any

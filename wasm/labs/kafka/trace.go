@@ -67,6 +67,8 @@ func (w *cluster) removed(m *messages.Message) lab.Text {
 	}
 	leader, state := w.leader(w.plan.topics[m.Topic], m.Partition)
 	switch {
+	case m.Offset < state.Start && w.limitsSize():
+		return lab.Text{En: "deleted from its log to make room, and not worked on", Zh: "已为腾出空间从日志里删除，没有被处理"}
 	case m.Offset < state.Start:
 		return lab.Text{En: "deleted from its log as too old, and not worked on", Zh: "已因过期从日志里删除，没有被处理"}
 	case leader != nil && w.compacts():
@@ -129,7 +131,7 @@ type logsWith struct {
 	alone  bool                 // no other copy gets it: its writer led no longer
 	kept   bool                 // some copy has had it
 	seen   bool                 // consumers may read it
-	gone   bool                 // it was deleted as too old, or the leader's copy goes on without it
+	gone   bool                 // it was deleted by retention, or the leader's copy goes on without it
 }
 
 func (l *logsWith) about(e *sim.Event) bool {

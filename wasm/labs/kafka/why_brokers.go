@@ -46,7 +46,7 @@ func (w *cluster) whyEvent(past *lab.Past, e *sim.Event) lab.Causes {
 			return lab.All(w.sentAgain(past, w.history.writes[i]), lab.Or(lab.If(w.plan.txn > 0, past.Setting("txn")), past.Setting("idempotent")))
 		}
 	case noteStarted:
-		return lab.At(e.At, "its oldest segment is older than records are kept", "最旧的日志段已超过保留时间").Because(past.Setting("retention"))
+		return w.whyDeleted(past, e)
 	case noteController:
 		if before := past.Last(e, knowsController(e.Node)); before != nil && before.Value != e.Value {
 			former := w.brokerID(int(before.Value))

@@ -251,7 +251,9 @@ func (w *cluster) whyUnread(past *lab.Past, at write, group int) lab.Causes {
 		if slow == nil && past.Last(deleted, func(e *sim.Event) bool { return reads(e) && w.groupOf(e.Node) == group }) == nil {
 			slow = lab.At(0, "their group has not begun to read yet", "消费者组还没开始读")
 		}
-		slow = lab.All(slow, w.cameLate(past, at, deleted.At))
+		if age, _ := w.deletedFor(deleted); age {
+			slow = lab.All(slow, w.cameLate(past, at, deleted.At))
+		}
 		behind := lab.At(0, "no consumer has come so far by then", "那时还没有消费者读到这里")
 		if len(w.history.Groups) > 1 {
 			behind = lab.At(0, "no consumer of the group %s has come so far by then", "那时消费者组 %s 里还没有人读到这里", w.history.Groups[group])
