@@ -138,6 +138,8 @@ func (w *world) onceAsked(check lab.Check, end sim.Time) lab.Check {
 // notAsked says why c/0 does not know what the nodes have, in a run whose time is up at end.
 func (w *world) notAsked(end sim.Time) lab.Text {
 	switch {
+	case w.clients.second:
+		return w.outcome(w.clients.final)
 	case w.clients.done:
 		return lab.Text{En: "not judged: no node has told c/0 at the end what it has", Zh: "无法判定：最后没有一个节点告诉 c/0 它有什么"}
 	case !w.net.Up(0) || w.net.Paused(0):
@@ -182,7 +184,7 @@ func (w *world) checkRead(end sim.Time) lab.Check {
 func (w *world) unheard(en, zh string) lab.Text {
 	var names []string
 	for node, heard := range w.clients.heard {
-		if !heard || node >= w.clients.ending {
+		if !heard || node >= w.clients.ending && !w.clients.second {
 			names = append(names, w.net.Name(w.nodeID(node)))
 		}
 	}

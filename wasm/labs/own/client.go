@@ -19,7 +19,7 @@ type clients struct {
 	busy   int      // that wait for an answer
 	ending int      // the node whose turn it is at the end
 	second bool     // the second reads have begun: see second_read.go
-	done   bool     // all is asked
+	done   bool     // all is asked, but for those
 	heard  []bool   // by node: it has answered the last that it was asked at the end
 	rounds int      // how often all nodes were asked since one has last answered
 	final  *op      // the latest of those requests that is over
@@ -168,13 +168,15 @@ func (r *clients) askLast(ctx *sim.Ctx, c *client, before *op) {
 		ctx.After(sim.Second, timerLast)
 		return
 	}
-	if r.readsAgain() {
-		r.ending, r.second = 0, true
-		r.askLast(ctx, c, nil)
+	if r.second {
 		return
 	}
 	w.giveUpProbes()
 	r.done = true
+	if r.readsAgain() {
+		r.ending, r.second = 0, true
+		r.askLast(ctx, c, nil)
+	}
 }
 
 func (r *clients) send(ctx *sim.Ctx, c *client, o *op) {
@@ -287,6 +289,9 @@ func (w *world) silence(o *op) lab.Text {
 	case o.stray:
 		why = lab.Text{En: ": what it sent has no in_reply_to, the msg_id of what it answers", Zh: "：它发来的消息没有 in_reply_to，也就是所应答请求的 msg_id"}
 	}
+	if w.clients.second {
+		said = onSecondRead(said)
+	}
 	return joined(said, why)
 }
 
@@ -331,4 +336,4 @@ func (r *clients) stuck() int {
 	return slices.IndexFunc(r.each, func(c client) bool { return c.now != nil && !r.w.net.Up(sim.NodeID(c.now.client)) })
 }
 
-func (r *clients) over() bool { return r.done }
+func (r *clients) over() bool { return r.done && !r.awaitSecondRead() }

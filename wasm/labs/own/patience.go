@@ -113,7 +113,7 @@ func (w *world) whyWaits(past *lab.Past, at sim.Time) lab.Causes {
 func (w *world) sentBetween() {
 	r, now := w.clients, w.net.Now()
 	prolonged := r.awaitStart() && now > r.lastStart+sim.Second && (len(w.ops) < w.plan.ops || now > r.each[0].due+r.later)
-	if r.waited == 0 && !prolonged && !r.second {
+	if r.waited == 0 && !prolonged && !r.awaitSecondRead() {
 		w.between++
 	}
 }

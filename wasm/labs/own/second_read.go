@@ -1,15 +1,28 @@
 package own
 
-import "grapevine/wasm/lab"
+import (
+	"slices"
+
+	"grapevine/wasm/lab"
+)
 
 // Maelstrom reads a broadcast's nodes all the time, so it finds a read that empties the list or keeps a lock.
 // To find those too, c/0 reads programs outside a second time, when all have been read once.
 // That must cost right programs nothing: the messages that it causes do not count, nor does a read that meets a fault.
 
+// slowRead is how long a first read may take. After a slower one, a second may time out by chance.
+const slowRead = outsideTimeout / 5
+
 // readsAgain reports whether the second reads begin now.
 func (r *clients) readsAgain() bool {
-	_, isBroadcast := r.w.task.(*broadcast)
-	return isBroadcast && r.w.plan.programs != nil && !r.second && r.w.ends != nil
+	t, isBroadcast := r.w.task.(*broadcast)
+	slow := func(l listed) bool { return l.by.ended-l.by.began > slowRead }
+	return isBroadcast && r.w.plan.programs != nil && t.lists != nil && !slices.ContainsFunc(t.lists, slow)
+}
+
+// awaitSecondRead reports whether one is open and c/0 runs. Without c/0 the first reads stand.
+func (r *clients) awaitSecondRead() bool {
+	return r.second && r.each[0].now != nil && r.w.net.Up(0) && !r.w.net.Paused(0)
 }
 
 // mayReadAgain reports whether a node's second read can be judged: it has answered the first, and
@@ -22,7 +35,11 @@ func (r *clients) mayReadAgain(node int) bool {
 func (t *broadcast) blameSecondRead() {
 	for _, f := range []*fault{&t.mute, &t.lost, &t.more} {
 		if f.count > 0 {
-			f.first = joined(lab.Text{En: "when it is read again, ", Zh: "再读一次时，"}, f.first)
+			f.first = onSecondRead(f.first)
 		}
 	}
+}
+
+func onSecondRead(said lab.Text) lab.Text {
+	return joined(lab.Text{En: "when it is read again, ", Zh: "再读一次时，"}, said)
 }

@@ -1,6 +1,7 @@
 package own
 
 import (
+	"strings"
 	"testing"
 
 	"grapevine/wasm/lab"
@@ -66,6 +67,7 @@ func TestSecondReadAddsNoSuccess(t *testing.T) {
 func TestSecondReadUnderFaults(t *testing.T) {
 	for _, c := range []struct{ loss, fault, fails string }{
 		{"0%", "heal", "answered"}, {"5%", "heal", ""}, {"0%", "cut n lin-kv", ""}, {"0%", "crash n/0", ""},
+		{"0%", "crash c/0", ""}, {"0%", "pause c/0", ""},
 	} {
 		answers := map[string]string{"broadcast": taken, "read": hasFirst}
 		got := playOutside(t, broadcastLab, nil, lab.Settings("nodes", "1", "ops", "1", "loss", c.loss), func(_ sim.Time, _ int, kind string) string {
@@ -75,5 +77,51 @@ func TestSecondReadUnderFaults(t *testing.T) {
 		if got != c.fails {
 			t.Errorf("%+v: %q failed", c, got)
 		}
+	}
+}
+
+// readOnce plays one broadcast to a node that answers only its first read. It returns the checks that fail.
+func readOnce(t *testing.T, o *Outside, script ...lab.Action) string {
+	answers := map[string]string{"broadcast": taken, "read": hasFirst}
+	return answerFor(t, o, lab.Settings("nodes", "1", "ops", "1"), func(_ sim.Time, _ int, kind string) string {
+		defer delete(answers, kind)
+		return answers[kind]
+	}, script...)
+}
+
+func TestSecondReadHoldsNoRunUp(t *testing.T) {
+	o := NewOutside(&broadcastLab.Lab, &inbox{})
+	pause := lab.Action{At: 13 * sim.Second, Do: "pause c/0"}
+	if readOnce(t, o, pause); o.w.net.Now() != pause.At {
+		t.Errorf("the run ends at %v, expected %v", o.w.net.Now(), pause.At)
+	}
+}
+
+func TestSecondReadIsNamed(t *testing.T) {
+	o := NewOutside(&broadcastLab.Lab, &inbox{})
+	o.Availability = percent(0)
+	failed := readOnce(t, o)
+	if said := o.w.notAsked(sim.Forever).En; failed != "all" || !strings.HasPrefix(said, "when it is read again, n/0 does not answer") {
+		t.Errorf("%q failed: %s", failed, said)
+	}
+	// A script may keep the run going, and what nodes send then counts, as in the page.
+	if o.w.sentBetween(); o.w.between != 1 {
+		t.Error("a message after the second reads does not count")
+	}
+}
+
+// Where a read takes seconds, the next one may time out by chance.
+func TestNoSecondReadAfterASlowOne(t *testing.T) {
+	o, reads := NewOutside(&broadcastLab.Lab, &inbox{}), 0
+	failed := answerFor(t, o, lab.Settings("nodes", "1", "ops", "1"), func(now sim.Time, _ int, kind string) string {
+		if kind == "broadcast" {
+			return taken
+		}
+		reads++
+		o.w.net.Advance(now+2*sim.Second, 1<<20)
+		return hasFirst
+	})
+	if failed != "" || reads != 1 {
+		t.Errorf("%q failed after %d reads, expected none after 1", failed, reads)
 	}
 }
