@@ -135,7 +135,9 @@ func TestFaultsLessonShowsAPacketAheadOfTheCut(t *testing.T) {
 
 func TestFaultsLessonShowsRoundsAgainstNodes(t *testing.T) {
 	const calm = "gossip/faults crash=0% loss=0% cut=0s "
-	mustLink(t, "gossip-faults", "?n=10000#measures")
+	// A link starts from the lab's defaults, which have faults, and not from the preset before it.
+	mustLink(t, "gossip-faults", "?n=10000&crash=0%&loss=0%&cut=0s#measures")
+	mustLink(t, "gossip-faults", "?n=100000&crash=0%&loss=0%&cut=0s#measures")
 	wantTold(t, [][2]string{{calm + "n=1000", "rounds=16"}, {calm + "n=10000", "rounds=22"}})
 }
 
