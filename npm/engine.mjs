@@ -7,7 +7,7 @@ import { brotliDecompressSync } from "node:zlib";
 
 const made = new URL("../build/package/", import.meta.url);
 
-/** Node's files, but that nobody need read to the end: head does not, for example. */
+/** Node's fs, except that the process ends quietly when its reader, such as head, closes the pipe. */
 const files = {
   ...fs,
   /** @param {any[]} args of which the last is called when it is written */
@@ -33,7 +33,7 @@ export async function play(args) {
   go.env = { GODEBUG: "gcstoptheworld=1" }; // as in public/worker.js
   go.exit = (/** @type {number} */ status) => process.exit(status);
   process.on("exit", (status) => {
-    if (status === 0 && !go.exited) process.exitCode = 2; // all of it waits, and for nothing
+    if (status === 0 && !go.exited) process.exitCode = 2; // a deadlock: Go still waits, and Node has nothing left to wake it
   });
   const engine = WebAssembly.compile(/** @type {BufferSource} */ (brotliDecompressSync(fs.readFileSync(new URL("engine.wasm.br", made)))));
   try {

@@ -5,33 +5,33 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// tally is how long customers took to hear of the latest crash of a shop.
-type tally struct {
+// detection is how long customers took to hear of the latest crash of a shop.
+type detection struct {
 	fell        sim.NodeID
 	fellAt      sim.Time // 0: none has
 	noticed     uint     // customers that have heard of it, a bit for each
 	first, last sim.Time // after the crash: until the first has heard, and all that run; 0: not yet
 }
 
-func (t *tally) crashed(now sim.Time, shop sim.NodeID) {
-	*t = tally{fell: shop, fellAt: max(now, 1)}
+func (d *detection) crashed(now sim.Time, shop sim.NodeID) {
+	*d = detection{fell: shop, fellAt: max(now, 1)}
 }
 
 // hears is a customer's news of a shop.
 func (w *world) hears(customer, shop sim.NodeID, is swim.State) {
-	t := &w.tally
-	if shop != t.fell || t.fellAt == 0 || t.last > 0 || is != swim.Suspect && is != swim.Faulty || !w.justCrashed(shop) {
+	d := &w.detection
+	if shop != d.fell || d.fellAt == 0 || d.last > 0 || is != swim.Suspect && is != swim.Faulty || !w.justCrashed(shop) {
 		return
 	}
-	if t.noticed |= 1 << customer; t.first == 0 {
-		t.first = w.net.Now() - t.fellAt
+	if d.noticed |= 1 << customer; d.first == 0 {
+		d.first = w.net.Now() - d.fellAt
 	}
 	for other := range w.first[roleShop] {
-		if w.net.Up(other) && t.noticed>>other&1 == 0 {
+		if w.net.Up(other) && d.noticed>>other&1 == 0 {
 			return
 		}
 	}
-	t.last = w.net.Now() - t.fellAt
+	d.last = w.net.Now() - d.fellAt
 }
 
 // rumourPeriods is how long word of a crash may still go round after the restart.

@@ -6,7 +6,7 @@ import (
 )
 
 func (w *world) metrics() []lab.Metric {
-	b, t := &w.book, &w.tally
+	b, d := &w.book, &w.detection
 	again := 0
 	for i := range b.All {
 		again += max(b.All[i].Sent-1, 0)
@@ -18,7 +18,7 @@ func (w *world) metrics() []lab.Metric {
 		{Name: "packed", Label: lab.Text{En: "parcels", Zh: "打包次数"}, Value: float64(b.Executed)},
 		{Name: "twice", Label: lab.Text{En: "orders packed more than once", Zh: "重复打包的订单"}, Value: float64(b.Twice)},
 		{Name: "t_order", Label: lab.Text{En: "from an order to its receipt, on average", Zh: "从下单到回执的平均用时"}, Value: b.Mean(), Unit: "us"},
-		{Name: "t_first", Label: lab.Text{En: "from a shop's crash until a customer hears of it", Zh: "从商店崩溃到第一个顾客得知"}, Value: lab.Measured(t.first), Unit: "us"},
-		{Name: "t_all", Label: lab.Text{En: "until all customers do", Zh: "到所有顾客都得知"}, Value: lab.Measured(t.last), Unit: "us"},
+		{Name: "t_first", Label: lab.Text{En: "from a shop's crash until a customer hears of it", Zh: "从商店崩溃到第一个顾客得知"}, Value: lab.Measured(d.first), Unit: "us"},
+		{Name: "t_all", Label: lab.Text{En: "until all customers do", Zh: "到所有顾客都得知"}, Value: lab.Measured(d.last), Unit: "us"},
 	}, lab.Traffic(w.net)...)
 }

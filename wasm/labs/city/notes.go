@@ -6,7 +6,7 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// The notes. Up to noteBroken their value is a node, or nothing; from notePlaces on, what about makes.
+// The notes. Up to noteBroken their value is a node, or nothing; from notePlaces on, an order and a node (see about).
 const (
 	noteFinds uint16 = iota
 	noteAvoids

@@ -52,7 +52,7 @@ func (q *queue) Wake(h *sim.Host, t sim.Timer) {
 func (q *queue) settle(h *sim.Host) {
 	for e, ok := q.broker.Poll(); ok; e, ok = q.broker.Poll() {
 		if turn, ok := turns[e.Kind]; ok && q.begun && q.w.push.On() {
-			q.w.step(turn, q.w.written(e.Body))
+			q.w.step(turn, q.w.placeOf(e.Body))
 		}
 		switch e.Kind {
 		case activemq.Send:
@@ -62,9 +62,9 @@ func (q *queue) settle(h *sim.Host) {
 		case activemq.Room:
 			q.Resume(h, e.Conn)
 		case activemq.Enqueued:
-			h.Note(noteKeeps, about(q.w.written(e.Body), h.Self()))
+			h.Note(noteKeeps, about(q.w.placeOf(e.Body), h.Self()))
 		case activemq.Returned:
-			h.Note(noteReturns, about(q.w.written(e.Body), h.Self()))
+			h.Note(noteReturns, about(q.w.placeOf(e.Body), h.Self()))
 		default:
 			q.advise(&e)
 		}
@@ -72,9 +72,9 @@ func (q *queue) settle(h *sim.Host) {
 	q.Arm(h)
 }
 
-// written is the place in the book of an order that a message is about; -1: it is from
+// placeOf is the place in the book of an order that a message is about; -1: it is from
 // outside.
-func (w *world) written(body []byte) int {
+func (w *world) placeOf(body []byte) int {
 	_, rest, _ := bytes.Cut(body, []byte(`"order":`))
 	digits, _, _ := bytes.Cut(rest, []byte{','})
 	number, err := strconv.ParseInt(string(digits), 10, 64)
@@ -92,7 +92,7 @@ func (w *world) written(body []byte) int {
 func (q *queue) holds() (places []int) {
 	if q.broker != nil {
 		for _, held := range q.broker.Queue(queueName) {
-			places = append(places, q.w.written(held.Body))
+			places = append(places, q.w.placeOf(held.Body))
 		}
 	}
 	return places

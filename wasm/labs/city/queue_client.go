@@ -14,20 +14,20 @@ type queueClient struct {
 	connected bool // as the trail has it
 }
 
-func (m *queueClient) connect(h *sim.Host) {
-	found := m.node.find(serviceQueue)
+func (c *queueClient) connect(h *sim.Host) {
+	found := c.node.find(serviceQueue)
 	if len(found) == 0 {
 		h.After(askAgainAfter, stompclient.TimerDial)
 		return
 	}
-	m.Net, m.Link, m.Marks = m.w.net, m.w.plan.link, frameKinds
-	millis := int64(m.w.push.Heartbeat / sim.Millisecond)
-	m.Dial(h, found[0], stomp.ClientConfig{Host: "queue", HeartBeat: stomp.HeartBeat{SendMillis: millis, WantMillis: millis}})
+	c.Net, c.Link, c.Marks = c.w.net, c.w.plan.link, frameKinds
+	millis := int64(c.w.push.Heartbeat / sim.Millisecond)
+	c.Dial(h, found[0], stomp.ClientConfig{Host: brokerName, HeartBeat: stomp.HeartBeat{SendMillis: millis, WantMillis: millis}})
 }
 
 // follow writes into the trail when a connection opens or ends.
-func (m *queueClient) follow(h *sim.Host, e *stomp.Event) {
+func (c *queueClient) follow(h *sim.Host, e *stomp.Event) {
 	if e.Kind == stomp.Connected || e.Kind == stomp.Over {
-		m.w.push.Connected(h.Self(), m.w.queue(), &m.connected, e.Kind == stomp.Connected)
+		c.w.push.Connected(h.Self(), c.w.queue(), &c.connected, e.Kind == stomp.Connected)
 	}
 }

@@ -51,7 +51,7 @@ func (p *warehouse) heard(h *sim.Host, e *stomp.Event) {
 		_ = p.Machine.Subscribe(int64(h.Now()), "0", queueName, stomp.AckIndividual, stomp.Header{Name: "activemq.prefetchSize", Value: "1"})
 	case stomp.Message:
 		if p.w.push.On() {
-			p.w.step(messages.Gets, p.w.written(e.Frame.Body))
+			p.w.step(messages.Gets, p.w.placeOf(e.Frame.Body))
 		}
 		p.inbox = append(p.inbox, e.Frame)
 		p.begin(h)
@@ -67,7 +67,7 @@ func (p *warehouse) begin(h *sim.Host) {
 	for p.parcel == nil && len(p.inbox) > 0 {
 		f := p.inbox[0]
 		p.inbox = p.inbox[1:]
-		place := p.w.written(f.Body)
+		place := p.w.placeOf(f.Body)
 		if p.w.plan.remembers && place >= 0 && slices.Contains(p.packed, place) {
 			h.Note(noteKnows, about(place, h.Self()))
 			p.acknowledge(h, &f)

@@ -42,7 +42,7 @@ func (w *world) client(node sim.NodeID) messages.Client {
 			is.Works = []int{t.parcel.place + 1}
 		}
 		for _, f := range t.inbox {
-			is.Waits = append(is.Waits, w.written(f.Body)+1)
+			is.Waits = append(is.Waits, w.placeOf(f.Body)+1)
 		}
 	}
 	return is
@@ -114,7 +114,7 @@ func (w *world) whyUnpacked(past *lab.Past, n int) lab.Causes {
 		q := messages.Queue{Broker: w.queue(), Consumers: []sim.NodeID{w.warehouse()}}
 		if broker := w.trade(w.queue()).(*queue).broker; broker != nil {
 			all := broker.Queue(queueName)
-			q.Locate(len(all), func(i int) (is, given bool) { return w.written(all[i].Body) == n, all[i].Given })
+			q.Locate(len(all), func(i int) (is, given bool) { return w.placeOf(all[i].Body) == n, all[i].Given })
 			q.Given = q.Given && w.net.Up(w.queue())
 		}
 		if causes := w.push.Unworked(past, n+1, q); causes != nil {

@@ -42,19 +42,19 @@ var (
 
 // world is the city.
 type world struct {
-	plan   plan
-	net    *sim.Network
-	hosts  [roles]*sim.Hosts[*node]
-	first  [roles + 1]sim.NodeID
-	disks  *sim.Disks
-	book   orders.Book // an order counts as executed when it is packed
-	made   []int       // by customer: orders of those that were planned
-	struck [][]crash   // by order
-	doings lab.Doings
-	tally  tally
-	push   messages.Push
-	tell   *lab.World     // this one, for the Tell that a bridge sets
-	date   *messages.Date // nil without a bridge
+	plan      plan
+	net       *sim.Network
+	hosts     [roles]*sim.Hosts[*node]
+	first     [roles + 1]sim.NodeID
+	disks     *sim.Disks
+	book      orders.Book // an order counts as executed when it is packed
+	made      []int       // by customer: orders of those that were planned
+	struck    [][]crash   // by order
+	doings    lab.Doings
+	detection detection
+	push      messages.Push
+	tell      *lab.World     // this one, for the Tell that a bridge sets
+	date      *messages.Date // nil without a bridge
 }
 
 // role is one of the city's: it knows what may be ordered of its nodes.
@@ -83,7 +83,7 @@ func (r role) Crash(member int) {
 	node := r.w.first[r.number] + sim.NodeID(member)
 	r.w.strike(node)
 	if r.number == roleShop {
-		r.w.tally.crashed(r.w.net.Now(), node)
+		r.w.detection.crashed(r.w.net.Now(), node)
 	}
 }
 
