@@ -41,7 +41,7 @@ func (s *sweep) take(file *os.File) (k known, whole int64, err error) {
 	if info, err := file.Stat(); err != nil || !info.Mode().IsRegular() {
 		return k, 0, errors.Join(err, errors.New("expected the name of a file; without -out the lines go to standard output"))
 	}
-	var longest *played
+	var longest, last *played
 	lines := scanLines(file)
 	for number := 1; lines.Scan(); number++ {
 		wrong := func(what any) error {
@@ -52,7 +52,7 @@ func (s *sweep) take(file *os.File) (k known, whole int64, err error) {
 			return k, 0, wrong(fmt.Sprintf("seed %d was to be the last", s.last))
 		}
 		if !bytes.HasSuffix(line, []byte("\n")) {
-			if !s.begins(line, seed) {
+			if !s.head.begins(line, seed) && (last == nil || !last.begins(line, seed)) { // an older program's head may be shorter
 				return k, 0, wrong(fmt.Sprintf("expected seed %d", seed))
 			}
 			break // it was cut off, and is written anew
@@ -67,6 +67,7 @@ func (s *sweep) take(file *os.File) (k known, whole int64, err error) {
 		if k.failed == nil && !p.held() {
 			k.failed = p
 		}
+		last = p
 		k.runs++
 		whole += int64(len(line))
 	}
@@ -83,8 +84,7 @@ func (s *sweep) take(file *os.File) (k known, whole int64, err error) {
 }
 
 // begins reports whether a line that was cut off can have been this seed's.
-func (s *sweep) begins(line []byte, seed uint64) bool {
-	h := s.head
+func (h head) begins(line []byte, seed uint64) bool {
 	h.Seed = seed
 	want := append(bytes.TrimSuffix(mustJSON(h), []byte("}")), ',')
 	n := min(len(want), len(line))

@@ -37,6 +37,27 @@ func TestOutGoesOn(t *testing.T) {
 	}
 }
 
+func TestOutGoesOnWhenTheLabHasANewParameter(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "lines")
+	const line = "queue/kafka records=2 -seeds 1..2 -json"
+	_, lines, _ := run(t, line)
+	_, second, _ := strings.Cut(lines, "\n")
+	older := strings.ReplaceAll(lines, `"retention-bytes":"0",`, "")
+	first, _, _ := strings.Cut(older, "\n")
+	for _, has := range []string{first + "\n", older[:len(older)-9]} {
+		if err := os.WriteFile(file, []byte(has), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if status, _, problems := run(t, line+" retention-bytes=9000 -out "+file); status != wrongUsage {
+			t.Errorf("with the parameter set: status %d, %s", status, problems)
+		}
+		status, _, problems := run(t, line+" -out "+file)
+		if got, _ := os.ReadFile(file); status != allHeld || string(got) != first+"\n"+second {
+			t.Errorf("status %d, %s\n%s", status, problems, got)
+		}
+	}
+}
+
 // A file that holds something else is not touched.
 func TestOutRefusesAnotherSweep(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "lines")

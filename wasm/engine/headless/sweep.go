@@ -3,6 +3,7 @@ package headless
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -39,8 +40,11 @@ type played struct {
 // confirms reports whether a line that was read tells of the same run as p, which was played here.
 func (p *played) confirms(read *played) bool {
 	older := p.report
-	older.CutOff = false // older programs do not write it
-	return bytes.Equal(p.line, read.line) || bytes.Equal(older.line(), read.line)
+	older.Params = read.Params // they were compared when it was read
+	if !read.CutOff {
+		older.CutOff = false // older programs do not write it
+	}
+	return bytes.Equal(older.line(), read.line)
 }
 
 // player plays the seeds of a sweep and hands on their runs in order. After an
@@ -170,12 +174,25 @@ func (s *sweep) read(line []byte, seed uint64) (*played, error) {
 	if err := json.Unmarshal(line, &p.report); err != nil || p.Lab == "" {
 		return nil, fmt.Errorf("expected a line of -json, got %q", api.Shorten(string(line)))
 	}
-	want := s.head
+	want := s.headLike(p)
 	want.Seed = seed
 	if what := want.unlike(p.head); what != "" {
 		return p, errors.New(what)
 	}
 	return p, nil
+}
+
+// headLike is the sweep's head as the program that wrote p would write it. An older one
+// leaves out the parameters that the lab has got since: its runs are those of their defaults.
+func (s *sweep) headLike(p *played) head {
+	h := s.head
+	h.Params = maps.Clone(h.Params)
+	for _, param := range s.lab.Params {
+		if _, has := p.Params[param.Name]; !has && h.Params[param.Name] == param.Format(param.Default) {
+			delete(h.Params, param.Name)
+		}
+	}
+	return h
 }
 
 // unlike names the first difference to the head of another line, "" for none.
@@ -191,7 +208,7 @@ func (h head) unlike(other head) string {
 	}
 	for _, name := range slices.Sorted(maps.Keys(h.Params)) {
 		if other.Params[name] != h.Params[name] {
-			return differ("parameter "+name, other.Params[name], h.Params[name])
+			return differ("parameter "+name, cmp.Or(other.Params[name], "no such parameter"), h.Params[name])
 		}
 	}
 	if len(other.Params) != len(h.Params) {
