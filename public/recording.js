@@ -12,10 +12,11 @@ import { fetchFile, unlessStalled } from "./stall.js";
  */
 export async function recordingOf(link) {
   const runs = (document.documentElement.dataset.recordings ?? "").split(" ");
-  const run = link || runs[0];
+  const [run, version = "1"] = (link || runs[0]).split("&v=");
   const lab = run.split("?")[0];
-  // As in index.html; a seed without a version means the first.
-  if (!runs.some((recorded) => recorded === run || recorded === `${run}&v=1` || (run === lab && recorded.startsWith(`${lab}?`)))) return null;
+  // As in index.html. A recording holds from its link's version on; a seed without a version means the first.
+  const [recorded, since] = (runs.find((each) => each.startsWith(`${lab}?`)) ?? "").split("&v=");
+  if (!recorded || !(run === lab || (run === recorded && Number(version) >= Number(since)))) return null;
   try {
     const file = await fetchFile(new URL(`recording-${lab.replace("/", "-")}.cbor`, import.meta.url));
     return await file.arrayBuffer();

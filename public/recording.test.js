@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeCommand } from "./draw/commands.js";
 import { decode } from "./draw/frames.js";
-import { Recording, unlessLate } from "./recording.js";
+import { Recording, recordingOf, unlessLate } from "./recording.js";
 
 /** @param {string} frame @param {number} now */
 const frame = (frame, now) => encodeCommand({ frame, now });
@@ -72,4 +72,15 @@ test("a recording that does not come is done without", async (t) => {
   t.mock.timers.tick(5000);
   t.mock.timers.tick(5000);
   assert.equal(await waited, null);
+});
+
+test("a recording is for every version with its defaults, and for no other run", async (t) => {
+  Object.assign(globalThis, { document: { documentElement: { dataset: { recordings: "a/b?seed=1&v=1 a/c?seed=1&v=3" } } } });
+  t.mock.method(globalThis, "fetch", async () => new Response("frames"));
+  for (const link of ["", "a/c", "a/b?seed=1", "a/b?seed=1&v=2", "a/c?seed=1&v=3", "a/c?seed=1&v=12"]) {
+    assert.ok(await recordingOf(link), link);
+  }
+  for (const link of ["a/d", "a/c?seed=1", "a/c?seed=1&v=2", "a/b?seed=2&v=1", "a/b?n=9&seed=1&v=1", "a/b?seed=1&v=1&do="]) {
+    assert.equal(await recordingOf(link), null, link);
+  }
 });

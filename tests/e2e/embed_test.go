@@ -53,7 +53,7 @@ func TestBeforeItIsStarted(t *testing.T) {
 	site := browser.Serve(t)
 	for _, c := range []struct{ link, shown, told string }{
 		{"gossip/rumor", `performance.getEntriesByName("first-picture").length`, ""},
-		{"gossip/rumor?seed=1&v=2", `performance.getEntriesByName("first-picture").length`, ""}, // as the element writes it
+		{"gossip/rumor?seed=1", `performance.getEntriesByName("first-picture").length`, ""}, // as the element writes it
 		{"gossip/rumor?n=20&nodes=9&seed=1&v=1", `document.getElementById("poster").textContent === "Rumor mongeringNodes 20"`, "begins to spread the news, #1. “nodes=9” was left out"},
 		{"gossip/rumour", `document.getElementById("poster").textContent === "There is no lab “gossip/rumour” here."`, ""},
 	} {

@@ -19,7 +19,8 @@ const (
 var onStage = []string{"scene", "cards", "picture"}
 
 // Record plays the beginning of a lab's own run as the page's engine does. It
-// returns the run's link, and the Recording as a message.
+// returns the run's link, with the first version that has today's defaults, and the
+// Recording as a message.
 func Record(l *lab.Lab) (link string, recording []byte) {
 	r := api.Recording{Every: recordedEvery}
 	var sent [][]byte // in this turn
@@ -44,5 +45,10 @@ func Record(l *lab.Lab) (link string, recording []byte) {
 		s.Command(api.Command{Verb: api.Painted})
 		clock += recordedEvery
 	}
-	return Run(s.play).Link(), api.MarshalFrame(r)
+	run := Run(s.play)
+	run.Version = 1
+	for _, old := range l.Older {
+		run.Version = max(run.Version, old.Version+1)
+	}
+	return run.Link(), api.MarshalFrame(r)
 }
