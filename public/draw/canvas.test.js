@@ -36,6 +36,10 @@ for (const View of [Stage, Chart, SequenceView]) {
       assert.ok(view.pending, `at ${ratio}`);
       if (view instanceof Stage) assert.equal(view.dpr, ratio);
     }
+    const { scale } = view.theme;
+    Object.assign(globalThis, { getComputedStyle: () => ({ getPropertyValue: () => "", fontSize: "32px" }) });
+    zoom(0.5);
+    assert.ok(view.theme.scale > scale, "its letters follow the page's");
   });
 }
 

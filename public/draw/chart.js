@@ -28,12 +28,14 @@ export class Chart {
     this.now = 0; // microseconds
     this.theme = readTheme();
     this.pending = false;
-    watchTheme(() => {
-      this.theme = readTheme();
-      this.#name();
-      this.invalidate();
-    });
-    watchSize(host, () => this.invalidate());
+    watchTheme(() => this.#restyle());
+    watchSize(host, () => this.#restyle()); // in a presentation, letters grow with the window
+  }
+
+  #restyle() {
+    this.theme = readTheme();
+    this.#name();
+    this.invalidate();
   }
 
   clear() {

@@ -78,7 +78,7 @@ export class SequenceView {
     this.theme = readTheme();
     watchTheme(() => this.#restyle());
     this.#restyle();
-    watchSize(host, () => this.invalidate());
+    watchSize(host, () => this.#restyle());
     this.hands = handle(this.canvas, { zoom: (steps, y) => this.#zoom(steps, y), drag: (by) => this.#drag(by), rest: () => (this.held = null) });
     this.canvas.addEventListener("click", (e) => this.#click(e));
     this.canvas.addEventListener("pointermove", (e) => this.#point(e));
