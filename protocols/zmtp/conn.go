@@ -131,6 +131,7 @@ func (c *Conn) Poll() (Event, bool) {
 			return Event{}, false
 		}
 		c.in = c.in[size:]
+		c.beat.next = 0 // the PING before it may have come in the same read
 		if e, ok := c.take(f); ok {
 			return e, true
 		}
