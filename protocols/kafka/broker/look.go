@@ -101,7 +101,7 @@ func (p *partition) state(b *Broker) PartitionState {
 	if p.log == nil {
 		return s
 	}
-	s.Start, s.HighWatermark, s.LastStable, s.End = p.log.Start(), p.highWatermark, p.log.LastStable(p.highWatermark), p.log.End()
+	s.Start, s.HighWatermark, s.LastStable, s.End = p.log.Start(), p.highWatermark, p.log.PeekLastStable(p.highWatermark), p.log.End()
 	s.Durable, s.Bytes = p.log.PeekDurable(), p.log.Bytes()
 	for i := range p.followers {
 		f := &p.followers[i]

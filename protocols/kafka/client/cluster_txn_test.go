@@ -247,3 +247,28 @@ func TestOffsetsOfAMissingTopicBreakTheTransaction(t *testing.T) {
 	p.do(p.p.Abort)
 	w.until("aborted", p.had(client.TxnAborted))
 }
+
+// Seals hold the transactions that a log has not forgotten yet, so a look must forget none.
+func TestLookingAtTransactionsChangesNoFile(t *testing.T) {
+	files := func(look bool) (all string) {
+		w := newWorld(t, 1, broker.Settings{Partitions: 1, SegmentBytes: 500})
+		p := w.producer(client.ProducerConfig{Acks: client.AcksAll, TransactionalID: "x"})
+		w.until("initialized", p.had(client.Initialized))
+		for i := range 8 {
+			p.do(p.p.Begin)
+			p.send(i, i+1)
+			p.do(p.p.Commit)
+			w.until("committed", p.had(client.TxnCommitted))
+			if look {
+				w.Broker(0).Partition("t", 0)
+			}
+		}
+		for _, name := range w.Disk(0).List("t-0") {
+			all += fmt.Sprintln(name, len(w.Disk(0).Contents(name)))
+		}
+		return all
+	}
+	if alone, seen := files(false), files(true); alone == "" || alone != seen {
+		t.Errorf("the files are\n%sand when looked at\n%s", alone, seen)
+	}
+}

@@ -48,6 +48,11 @@ func (t *txns) within(from, to int64) ([]Aborted, []decidedTxn) {
 	return t.aborted[aborted(from):aborted(to)], t.decided[decided(from):decided(to)]
 }
 
+// decidedFrom returns those whose markers are not below offset.
+func (t *txns) decidedFrom(offset int64) []decidedTxn {
+	return t.decided[sort.Search(len(t.decided), func(i int) bool { return t.decided[i].last >= offset }):]
+}
+
 // reopen fills open from what is known of the producers.
 func (t *txns) reopen(list []*producer) {
 	for _, p := range list {
@@ -60,16 +65,22 @@ func (t *txns) reopen(list []*producer) {
 
 // LastStable is the last stable offset: no transaction is undecided below it,
 // neither open here nor decided by a marker that is not below the high
-// watermark (KIP-98).
+// watermark (KIP-98). It forgets the transactions that are decided for good.
 func (l *Log) LastStable(highWatermark int64) int64 {
+	t := &l.txns
+	t.decided = append(t.decided[:0], t.decidedFrom(highWatermark)...)
+	return l.PeekLastStable(highWatermark)
+}
+
+// PeekLastStable is LastStable for inspectors. It forgets nothing, for that would
+// change what a seal holds.
+func (l *Log) PeekLastStable(highWatermark int64) int64 {
 	t := &l.txns
 	stable := highWatermark
 	if len(t.open) > 0 {
 		stable = min(stable, t.open[0].first)
 	}
-	passed := sort.Search(len(t.decided), func(i int) bool { return t.decided[i].last >= highWatermark })
-	t.decided = append(t.decided[:0], t.decided[passed:]...)
-	for _, d := range t.decided {
+	for _, d := range t.decidedFrom(highWatermark) {
 		stable = min(stable, d.first)
 	}
 	return max(stable, min(l.start, highWatermark))
