@@ -126,7 +126,7 @@ func (p *Play) watchChecks() {
 func (p *Play) WatchOnly(check int) {
 	net := p.World.Net
 	net.Journal.OnEvent, net.AfterEvent = nil, nil
-	p.curves.step, p.curves.early = p.World.End+1, false
+	p.curves.step, p.curves.early = p.End()+1, false
 	for i := range p.checks {
 		if i != check {
 			p.checks[i].State = Held

@@ -6,7 +6,8 @@ import (
 	"grapevine/wasm/sim"
 )
 
-// maxSamples bounds how often the curves are sampled in one run.
+// maxSamples bounds how often the curves are sampled until World.End. In overtime, samples
+// beyond that many lie ever further apart.
 const maxSamples = 2000
 
 // earlyStep lies between the first samples of a run that has much time.
@@ -35,7 +36,7 @@ func (s *samples) start(w *World) {
 
 // after is the instant of the regular sample that follows the one at t.
 func (s *samples) after(t sim.Time) sim.Time {
-	next := (t/s.step + 1) * s.step
+	next := (t/s.step + 1 + t/s.step/maxSamples) * s.step
 	if s.early {
 		return min(next, t+max(t/20, earlyStep))
 	}

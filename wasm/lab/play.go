@@ -126,10 +126,13 @@ func (p *Play) Seed() uint64 { return p.seed }
 // make it go on.
 func (p *Play) Finished() bool { return p.finished }
 
+// End is when the run stops at the latest: World.End, and the overtime for what its script orders.
+func (p *Play) End() sim.Time { return p.World.Net.Limit(p.World.End) }
+
 // CutOff reports whether the run has ended because its time was up, before all was done.
 func (p *Play) CutOff() bool {
 	net := p.World.Net
-	return p.finished && net.Now() >= p.World.End && net.Finished != nil && !net.Finished()
+	return p.finished && net.Now() >= p.End() && net.Finished != nil && !net.Finished()
 }
 
 // Start has the nodes start, and nothing more happen: before that they have no memory to
@@ -150,7 +153,8 @@ func (p *Play) Advance(until sim.Time, budget int) sim.Halt {
 	}
 	p.Start()
 	net := p.World.Net
-	until = min(until, p.World.End)
+	end := p.End()
+	until = min(until, end)
 	for budget > 0 {
 		crashes := p.nextCrashes()
 		target := min(until, p.curves.next(), crashes)
@@ -167,7 +171,7 @@ func (p *Play) Advance(until sim.Time, budget int) sim.Halt {
 		case sim.Reached:
 			p.curves.take(p.World, target)
 			if target == until && p.curves.next() > until {
-				if until == p.World.End {
+				if until == end {
 					p.finish()
 					return sim.Finished
 				}
@@ -191,8 +195,8 @@ func (p *Play) Insert(do string) error { return p.fork(do, p.World.Net.Insert) }
 
 func (p *Play) fork(do string, act func(string) (sim.Action, error)) error {
 	now := p.Now()
-	if now >= p.World.End {
-		return Say("%q: the run ends at %v, go back in time to act", "“%s”：运行在 %v 已结束，把时间拖回去才能再操作", do, p.World.End)
+	if now >= p.End() {
+		return Say("%q: the run ends at %v, go back in time to act", "“%s”：运行在 %v 已结束，把时间拖回去才能再操作", do, p.End())
 	}
 	if _, err := act(do); err != nil {
 		return p.refusal(err)
@@ -205,7 +209,7 @@ func (p *Play) fork(do string, act func(string) (sim.Action, error)) error {
 	return nil
 }
 
-// ScriptAfter returns the actions that come later than t. Those after World.End
+// ScriptAfter returns the actions that come later than t. Those after End
 // never happen.
 func (p *Play) ScriptAfter(t sim.Time) []Action {
 	actions, _ := p.Script()

@@ -28,6 +28,16 @@ func Mentions(words string) func(Values, []Action) bool {
 	}
 }
 
+// Orders is the Touches of a correction for the runs whose scripts give one of these orders.
+func Orders(first ...string) func(Values, []Action) bool {
+	return func(_ Values, script []Action) bool {
+		return slices.ContainsFunc(script, func(a Action) bool {
+			words := strings.Fields(a.Do)
+			return len(words) > 2 && words[0] == "send" && slices.Contains(first, words[2])
+		})
+	}
+}
+
 // MayLeaveManyGaps is the Touches of a correction of the streams: a receiver with 64 gaps refused
 // the segment that came next. The product of these parameters is about how many messages a run sends.
 func MayLeaveManyGaps(factors ...string) func(Values, []Action) bool {

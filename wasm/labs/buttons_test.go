@@ -40,7 +40,7 @@ func TestButtonsTakeTheirExamples(t *testing.T) {
 				}
 			}
 			p = play(t, lab.Run{Lab: l, Seed: 1, Script: script})
-			if p.Now() >= p.World.End {
+			if p.Now() >= p.End() {
 				t.Errorf("%s: the run goes on to its limit", do)
 			}
 			for _, m := range p.Moments() {

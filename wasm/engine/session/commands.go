@@ -138,7 +138,7 @@ func (s *Session) doSeek(c api.Command) error {
 }
 
 func (s *Session) seek(t sim.Time) error {
-	s.target = min(max(t, 0), s.play.World.End)
+	s.target = min(max(t, 0), s.play.End())
 	if err := s.play.SeekFrom(s.target); err != nil {
 		return err
 	}
@@ -209,7 +209,7 @@ func (s *Session) doWatch(c api.Command) error {
 	if c.Span < 0 {
 		return fmt.Errorf("span %d: expected microseconds, 0 for none", c.Span)
 	}
-	s.watch, s.until, s.hide = min(sim.Time(c.Span), s.play.World.End), max(sim.Time(c.At), 0), c.Hide
+	s.watch, s.until, s.hide = min(sim.Time(c.Span), s.play.End()), max(sim.Time(c.At), 0), c.Hide
 	if s.watch == 0 {
 		s.history, s.lineage = nil, nil
 	}

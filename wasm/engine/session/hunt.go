@@ -72,7 +72,7 @@ func (h *hunt) ready(s *Session) bool {
 	if s.scout.busy() {
 		return false
 	}
-	h.end = s.scout.end(s.play.Now(), s.play.World.End) // not s.end(), which depends on what the visitor has watched
+	h.end = s.scout.end(s.play.Now(), s.play.End()) // not s.end(), which depends on what the visitor has watched
 	return true
 }
 

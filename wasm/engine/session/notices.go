@@ -50,7 +50,7 @@ var longLink = api.Text{
 
 // fitsLink reports whether a run's link can be opened, also with an instant behind it.
 func fitsLink(p *lab.Play) bool {
-	_, err := api.ParseLink(api.Link{Run: Run(p), At: int64(p.World.End - 1), Wait: true}.String())
+	_, err := api.ParseLink(api.Link{Run: Run(p), At: int64(p.End() - 1), Wait: true}.String())
 	return err == nil
 }
 
@@ -98,7 +98,7 @@ func leftOutOf(faults []lab.Fault) []api.Text {
 // wait at.
 func tooLate(p *lab.Play, at sim.Time) []api.Text {
 	var notices []api.Text
-	end := p.World.End
+	end := p.End()
 	if late := p.ScriptAfter(end); len(late) > 0 {
 		first := api.Shorten(fmt.Sprintf("%v %s", late[0].At, late[0].Do))
 		notices = append(notices, text(lab.Say("The run ends at %v at the latest. What comes after that does not happen: %d in the script, the first is “%s”.",

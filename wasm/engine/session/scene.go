@@ -19,7 +19,7 @@ func (s *Session) opened(notices []api.Text) api.Opened {
 	return api.Opened{
 		Frame: "opened", Run: run, Link: run.Link(), Lab: run.Lab, About: &about, Values: settings(s.play.Values.Settings(true)),
 		Notices: notices, Nodes: s.play.World.Net.Nodes(), Roles: s.roles(), States: states, Kinds: kinds, Signs: s.signs(),
-		EndMicros: int64(s.play.World.End), StartSpeed: float64(s.play.Lab.SpeedPermille) / 1000,
+		EndMicros: int64(s.play.End()), StartSpeed: float64(s.play.Lab.SpeedPermille) / 1000,
 	}
 }
 

@@ -34,7 +34,7 @@ func (s *Session) end() sim.Time {
 	if s.play.Finished() {
 		return s.play.Now()
 	}
-	return cmp.Or(s.ended, s.scout.end(s.play.Now(), s.play.World.End))
+	return cmp.Or(s.ended, s.scout.end(s.play.Now(), s.play.End()))
 }
 
 // knowsEnd reports whether the run or its scout has come to the end. Until then the time limit stands for it.

@@ -92,8 +92,12 @@ func (w *world) awaitsReader() bool {
 // length bounds how long a run goes on.
 func (w *world) length() sim.Time {
 	p := &w.plan
-	each := p.every + p.work + 2*(p.link.Delay+p.link.Jitter) + 10*sim.Millisecond
-	return sim.Time(p.messages*p.producers)*each + p.late*sim.Time(max(p.consumers, p.subscribers)) + 30*sim.Second
+	return sim.Time(p.messages*p.producers)*p.perMessage() + p.late*sim.Time(max(p.consumers, p.subscribers)) + 30*sim.Second
+}
+
+// perMessage is the time to send one message and work on it.
+func (p *plan) perMessage() sim.Time {
+	return p.every + p.work + 2*(p.link.Delay+p.link.Jitter) + 10*sim.Millisecond
 }
 
 // overtime is what a run may need beyond its length: to miss slow heart-beats, and for
@@ -102,4 +106,9 @@ func overtime(v lab.Values) sim.Time {
 	link := lab.Physics(v)
 	trips := sim.Time(v.Int("producers")*v.Int("messages")) * sim.Time(v.Int("size")/(16<<10))
 	return max(0, 3*v.Time("heartbeat")-30*sim.Second) + trips*2*(link.Delay+link.Jitter)
+}
+
+// carrying is the time for the further round trips of a large message.
+func (p *plan) carrying() sim.Time {
+	return sim.Time(p.size/(16<<10)) * 2 * (p.link.Delay + p.link.Jitter)
 }

@@ -10,7 +10,7 @@ import (
 
 // ActiveMQ is the lab queue/activemq.
 var ActiveMQ = lab.Lab{
-	ID: "queue/activemq", Version: 14, SameSince: 1,
+	ID: "queue/activemq", Version: 15, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A consumer got nothing of what waited behind the broker's page of 200 messages.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("producers")*v.Int("messages") > 200 }},
@@ -87,6 +87,8 @@ var ActiveMQ = lab.Lab{
 		}},
 		// A producer without a connection dropped an order.
 		{Version: 14, Touches: lab.Mentions(" " + orderMore)},
+		// The time limit left out ordered work.
+		{Version: 15, Touches: lab.Orders(orderMore)},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{

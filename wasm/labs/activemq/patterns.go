@@ -10,7 +10,7 @@ import (
 
 // Patterns is the lab queue/patterns.
 var Patterns = lab.Lab{
-	ID: "queue/patterns", Version: 10, SameSince: 1,
+	ID: "queue/patterns", Version: 11, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before its readers had found the broker again.
 		{Version: 2, Touches: lab.Mentions("restart broker")},
@@ -32,6 +32,8 @@ var Patterns = lab.Lab{
 		{Version: 9, Touches: messages.MayFlyLong},
 		// A producer without a connection dropped an order.
 		{Version: 10, Touches: lab.Mentions(" " + orderMore)},
+		// The time limit left out ordered work.
+		{Version: 11, Touches: lab.Orders(orderMore)},
 	},
 	Title: lab.Text{En: "Queue and topic: one taker, or a copy for each", Zh: "队列与主题：一人处理，还是人手一份"},
 	Claim: lab.Text{

@@ -76,6 +76,10 @@ func (p *plan) usualEnd() sim.Time {
 // allPacked is when a busy warehouse is done if every attempt at an order puts a copy into the queue.
 // It gets the next copy a round trip after it has packed one.
 func (p *plan) allPacked() sim.Time {
-	copies := sim.Time(p.customers * p.orders * (1 + p.retries))
-	return begins + p.perOrder() + copies*(p.pack+2*(p.link.Delay+p.link.Jitter))
+	return begins + p.perOrder() + sim.Time(p.customers*p.orders)*p.packing()
+}
+
+// packing is how long the copies of one order keep a warehouse busy.
+func (p *plan) packing() sim.Time {
+	return sim.Time(1+p.retries) * (p.pack + 2*(p.link.Delay+p.link.Jitter))
 }

@@ -9,7 +9,7 @@ import (
 
 // Shop is the lab city/shop.
 var Shop = lab.Lab{
-	ID: "city/shop", Version: 11, SameSince: 1,
+	ID: "city/shop", Version: 12, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: misended}, {Version: 2, Touches: stranded}, {Version: 2, Touches: opensSoon},
 		// A client waited for ever for a CONNECTED that was lost.
@@ -38,6 +38,8 @@ var Shop = lab.Lab{
 		}},
 		// After a visitor's order, a customer's pauses stayed too short.
 		{Version: 11, Touches: lab.Mentions(" " + orderMore)},
+		// The time limit left out ordered work.
+		{Version: 12, Touches: lab.Orders(orderMore)},
 	},
 	Title: lab.Text{En: "A shop in the city", Zh: "城里的商店"},
 	Claim: lab.Text{

@@ -18,7 +18,7 @@ const (
 
 // Dubbo is the lab rpc/dubbo.
 var Dubbo = lab.Lab{
-	ID: "rpc/dubbo", Version: 8, SameSince: 1,
+	ID: "rpc/dubbo", Version: 9, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A subscription ended after a provider's lease, before it was renewed.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Choice("follow") == "watch" }},
@@ -50,6 +50,8 @@ var Dubbo = lab.Lab{
 		}},
 		// The answer to a heartbeat shortened a provider's lease if it came after that to a later one.
 		{Version: 8, Touches: func(_ lab.Values, script []lab.Action) bool { return len(script) > 0 }},
+		// The time limit left out ordered work.
+		{Version: 9, Touches: lab.Orders(orderPlace)},
 	},
 	Title: lab.Text{En: "Dubbo: what happens when a provider fails", Zh: "Dubbo：服务提供者失败时会怎样"},
 	Claim: lab.Text{

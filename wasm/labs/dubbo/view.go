@@ -78,6 +78,7 @@ func (w *world) trace(number int) lab.Trace {
 }
 
 func (w *world) world() *lab.World {
+	w.net.Overtime = sim.Overtime{Orders: []string{orderPlace}}
 	world := &lab.World{
 		Net: w.net, End: w.length(), Why: w.reasons(),
 		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Say: w.say, Trace: w.trace, Metrics: w.metrics, Checks: w.checks(),

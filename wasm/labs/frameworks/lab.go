@@ -10,7 +10,7 @@ import (
 
 // Frameworks is the lab rpc/frameworks.
 var Frameworks = lab.Lab{
-	ID: "rpc/frameworks", Version: 7, SameSince: 1,
+	ID: "rpc/frameworks", Version: 8, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before calls arrived that their clients had given up.
 		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return orders.EndedEarly(v, script, v.Time("timeout")) }},
@@ -26,6 +26,8 @@ var Frameworks = lab.Lab{
 		{Version: 6, Touches: mayDialInVain},
 		// After a visitor's order, a client's pauses stayed too short, also those before it connects again.
 		{Version: 7, Touches: lab.Mentions("send")},
+		// The time limit left out ordered work.
+		{Version: 8, Touches: lab.Orders(orderPlace)},
 	},
 	Title: lab.Text{En: "gRPC, Thrift, Dubbo: one call, three ways", Zh: "gRPC、Thrift、Dubbo：同一个调用，三种做法"},
 	Claim: lab.Text{

@@ -39,6 +39,7 @@ var states = orders.States(lab.Text{En: "works on an order", Zh: "正在处理�
 	lab.Text{En: "has no connection", Zh: "没有连接"})
 
 func (w *world) world() *lab.World {
+	w.net.Overtime = sim.Overtime{Orders: []string{orderPlace}, Each: w.plan.perOrder()}
 	world := &lab.World{
 		Net: w.net, End: w.length(), Why: w.reasons(),
 		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Doing: doing, Say: w.say, Trace: w.trace, Metrics: w.metrics, Checks: w.checks(),

@@ -95,6 +95,10 @@ func (w *world) over() bool {
 // length bounds how long a run goes on.
 func (w *world) length() sim.Time {
 	p := &w.plan
-	each := max(p.timeout*sim.Time(1+p.retries), p.work+4*(p.link.Delay+p.link.Jitter)) + p.think + redialAfter
-	return sim.Time(p.calls)*each + 60*sim.Second
+	return sim.Time(p.calls)*p.perOrder() + 60*sim.Second
+}
+
+// perOrder is how long a client takes from one order to the next, at most.
+func (p *plan) perOrder() sim.Time {
+	return max(p.timeout*sim.Time(1+p.retries), p.work+4*(p.link.Delay+p.link.Jitter)) + p.think + redialAfter
 }

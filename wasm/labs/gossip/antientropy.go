@@ -11,7 +11,7 @@ import (
 // AntiEntropy is the lab gossip/anti-entropy: nodes compare everything they
 // have until all agree, which also fills the store of one that joins empty.
 var AntiEntropy = lab.Lab{
-	ID: "gossip/anti-entropy", Version: 5, SameSince: 1, Corrections: append(slices.Clip(waitsLonger), waitsForChecksums),
+	ID: "gossip/anti-entropy", Version: 6, SameSince: 1, Corrections: append(slices.Clip(waitsLonger), waitsForChecksums, writesAfter(6, 0)),
 	Title: lab.Text{En: "Anti-entropy", Zh: "反熵传播"},
 	Claim: lab.Text{
 		En: "Everything is compared until all agree: nobody is missed for good and a newcomer is filled up, at a price in traffic that digests and hash trees bring down by incremental sync.",
@@ -110,6 +110,7 @@ func buildAntiEntropy(v lab.Values, seed uint64) (*lab.World, error) {
 	net.Connect(role, role, physics)
 	w := r.world(net, from+1)
 	w.End = from + periodsToAgree(v)*c.period
+	net.Overtime = sim.Overtime{Orders: writeOrders}
 	w.Quiet = func(e *sim.Event) bool { return noHealing(net, e) || e.Kind == sim.KindWake && int(e.Node) != c.joiner }
 	w.CurveMax = int64(n)
 	w.Curves = r.antiEntropyCurves()

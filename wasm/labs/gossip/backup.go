@@ -14,8 +14,8 @@ import (
 // deletion by death certificates, as in sections 1.5 and 2 of Demers et al. 1987.
 // Its nodes have a database of one key.
 var Backup = lab.Lab{
-	ID: "gossip/backup", Version: 4, SameSince: 1,
-	Corrections: []lab.Correction{{Version: 2, Touches: ordersAtOnce}, {Version: 3, Touches: lateRumors}, {Version: 4, Touches: lateValues}},
+	ID: "gossip/backup", Version: 5, SameSince: 1,
+	Corrections: []lab.Correction{{Version: 2, Touches: ordersAtOnce}, {Version: 3, Touches: lateRumors}, {Version: 4, Touches: lateValues}, writesAfter(5, backupStory)},
 	Title:       lab.Text{En: "Rumours with a backup", Zh: "谣言传播与反熵传播兜底"},
 	Claim: lab.Text{
 		En: "Rumours are quick and miss some; anti-entropy behind them finds those too. What is deleted needs a death certificate, or an old copy brings it back.",
@@ -97,7 +97,7 @@ var (
 func scriptBackup(v lab.Values, _ uint64) []lab.Action {
 	period := v.Time("period")
 	return []lab.Action{{At: period / 2, Do: "send gossiper/0 write"}, {At: 18 * period, Do: "crash gossiper/0"},
-		{At: 20 * period, Do: fmt.Sprintf("send gossiper/%d delete", min(4, v.Int("n")-1))}, {At: 45 * period, Do: "restart gossiper/0"}}
+		{At: 20 * period, Do: fmt.Sprintf("send gossiper/%d delete", min(4, v.Int("n")-1))}, {At: backupStory * period, Do: "restart gossiper/0"}}
 }
 
 // ordersAtOnce reports whether several nodes may get orders at one instant. Version 1 took the
@@ -154,5 +154,9 @@ func buildBackup(v lab.Values, seed uint64) (*lab.World, error) {
 	net.Finished = func() bool { return b.over(net) }
 	w := b.world(net)
 	w.End = 60*b.period + 25*max(b.backup, b.period)
+	net.Overtime = sim.Overtime{Orders: writeOrders, Planned: backupStory * b.period}
 	return w, nil
 }
+
+// backupStory is how many periods the lab's own script takes.
+const backupStory = 45

@@ -2,6 +2,7 @@ package gossip
 
 import (
 	"fmt"
+	"slices"
 
 	"grapevine/protocols/gossip"
 	"grapevine/wasm/lab"
@@ -11,7 +12,7 @@ import (
 // Exchange is the lab gossip/exchange: what push, pull and push-pull really
 // send, and how versions settle what was written at once.
 var Exchange = lab.Lab{
-	ID: "gossip/exchange", Version: 4, SameSince: 1, Corrections: waitsLonger,
+	ID: "gossip/exchange", Version: 5, SameSince: 1, Corrections: append(slices.Clip(waitsLonger), writesAfter(5, lateWrite)),
 	Title: lab.Text{En: "Push, pull, push-pull", Zh: "推（Push）、拉（Pull）、推拉（Push/Pull）"},
 	Claim: lab.Text{
 		En: "Push sends keys, values and versions; pull sends keys and versions and gets what is newer; push-pull does both, and the newest version wins everywhere: eventual consistency.",
@@ -59,7 +60,7 @@ var Exchange = lab.Lab{
 	Orders:        []lab.Button{buttonWrite},
 	Script: func(v lab.Values, _ uint64) []lab.Action {
 		// The last key: a write to k1 would put an end to the first conflict by itself.
-		return []lab.Action{{At: 8 * v.Time("period"), Do: fmt.Sprintf("send gossiper/%d write k%d late", v.Int("n")/2, v.Int("keys"))}}
+		return []lab.Action{{At: lateWrite * v.Time("period"), Do: fmt.Sprintf("send gossiper/%d write k%d late", v.Int("n")/2, v.Int("keys"))}}
 	},
 	Build: buildExchange,
 }
@@ -89,6 +90,7 @@ func buildExchange(v lab.Values, seed uint64) (*lab.World, error) {
 	net.Connect(role, role, lab.Physics(v))
 	w := r.world(net, 1)
 	w.End = periodsToAgree(v) * c.period
+	net.Overtime = sim.Overtime{Orders: writeOrders, Planned: lateWrite * c.period}
 	w.CurveMax = int64(n)
 	w.Curves = []lab.Curve{
 		{ID: "current", Label: lab.Text{En: "have the newest of every key", Zh: "每个键都最新"}, Color: lab.Blue,
@@ -111,3 +113,6 @@ func buildExchange(v lab.Values, seed uint64) (*lab.World, error) {
 	}
 	return w, nil
 }
+
+// lateWrite is the period in which the lab's own script writes.
+const lateWrite = 8

@@ -17,7 +17,7 @@ const (
 // Multicast is the lab gossip/multicast: one source, many members, four ways
 // to carry a message to all of them.
 var Multicast = lab.Lab{
-	ID: "gossip/multicast", Version: 3, SameSince: 1,
+	ID: "gossip/multicast", Version: 4, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A message that a visitor ordered took the place of the source's last one.
 		{Version: 2, Touches: lab.Mentions(" message")},
@@ -26,6 +26,8 @@ var Multicast = lab.Lab{
 			c, l := multicastOf(v)
 			return c.heldUp(l) > spareTime
 		}},
+		// The time limit left out ordered work.
+		{Version: 4, Touches: lab.Orders("message")},
 	},
 	Title: lab.Text{En: "One to many", Zh: "应用层多播：一对多"},
 	Claim: lab.Text{
@@ -116,10 +118,11 @@ func buildMulticast(v lab.Values, seed uint64) (*lab.World, error) {
 	}
 	w := m.world(net)
 	w.End = sim.Time(c.count)*c.interval + c.tail(l)
+	net.Overtime = sim.Overtime{Orders: []string{"message"}, Each: timeToSend(c.mostCopies(), l)}
 	// A script can slow copies beyond that. If they are missed, the run says that its time was up.
 	needed := func(f sim.Flight) bool { return f.To > 0 && m.missed(int(f.To), m.messages) > 0 }
 	net.Finished = func() bool {
-		return net.Now() >= w.End && net.Next() > w.End && (m.checkAllHear().Holds() || !comes(net, needed))
+		return net.TimeIsUp(w.End) && net.Next() > net.Limit(w.End) && (m.checkAllHear().Holds() || !comes(net, needed))
 	}
 	if c.method == "tree" {
 		w.Layout = "tree"

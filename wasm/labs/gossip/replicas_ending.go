@@ -1,6 +1,8 @@
 package gossip
 
 import (
+	"slices"
+
 	"grapevine/protocols/gossip"
 	"grapevine/wasm/lab"
 	"grapevine/wasm/sim"
@@ -73,3 +75,15 @@ var waitsLonger = []lab.Correction{
 var waitsForChecksums = lab.Correction{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool {
 	return pullsByChecksum(v) && periodsToAgree(v) > usualPeriods
 }}
+
+// writeOrders give the nodes something new to agree on.
+var writeOrders = []string{"write", "delete"}
+
+// writesAfter is the correction by which such an order moves the time limit, if it comes after so many periods.
+func writesAfter(version int, periods sim.Time) lab.Correction {
+	return lab.Correction{Version: version, Touches: func(v lab.Values, script []lab.Action) bool {
+		return slices.ContainsFunc(script, func(a lab.Action) bool {
+			return a.At > periods*v.Time("period") && lab.Orders(writeOrders...)(v, []lab.Action{a})
+		})
+	}}
+}

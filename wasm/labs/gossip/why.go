@@ -91,7 +91,7 @@ func (s search) astray(nodes ...sim.NodeID) (coming, lost lab.Causes) {
 		if slices.ContainsFunc(net.FaultsBetween(next.From, next.To, next.Sent, next.Sent), func(a sim.Action) bool { return a.Verb() == "slow" }) {
 			coming = coming.Because(s.past.Between(next.From, next.To, next.Sent, next.Sent))
 		}
-		if now := s.past.Now(); now >= s.past.World().End {
+		if now := s.past.Now(); now >= s.past.World().Net.Limit(s.past.World().End) {
 			coming = lab.All(coming, lab.At(now, "the run's time is up", "运行的时间用完了"))
 		}
 	} else if next.ID != 0 {

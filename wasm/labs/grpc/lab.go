@@ -13,7 +13,7 @@ import (
 
 // GRPC is the lab rpc/grpc: the four kinds of call, and what ends them.
 var GRPC = lab.Lab{
-	ID: "rpc/grpc", Version: 11, SameSince: 1,
+	ID: "rpc/grpc", Version: 12, SameSince: 1,
 	Corrections: []lab.Correction{
 		// Over 1,000 frames of cancelled calls ended a connection.
 		{Version: 2, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("calls")*v.Int("messages") > 200 }},
@@ -46,6 +46,8 @@ var GRPC = lab.Lab{
 		{Version: 10, Touches: mayDialAtShutdown},
 		// An ordered call was sent, though it had been cancelled before the first connection.
 		{Version: 11, Touches: mayCancelUnconnected},
+		// The time limit left out ordered work.
+		{Version: 12, Touches: lab.Orders(callOrders...)},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{

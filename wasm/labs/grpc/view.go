@@ -53,6 +53,7 @@ var kinds = []lab.Kind{
 }
 
 func (w *world) world() *lab.World {
+	w.net.Overtime = sim.Overtime{Orders: callOrders}
 	world := &lab.World{
 		Net: w.net, End: w.length(), Why: w.reasons(),
 		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Doing: doing, Say: w.say, Trace: w.trace,

@@ -178,6 +178,9 @@ func (w *world) over() bool {
 	return !orders.Coming(w.net, w.clients, w.servers, awaited...)
 }
 
+// callOrders begin a call beside the others.
+var callOrders = []string{"unary", "server", "client", "bidi", "mistake"}
+
 // length bounds how long a run goes on.
 func (w *world) length() sim.Time {
 	p := &w.plan

@@ -89,7 +89,7 @@ func (w *cluster) checkCopies() lab.Check {
 	c := w.history.CheckCopies()
 	noneRead, found := c.Holds, c.Detail
 	left := func() []int {
-		if w.outside != nil || w.net.Now() < w.plan.end && !w.over() { // at the bridge a run has no end
+		if w.outside != nil || !w.net.TimeIsUp(w.plan.end) && !w.over() { // at the bridge a run has no end
 			return nil
 		}
 		return w.survey().copies

@@ -57,7 +57,13 @@ type cluster struct {
 }
 
 func newCluster(seed uint64, p plan) *cluster {
-	twin := func() *cluster { return join(sim.New(seed), p) }
+	twin := func() *cluster {
+		w := join(sim.New(seed), p)
+		if p.idle > 0 { // the race has a fixed length
+			w.net.Overtime = sim.Overtime{Orders: []string{orderMore, orderRecord}, Each: p.perRecord()}
+		}
+		return w
+	}
 	w := twin()
 	w.twin = twin
 	return w

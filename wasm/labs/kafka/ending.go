@@ -168,3 +168,12 @@ func length(v lab.Values) sim.Time {
 	}
 	return 120*sim.Second + sim.Time(v.Int("records")*v.Int("producers"))*each + 100*(v.Time("delay")+v.Time("jitter"))
 }
+
+// perRecord is the time to send one more record, and for the slowest consumer to work on it and commit it.
+func (p *plan) perRecord() sim.Time {
+	work := sim.Time(0)
+	for i := 0; p.work != nil && i < p.consumers; i++ {
+		work = max(work, p.work(i))
+	}
+	return p.every + work + 8*lab.Longest(p.link) + atWorst(p.link, logBytes(1, p.size))
+}

@@ -72,11 +72,12 @@ func (w *cluster) playBeyond(script []sim.Action) (changed sim.Time) {
 	for _, a := range script {
 		_ = w.net.Schedule(a) // the run's own network has taken it
 	}
-	if w.net.Advance(w.plan.end, forecastSteps) != sim.Finished {
+	end := w.net.Limit(w.plan.end)
+	if w.net.Advance(end, forecastSteps) != sim.Finished {
 		return 0
 	}
 	w.net.Finished = nil
-	until, first := min(w.inDoubtUntil(), w.plan.end), w.outcome()
+	until, first := min(w.inDoubtUntil(), end), w.outcome()
 	last := first
 	for halt := sim.Reached; halt == sim.Reached && w.net.Now() < until && !last.again; {
 		halt = w.net.Advance(min(w.net.Now()+sim.Second, until), 2*forecastSteps-int(w.net.Steps()))

@@ -9,7 +9,7 @@ import (
 
 // Groups is the lab queue/kafka-groups.
 var Groups = lab.Lab{
-	ID: "queue/kafka-groups", Version: 14, SameSince: 1,
+	ID: "queue/kafka-groups", Version: 15, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		// A run ended before a long session did.
@@ -44,6 +44,8 @@ var Groups = lab.Lab{
 		{Version: 12, Touches: outlasting},
 		{Version: 13, Touches: blamedSlightFault},
 		{Version: 14, Touches: lateRepeats},
+		// The time limit left out ordered work.
+		{Version: 15, Touches: lab.Orders(orderMore, orderRecord)},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{

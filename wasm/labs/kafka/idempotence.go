@@ -10,7 +10,7 @@ import (
 
 // Idempotence is the lab queue/idempotence.
 var Idempotence = lab.Lab{
-	ID: "queue/idempotence", Version: 12, SameSince: 1,
+	ID: "queue/idempotence", Version: 13, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -52,6 +52,8 @@ var Idempotence = lab.Lab{
 		}},
 		// A run's time was up before its many transactions were through.
 		{Version: 12, Touches: func(v lab.Values, _ []lab.Action) bool { return allTransacted(v) > length(v) }},
+		// The time limit left out ordered work.
+		{Version: 13, Touches: lab.Orders(orderMore, orderRecord)},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

@@ -11,7 +11,7 @@ import (
 
 // Kafka is the lab queue/kafka.
 var Kafka = lab.Lab{
-	ID: "queue/kafka", Version: 14, SameSince: 1, Older: oneOwnReplica,
+	ID: "queue/kafka", Version: 15, SameSince: 1, Older: oneOwnReplica,
 	Corrections: []lab.Correction{
 		{Version: 3, Touches: func(v lab.Values, script []lab.Action) bool {
 			// Compaction took a segment that it had compressed anew to the same size for unchanged.
@@ -49,6 +49,8 @@ var Kafka = lab.Lab{
 		{Version: 12, Touches: outlasting},
 		{Version: 13, Touches: blamedSlightFault},
 		{Version: 14, Touches: expiresAfterRestart},
+		// The time limit left out ordered work.
+		{Version: 15, Touches: lab.Orders(orderMore, orderRecord)},
 	},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{

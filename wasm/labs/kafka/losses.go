@@ -136,7 +136,7 @@ func (w *cluster) alone(member int) (alone []int, followed bool) {
 // shownLost are the records that count as written and are lost. Those that nobody acknowledges
 // may be on their way until the run is over, or its time is up.
 func (w *cluster) shownLost() []int {
-	if w.unconfirmed() && (w.over() || w.outside == nil && w.net.Now() >= w.plan.end) {
+	if w.unconfirmed() && (w.over() || w.outside == nil && w.net.TimeIsUp(w.plan.end)) {
 		return w.survey().unheld
 	}
 	return w.lost

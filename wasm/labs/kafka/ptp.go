@@ -9,7 +9,7 @@ import (
 
 // PTP is the lab queue/ptp.
 var PTP = lab.Lab{
-	ID: "queue/ptp", Version: 12, SameSince: 1,
+	ID: "queue/ptp", Version: 13, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: longOrUncommitted}, {Version: 3, Touches: lateCommits}, {Version: 3, Touches: earlyJoins},
@@ -25,6 +25,8 @@ var PTP = lab.Lab{
 		{Version: 10, Touches: outlasting},
 		{Version: 11, Touches: blamedSlightFault},
 		{Version: 12, Touches: lateRepeats},
+		// The time limit left out ordered work.
+		{Version: 13, Touches: lab.Orders(orderMore, orderRecord)},
 	},
 	Title: lab.Text{En: "Point to point: one taker for each message", Zh: "点对点（PTP）：每条消息只由一个消费者处理"},
 	Claim: lab.Text{

@@ -11,7 +11,7 @@ import (
 
 // PubSub is the lab queue/pubsub.
 var PubSub = lab.Lab{
-	ID: "queue/pubsub", Version: 12, SameSince: 1,
+	ID: "queue/pubsub", Version: 13, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: waitsOrLeaves},
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool { return longWork(max(v.Time("work"), v.Time("slow"))) }},
@@ -35,6 +35,8 @@ var PubSub = lab.Lab{
 		{Version: 11, Touches: blamedSlightFault},
 		// A run ended before a subscriber that its group had forgotten read records again.
 		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool { return v.Int("durable") > 0 && forgotten(v, script) }},
+		// The time limit left out ordered work.
+		{Version: 13, Touches: lab.Orders(orderMore, orderRecord)},
 	},
 	Title: lab.Text{En: "Publish and subscribe: a copy for everyone", Zh: "发布/订阅（Pub-Sub）：人手一份"},
 	Claim: lab.Text{

@@ -12,7 +12,7 @@ import (
 
 // Replicas is the lab queue/kafka-replicas.
 var Replicas = lab.Lab{
-	ID: "queue/kafka-replicas", Version: 16, SameSince: 1, Older: oneOwnReplica,
+	ID: "queue/kafka-replicas", Version: 17, SameSince: 1, Older: oneOwnReplica,
 	Corrections: []lab.Correction{
 		{Version: 3, Touches: correctedCluster},
 		{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
@@ -61,6 +61,8 @@ var Replicas = lab.Lab{
 		{Version: 16, Touches: func(v lab.Values, script []lab.Action) bool {
 			return acksOf(v) != client.AcksAll && messages.MayFlyLong(v, script) && lateRequests(v, script)
 		}},
+		// The time limit left out ordered work.
+		{Version: 17, Touches: lab.Orders(orderMore, orderRecord)},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{

@@ -35,7 +35,7 @@ func (w *world) over() bool {
 // hasEnded says that the story is told, that its time is up, or that nothing is left to happen.
 // Programs outside set no time, and may always come.
 func (w *world) hasEnded() bool {
-	return w.over() || !w.outside && (w.net.Now() >= w.length() && !w.mayArrive() || w.net.Next() > sim.Forever)
+	return w.over() || !w.outside && (w.net.TimeIsUp(w.length()) && !w.mayArrive() || w.net.Next() > sim.Forever)
 }
 
 // awaitsPromotion says whether two brokers were parted so lately that they have yet to miss one

@@ -9,7 +9,7 @@ import (
 
 // Exchanges is the lab queue/rabbitmq.
 var Exchanges = lab.Lab{
-	ID: "queue/rabbitmq", Version: 22, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
+	ID: "queue/rabbitmq", Version: 23, SameSince: 1, Older: []lab.OldDefault{neverRecovered, {Version: 14, Setting: AnswerFirst}},
 	Corrections: []lab.Correction{
 		// A message that came back to a full queue was delivered again, where RabbitMQ drops it.
 		{Version: 3, Touches: func(v lab.Values, _ []lab.Action) bool {
@@ -149,6 +149,8 @@ var Exchanges = lab.Lab{
 		}},
 		// Clients did not repeat the last binding if their connection ended before its answer.
 		{Version: 22, Touches: interruptsBinding},
+		// The time limit left out ordered work.
+		{Version: 23, Touches: lab.Orders(orderMore, orderPublish)},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

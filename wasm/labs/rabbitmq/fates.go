@@ -68,7 +68,7 @@ func (w *world) fate(number int) fate { return w.fates()(number) }
 // when the run has ended, by looking who still has it: once, for all of them.
 func (w *world) fates() func(number int) fate {
 	ended := w.hasEnded()
-	if !ended && w.net.Now() < w.length() {
+	if !ended && !w.net.TimeIsUp(w.length()) {
 		return w.fatesMeanwhile()
 	}
 	after := w.aftermath()

@@ -13,7 +13,7 @@ import (
 
 // Mirrors is the lab queue/rabbitmq-mirrors.
 var Mirrors = lab.Lab{
-	ID: "queue/rabbitmq-mirrors", Version: 32, SameSince: 4,
+	ID: "queue/rabbitmq-mirrors", Version: 33, SameSince: 4,
 	Older: []lab.OldDefault{neverRecovered, {Version: 23, Setting: AnswerFirst}, {Version: 26, Setting: oldHandover}},
 	Corrections: []lab.Correction{
 		{Version: 5, Touches: importsCorrected},
@@ -169,6 +169,8 @@ var Mirrors = lab.Lab{
 		{Version: 32, Touches: func(v lab.Values, script []lab.Action) bool {
 			return !v.Bool("confirms") && publishesByHand(v, script)
 		}},
+		// The time limit left out ordered work.
+		{Version: 33, Touches: lab.Orders(orderMore, orderPublish)},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

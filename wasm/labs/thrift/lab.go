@@ -10,7 +10,7 @@ import (
 
 // Thrift is the lab rpc/thrift.
 var Thrift = lab.Lab{
-	ID: "rpc/thrift", Version: 8, SameSince: 1,
+	ID: "rpc/thrift", Version: 9, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended while a server worked, if another one was down.
 		{Version: 2, Touches: func(v lab.Values, script []lab.Action) bool { return v.Int("servers") > 1 && len(script) > 0 }},
@@ -43,6 +43,8 @@ var Thrift = lab.Lab{
 			p := planOf(v)
 			return p.withRedials() > p.withoutRedials()
 		}},
+		// The time limit left out ordered work.
+		{Version: 9, Touches: lab.Orders(orderCall)},
 	},
 	Title: lab.Text{En: "Thrift: one interface, several protocols", Zh: "Thrift：一个接口，多种协议"},
 	Claim: lab.Text{

@@ -52,6 +52,7 @@ var states = orders.States(lab.Text{En: "works on a call", Zh: "正在处理调�
 	lab.Text{En: "has no connection", Zh: "没有连接"})
 
 func (w *world) world() *lab.World {
+	w.net.Overtime = sim.Overtime{Orders: []string{orderCall}, Each: max(w.plan.perCall(), w.plan.withRedials()/sim.Time(w.plan.calls))}
 	world := &lab.World{
 		Net: w.net, End: w.length(), Why: w.reasons(),
 		State: w.state, Inspect: w.inspect, Card: w.card, Talk: w.talk, Doing: w.doing, Say: w.say, Trace: w.trace, Metrics: w.metrics,

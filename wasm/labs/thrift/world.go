@@ -166,8 +166,12 @@ func (w *world) length() sim.Time { return max(w.plan.withoutRedials(), w.plan.w
 
 // withoutRedials is the time for all calls if they are answered, and for some faults.
 func (p *plan) withoutRedials() sim.Time {
-	each := p.work + p.think + 4*(p.link.Delay+p.link.Jitter) + 10*sim.Millisecond
-	return sim.Time(p.calls*(1+p.clients/p.servers))*each + p.slow + 40*sim.Second
+	return sim.Time(p.calls*(1+p.clients/p.servers))*p.perCall() + p.slow + 40*sim.Second
+}
+
+// perCall is the time from one call that is answered to the next.
+func (p *plan) perCall() sim.Time {
+	return p.work + p.think + 4*(p.link.Delay+p.link.Jitter) + 10*sim.Millisecond
 }
 
 // withRedials is the time for all calls if each costs its client the connection; 0 if the

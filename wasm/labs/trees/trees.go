@@ -14,7 +14,7 @@ var split = []lab.Action{{At: 2 * sim.Second, Do: "cut node/0-19 node/20-39"}, {
 
 // Trees is the lab gossip/trees: broadcasts along a tree that mends itself.
 var Trees = lab.Lab{
-	ID: "gossip/trees", Version: 8, SameSince: 1,
+	ID: "gossip/trees", Version: 9, SameSince: 1,
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: endedEarly},
 		// A cut of any one link excused all misses and all copies.
@@ -34,6 +34,8 @@ var Trees = lab.Lab{
 		{Version: 8, Touches: cutsLate},
 		// A run ended while a message was on its way back from beyond a healed cut.
 		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool { return cuts(v, script) && mayComeLate(v, script) }},
+		// The time limit left out ordered work.
+		{Version: 9, Touches: lab.Orders("message")},
 	},
 	Title: lab.Text{En: "A tree that mends itself", Zh: "广播树：会自己修复的树"},
 	Claim: lab.Text{
@@ -137,6 +139,7 @@ func buildTrees(v lab.Values, seed uint64) (*lab.World, error) {
 		w.Edges = func() [][2]sim.NodeID { return tree }
 	}
 	w.End = firstMessage + sim.Time(c.count+3)*c.interval + 4*c.rest()
+	w.Net.Overtime = sim.Overtime{Orders: []string{"message"}}
 	return w, nil
 }
 
