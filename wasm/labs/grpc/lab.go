@@ -48,6 +48,8 @@ var GRPC = lab.Lab{
 		{Version: 11, Touches: mayCancelUnconnected},
 		// The time limit left out ordered work.
 		{Version: 12, Touches: lab.Orders(callOrders...)},
+		// And the round trips that a tiny window costs.
+		{Version: 12, Touches: func(v lab.Values, _ []lab.Action) bool { return v.Int("window") < tinyWindow }},
 	},
 	Title: lab.Text{En: "gRPC: four kinds of call", Zh: "gRPC：四种调用"},
 	Claim: lab.Text{

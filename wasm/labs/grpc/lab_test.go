@@ -335,3 +335,14 @@ func TestInspectTellsTheStateOfACallInChinese(t *testing.T) {
 		t.Errorf("the last call: %v", state)
 	}
 }
+
+func TestTinyWindowGetsItsTime(t *testing.T) {
+	p, _, err := lab.Open(lab.Run{Lab: &GRPC, Seed: 1, Once: true, Settings: lab.Settings("window", "16", "messages", "500", "kind", "client",
+		"calls", "2", "tasks", "1", "deadline", "0s", "work", "0s", "read", "0s", "gap", "0s", "delay", "200ms")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if p.Advance(sim.Forever, 1<<30); p.CutOff() {
+		t.Errorf("the time is up at %v", p.Now())
+	}
+}

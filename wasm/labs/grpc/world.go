@@ -186,7 +186,15 @@ func (w *world) length() sim.Time {
 	p := &w.plan
 	round := 2 * (p.link.Delay + p.link.Jitter)
 	call := sim.Time(p.messages)*(p.work+p.read+p.gap+round) + 2*round + p.work + p.read + p.think
-	return sim.Time(p.each)*call + 40*sim.Second
+	all := sim.Time(p.each)*call + 40*sim.Second
+	if p.window < tinyWindow {
+		inTurn := sim.Time((p.each + p.tasks - 1) / p.tasks)
+		return max(all, inTurn*(call+sim.Time(p.messages)*round/4))
+	}
+	return all
 }
+
+// tinyWindow is the size below which a message may not fit: they then take up to 1.2 round trips on average.
+const tinyWindow = 24
 
 func (w *world) server(member int) sim.NodeID { return sim.NodeID(w.plan.clients + member) }
