@@ -1,6 +1,7 @@
 package rabbitmq
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -83,6 +84,9 @@ func TestLongKey(t *testing.T) {
 		}
 	}
 	for _, old := range []lab.Run{{Lab: &Exchanges, Version: 6}, {Lab: &Mirrors, Version: 11, Settings: single}} {
+		next := *old.Lab // with that correction's version alone: a later one names every order to publish
+		next.Corrections = slices.DeleteFunc(slices.Clone(next.Corrections), func(c lab.Correction) bool { return c.Version > old.Version+1 })
+		old.Lab = &next
 		if old.Script = script[:2]; !old.Repeats() {
 			t.Errorf("%s: a link with short keys gets a notice", old.Lab.ID)
 		}
@@ -145,6 +149,17 @@ func TestBadMessageLetsTimePass(t *testing.T) {
 	for _, c := range p.World.Checks {
 		if c.Holds() == (c.Name == "ends") {
 			t.Errorf("%s: %s", c.Name, c.Detail().En)
+		}
+	}
+}
+
+func TestConsumerWaitsForAMissingQueue(t *testing.T) {
+	p := opened(t, &Exchanges, "", "5s send consumer/0 consume terrace; 9s send producer/0 declare-queue terrace")
+	_, consumers := p.World.Net.Role(2)
+	for i, want := range []string{"queueless", "idle"} {
+		p.Advance(sim.Time(8+3*i)*sim.Second, 1<<20)
+		if got := nodeStates[p.World.State(consumers.First)].ID; got != want {
+			t.Errorf("at %v it is %s, expected %s", p.Now(), got, want)
 		}
 	}
 }

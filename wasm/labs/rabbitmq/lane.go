@@ -41,7 +41,8 @@ var laneKinds = [...]uint8{
 	kindReject: messages.LaneAck,
 }
 
-var laneStates = [...]uint8{stateIdle: messages.LaneIdle, stateBusy: messages.LaneBusy, stateShut: messages.LaneApart, stateApart: messages.LaneApart}
+var laneStates = [...]uint8{stateIdle: messages.LaneIdle, stateBusy: messages.LaneBusy, stateShut: messages.LaneApart, stateApart: messages.LaneApart,
+	stateQueueless: messages.LaneIdle}
 
 // waitAt are the messages that a node has for others, or for its own work.
 func (w *world) waitAt(node sim.NodeID) (numbers []int) {

@@ -14,13 +14,15 @@ const (
 	stateBusy
 	stateShut
 	stateApart
+	stateQueueless
 )
 
 var nodeStates = []lab.State{
-	stateIdle:  {ID: "idle", Label: lab.Text{En: "has nothing to do", Zh: "空闲"}, Shape: "ring", Color: lab.Grey},
-	stateBusy:  {ID: "busy", Label: lab.Text{En: "holds messages, or works on one", Zh: "手上有消息，或正在处理"}, Shape: "disc", Color: lab.Orange},
-	stateShut:  {ID: "shut", Label: lab.Text{En: "a broker that serves nobody", Zh: "不提供服务的代理"}, Shape: "bar", Color: lab.Pink},
-	stateApart: {ID: "apart", Label: lab.Text{En: "has no connection", Zh: "没有连接"}, Shape: "ring", Color: lab.Pink},
+	stateIdle:      {ID: "idle", Label: lab.Text{En: "has nothing to do", Zh: "空闲"}, Shape: "ring", Color: lab.Grey},
+	stateBusy:      {ID: "busy", Label: lab.Text{En: "holds messages, or works on one", Zh: "手上有消息，或正在处理"}, Shape: "disc", Color: lab.Orange},
+	stateShut:      {ID: "shut", Label: lab.Text{En: "a broker that serves nobody", Zh: "不提供服务的代理"}, Shape: "bar", Color: lab.Pink},
+	stateApart:     {ID: "apart", Label: lab.Text{En: "has no connection", Zh: "没有连接"}, Shape: "ring", Color: lab.Pink},
+	stateQueueless: {ID: "queueless", Label: lab.Text{En: "waits for its queue", Zh: "在等它的队列"}, Shape: "ring", Color: lab.Yellow},
 }
 
 func (w *world) state(node sim.NodeID) uint8 {
@@ -51,6 +53,9 @@ func (w *world) state(node sim.NodeID) uint8 {
 		}
 		if len(c.jobs)+len(c.inbox) > 0 {
 			return stateBusy
+		}
+		if !c.ready && c.closedFor != "" {
+			return stateQueueless
 		}
 	}
 	return stateIdle

@@ -406,7 +406,7 @@ func (w *world) whyNode(past *lab.Past, node sim.NodeID, _ *sim.Event) lab.Cause
 		return messages.Progress(past, w.Made[p.member], w.plan.messages)
 	case c != nil:
 		return lab.All(w.push.Consumer(past, node, w.broker(c.at), past.Last(nil, lab.Noted(node, noteBegins))),
-			lab.If(w.state(node) == stateIdle, w.elsewhere(past, c)), w.turnedAway(past, c))
+			lab.If(w.state(node) == stateIdle || w.state(node) == stateQueueless, w.elsewhere(past, c)), w.turnedAway(past, c))
 	case s == nil:
 		return nil
 	case w.state(node) == stateShut:
