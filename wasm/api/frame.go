@@ -19,7 +19,7 @@ type Opened struct {
 	States []State `cbor:"states"`
 	Kinds  []Kind  `cbor:"kinds"`
 	Signs  []Sign  `cbor:"signs,omitempty"` // of the cards, if there are any
-	// EndMicros is the latest instant the run can reach: the timeline's length.
+	// EndMicros is the run's time limit with the script as opened: the timeline's first length.
 	EndMicros int64 `cbor:"end"`
 	// StartSpeed is the speed at which the lab is best watched first.
 	StartSpeed float64 `cbor:"start_speed"`
@@ -48,7 +48,7 @@ type Status struct {
 	Seeking  bool     `cbor:"seeking"` // on the way to an instant asked for
 	Finished bool     `cbor:"finished"`
 	CutOff   bool     `cbor:"cut_off,omitempty"`   // finished, because its time was up before its story ended
-	End      int64    `cbor:"end"`                 // as in Opened; shrinks to the true end once it is known
+	End      int64    `cbor:"end"`                 // the time limit, which orders may move; the true end once that is known
 	EndKnown bool     `cbor:"end_known,omitempty"` // End is the true end, which may be the time limit
 	Speed    float64  `cbor:"speed"`
 	Events   uint64   `cbor:"events"`

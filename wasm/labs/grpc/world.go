@@ -194,7 +194,8 @@ func (w *world) length() sim.Time {
 	return all
 }
 
-// tinyWindow is the size below which a message may not fit: they then take up to 1.2 round trips on average.
+// tinyWindow is the size below which a message may not fit the window. Messages then take up to
+// 1.2 round trips each, on average.
 const tinyWindow = 24
 
 func (w *world) server(member int) sim.NodeID { return sim.NodeID(w.plan.clients + member) }
