@@ -100,15 +100,24 @@ func (p *plan) perMessage() sim.Time {
 	return p.every + p.work + 2*(p.link.Delay+p.link.Jitter) + 10*sim.Millisecond
 }
 
-// overtime is what a run may need beyond its length: to miss slow heart-beats, and for
+// slack is what a run may need beyond its length: to miss slow heart-beats, and for
 // messages that take several round trips.
-func overtime(v lab.Values) sim.Time {
-	link := lab.Physics(v)
-	trips := sim.Time(v.Int("producers")*v.Int("messages")) * sim.Time(v.Int("size")/(16<<10))
-	return max(0, 3*v.Time("heartbeat")-30*sim.Second) + trips*2*(link.Delay+link.Jitter)
+func slack(v lab.Values) sim.Time {
+	count := sim.Time(v.Int("producers") * v.Int("messages"))
+	return max(0, 3*v.Time("heartbeat")-30*sim.Second) + count*carrying(lab.Physics(v), v.Int("size"))
 }
 
 // carrying is the time for the further round trips of a large message.
-func (p *plan) carrying() sim.Time {
-	return sim.Time(p.size/(16<<10)) * 2 * (p.link.Delay + p.link.Jitter)
+func carrying(link sim.Link, size int) sim.Time {
+	return sim.Time(size/(16<<10)) * 2 * (link.Delay + link.Jitter)
+}
+
+// threadSlack is what it may need beyond that where threads, which work up to half as long again,
+// get one message at a time. The length allows for a little of it.
+func threadSlack(v lab.Values) sim.Time {
+	if v.Int("workers") == 1 || v.Int("prefetch") > 1 || v.Choice("ack") == "auto" {
+		return 0
+	}
+	count := sim.Time(v.Int("producers") * v.Int("messages"))
+	return max(0, count*(v.Time("work")/2-v.Time("every"))-20*sim.Second)
 }

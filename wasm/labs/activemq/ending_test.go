@@ -40,3 +40,10 @@ func TestMessageOutlastsItsSender(t *testing.T) {
 		}
 	}
 }
+
+func TestARunWaitsForSlowThreads(t *testing.T) {
+	p := play(t, &ActiveMQ, "workers 2 work 60s", lab.Action{At: 2 * sim.Second, Do: "crash consumer/0"})
+	if got, want := verdict(p).En, "all 14 messages were worked on"; got != want || p.CutOff() {
+		t.Errorf("%q at %v, expected %q", got, p.Now(), want)
+	}
+}

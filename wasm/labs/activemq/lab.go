@@ -47,7 +47,7 @@ var ActiveMQ = lab.Lab{
 			return mayFill(v, script) && lab.Mentions("crash broker")(v, script)
 		}},
 		// A run's time was up before slow heart-beats were missed, or large messages were through.
-		{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool { return overtime(v) > 0 }},
+		{Version: 5, Touches: func(v lab.Values, _ []lab.Action) bool { return slack(v) > 0 }},
 		// A client waited for ever for a CONNECTED that was lost.
 		{Version: 6, Touches: stompclient.MayLoseGreeting},
 		// A COMMIT was not synced unless it asked for a receipt.
@@ -89,6 +89,8 @@ var ActiveMQ = lab.Lab{
 		{Version: 14, Touches: lab.Mentions(" " + orderMore)},
 		// The time limit left out ordered work.
 		{Version: 15, Touches: lab.Orders(orderMore)},
+		// It also left out that a thread may work longer than the average.
+		{Version: 15, Touches: func(v lab.Values, _ []lab.Action) bool { return threadSlack(v) > 0 }},
 	},
 	Title: lab.Text{En: "ActiveMQ: the broker pushes", Zh: "ActiveMQ：由代理推送"},
 	Claim: lab.Text{
@@ -196,7 +198,7 @@ var ActiveMQ = lab.Lab{
 			checks = append(checks, w.checkAnswered())
 		}
 		world := w.world(append(checks, w.checkWorked(), w.checkKnown(), w.checkShared(), w.checkPrompt())...)
-		world.End += overtime(v)
+		world.End += slack(v) + threadSlack(v)
 		return world, nil
 	},
 }
