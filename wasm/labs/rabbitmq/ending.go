@@ -228,7 +228,13 @@ func (w *world) returns(c *consumer) bool {
 // length bounds how long a run goes on.
 func (w *world) length() sim.Time {
 	p := &w.plan
-	return sim.Time(p.messages*p.producers)*(p.every+p.turn()) + p.arrives(p.consumers) + max(p.spare(), p.circling()+shortTick)
+	return sim.Time(p.messages*p.producers)*(p.every+p.turn()) + p.arrives(p.consumers) + max(p.spare(), p.circling()+shortTick, p.relaying())
+}
+
+// overtime is what orders add to that. A consumer may find a backlog in its new queue.
+func (p *plan) overtime() sim.Overtime {
+	each := p.turn() + p.detour() + p.circling()/sim.Time(p.messages*p.producers)
+	return sim.Overtime{Orders: []string{orderMore, orderPublish, orderConsume}, Each: each}
 }
 
 // spare is the time that a run has for its faults.
@@ -238,6 +244,27 @@ func (p *plan) spare() sim.Time {
 
 // turn is how long a consumer takes for a message, with the ways there and back.
 func (p *plan) turn() sim.Time { return p.work + 2*(p.link.Delay+p.link.Jitter) + 10*sim.Millisecond }
+
+// detour is what a cluster adds to a turn: a round trip to the master, and in a quorum queue one to a majority.
+func (p *plan) detour() sim.Time {
+	trip := 2 * (p.link.Delay + p.link.Jitter)
+	switch {
+	case p.brokers == 1:
+		return 0
+	case p.quorum:
+		return 2 * trip
+	}
+	return trip
+}
+
+// relaying takes the place of spare where detours would use up over shortTick of it.
+func (p *plan) relaying() sim.Time {
+	if p.prefetch == 0 {
+		return 0
+	}
+	behind := (p.turn()+p.detour())/sim.Time(p.consumers*p.prefetch) - p.turn() - p.every
+	return sim.Time(p.messages*p.producers)*behind + p.spare() - shortTick
+}
 
 // circling is how long bad messages take to go round maxRounds times. A classic queue gives the
 // same ones again, as many as the prefetch allows; in a quorum queue they all have their rounds.

@@ -150,7 +150,7 @@ var Exchanges = lab.Lab{
 		// Clients did not repeat the last binding if their connection ended before its answer.
 		{Version: 22, Touches: interruptsBinding},
 		// The time limit left out ordered work.
-		{Version: 23, Touches: lab.Orders(orderMore, orderPublish)},
+		{Version: 23, Touches: lab.Orders(orderMore, orderPublish, orderConsume)},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

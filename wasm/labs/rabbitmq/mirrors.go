@@ -170,7 +170,13 @@ var Mirrors = lab.Lab{
 			return !v.Bool("confirms") && publishesByHand(v, script)
 		}},
 		// The time limit left out ordered work.
-		{Version: 33, Touches: lab.Orders(orderMore, orderPublish)},
+		{Version: 33, Touches: lab.Orders(orderMore, orderPublish, orderConsume)},
+		// It also left out the ways between brokers.
+		{Version: 33, Touches: func(v lab.Values, _ []lab.Action) bool {
+			p := planOf(v)
+			p.brokers, p.quorum = v.Int("brokers"), v.Choice("queue") == "quorum"
+			return p.relaying() > p.spare()
+		}},
 	},
 	Title: lab.Text{En: "RabbitMQ: a master and its mirrors", Zh: "RabbitMQ：主队列与镜像队列"},
 	Claim: lab.Text{

@@ -112,7 +112,7 @@ func (w *world) world(checks ...lab.Check) *lab.World {
 	curves := w.Curves()
 	curves[1].Label = lab.Text{En: "confirmed", Zh: "已得到生产者确认"} // "acknowledged" is what consumers do
 	if w.plan.lane == "" {
-		w.net.Overtime = sim.Overtime{Orders: []string{orderMore, orderPublish}, Each: w.plan.turn()}
+		w.net.Overtime = w.plan.overtime()
 	}
 	all := &lab.World{
 		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Remains: w.remains, Talk: talk, Doing: messages.Doing(noteBegins, noteDone, noteCannot), Say: w.say, Trace: w.trace, Why: w.reasons(),
