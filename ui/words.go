@@ -115,7 +115,7 @@ var (
 	wSpeed      = api.Text{En: "Speed", Zh: "速度"}
 	wMaxSpeed   = api.Text{En: "Max", Zh: "最快"}
 	wTimeline   = api.Text{En: "Time of the run", Zh: "运行时间"}
-	wFolded     = api.Text{En: "From %s on the timeline is compressed: the run goes on until its time is up.", Zh: "从 %s 起时间轴被压缩：运行会一直持续到时间用完。"}
+	wFolded     = api.Text{En: "From %s on the timeline is compressed: the rest of the run has no marks.", Zh: "从 %s 起时间轴被压缩：之后的运行没有标记。"}
 	wTimeOf     = api.Text{En: "%s of %s", Zh: "%s，共 %s"}
 	wEvents     = api.Text{En: "events", Zh: "事件"}
 	wInFlight   = api.Text{En: "in flight", Zh: "传输中"}
