@@ -65,3 +65,16 @@ func TestOrderedWorkGetsItsTime(t *testing.T) {
 		})
 	}
 }
+
+// Members take long to agree on each crash, so a few of them outlast the lab's first limit.
+func TestOneCrashAfterAnother(t *testing.T) {
+	p := play(t, lab.Run{Lab: Find("gossip/membership"), Seed: 1})
+	for _, member := range strings.Fields("1 2 3 4 5 6 8 9") {
+		if err := p.Act("crash member/" + member); err != nil {
+			t.Fatal(err)
+		}
+		if p.Advance(sim.Forever, math.MaxInt); p.CutOff() {
+			t.Fatalf("the run is cut off at %v, after the crash of member/%s", p.Now(), member)
+		}
+	}
+}

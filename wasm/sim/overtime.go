@@ -7,6 +7,8 @@ import "slices"
 type Overtime struct {
 	// Orders are their first words: "message" for "send producer/0 message".
 	Orders []string
+	// Any says that every action counts as such an order: faults are the work of a failure detector.
+	Any bool
 	// Each is how long one node's order may keep others waiting.
 	Each Time
 	// Planned is until when the limit expects orders anyway. It moves only by how much later one comes.
@@ -19,8 +21,8 @@ type Overtime struct {
 // the script alone, so it is the same live, in a replay, and after going back.
 func (n *Network) Limit(end Time) Time {
 	o, limit := &n.Overtime, end
-	for i := 0; len(o.Orders) > 0 && i < len(n.script) && n.script[i].At <= limit; i++ {
-		if a := &n.script[i]; a.kind.Verb == "send" && len(a.args) > 0 && slices.Contains(o.Orders, a.args[0]) {
+	for i := 0; i < len(n.script) && n.script[i].At <= limit; i++ {
+		if a := &n.script[i]; o.Any || a.kind.Verb == "send" && len(a.args) > 0 && slices.Contains(o.Orders, a.args[0]) {
 			limit = min(max(limit, a.At-o.Planned+end)+Time(a.nodes.Count)*o.Each, Forever)
 		}
 	}

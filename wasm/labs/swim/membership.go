@@ -2,6 +2,7 @@ package swim
 
 import (
 	"fmt"
+	"slices"
 
 	"grapevine/protocols/swim"
 	"grapevine/wasm/lab"
@@ -17,7 +18,7 @@ var (
 
 // Membership is the lab gossip/membership: members that find out who is alive.
 var Membership = lab.Lab{
-	ID: "gossip/membership", Version: 11, SameSince: 1, Older: []lab.OldDefault{{Version: 6, Setting: lab.Setting{Name: "insert", Value: "false"}}},
+	ID: "gossip/membership", Version: 12, SameSince: 1, Older: []lab.OldDefault{{Version: 6, Setting: lab.Setting{Name: "insert", Value: "false"}}},
 	Corrections: []lab.Correction{
 		{Version: 2, Touches: outlasts}, {Version: 3, Touches: misjudged}, {Version: 3, Touches: missesNews}, {Version: 4, Touches: rejoins},
 		// A member that came back asked only one seed.
@@ -35,6 +36,10 @@ var Membership = lab.Lab{
 			return lab.Mentions("slow")(v, script) && (lab.Mentions(" join")(v, script) || lab.Mentions("restart")(v, script))
 		}},
 		{Version: 11, Touches: movesAfterCrash},
+		// The time was up before all had heard of a late fault.
+		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
+			return slices.ContainsFunc(script, func(a lab.Action) bool { return a.At > plannedPeriods*v.Time("period") })
+		}},
 	},
 	Title: lab.Text{En: "Who is alive?", Zh: "成员管理：谁还在？"},
 	Claim: lab.Text{
@@ -140,6 +145,9 @@ func scriptMembership(v lab.Values, _ uint64) []lab.Action {
 		at(160, "pause member/%d", n/2), at(200, "resume member/%d", n/2), at(260, "send member/%d leave", n*3/4)}
 }
 
+// plannedPeriods is until when the time limit allows for actions. Later ones move it.
+const plannedPeriods = 45
+
 func buildMembership(v lab.Values, seed uint64) (*lab.World, error) {
 	n := v.Int("n")
 	if v.Time("timeout") >= v.Time("period") {
@@ -150,6 +158,7 @@ func buildMembership(v lab.Values, seed uint64) (*lab.World, error) {
 	w := g.world()
 	object := sim.Time(swim.SuspicionMicros(g.config.SuspicionMult, n, g.config.PeriodMicros))
 	w.End = 60*v.Time("period") + 4*object + 6*v.Time("reconnect") + 6*g.exchange() + 2*g.lag
+	w.Net.Overtime = sim.Overtime{Any: true, Planned: plannedPeriods * v.Time("period")}
 	return w, nil
 }
 

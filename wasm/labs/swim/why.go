@@ -385,7 +385,7 @@ func (g *group) whyListed(past *lab.Past, member, node sim.NodeID, e *swim.Entry
 		return lab.At(0, "%s does not take %s into its list", "%s 没有把 %s 加入列表", who, whom).Because(g.nameTaken(past, node, now))
 	case e.State == swim.Faulty:
 		var never lab.Causes
-		if now >= past.World().End && now-sim.Time(e.Since) < illPeriods*sim.Time(g.config.PeriodMicros) { // an objection may still come
+		if now >= g.net.Limit(past.World().End) && now-sim.Time(e.Since) < illPeriods*sim.Time(g.config.PeriodMicros) { // an objection may still come
 			never = lab.At(now, "the run's time is up", "运行的时间用完了")
 		} else if g.config.ReconnectMicros == 0 && apart == nil { // while they are apart, trying would not help
 			never = lab.At(0, "members do not try to reach one that they take for faulty", "成员不会再联系已确认故障的成员").Because(past.Setting("reconnect"))
