@@ -76,16 +76,11 @@ func (p *producer) next(h *sim.Host) {
 	if !p.IsOpen() || w.Made[p.member] >= w.plan.messages || h.Now() < p.due {
 		return
 	}
-	p.send(h)
+	mistake := w.plan.mistakes > 0 && w.Made[p.member]%w.plan.mistakes == w.plan.mistakes-1
+	p.transmit(h, w.begin(h.Now(), p.member, mistake))
 	pause := max(w.plan.every, sim.Microsecond)
 	p.due = h.Now() + pause
 	h.After(pause, timerOwn)
-}
-
-func (p *producer) send(h *sim.Host) {
-	w := p.w
-	mistake := w.plan.mistakes > 0 && w.Made[p.member]%w.plan.mistakes == w.plan.mistakes-1
-	p.transmit(h, w.begin(h.Now(), p.member, mistake))
 }
 
 // transmit gives a message to the connection.
@@ -157,7 +152,7 @@ func (p *producer) sendOrdered(h *sim.Host) {
 			if p.w.push.On() {
 				p.w.byHand = append(p.w.byHand, orderedMessage{len(p.w.All), p.ordered[0]})
 			}
-			p.send(h)
+			p.transmit(h, p.w.begin(h.Now(), p.member, false))
 		}
 	}
 }

@@ -44,3 +44,12 @@ func TestWhyNamesAnOrderThatWaited(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOrderedMessageIsNoMistake(t *testing.T) {
+	more := lab.Action{At: 5 * sim.Second, Do: "send producer/0 message"}
+	p := play(t, &ActiveMQ, "messages 2 mistakes 2", more, more)
+	playTo(p, sim.Forever)
+	if got := p.Checks()[0].Detail.En; got != "3 of 4 messages were worked on, the broker refused 1" {
+		t.Error(got)
+	}
+}
