@@ -3,6 +3,8 @@ package lab
 import (
 	"slices"
 	"strings"
+
+	"grapevine/wasm/sim"
 )
 
 // What a link of an older version of a lab means, and whether it still gives its run.
@@ -36,6 +38,11 @@ func Orders(first ...string) func(Values, []Action) bool {
 			return len(words) > 2 && words[0] == "send" && slices.Contains(first, words[2])
 		})
 	}
+}
+
+// ActsAfter says whether a script has an action later than t.
+func ActsAfter(script []Action, t sim.Time) bool {
+	return slices.ContainsFunc(script, func(a Action) bool { return a.At > t })
 }
 
 // MayLeaveManyGaps is the Touches of a correction of the streams: a receiver with 64 gaps refused

@@ -78,3 +78,15 @@ func TestOneCrashAfterAnother(t *testing.T) {
 		}
 	}
 }
+
+func TestALateFaultGetsItsTime(t *testing.T) {
+	for id, node := range map[string]string{"gossip/trees": "node/3", "queue/patterns": "broker/0", "queue/activemq": "broker/0",
+		"queue/rabbitmq": "broker/0", "queue/rabbitmq-mirrors": "broker/1"} {
+		run := lab.Run{Lab: Find(id), Seed: 1}
+		limit := play(t, run).End()
+		run.Script = []lab.Action{{At: limit - sim.Second, Do: "crash " + node}, {At: limit - 1, Do: "restart " + node}}
+		if p := play(t, run); p.Now() <= limit || p.CutOff() {
+			t.Errorf("%s ends at %v of at most %v", id, p.Now(), p.End())
+		}
+	}
+}

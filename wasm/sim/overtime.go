@@ -7,12 +7,12 @@ import "slices"
 type Overtime struct {
 	// Orders are their first words: "message" for "send producer/0 message".
 	Orders []string
-	// Any says that every action counts as such an order: faults are the work of a failure detector.
-	Any bool
 	// Each is how long one node's order may keep others waiting.
 	Each Time
 	// Planned is until when the limit expects orders anyway. It moves only by how much later one comes.
 	Planned Time
+	// Grace is the least time that a run has left after any action, faults included.
+	Grace Time
 
 	_ struct{}
 }
@@ -22,7 +22,9 @@ type Overtime struct {
 func (n *Network) Limit(end Time) Time {
 	o, limit := &n.Overtime, end
 	for i := 0; i < len(n.script) && n.script[i].At <= limit; i++ {
-		if a := &n.script[i]; o.Any || a.kind.Verb == "send" && len(a.args) > 0 && slices.Contains(o.Orders, a.args[0]) {
+		a := &n.script[i]
+		limit = max(limit, min(a.At+o.Grace, Forever))
+		if a.kind.Verb == "send" && len(a.args) > 0 && slices.Contains(o.Orders, a.args[0]) {
 			limit = min(max(limit, a.At-o.Planned+end)+Time(a.nodes.Count)*o.Each, Forever)
 		}
 	}

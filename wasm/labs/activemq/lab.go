@@ -87,8 +87,10 @@ var ActiveMQ = lab.Lab{
 		}},
 		// A producer without a connection dropped an order.
 		{Version: 14, Touches: lab.Mentions(" " + orderMore)},
-		// The time limit left out ordered work.
+		// An ordered message repeated the last one's mistake. The time limit left out ordered work.
 		{Version: 15, Touches: lab.Orders(orderMore)},
+		// And late faults.
+		{Version: 15, Touches: messages.ActsLate},
 		// It also left out that a thread may work longer than the average.
 		{Version: 15, Touches: func(v lab.Values, _ []lab.Action) bool { return threadSlack(v) > 0 }},
 	},

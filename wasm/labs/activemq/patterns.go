@@ -34,6 +34,8 @@ var Patterns = lab.Lab{
 		{Version: 10, Touches: lab.Mentions(" " + orderMore)},
 		// The time limit left out ordered work.
 		{Version: 11, Touches: lab.Orders(orderMore)},
+		// And late faults.
+		{Version: 11, Touches: messages.ActsLate},
 	},
 	Title: lab.Text{En: "Queue and topic: one taker, or a copy for each", Zh: "队列与主题：一人处理，还是人手一份"},
 	Claim: lab.Text{

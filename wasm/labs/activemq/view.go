@@ -61,7 +61,7 @@ func talk(t lab.Talk) lab.Dissect {
 
 func (w *world) world(checks ...lab.Check) *lab.World {
 	if w.plan.lane == "" {
-		w.net.Overtime = sim.Overtime{Orders: []string{orderMore}, Each: w.plan.perMessage() + carrying(w.plan.link, w.plan.size)}
+		w.net.Overtime = sim.Overtime{Orders: []string{orderMore}, Each: w.plan.perMessage() + carrying(w.plan.link, w.plan.size), Grace: messages.Grace}
 	}
 	all := &lab.World{
 		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Remains: w.remains, Talk: talk, Doing: w.doings.Of, Say: w.say, Trace: w.trace, Adds: w.adds, Why: w.reasons(),

@@ -56,3 +56,11 @@ func LastAction(net *sim.Network) sim.Time {
 
 // Quiet is how long nothing has to happen before a run is over.
 const Quiet = 1500 * sim.Millisecond
+
+// Grace is the time that clients and brokers get to recover from a late fault.
+const Grace = 15 * sim.Second
+
+// ActsLate is the Touches of the correction that brought Grace, in labs whose runs have 30 s beyond their messages.
+func ActsLate(v lab.Values, script []lab.Action) bool {
+	return lab.ActsAfter(script, sim.Time(v.Int("messages"))*(v.Time("every")+v.Time("work"))+30*sim.Second-Grace)
+}

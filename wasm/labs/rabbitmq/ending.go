@@ -234,7 +234,7 @@ func (w *world) length() sim.Time {
 // overtime is what orders add to that. A consumer may find a backlog in its new queue.
 func (p *plan) overtime() sim.Overtime {
 	each := p.turn() + p.detour() + p.circling()/sim.Time(p.messages*p.producers)
-	return sim.Overtime{Orders: []string{orderMore, orderPublish, orderConsume}, Each: each}
+	return sim.Overtime{Orders: []string{orderMore, orderPublish, orderConsume}, Each: each, Grace: messages.Grace}
 }
 
 // spare is the time that a run has for its faults.

@@ -151,6 +151,8 @@ var Exchanges = lab.Lab{
 		{Version: 22, Touches: interruptsBinding},
 		// The time limit left out ordered work.
 		{Version: 23, Touches: lab.Orders(orderMore, orderPublish, orderConsume)},
+		// And late faults.
+		{Version: 23, Touches: messages.ActsLate},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

@@ -171,6 +171,8 @@ var Mirrors = lab.Lab{
 		}},
 		// The time limit left out ordered work.
 		{Version: 33, Touches: lab.Orders(orderMore, orderPublish, orderConsume)},
+		// And late faults.
+		{Version: 33, Touches: messages.ActsLate},
 		// It also left out the ways between brokers.
 		{Version: 33, Touches: func(v lab.Values, _ []lab.Action) bool {
 			p := planOf(v)

@@ -2,7 +2,6 @@ package swim
 
 import (
 	"fmt"
-	"slices"
 
 	"grapevine/protocols/swim"
 	"grapevine/wasm/lab"
@@ -38,7 +37,7 @@ var Membership = lab.Lab{
 		{Version: 11, Touches: movesAfterCrash},
 		// The time was up before all had heard of a late fault.
 		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
-			return slices.ContainsFunc(script, func(a lab.Action) bool { return a.At > plannedPeriods*v.Time("period") })
+			return lab.ActsAfter(script, plannedPeriods*v.Time("period"))
 		}},
 	},
 	Title: lab.Text{En: "Who is alive?", Zh: "成员管理：谁还在？"},
@@ -158,7 +157,7 @@ func buildMembership(v lab.Values, seed uint64) (*lab.World, error) {
 	w := g.world()
 	object := sim.Time(swim.SuspicionMicros(g.config.SuspicionMult, n, g.config.PeriodMicros))
 	w.End = 60*v.Time("period") + 4*object + 6*v.Time("reconnect") + 6*g.exchange() + 2*g.lag
-	w.Net.Overtime = sim.Overtime{Any: true, Planned: plannedPeriods * v.Time("period")}
+	w.Net.Overtime = sim.Overtime{Grace: w.End - plannedPeriods*v.Time("period")}
 	return w, nil
 }
 

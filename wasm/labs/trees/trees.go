@@ -36,6 +36,8 @@ var Trees = lab.Lab{
 		{Version: 8, Touches: func(v lab.Values, script []lab.Action) bool { return cuts(v, script) && mayComeLate(v, script) }},
 		// The time limit left out ordered work.
 		{Version: 9, Touches: lab.Orders("message")},
+		// And late faults.
+		{Version: 9, Touches: func(v lab.Values, script []lab.Action) bool { return lab.ActsAfter(script, plannedUntil(v)) }},
 	},
 	Title: lab.Text{En: "A tree that mends itself", Zh: "广播树：会自己修复的树"},
 	Claim: lab.Text{
@@ -138,9 +140,14 @@ func buildTrees(v lab.Values, seed uint64) (*lab.World, error) {
 		tree := twin.branches()
 		w.Edges = func() [][2]sim.NodeID { return tree }
 	}
-	w.End = firstMessage + sim.Time(c.count+3)*c.interval + 4*c.rest()
-	w.Net.Overtime = sim.Overtime{Orders: []string{"message"}}
+	w.End = plannedUntil(v) + 4*c.rest()
+	w.Net.Overtime = sim.Overtime{Orders: []string{"message"}, Grace: 4 * c.rest()}
 	return w, nil
+}
+
+// plannedUntil is until when the time limit allows for faults. Later ones move it.
+func plannedUntil(v lab.Values) sim.Time {
+	return firstMessage + sim.Time(v.Int("messages")+3)*v.Time("interval")
 }
 
 func configOf(v lab.Values) config {
