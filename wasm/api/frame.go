@@ -48,7 +48,7 @@ type Status struct {
 	Seeking  bool     `cbor:"seeking"` // on the way to an instant asked for
 	Finished bool     `cbor:"finished"`
 	CutOff   bool     `cbor:"cut_off,omitempty"`   // finished, because its time was up before its story ended
-	End      int64    `cbor:"end"`                 // the time limit, which orders may move; the true end once that is known
+	End      int64    `cbor:"end"`                 // the time limit, which actions may move; the true end once that is known
 	EndKnown bool     `cbor:"end_known,omitempty"` // End is the true end, which may be the time limit
 	Speed    float64  `cbor:"speed"`
 	Events   uint64   `cbor:"events"`
