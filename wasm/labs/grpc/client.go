@@ -207,7 +207,7 @@ func (c *clientNode) metadata(h *sim.Host) grpc.Metadata {
 
 // Accepts and Order take what a visitor may order of a client.
 func (c *clientNode) Accepts(args []string) error {
-	if len(args) == 1 && (args[0] == "cancel" || args[0] == "mistake" || slices.Contains(kindWords, args[0])) {
+	if len(args) == 1 && (args[0] == "cancel" || slices.Contains(callOrders, args[0])) {
 		return nil
 	}
 	return lab.Say("a client takes the orders unary, server, client, bidi, mistake and cancel", "客户端接受的命令有 unary、server、client、bidi、mistake、cancel")
