@@ -126,7 +126,7 @@ func (p *Play) Seed() uint64 { return p.seed }
 // make it go on.
 func (p *Play) Finished() bool { return p.finished }
 
-// End is when the run stops at the latest: World.End, and the overtime for what its script orders.
+// End is when the run stops at the latest: World.End, and the overtime for its script.
 func (p *Play) End() sim.Time { return p.World.Net.Limit(p.World.End) }
 
 // CutOff reports whether the run has ended because its time was up, before all was done.

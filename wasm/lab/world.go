@@ -12,7 +12,7 @@ import (
 type World struct {
 	Net *sim.Network
 	// End is when the run stops at the latest: some way beyond the point at
-	// which its story is told. Net.Overtime adds to it for orders: see Play.End.
+	// which its story is told. Net.Overtime adds to it for orders and late faults: see Play.End.
 	End sim.Time
 	// Cycle, if not 0, is the length of a cycle: time is shown in cycles.
 	Cycle sim.Time

@@ -112,7 +112,7 @@
 //	link.go      what befalls a packet; rule.go: what the script adds; flights.go: those under way
 //	actions.go   the table of actions; script.go reads and schedules them; life.go: crashes and
 //	             pauses; faults.go: which were in force at some time
-//	overtime.go  how orders move a run's time limit
+//	overtime.go  how orders and late faults move a run's time limit
 //	journal.go   events and the digest; journal_kept.go: their memory
 //	wheel.go     the queue; slab.go and batch.go hold its events, cells.go their payloads;
 //	             poison_*.go: the tag simdebug

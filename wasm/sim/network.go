@@ -54,7 +54,7 @@ type Network struct {
 	// the script is left. It is asked once after every event, so that the run
 	// ends alike however the calls of Advance are cut, and must be quick.
 	Finished func() bool
-	// Overtime is what Limit adds for the script's orders.
+	// Overtime is what Limit adds for the script's orders and late faults.
 	Overtime Overtime
 	// AfterEvent, if set, is called after every queued event and action: for
 	// checks that must hold always. It must be quick and change nothing.

@@ -2,10 +2,10 @@ package sim
 
 import "slices"
 
-// Overtime says how orders that bring new work move a run's time limit. After each of them the run
+// Overtime says how actions move a run's time limit. After an order that brings new work the run
 // has its whole time again, and Each more. The zero value moves nothing.
 type Overtime struct {
-	// Orders are their first words: "message" for "send producer/0 message".
+	// Orders are the first words of such orders: "message" for "send producer/0 message".
 	Orders []string
 	// Each is how long one node's order may keep others waiting.
 	Each Time
@@ -17,7 +17,7 @@ type Overtime struct {
 	_ struct{}
 }
 
-// Limit is when the time is up for a run that would have until end without orders. It depends on
+// Limit is when the time is up for a run that would have until end without a script. It depends on
 // the script alone, so it is the same live, in a replay, and after going back.
 func (n *Network) Limit(end Time) Time {
 	o, limit := &n.Overtime, end
