@@ -163,3 +163,21 @@ func TestConsumerWaitsForAMissingQueue(t *testing.T) {
 		}
 	}
 }
+
+func TestCardKeepsAConsumersQueuesApart(t *testing.T) {
+	p := opened(t, &Exchanges, "exchange=direct consumers=1 messages=6 prefetch=2 work=2s", "3s send consumer/0 consume kitchen; 12s send consumer/0 consume kitchen")
+	_, consumers := p.World.Net.Role(2)
+	for i, want := range []string{"kitchen #1 #3 bar #2 #4", "kitchen #1 #3 #5"} {
+		p.Advance(sim.Time(4+9*i)*sim.Second, 1<<20)
+		var words []string
+		for _, row := range p.World.Card(consumers.First).Rows {
+			words = append(words, row.Label.En)
+			for _, cell := range row.Cells {
+				words = append(words, cell.Text.En)
+			}
+		}
+		if got := strings.Join(words, " "); got != want {
+			t.Errorf("at %v the card shows %q, expected %q", p.Now(), got, want)
+		}
+	}
+}

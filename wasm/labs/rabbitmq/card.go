@@ -152,13 +152,34 @@ func (w *world) heldCells(b *rabbitmq.Broker, vhost, queue string, mirrors bool)
 	return cells, more
 }
 
-func (w *world) consumerRows(c *consumer, up bool) []lab.Row {
-	row := c.done.Row(&w.History)
-	row.Label, row.Sample = w.in(c.vhost, lab.Plain(c.queue())), w.sample()
+// consumerRows are one for a consumer's queue, and one for each former queue of which it still has messages.
+func (w *world) consumerRows(c *consumer, up bool) (rows []lab.Row) {
+	queues := []string{c.queue()}
+	for _, j := range c.jobs {
+		numberOf(&queues, j.Delivery.queue)
+	}
+	for _, d := range c.inbox {
+		numberOf(&queues, d.queue)
+	}
+	for _, queue := range queues {
+		rows = append(rows, w.consumerRow(c, queue, up))
+	}
+	return rows
+}
+
+func (w *world) consumerRow(c *consumer, queue string, up bool) lab.Row {
+	row := lab.Row{Form: lab.Tail}
+	if queue == c.queue() {
+		row = c.done.Row(&w.History)
+	}
+	row.Label, row.Sample = w.in(c.vhost, lab.Plain(queue)), w.sample()
 	for i := range row.Cells {
 		row.Cells[i].Text = w.name(c.done.Number(i))
 	}
 	for _, j := range c.jobs {
+		if j.Delivery.queue != queue {
+			continue
+		}
 		cell := lab.Cell{Text: w.name(j.Number), Color: signWorks.Cell.Color, Look: lab.Lit, Value: int64(w.net.Now() - j.Since), Max: int64(max(j.Until-j.Since, 1))}
 		if j.Delivery.again {
 			cell.Color = signAgain.Cell.Color
@@ -169,10 +190,13 @@ func (w *world) consumerRows(c *consumer, up bool) []lab.Row {
 		}
 		row.Cells = append(row.Cells, cell)
 	}
-	for i, d := range c.inbox {
-		if i == messages.Shown {
-			row.Cells = append(row.Cells, lab.Cell{Text: lab.Say("+%d", "+%d", len(c.inbox)-i)})
-			break
+	waiting := 0
+	for _, d := range c.inbox {
+		if d.queue != queue {
+			continue
+		}
+		if waiting++; waiting > messages.Shown {
+			continue
 		}
 		cell := signUnacked.Cell
 		if cell.Text = w.name(d.number); !up { // gone with its memory
@@ -180,11 +204,14 @@ func (w *world) consumerRows(c *consumer, up bool) []lab.Row {
 		}
 		row.Cells = append(row.Cells, cell)
 	}
+	if more := waiting - messages.Shown; more > 0 {
+		row.Cells = append(row.Cells, lab.Cell{Text: lab.Say("+%d", "+%d", more)})
+	}
 	row.Room = 6
 	if over := len(row.Cells) - 12; over > 0 {
 		row.Cells, row.More = row.Cells[over:], row.More+over
 	}
-	return []lab.Row{row}
+	return row
 }
 
 // brokerCard shows a lone broker as a board of exchanges and queues. It has a row for each queue instead

@@ -17,8 +17,8 @@ type consumer struct {
 	ready  bool   // the broker knows it
 	asking int    // how many of its basic.consume are not answered yet
 	inbox  []delivery
-	jobs   []job // one, or none
-	done   messages.Received
+	jobs   []job             // one, or none
+	done   messages.Received // since it turned to its present queue
 
 	requeued   int      // how many messages it has put back in one instant
 	requeuedAt sim.Time // that instant
@@ -157,7 +157,9 @@ func (c *consumer) answer(h *sim.Host, j *delivery) {
 		if again && w.twice < 0 {
 			w.twice = j.number
 		}
-		c.done.Add(&w.History, j.number, group)
+		if j.queue == c.queue() {
+			c.done.Add(&w.History, j.number, group)
+		}
 		w.Read(h.Now(), j.number, group, 0, again)
 		w.found(j.number)
 		c.step(h, messages.Finishes, j.number, j.queue)
@@ -207,7 +209,9 @@ func (*consumer) Accepts(args []string) error {
 // Order has it consume another queue. What it has of the old one it still works on.
 func (c *consumer) Order(h *sim.Host, args []string) {
 	old := c.queue()
-	c.wanted = named(args[1:])[0]
+	if c.wanted = named(args[1:])[0]; c.queue() != old {
+		c.done = messages.Received{}
+	}
 	if c.isOpen() {
 		now := int64(h.Now())
 		if c.hasSubscribed() {
