@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/sim"
 )
 
@@ -460,4 +461,12 @@ func declaresByHand(v lab.Values, script []lab.Action) bool {
 // publishesByHand says whether a script orders a message. A producer without confirms dropped it if it had no channel.
 func publishesByHand(v lab.Values, script []lab.Action) bool {
 	return lab.Mentions(" "+orderMore)(v, script) || lab.Mentions(" "+orderPublish+" ")(v, script)
+}
+
+// noticesLate says whether a long tick or heartbeat may move a run's time limit. A lone broker has no tick.
+func noticesLate(v lab.Values, script []lab.Action, tick sim.Time) bool {
+	p := planOf(v)
+	p.cluster.TickMicros = int64(tick)
+	// The own script of queue/rabbitmq ends before that of the mirrors.
+	return p.grace() > messages.Grace && lab.ActsAfter(orOwn(script), sim.Time(p.messages)*(p.every+p.work)+p.spare()-p.grace())
 }

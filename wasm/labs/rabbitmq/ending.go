@@ -234,7 +234,12 @@ func (w *world) length() sim.Time {
 // overtime is what orders add to that. A consumer may find a backlog in its new queue.
 func (p *plan) overtime() sim.Overtime {
 	each := p.turn() + p.detour() + p.circling()/sim.Time(p.messages*p.producers)
-	return sim.Overtime{Orders: []string{orderMore, orderPublish, orderConsume}, Each: each, Grace: messages.Grace}
+	return sim.Overtime{Orders: []string{orderMore, orderPublish, orderConsume}, Each: each, Grace: p.grace()}
+}
+
+// grace is what a run has left after a fault. Nobody may notice it for a tick, or for two heartbeats.
+func (p *plan) grace() sim.Time {
+	return max(messages.Grace, max(sim.Time(p.cluster.TickMicros), 2*p.heartbeat)+shortTick)
 }
 
 // spare is the time that a run has for its faults.

@@ -153,6 +153,7 @@ var Exchanges = lab.Lab{
 		{Version: 23, Touches: lab.Orders(orderMore, orderPublish, orderConsume)},
 		// And late faults.
 		{Version: 23, Touches: messages.ActsLate},
+		{Version: 23, Touches: func(v lab.Values, script []lab.Action) bool { return noticesLate(v, script, 0) }},
 	},
 	Title: lab.Text{En: "RabbitMQ: exchanges, bindings, queues", Zh: "RabbitMQ：交换器、绑定、队列"},
 	Claim: lab.Text{

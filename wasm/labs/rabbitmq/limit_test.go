@@ -16,6 +16,8 @@ func TestTimeLimitAllowsForAllWork(t *testing.T) {
 		{&Mirrors, "consumers=1 messages=100 delay=200ms every=10ms", "1s heal"},
 		{&Mirrors, "consumers=1 messages=60 delay=200ms queue=quorum", "1s heal"},
 		{&Exchanges, "consumers=1 work=10s", "83s send consumer/0 consume kitchen"},
+		{&Exchanges, "exchange=default heartbeat=60s", "2.4s crash consumer/0"},
+		{&Mirrors, "tick=60s from=0s work=3s", "2s crash broker/0; 80s crash broker/1"},
 		{&Exchanges, "type=quorum-4 bad=4 refusal=requeue", "1s heal" + strings.Repeat("; 25s send producer/0 message", 30)},
 	} {
 		p := opened(t, c.lab, c.settings, c.script)

@@ -173,6 +173,7 @@ var Mirrors = lab.Lab{
 		{Version: 33, Touches: lab.Orders(orderMore, orderPublish, orderConsume)},
 		// And late faults.
 		{Version: 33, Touches: messages.ActsLate},
+		{Version: 33, Touches: func(v lab.Values, script []lab.Action) bool { return noticesLate(v, script, v.Time("tick")) }},
 		// It also left out the ways between brokers.
 		{Version: 33, Touches: func(v lab.Values, _ []lab.Action) bool {
 			p := planOf(v)
