@@ -40,6 +40,11 @@ var Shop = lab.Lab{
 		{Version: 11, Touches: lab.Mentions(" " + orderMore)},
 		// The time limit left out ordered work.
 		{Version: 12, Touches: lab.Orders(orderMore)},
+		// And late faults.
+		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool {
+			p := planOf(v)
+			return lab.ActsAfter(script, p.usualEnd()-messages.Grace)
+		}},
 	},
 	Title: lab.Text{En: "A shop in the city", Zh: "城里的商店"},
 	Claim: lab.Text{

@@ -8,6 +8,7 @@ import (
 	"grapevine/protocols/stomp"
 	"grapevine/protocols/swim"
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs/messages"
 	"grapevine/wasm/labs/orders"
 	"grapevine/wasm/labs/stompclient"
 	"grapevine/wasm/sim"
@@ -40,7 +41,7 @@ var states = orders.States(lab.Text{En: "has orders in hand", Zh: "手上有订�
 	lab.Text{En: "knows nobody who has what it needs", Zh: "找不到需要的服务"})
 
 func (w *world) world() *lab.World {
-	w.net.Overtime = sim.Overtime{Orders: []string{orderMore}, Each: w.plan.perOrder() + w.plan.packing()}
+	w.net.Overtime = sim.Overtime{Orders: []string{orderMore}, Each: w.plan.perOrder() + w.plan.packing(), Grace: messages.Grace}
 	world := &lab.World{
 		Net: w.net, End: w.length(), State: w.state, Inspect: w.inspect, Card: w.card, Talk: talk, Doing: w.doing, Say: w.say, Adds: w.adds, Trace: w.trace, Why: w.reasons(),
 		Metrics: w.metrics, Checks: w.checks(), CurveMax: int64(w.plan.customers * w.plan.orders),

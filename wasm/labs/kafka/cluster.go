@@ -60,7 +60,7 @@ func newCluster(seed uint64, p plan) *cluster {
 	twin := func() *cluster {
 		w := join(sim.New(seed), p)
 		if p.idle > 0 { // the race has a fixed length
-			w.net.Overtime = sim.Overtime{Orders: []string{orderMore, orderRecord}, Each: p.perRecord()}
+			w.net.Overtime = sim.Overtime{Orders: []string{orderMore, orderRecord}, Each: p.perRecord(), Grace: messages.Grace}
 		}
 		return w
 	}

@@ -343,3 +343,8 @@ func expiresAfterRestart(v lab.Values, script []lab.Action) bool {
 	expires := v.Choice("cleanup") == "delete" && (lengthened || v.Time("retention") < length(v)+v.Time("late"))
 	return expires && lab.Mentions("restart broker")(v, script)
 }
+
+// actsLate reports whether a run's time may have been up before the cluster had recovered from an action.
+func actsLate(v lab.Values, script []lab.Action) bool {
+	return lab.ActsAfter(script, leastLength(v)-messages.Grace)
+}

@@ -169,6 +169,11 @@ func length(v lab.Values) sim.Time {
 	return 120*sim.Second + sim.Time(v.Int("records")*v.Int("producers"))*each + 100*(v.Time("delay")+v.Time("jitter"))
 }
 
+// leastLength is that bound where consumers need no time. Only the race has a shorter one.
+func leastLength(v lab.Values) sim.Time {
+	return 120*sim.Second + sim.Time(v.Int("records"))*v.Time("every")
+}
+
 // perRecord is the time to send one more record, and for the slowest consumer to work on it and commit it.
 func (p *plan) perRecord() sim.Time {
 	work := sim.Time(0)

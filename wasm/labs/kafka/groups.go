@@ -46,6 +46,7 @@ var Groups = lab.Lab{
 		{Version: 14, Touches: lateRepeats},
 		// The time limit left out ordered work.
 		{Version: 15, Touches: lab.Orders(orderMore, orderRecord)},
+		{Version: 15, Touches: actsLate},
 	},
 	Title: lab.Text{En: "Consumer groups: more partitions, more consumers", Zh: "消费者组：分区多，消费者才能多"},
 	Claim: lab.Text{

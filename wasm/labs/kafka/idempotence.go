@@ -54,6 +54,7 @@ var Idempotence = lab.Lab{
 		{Version: 12, Touches: func(v lab.Values, _ []lab.Action) bool { return allTransacted(v) > length(v) }},
 		// The time limit left out ordered work.
 		{Version: 13, Touches: lab.Orders(orderMore, orderRecord)},
+		{Version: 13, Touches: actsLate},
 	},
 	Title: lab.Text{En: "Idempotence: a retry is no second record", Zh: "幂等：重试不会多写一条"},
 	Claim: lab.Text{

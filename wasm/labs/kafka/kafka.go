@@ -51,6 +51,7 @@ var Kafka = lab.Lab{
 		{Version: 14, Touches: expiresAfterRestart},
 		// The time limit left out ordered work.
 		{Version: 15, Touches: lab.Orders(orderMore, orderRecord)},
+		{Version: 15, Touches: actsLate},
 	},
 	Title: lab.Text{En: "Kafka: a topic is split into partitions", Zh: "Kafka：主题分成若干分区"},
 	Claim: lab.Text{

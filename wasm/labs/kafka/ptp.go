@@ -27,6 +27,7 @@ var PTP = lab.Lab{
 		{Version: 12, Touches: lateRepeats},
 		// The time limit left out ordered work.
 		{Version: 13, Touches: lab.Orders(orderMore, orderRecord)},
+		{Version: 13, Touches: actsLate},
 	},
 	Title: lab.Text{En: "Point to point: one taker for each message", Zh: "点对点（PTP）：每条消息只由一个消费者处理"},
 	Claim: lab.Text{

@@ -37,6 +37,7 @@ var PubSub = lab.Lab{
 		{Version: 12, Touches: func(v lab.Values, script []lab.Action) bool { return v.Int("durable") > 0 && forgotten(v, script) }},
 		// The time limit left out ordered work.
 		{Version: 13, Touches: lab.Orders(orderMore, orderRecord)},
+		{Version: 13, Touches: actsLate},
 	},
 	Title: lab.Text{En: "Publish and subscribe: a copy for everyone", Zh: "发布/订阅（Pub-Sub）：人手一份"},
 	Claim: lab.Text{

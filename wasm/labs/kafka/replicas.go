@@ -63,6 +63,7 @@ var Replicas = lab.Lab{
 		}},
 		// The time limit left out ordered work.
 		{Version: 17, Touches: lab.Orders(orderMore, orderRecord)},
+		{Version: 17, Touches: actsLate},
 	},
 	Title: lab.Text{En: "Replicas: one leads, the others copy", Zh: "副本：一个主副本，其余从它复制"},
 	Claim: lab.Text{
@@ -177,7 +178,7 @@ func buildReplicas(v lab.Values, seed uint64) (*lab.World, error) {
 		consume:  client.ConsumerConfig{Reset: client.ResetEarliest},
 		work:     func(int) sim.Time { return 0 },
 		patience: 2 * sim.Second,
-		idle:     quickIdle, end: 120*sim.Second + sim.Time(v.Int("records"))*v.Time("every"),
+		idle:     quickIdle, end: leastLength(v),
 		settings: settings, brokerRows: replicaRows, losses: true,
 		link: lab.Physics(v),
 	})

@@ -38,3 +38,20 @@ func TestRunHasTimeForLargeMessages(t *testing.T) {
 		t.Error("a link of version 7 gets no notice")
 	}
 }
+
+func TestRecoveryJustBeforeTheLimit(t *testing.T) {
+	run := lab.Run{Lab: &ZeroMQ, Seed: 1, Script: []lab.Action{{At: 2 * sim.Second, Do: "pause push"}, {At: 46 * sim.Second, Do: "resume push"}}}
+	p, faults, err := lab.Open(run)
+	if err != nil || len(faults) > 0 {
+		t.Fatal(err, faults)
+	}
+	p.Advance(sim.Forever, 1<<20)
+	for _, s := range p.Checks() {
+		if s.State != lab.Held {
+			t.Errorf("%s does not hold at %v", s.Check.Name, p.Now())
+		}
+	}
+	if run.Version = 8; run.Repeats() {
+		t.Error("a link of version 8 gets no notice")
+	}
+}

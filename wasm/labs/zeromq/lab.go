@@ -9,7 +9,7 @@ import (
 
 // ZeroMQ is the lab queue/zeromq.
 var ZeroMQ = lab.Lab{
-	ID: "queue/zeromq", Version: 8, SameSince: 1,
+	ID: "queue/zeromq", Version: 9, SameSince: 1,
 	Corrections: []lab.Correction{
 		// A run ended before a sender had found its receiver again.
 		{Version: 2, Touches: lab.Mentions("restart")},
@@ -41,6 +41,11 @@ var ZeroMQ = lab.Lab{
 		{Version: 8, Touches: func(v lab.Values, _ []lab.Action) bool {
 			p := planOf(v)
 			return p.allCarried() > p.length()
+		}},
+		// The time limit left out late faults.
+		{Version: 9, Touches: func(v lab.Values, script []lab.Action) bool {
+			p := planOf(v)
+			return lab.ActsAfter(script, p.length()-messages.Grace)
 		}},
 	},
 	Title: lab.Text{En: "ZeroMQ: queues without a broker", Zh: "ZeroMQ：没有代理的消息队列"},
@@ -127,6 +132,7 @@ func build(v lab.Values, seed uint64) (*lab.World, error) {
 	p := planOf(v)
 	world := newWorld(p, seed).world()
 	world.End = max(world.End, p.allCarried())
+	world.Net.Overtime = sim.Overtime{Grace: messages.Grace}
 	return world, nil
 }
 
