@@ -13,6 +13,8 @@ type Overtime struct {
 	Planned Time
 	// Grace is the least time that a run has left after any action, faults included.
 	Grace Time
+	// WholeScript has the run wait even for actions that come after its limit.
+	WholeScript bool
 
 	_ struct{}
 }
@@ -21,7 +23,7 @@ type Overtime struct {
 // the script alone, so it is the same live, in a replay, and after going back.
 func (n *Network) Limit(end Time) Time {
 	o, limit := &n.Overtime, end
-	for i := 0; i < len(n.script) && n.script[i].At <= limit; i++ {
+	for i := 0; i < len(n.script) && (o.WholeScript || n.script[i].At <= limit); i++ {
 		a := &n.script[i]
 		limit = max(limit, min(a.At+o.Grace, Forever))
 		if a.kind.Verb == "send" && len(a.args) > 0 && slices.Contains(o.Orders, a.args[0]) {

@@ -25,6 +25,7 @@ type hunt struct {
 	name  string
 	nodes []string
 	end   sim.Time // faults come before it
+	limit sim.Time // the world's, without overtime
 	calm  sim.Time // the world's, if the check is about the end
 	frail bool     // nobody crashes
 	setUp int      // actions that the run begins with, such as its nodes' code: they stay
@@ -50,7 +51,7 @@ func (s *Session) beginHunt(name string) *search {
 	if check < 0 || net.Nodes() > maxScoutNodes {
 		return nil
 	}
-	h := &hunt{base: s.run(), check: check, name: name}
+	h := &hunt{base: s.run(), check: check, name: name, limit: s.play.World.End}
 	for i := s.play.World.Spared; i < min(net.Nodes(), lab.MaxCardNodes); i++ {
 		h.nodes = append(h.nodes, net.Name(sim.NodeID(i)))
 	}
@@ -143,6 +144,8 @@ func (h *hunt) judge(failed bool, at sim.Time) bool {
 	this, _ := h.trial(0)
 	h.tried++
 	failed = failed && !h.tooLate(this.run.Script, at)
+	// A fault is needed, too, if it moves the time limit for later actions.
+	failed = failed && (h.found == nil || h.undone(this.run) <= h.undone(h.found.run))
 	switch {
 	case failed:
 		if h.found == nil {
@@ -153,6 +156,15 @@ func (h *hunt) judge(failed bool, at sim.Time) bool {
 		h.drop = h.fault(0) + 1 // it needs this one
 	}
 	return failed
+}
+
+// undone counts the actions of a run that come after its time limit.
+func (h *hunt) undone(run lab.Run) int {
+	if !lab.ActsAfter(run.Script, h.limit) {
+		return 0
+	}
+	p := openAgain(run)
+	return len(p.ScriptAfter(p.End()))
 }
 
 // tooLate reports whether faults of ours have left the nodes no time to catch up before an instant.

@@ -48,6 +48,7 @@ func (s *Session) beginOdds(name string) *search {
 	}
 	o := &odds{run: s.run(), check: failed, name: checks[failed].Check.Name}
 	actions, _ := s.play.Script()
+	actions = actions[:len(actions)-len(s.play.ScriptAfter(s.play.End()))] // those that happen
 	o.run.Script, o.run.Scripted = actions, true
 	// Just before each thing that happened, and once it had.
 	instants := []sim.Time{0, checks[failed].At}

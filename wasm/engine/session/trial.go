@@ -38,6 +38,8 @@ func openAgain(run lab.Run) *lab.Play {
 func (t *trial) advance() (over, failed bool) {
 	if t.play == nil {
 		t.play = openAgain(t.run)
+		// The odds leave out faults, which may have moved the time limit for later actions.
+		t.play.World.Net.Overtime.WholeScript = t.luck != 0
 		t.play.WatchOnly(t.check)
 	}
 	net := t.play.World.Net
