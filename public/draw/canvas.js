@@ -6,8 +6,28 @@ export function canvasIn(host, role) {
   canvas.style.cssText = "display:block;position:absolute;inset:0;width:100%;height:100%";
   canvas.setAttribute("role", role);
   if (getComputedStyle(host).position === "static") host.style.position = "relative";
-  host.append(canvas);
+  if (role === "application") {
+    // Orca speaks the focus inside an application, but not on the application itself.
+    const around = document.createElement("div");
+    around.setAttribute("role", role);
+    around.append(canvas);
+    host.append(around);
+  } else host.append(canvas);
   return canvas;
+}
+
+/**
+ * Names a canvas that takes keys. Orca keeps the arrows from one that has no text in it.
+ * @param {HTMLCanvasElement} canvas @param {string} label its name, then a full stop or a colon, then its keys
+ */
+export function nameCanvas(canvas, label) {
+  const [name] = label.split(/[.:。：]/);
+  canvas.setAttribute("aria-label", label);
+  if (canvas.textContent === name) return;
+  canvas.parentElement?.setAttribute("aria-label", name);
+  const text = Object.assign(document.createElement("div"), { textContent: name });
+  text.style.visibility = "visible"; // Chromium does not tell of it later, when a hidden canvas is shown
+  canvas.replaceChildren(text);
 }
 
 /**

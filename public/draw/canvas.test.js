@@ -9,7 +9,7 @@ function zoomablePage() {
   /** @type {(EventTarget & {media: string})[]} */
   const queries = [];
   const Observer = class { observe() {} };
-  const element = () => Object.assign(new EventTarget(), { style: {}, setAttribute() {}, getContext() {} });
+  const element = () => Object.assign(new EventTarget(), { style: {}, setAttribute() {}, append() {}, replaceChildren() {}, getContext() {} });
   Object.assign(globalThis, {
     window: { devicePixelRatio: 1 }, getComputedStyle: () => ({ getPropertyValue: () => "" }),
     document: { documentElement: { lang: "en" }, createElement: element, getElementById: element },

@@ -2,7 +2,7 @@
 // or a few of a crowd have; time runs down, packets slant from lane to lane. All of it comes
 // from the journal; nothing is known of the future. Fetched when its panel first opens.
 
-import { canvasIn, sizeCanvas, watchSize } from "./canvas.js";
+import { canvasIn, nameCanvas, sizeCanvas, watchSize } from "./canvas.js";
 import { say } from "./language.js";
 import { describePassage, nodeName } from "./names.js";
 import { fold, placeAt, unfold } from "./sequencedense.js";
@@ -88,7 +88,7 @@ export class SequenceView {
 
   #restyle() {
     this.theme = readTheme();
-    this.canvas.setAttribute("aria-label", say(words.label) + (this.data?.others ? say(words.crowd) : ""));
+    nameCanvas(this.canvas, say(words.label) + (this.data?.others ? say(words.crowd) : ""));
     this.invalidate();
   }
 

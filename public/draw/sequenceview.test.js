@@ -4,7 +4,7 @@ import { SequenceView } from "./sequence.js";
 
 /** A view of the time from 4 s to 5 s, in which two packets fall on the instant 4.25 s. */
 function atOneInstant() {
-  const canvas = Object.assign(new EventTarget(), { style: {}, setAttribute() {}, getContext() {}, setPointerCapture() {} });
+  const canvas = Object.assign(new EventTarget(), { style: {}, setAttribute() {}, append() {}, replaceChildren() {}, getContext() {}, setPointerCapture() {} });
   const Observer = class { observe() {} };
   Object.assign(globalThis, {
     document: { documentElement: { lang: "en" }, createElement: () => canvas }, getComputedStyle: () => ({ getPropertyValue: () => "" }),

@@ -2,7 +2,7 @@
 // it by itself: a frame is drawn when a picture, the visitor's hand, the theme
 // or the size has changed, and never otherwise.
 
-import { canvasIn, sizeCanvas, watchSize } from "./canvas.js";
+import { canvasIn, nameCanvas, sizeCanvas, watchSize } from "./canvas.js";
 import { Cards } from "./cards.js";
 import { Deaths, nearestFlight } from "./flights.js";
 import { Field } from "./field.js";
@@ -167,7 +167,7 @@ export class Stage {
 
   restyle() {
     this.theme = this.#style();
-    this.canvas.setAttribute("aria-label", say(label));
+    nameCanvas(this.canvas, say(label));
     this.cards.remeasure();
     this.#forget();
   }

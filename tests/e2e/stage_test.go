@@ -15,7 +15,7 @@ func TestCardsAndSequence(t *testing.T) {
 	opened(tab, "rpc/call")
 	tab.Wait(`grapevine.stage.plan?.cards && grapevine.stage.cards.rows[0]?.length > 0`)
 	if over := browser.Eval[string](tab, `(() => {
-		const { plan, canvas } = grapevine.stage, free = canvas.clientWidth - parseFloat(getComputedStyle(canvas.parentElement).paddingRight);
+		const { plan, canvas } = grapevine.stage, free = canvas.clientWidth - parseFloat(getComputedStyle(canvas.closest("#stage")).paddingRight);
 		return [...plan.x].map((x, i) => [x - plan.cards.w[i] / 2, x + plan.cards.w[i] / 2]).filter(([left, right]) => left < 0 || right > free).join(" ");
 	})()`); over != "" {
 		t.Errorf("cards stand off the stage: %s", over)
