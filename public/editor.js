@@ -272,7 +272,6 @@ export class Editor {
     if (isOn("locked") && source !== this.runs) return this.tell(words.locked, 0);
     this.mine = true;
     this.runs = source;
-    this.verdict = words.running;
     if (this.source === this.drafts.text) this.drafts.write(this.source, packed, false);
     const link = withProgram(location.hash.slice(1), packed);
     const same = `#${link}` === location.hash;
@@ -280,7 +279,8 @@ export class Editor {
     if (same) document.getElementById("restart")?.click();
     else if (parent !== window) location.replace(`#${link}`); // a frame adds nothing to the history of the page around it
     else location.hash = link;
-    this.tell(this.source === source ? words.running : words.changed);
+    this.verdict = this.sent ? words.starting : words.running; // the engine may yet refuse it
+    this.tell(this.source === source ? this.verdict : words.changed);
   }
 
   /** Copies what a student hands in: in a course there is no panel with links. */

@@ -112,7 +112,7 @@ test("between Run and the new run, the verdict of the old one is not told", asyn
   editor.hear(finished);
   await packing;
   editor.hear(finished);
-  assert.deepEqual(told, ["All nodes run this code."]);
+  assert.deepEqual(told, ["Starting…"]);
 });
 
 test("what is typed just after Run is not said to run", async () => {
@@ -132,4 +132,18 @@ test("after Run in a locked run, its own code is still judged", async (t) => {
   await editor.run();
   editor.hear(finished);
   assert.match(told.join(), /every check holds/);
+});
+
+test("the nodes are not said to run code before the engine has taken it", async () => {
+  Object.assign(globalThis, { location: { hash: "#own/echo" }, parent: window });
+  /** @type {string[]} */
+  const told = [];
+  const editor = Object.assign(Object.create(Editor.prototype), {
+    isOpening: () => false, drafts: {}, view: { state: { doc: "typed" } },
+    tell: (/** @type {{en: string}} */ text) => told.push(text.en),
+  });
+  await editor.run();
+  editor.sent = false; // the run has opened
+  editor.judge({ link: "own/echo", finished: false });
+  assert.deepEqual(told, ["Starting…", "All nodes run this code."]);
 });

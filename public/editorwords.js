@@ -14,6 +14,7 @@ export const words = {
   notCopied: { en: "Not copied: the nodes do not run this code. Run it first, then copy the link.", zh: "没有复制：节点运行的不是这份代码。请先运行它，再复制链接。" },
   notCopiedLocked: { en: "Not copied: this run is locked, so its link cannot carry your code. Save keeps the code as a file.", zh: "没有复制：这次运行已锁定，链接里带不上你的代码。点“保存”可以把代码存成文件。" },
   locked: { en: "This run is locked: the nodes keep their code, and the verdict is about that.", zh: "这次运行已锁定：节点运行的还是原来的代码，结论说的也是那份代码。" },
+  starting: { en: "Starting…", zh: "正在启动……" },
   running: { en: "All nodes run this code.", zh: "所有节点都在运行这份代码。" },
   silent: { en: "The run does not answer: its code needs very long, or never comes to an end. You can change it and press Run.", zh: "这次运行没有响应：代码要算很久，或者永远不会结束。你可以修改代码，再点“运行”。" },
   held: { en: "All nodes run this code, and every check holds in this run.", zh: "所有节点都在运行这份代码，这次运行通过了全部检验。" },
