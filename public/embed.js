@@ -15,6 +15,7 @@ import { Stage } from "./draw/stage.js";
 import { byId } from "./element.js";
 import { catalogue, StartError, startEngine } from "./engine.js";
 import { fitFrame } from "./fit.js";
+import "./gestures/spoken.js";
 import { hearHost, Report, spareHistory, tellHost } from "./host.js";
 import { keepIfWatched } from "./keep.js";
 import { Legend } from "./legend.js";

@@ -6,4 +6,5 @@ import "./gestures/copy.js";
 import "./gestures/drag.js";
 import "./gestures/focus.js";
 import "./gestures/marks.js";
+import "./gestures/spoken.js";
 import "./gestures/switch.js";

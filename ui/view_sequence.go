@@ -19,7 +19,7 @@ func viewSequence(m *Model) []*Node {
 		b := tool(t.classes, m.say(t.name), t.does, t.sign)
 		switch t.does {
 		case Zoom{-1}:
-			zoom.add(el("output", formatSpan(m.span())))
+			zoom.add(el("output", attr("aria-label", m.say(wSpan)), formatSpan(m.span())))
 		case Zoom{0}:
 			b.add(Attr{"id", "zoom-auto"}, when(m.Span == 0 && m.Until == 0, Attr{"aria-disabled", "true"}))
 		}

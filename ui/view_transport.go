@@ -107,5 +107,5 @@ func viewSpeed(m *Model) *Node {
 					return SpeedTo{stop}
 				})),
 			el("div.scale", Attr{"aria-hidden", "true"}, el("span", "1/1000"), el("span", "1/30"), el("span", "1"), el("span", "30"), el("span", m.say(wMaxSpeed)))),
-		el("output", Attr{"for", "speed"}, shown))
+		el("output", Attr{"for", "speed"}, attr("aria-label", m.say(wSpeed)), shown))
 }

@@ -222,3 +222,19 @@ func TestHiddenCaptionShowsItsFocus(t *testing.T) {
 		tab.Close()
 	}
 }
+
+// TestWhatOrcaNeeds: canvases with text in them and an application around them, outputs
+// with names, and a timeline whose number rests while it has the focus.
+func TestWhatOrcaNeeds(t *testing.T) {
+	tab := chromium(t).Open(browser.Serve(t) + "#rpc/call")
+	opened(tab, "rpc/call")
+	tab.Click("#tab-sequence")
+	tab.Wait(`document.querySelectorAll("[role=application][aria-label] > canvas > :not(:empty)").length === 2`)
+	tab.Wait(`document.querySelectorAll("output[aria-label]").length === 2`)
+	tab.Focus("#timeline")
+	tab.Wait(`timeline.ariaValueNow !== null && Number(timeline.value) > Number(timeline.ariaValueNow)`)
+	tab.Press(kb.End)
+	tab.Wait(`timeline.ariaValueNow === timeline.value`)
+	tab.Press(kb.Tab)
+	tab.Wait(`timeline.ariaValueNow === null`)
+}
