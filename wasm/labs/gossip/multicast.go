@@ -130,7 +130,7 @@ func buildMulticast(v lab.Values, seed uint64) (*lab.World, error) {
 	return w, nil
 }
 
-// spareTime is for the messages that a visitor orders, and for copies that are held up.
+// spareTime is for copies that are held up, and for a source that stops for a while.
 const spareTime = 30 * sim.Second
 
 // tail is a bound for how long the messages are under way after the last was sent: all hops,
