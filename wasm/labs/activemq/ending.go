@@ -112,8 +112,8 @@ func carrying(link sim.Link, size int) sim.Time {
 	return sim.Time(size/(16<<10)) * 2 * (link.Delay + link.Jitter)
 }
 
-// threadSlack is what it may need beyond that where threads, which work up to half as long again,
-// get one message at a time. The length allows for a little of it.
+// threadSlack is what a run may need beyond its slack where threads, which work up to half as long
+// again, get one message at a time. The length allows for a little of it.
 func threadSlack(v lab.Values) sim.Time {
 	if v.Int("workers") == 1 || v.Int("prefetch") > 1 || v.Choice("ack") == "auto" {
 		return 0
