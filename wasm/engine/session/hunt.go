@@ -144,8 +144,8 @@ func (h *hunt) judge(failed bool, at sim.Time) bool {
 	this, _ := h.trial(0)
 	h.tried++
 	failed = failed && !h.tooLate(this.run.Script, at)
-	// A fault is needed, too, if it moves the time limit for later actions.
-	failed = failed && (h.found == nil || h.undone(this.run) <= h.undone(h.found.run))
+	// Neither adding a fault nor leaving one out may put an action behind the time limit.
+	failed = failed && h.undone(this.run) <= h.undone(h.base)
 	switch {
 	case failed:
 		if h.found == nil {

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"grapevine/wasm/lab"
+	"grapevine/wasm/labs"
+	"grapevine/wasm/sim"
 )
 
 func TestAFaultIsLeftOutWithWhatMendsItAndNoMore(t *testing.T) {
@@ -31,5 +33,13 @@ func TestAFaultIsLeftOutWithWhatMendsItAndNoMore(t *testing.T) {
 		if got := strings.Join(left, "; "); got != want {
 			t.Errorf("%q without its first fault is %q, expected %q", script, got, want)
 		}
+	}
+}
+
+// A node whose restart comes after the time limit never comes back, which no network has to live with.
+func TestAFaultThatIsMendedTooLateIsNoFinding(t *testing.T) {
+	h := &hunt{base: lab.Run{Lab: labs.Find("rpc/thrift")}, nodes: []string{"server/0"}, end: 100_000 * sim.Second, tried: plainHunted}
+	if h.judge(true, 0) {
+		t.Errorf("it finds %v", h.found.run.Script)
 	}
 }
