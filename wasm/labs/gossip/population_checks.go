@@ -99,7 +99,7 @@ func healsNothingLast(_ lab.Values, script []lab.Action) bool {
 func actsAfter(limit func(lab.Values) sim.Time) lab.Correction {
 	return lab.Correction{Version: 4, Touches: func(v lab.Values, script []lab.Action) bool {
 		end := limit(v)
-		return slices.ContainsFunc(script, func(a lab.Action) bool { return a.At > end })
+		return lab.ActsAfter(script, end)
 	}}
 }
 
